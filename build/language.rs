@@ -1,5 +1,5 @@
 //! From a language's folder to the text that the page fetches when somebody chooses it: all sentences, and what it says of
-//! lessons. Part of the build script, and of `tests/languages.rs`, which makes languages of its own.
+//! lessons. Part of the build script, and of `tests/text/languages.rs`, which makes languages of its own.
 
 #[path = "plurals.rs"]
 mod plurals;

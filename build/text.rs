@@ -1,6 +1,6 @@
 //! From Fluent files to the text that `src/text/catalogue.rs` includes; `src/text/marks.rs` says how it is written.
 //!
-//! Part of the build script, and of `tests/catalogue.rs`, which tests what it refuses.
+//! Part of the build script, and of `tests/text/catalogue.rs`, which tests what it refuses.
 
 #[path = "../src/text/marks.rs"]
 pub mod marks;

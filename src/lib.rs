@@ -1,7 +1,7 @@
 //! Paxoscope: Paxos, one message at a time.
 //!
 //! The rooms of the crate. Each imports only from those above it; ARCHITECTURE.md explains why, and
-//! `tests/architecture.rs` holds it.
+//! `tests/project/architecture.rs` holds it.
 
 pub mod protocol;
 pub mod sim;

@@ -117,7 +117,7 @@ fn memory(megabytes: u8) -> (Counts, Times) {
 mod tests {
     use super::*;
 
-    /// TLC gives the same for the specification (`tests/spec_search.rs`).
+    /// TLC gives the same for the specification (`tests/check/spec_search.rs`).
     #[test]
     fn the_specification_has_as_many_states_for_both() {
         for (ballots, distinct) in [(1, 73), (2, 3_921)] {

@@ -1,5 +1,5 @@
 //! "Break it": goals that somebody reaches by hand, in as few steps as the search says are needed, or finds to be impossible.
-//! The numbers are the search's own: `tests/challenges.rs` has it find every one of them again.
+//! The numbers are the search's own: `tests/app/challenges.rs` has it find every one of them again.
 
 use super::AppState;
 use crate::check::{Bounds, Goal, Spent};

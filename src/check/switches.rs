@@ -1,5 +1,5 @@
 //! What comes of switching a rule off: each rule with the smallest bounds in which something goes wrong, or with the word
-//! that nothing does. `tests/switches.rs` plays a run that goes wrong for each, and many that don't for the others.
+//! that nothing does. `tests/protocol/synod/switches.rs` plays a run that goes wrong for each, and many that don't for the others.
 
 use super::{Bounds, Goal, Property};
 use crate::protocol::synod::Config;
@@ -27,7 +27,7 @@ pub struct Experiment {
 pub struct Damage {
     /// The property.
     pub property: Property,
-    /// After how many steps at the earliest: `tests/experiments.rs` and `tests/pmmc_experiments.rs` have it found again.
+    /// After how many steps at the earliest: `tests/check/experiments.rs` and `tests/check/pmmc_experiments.rs` have it found again.
     pub steps: u32,
 }
 

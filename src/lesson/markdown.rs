@@ -2,7 +2,7 @@
 //! that a lesson supplies can reach the page as anything but text.
 //!
 //! The reader is our own: a Markdown library brings the whole language and its tables along, more code than the rest
-//! of a lesson needs. `tests/markdown.rs` holds it against such a library. What it understands means the same as in
+//! of a lesson needs. `tests/lesson/markdown.rs` holds it against such a library. What it understands means the same as in
 //! `CommonMark`; what it leaves out, and how it answers to that, stands in `docs/lessons.md`.
 
 use super::blocks::Blocks;

@@ -101,7 +101,7 @@ struct Parts {
 }
 
 impl Parts {
-    /// What the constructions themselves say: the fields are those of a server at the start. `tests/ladder_view.rs` holds
+    /// What the constructions themselves say: the fields are those of a server at the start. `tests/scene/ladder.rs` holds
     /// the kinds against runs.
     fn of(key: &str) -> Parts {
         let Some(setup @ Setup::Ladder(_)) = Setup::usual(key) else { return Parts::default() };

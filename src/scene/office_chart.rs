@@ -10,7 +10,7 @@ pub const OFFICE_BOUNDS: [u32; 5] = [3, 4, 6, 9, 15];
 
 /// Of a thousand seeds, how many needed so many ballots until the first command was decided: leaders that run again at
 /// once, and leaders that ping. Three leaders, three acceptors, one client; messages take 1 to 12 steps. Measured, and held
-/// by `tests/pmmc_office.rs`.
+/// by `tests/protocol/pmmc/office.rs`.
 pub const OFFICE_COUNTS: [[u32; 6]; 2] = [[85, 162, 273, 227, 151, 102], [1000, 0, 0, 0, 0, 0]];
 
 /// The chart.

@@ -4,9 +4,12 @@
 //! `C asks` for the request of votes, `C commits` and `C aborts` for the send of decisions,
 //! `A>top prepare` for a delivery, and `drop`, `twice`, `hold`, `release`, `ask`, `fire`, `suspect` and `again` for
 //! detection and retransmission, `crash`, `restart`, `cut`, `mend`, `split`, `heal` before what they are about.
-#![allow(dead_code, reason = "each test crate uses its own part of these words")]
 
+pub mod oracle;
 pub mod pmmc;
+pub mod readers;
+pub mod runs;
+pub mod source;
 pub mod rungs;
 pub mod search;
 pub mod weather;

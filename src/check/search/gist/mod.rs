@@ -3,8 +3,8 @@
 //! Such a search need neither tell all worlds apart nor try everything that can happen in them. Worlds with one gist go on
 //! alike, so whatever is looked for is as many steps away from the one as from the other; and what has no part in any
 //! shortest run is not tried. So it finds runs as short as any, and finds nothing only where there is nothing. Why that is
-//! so, and of which worlds a search may begin in, each construction says for itself; `tests/gist.rs`,
-//! `tests/gist_anywhere.rs` and `tests/pmmc_gist.rs` hold it against the search that leaves nothing out.
+//! so, and of which worlds a search may begin in, each construction says for itself; `tests/check/gist.rs`,
+//! `tests/check/gist_anywhere.rs` and `tests/check/pmmc_gist.rs` hold it against the search that leaves nothing out.
 
 mod pmmc;
 mod synod;

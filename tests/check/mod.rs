@@ -1,0 +1,20 @@
+//! Properties, the search and the TLA+ specification.
+
+mod choosable;
+mod commit_search;
+mod every_search;
+mod experiments;
+mod gist;
+mod gist_anywhere;
+mod ladder_search;
+mod linear;
+mod livelock;
+mod numbers;
+mod pmmc_experiments;
+mod pmmc_gist;
+mod pmmc_linear;
+mod quorums;
+mod refinement;
+mod search;
+mod spec_search;
+mod spec_sets;

@@ -1,0 +1,4 @@
+//! Data stored in format version 1 still opens with the same meaning. Never regenerate these fixtures.
+
+mod runs;
+mod storage;

@@ -1,0 +1,49 @@
+//! The `paxoscope.*.1` keys of local storage.
+
+use paxoscope::app::{Action, AppState, Page, Progress, ToolsAction, first_sandbox};
+use paxoscope::tools::{Reply, answer, parse_reply};
+use serde_json::Value;
+
+fn stored(key: &str) -> String {
+    let storage: Value = serde_json::from_str(include_str!("local-storage.json")).expect("JSON");
+    storage[key].as_str().expect(key).to_owned()
+}
+
+#[test]
+fn progress_opens_whole() {
+    let text = stored("paxoscope.progress.1");
+    let progress = Progress::from_text(&text).expect("progress");
+    assert_eq!(progress.latest, Some(("own".to_owned(), 0)));
+    assert_eq!(progress.to_text(), text);
+}
+
+#[test]
+fn run_opens_whole() {
+    let text = stored("paxoscope.run.1");
+    let mut state = AppState::new(Progress::default());
+    state.take_up(&text);
+    state.reduce(Action::Go(first_sandbox()));
+    assert!(state.session().expect("a run").history.position() > 0);
+    assert_eq!(state.to_save(), Some(text));
+}
+
+#[test]
+fn lesson_drafts_open_whole() {
+    let draft = include_str!("draft.md");
+    let drafts = format!("{draft}\u{1e}---\ntitle: Unfinished");
+    let mut state = AppState::new(Progress::default());
+    state.author.kept = drafts.as_str().into();
+    state.reduce(Action::Arrive("#/lesson/own/2".to_owned()));
+    // Released programs answer the worker's requests themselves.
+    while let Some(waiting) = state.errands.waiting().first() {
+        let reply = answer(&waiting.request).expect("a reply");
+        let Some(Reply::Done(id, text)) = parse_reply(&reply) else { panic!("{reply}") };
+        state.reduce(Action::Tools(ToolsAction::Reply(id, Ok(text.into()))));
+    }
+    let Page::Lesson(page) = &state.page else { panic!("{:?}", state.problem) };
+    assert_eq!((page.stop, page.course.run.events.len()), (2, 3));
+    let lesson = &page.course.lesson;
+    assert_eq!(lesson.intro[0].plain(), "An introduction with emphasis, code, n < m, <n,v> and a link.");
+    assert_eq!((lesson.parts[0].items.len(), &*lesson.parts[0].notes), (3, "Two minutes.\n"));
+    assert_eq!((&*state.author.source, &*state.author.kept), (draft, &*drafts));
+}

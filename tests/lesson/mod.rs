@@ -1,0 +1,9 @@
+//! Parsing and running lessons.
+
+mod consequences;
+mod errors;
+mod lessons;
+mod markdown;
+mod record;
+mod starts;
+mod starts_tried;

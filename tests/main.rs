@@ -1,0 +1,16 @@
+//! The host tests, as one binary. Its folders mirror `src/`.
+
+mod common;
+
+mod protocol;
+mod sim;
+mod check;
+mod text;
+mod lesson;
+mod share;
+mod scene;
+mod picture;
+mod tools;
+mod app;
+mod project;
+mod compat;

@@ -1,0 +1,3 @@
+//! Exported pictures.
+
+mod export;

@@ -1,0 +1,66 @@
+//! The tutorial for authors: its lessons hold, and its mistakes are told with just the words that stand below them.
+
+use paxoscope::lesson::{Inline, Item, Lesson, parse, report};
+use paxoscope::share::{Route, parse_route};
+
+const TUTORIAL: &str = include_str!("../../docs/writing-lessons.md");
+
+/// The examples with this mark, each with what stands behind it.
+fn examples(mark: &str) -> Vec<(&'static str, &'static str)> {
+    let fence = format!("````{mark}\n");
+    let pieces = TUTORIAL.split(&fence).skip(1);
+    pieces.map(|piece| piece.split_once("````\n").expect("the example ends")).collect()
+}
+
+#[test]
+fn the_lessons_hold() {
+    let lessons = examples("lesson");
+    assert_eq!(lessons.len(), 3);
+    for (source, _) in lessons {
+        let report = report::check(&[("tea.md", source)]);
+        assert!(report.holds, "{}\n{source}", report.text);
+    }
+}
+
+#[test]
+fn the_mistakes_are_told_in_these_words() {
+    let mistakes = examples("mistake");
+    assert_eq!(mistakes.len(), 4);
+    for (source, after) in mistakes {
+        let report = report::check(&[("tea.md", source)]);
+        assert!(!report.holds, "{source}");
+        let printed = after.trim_start().strip_prefix("```text\n").and_then(|text| text.split_once("\n```"));
+        assert_eq!(printed.map(|(text, _)| text), Some(&*report.text), "{source}");
+    }
+}
+
+/// The last one has all that the tutorial promises.
+#[test]
+fn the_whole_lesson_has_a_question_notes_and_a_side_way() {
+    let (source, _) = *examples("lesson").last().expect("there are some");
+    let lesson = parse("tea", source).expect("it is sound");
+    assert!(lesson.parts[0].notes.contains("Ask who knows"));
+    let items = || lesson.parts.iter().flat_map(|part| &part.items);
+    let asks = |item: &Item| matches!(item, Item::Ask(question) if question.is_computed());
+    assert_eq!(items().filter(|item| asks(item)).count(), 1);
+    let links = links(&lesson);
+    assert_eq!(links.len(), 1);
+    let Ok(Route::Run(run)) = parse_route(&links[0]) else { panic!("{}", links[0]) };
+    assert_eq!(run.setup, lesson.setup);
+    let world = run.history().expect("it can happen").world().clone();
+    let chosen = world.ledger().chosen_values();
+    assert_eq!(chosen.iter().map(|value| value.as_str()).collect::<Vec<_>>(), ["coffee"]);
+}
+
+/// Where the links in a lesson's paragraphs lead.
+fn links(lesson: &Lesson) -> Vec<String> {
+    let mut links = Vec::new();
+    for item in lesson.parts.iter().flat_map(|part| &part.items) {
+        let Item::Prose(paxoscope::lesson::Block::Paragraph(text)) = item else { continue };
+        links.extend(text.iter().filter_map(|inline| match inline {
+            Inline::Link { to, .. } => Some(to.clone()),
+            _ => None,
+        }));
+    }
+    links
+}

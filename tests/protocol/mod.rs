@@ -1,0 +1,10 @@
+//! Protocol rules, one by one and in random runs.
+
+mod attempts;
+mod bank;
+mod commit;
+mod election;
+mod ladder;
+mod pmmc;
+mod registry;
+mod synod;

@@ -1,0 +1,397 @@
+//! The space–time diagram: what it says of a run, and where it says it.
+
+use crate::common::{ALL, Run, two};
+use paxoscope::protocol::synod::Switch;
+use paxoscope::scene::{
+    Course, Diagram, Drawing, End, Flight, Ink, Lanes, Metrics, Part, Piece, Shape, Sign, Size, SpanKind,
+    Stretch, Target, diagram, paired, pieces, sketch,
+};
+use paxoscope::sim::{Event, History, MsgId, Schedule};
+use paxoscope::text::Terms;
+use std::rc::Rc;
+
+fn history(run: &Run) -> History {
+    let mut history = History::new(Rc::clone(run.world.setup()));
+    for event in &run.events {
+        history.act(event).expect("it happened before");
+    }
+    history
+}
+
+fn whole(history: &History) -> Diagram {
+    diagram(history, Terms::Standard, &Lanes::default(), Stretch::all(history))
+}
+
+fn flight<'a>(diagram: &'a Diagram, label: &str, from: &str, to: &str) -> &'a Flight {
+    let lane = |name: &str| diagram.lanes.iter().position(|lane| lane.name == name).expect("a lane");
+    let (from, to) = (lane(from), lane(to));
+    let is_it = |flight: &&Flight| (flight.label.as_str(), flight.from, flight.to) == (label, from, to);
+    diagram.flights.iter().rfind(is_it).unwrap_or_else(|| panic!("no {label} in {:#?}", diagram.flights))
+}
+
+#[test]
+fn every_message_has_the_end_it_had() {
+    let mut run = Run::new(two());
+    run.play(&[
+        "A prepares 1",
+        "A>top prepare",
+        "drop A>mid prepare",
+        "twice A>bot prepare",
+        "hold A>bot prepare",
+    ]);
+    run.play(&["crash top", "B prepares 2", "B>top prepare"]);
+    let diagram = whole(&history(&run));
+    assert_eq!(flight(&diagram, "prepare (1,A)", "A", "top").end, End::Arrived(2));
+    assert_eq!(flight(&diagram, "prepare (1,A)", "A", "mid").end, End::Dropped(3));
+    assert_eq!(flight(&diagram, "prepare (2,B)", "B", "top").end, End::AtCrashed(8));
+    assert_eq!(flight(&diagram, "prepare (2,B)", "B", "mid").end, End::Open);
+    let copies: Vec<(bool, End, bool)> = diagram
+        .flights
+        .iter()
+        .filter(|flight| flight.to == 4 && flight.label == "prepare (1,A)")
+        .map(|flight| (flight.is_copy, flight.end, flight.is_held))
+        .collect();
+    assert_eq!(copies, [(false, End::Open, true), (true, End::Open, false)]);
+    let sent: Vec<usize> = copies_sent(&diagram);
+    assert_eq!(sent, [1, 4], "a copy begins where it was made");
+}
+
+fn copies_sent(diagram: &Diagram) -> Vec<usize> {
+    diagram.flights.iter().filter(|f| f.to == 4 && f.label == "prepare (1,A)").map(|f| f.sent).collect()
+}
+
+#[test]
+fn what_is_sent_across_a_cut_is_lost_at_once_and_the_time_is_shaded() {
+    let mut run = Run::new(two());
+    run.play(&["split A,top,l1 B,mid,bot", "A prepares 1", "heal", "B prepares 2"]);
+    let diagram = whole(&history(&run));
+    assert_eq!(flight(&diagram, "prepare (1,A)", "A", "mid").end, End::AcrossCut);
+    assert_eq!(flight(&diagram, "prepare (1,A)", "A", "top").end, End::Open);
+    let bands: Vec<(usize, usize)> = diagram.bands.iter().map(|band| (band.from, band.to)).collect();
+    assert_eq!(bands, [(1, 3)]);
+}
+
+#[test]
+fn promises_acceptances_and_crashes_are_spans_of_their_lane() {
+    let mut run = Run::new(two());
+    run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top", "restart top"]);
+    let diagram = whole(&history(&run));
+    let top = diagram.lanes.iter().position(|lane| lane.name == "top").expect("a lane");
+    let spans: Vec<(usize, usize, &SpanKind)> =
+        diagram.spans.iter().filter(|span| span.lane == top).map(|s| (s.from, s.to, &s.kind)).collect();
+    let end = diagram.length;
+    assert!(spans.iter().any(|(from, to, kind)| (*from, *to) == (2, end)
+        && matches!(kind, SpanKind::Promised { owner: 0, ballot } if ballot == "(1,A)")));
+    assert!(spans.iter().any(|(from, to, kind)| (*from, *to) == (9, end)
+        && matches!(kind, SpanKind::Accepted { value, .. } if value == "foo")));
+    assert!(spans.contains(&(end - 1, end, &SpanKind::Down)), "{spans:?}");
+}
+
+/// A run as it is drawn in a region of the usual size.
+fn drawn(history: &History) -> (Metrics, Drawing) {
+    let diagram = whole(history);
+    let metrics = Metrics::fitting(30.0, Size { width: 800.0, height: 260.0 }, diagram.lanes.len());
+    (metrics, sketch(&diagram, metrics))
+}
+
+#[test]
+fn the_choice_and_every_learning_are_marked_at_their_step() {
+    let mut run = Run::new(two());
+    run.phase1("A", 1, ALL).phase2("A", "top mid").play(&["A tells", "A>l1 success"]);
+    let diagram = whole(&history(&run));
+    let marks: Vec<(usize, bool)> = diagram
+        .happenings
+        .iter()
+        .filter(|happening| happening.value.is_some())
+        .map(|happening| (happening.at, happening.is_choice))
+        .collect();
+    // Chosen when the second acceptor accepts, long before anybody knows.
+    assert_eq!(marks.iter().find(|(_, is_choice)| *is_choice), Some(&(11, true)));
+    assert_eq!(marks.last(), Some(&(14, false)), "{marks:?}");
+    // It is drawn on the learner's lane.
+    let (metrics, drawing) = drawn(&history(&run));
+    let at = (metrics.x(14), metrics.y(run.node("l1").index()));
+    let is_badge = |part: &Part| matches!((&part.shape, part.ink), (Shape::Circle(place, _), Ink::Value(_)) if (place.x, place.y) == at);
+    assert!(drawing.parts.iter().any(is_badge));
+}
+
+/// What a lane was marked with, each with its step: badges of values, and what was accepted last.
+fn marks(run: &Run, name: &str) -> Vec<(usize, String)> {
+    let history = history(run);
+    let diagram =
+        diagram(&history, Terms::usual(run.world.setup()), &Lanes::default(), Stretch::all(&history));
+    let lane = run.node(name).index();
+    let accepted =
+        diagram.spans.iter().filter(|span| span.lane == lane).filter_map(|span| match &span.kind {
+            SpanKind::Accepted { proposal, .. } => Some((span.from, proposal.clone())),
+            _ => None,
+        });
+    let signs = diagram.happenings.iter().filter(|sign| sign.lane == lane && !sign.is_choice);
+    let signs = signs.filter(|sign| sign.value.is_some()).map(|sign| (sign.at, sign.label.clone()));
+    accepted.chain(signs).collect()
+}
+
+fn is_marked(run: &Run, name: &str, expected: &[(usize, &str)]) {
+    let marks = marks(run, name);
+    let marks: Vec<(usize, &str)> = marks.iter().map(|(at, words)| (*at, words.as_str())).collect();
+    assert_eq!(marks, expected, "{name} after {:?}", run.events);
+}
+
+/// Each acceptance for a slot takes the place of the one before, whichever slot is higher; and one step may execute two commands.
+#[test]
+fn of_a_log_lanes_show_the_latest_acceptance_and_every_execution() {
+    let mut run = Run::with("pmmc", &[("clients", "0"), ("application", "none"), ("acceptors", "1")]);
+    run.play(&["L0 prepares 0", "L0>a1 prepare", "a1>L0 promise", "ask R1 A", "ask R1 B"]);
+    run.play(&["R1>L0 propose", "R1>L0 propose", "hold L0>a1 accept"]);
+    let [first, second] = [0, 1].map(|place| run.flying("L0>a1 accept")[place].id);
+    run.play(&["release L0>a1 accept"]);
+    for packet in [second, first] {
+        run.apply(&Event::Deliver(packet)).expect("it is in flight");
+    }
+    is_marked(&run, "a1", &[(10, "<0.0, 2, B>"), (11, "<0.0, 1, A>")]);
+    run.play(&["a1>L0 accepted", "a1>L0 accepted", "L0>R1 success", "L0>R1 success"]);
+    is_marked(&run, "R1", &[(15, "R₁ has executed A, B")]);
+}
+
+/// What is on stable storage only if somebody says so is not shown any more once it is forgotten.
+#[test]
+fn what_an_acceptor_has_forgotten_ends_on_its_lane() {
+    let settings = [("clients", "0"), ("application", "none"), ("acceptors", "1"), ("keep-accepted", "no")];
+    let mut run = Run::with("pmmc", &settings);
+    run.play(&["L0 prepares 0", "L0>a1 prepare", "a1>L0 promise", "ask R1 A", "R1>L0 propose"]);
+    run.play(&["L0>a1 accept", "crash a1", "restart a1"]);
+    let diagram = whole(&history(&run));
+    let is_accepted = |kind: &SpanKind| matches!(kind, SpanKind::Accepted { .. });
+    let spans: Vec<_> = diagram.spans.iter().filter(|span| is_accepted(&span.kind)).collect();
+    assert_eq!(spans.iter().map(|span| (span.from, span.to)).collect::<Vec<_>>(), [(6, 7)]);
+}
+
+#[test]
+fn servers_on_the_ladder_show_what_they_accepted_and_executed() {
+    for (rung, entry) in [("buffer", "1:m1"), ("leader-change", "1:(1,m1)")] {
+        let mut run = Run::with(rung, &[("clients", "1")]);
+        run.play(&["C1 sends", "C1>S1 request", "S1 orders m1", "S1>S2 accept", "S2 executes m1"]);
+        is_marked(&run, "S1", &[(3, entry)]);
+        is_marked(&run, "S2", &[(4, entry), (5, "S₂ executes m1")]);
+    }
+}
+
+#[test]
+fn a_timer_that_fired_has_its_sign_on_the_lane_at_its_step() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "A>top prepare", "fire A"]);
+    let (metrics, drawing) = drawn(&history(&run));
+    let signs: Vec<_> = drawing.parts.iter().filter(|part| part.ink == Ink::Sign(Sign::Timer)).collect();
+    let [Shape::Circle(at, _), Shape::Bend(_)] = [0, 1].map(|part| &signs[part].shape) else {
+        panic!("a clock with two hands: {signs:?}")
+    };
+    assert_eq!((signs.len(), at.x, at.y), (2, metrics.x(3), metrics.y(0)));
+    assert_eq!(signs[0].title, "A’s retry timer fires");
+}
+
+/// What the signs of a run's crashes say.
+fn crashes(run: &Run) -> Vec<String> {
+    let parts = drawn(&history(run)).1.parts.into_iter();
+    let signs = parts.filter(|part| part.ink == Ink::Sign(Sign::Crash) && !part.title.is_empty());
+    signs.map(|part| part.title).collect()
+}
+
+#[test]
+fn the_sign_of_a_crash_says_what_is_kept_and_what_is_lost() {
+    let mut run = Run::new(two());
+    run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top", "crash A"]);
+    assert_eq!(
+        crashes(&run),
+        [
+            "top crashes. Kept: promised = (1,A), accepted = ((1,A), foo). Lost: none",
+            "A crashes. Kept: n = (1,A). Lost: state = accepting, promises = 3/3, proposing = foo, accepted by = 1/3",
+        ]
+    );
+    // Without stable storage for it, the acceptance goes.
+    let mut config = two();
+    config.switches.turn(Switch::KeepAcceptance, "no").expect("a setting of it");
+    let mut run = Run::new(config);
+    run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top"]);
+    assert_eq!(crashes(&run), ["top crashes. Kept: promised = (1,A). Lost: accepted = ((1,A), foo)"]);
+}
+
+#[test]
+fn a_message_is_pending_as_of_the_moment_that_is_looked_at() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "A>top prepare"]);
+    let mut history = history(&run);
+    history.seek(1);
+    let before = whole(&history);
+    let early = flight(&before, "prepare (1,A)", "A", "top");
+    assert!(early.is_pending, "it has not arrived yet");
+    assert_eq!(early.end, End::Arrived(2), "but the line goes on, and there it does");
+    history.seek(2);
+    assert!(!flight(&whole(&history), "prepare (1,A)", "A", "top").is_pending);
+}
+
+/// Whatever stretch is cut out of a run, its messages are those of the whole that were under way in it.
+#[test]
+fn a_stretch_shows_what_the_whole_shows_there() {
+    let setup = Rc::clone(Run::new(two()).world.setup());
+    let mut history = History::new(setup);
+    for step in 0..150 {
+        // A duel never ends; now and then a message of it is lost or doubled.
+        let oldest = history.world().in_flight().first().map(|packet| packet.id);
+        let event = match (step % 7, oldest) {
+            (6, Some(id)) => Event::Drop(id),
+            (3, Some(id)) => Event::Duplicate(id),
+            _ => Schedule::Duel.next(history.world()).expect("a duel goes on"),
+        };
+        history.act(&event).expect("it was offered");
+    }
+    let all = whole(&history);
+    for (from, to) in [(0, 20), (37, 61), (90, 90), (100, 150), (149, 400)] {
+        let part = diagram(&history, Terms::Standard, &Lanes::default(), Stretch { from, to });
+        let last = to.min(150);
+        let under_way = |flight: &&Flight| {
+            let end = flight.end.at().unwrap_or(if flight.end == End::AcrossCut {
+                flight.sent
+            } else {
+                usize::MAX
+            });
+            flight.sent <= last && end >= from
+        };
+        let expected: Vec<_> = all.flights.iter().filter(under_way).map(|f| (f.id, f.sent, f.end)).collect();
+        let found: Vec<_> = part.flights.iter().map(|f| (f.id, f.sent, f.end)).collect();
+        assert_eq!(found, expected, "steps {from} to {to}");
+    }
+}
+
+#[test]
+fn lanes_can_be_moved_and_hidden_but_not_all() {
+    let run = Run::new(two());
+    let setup = run.world.setup();
+    let mut lanes = Lanes::default();
+    let names = |lanes: &Lanes| {
+        let history = history(&run);
+        let all = diagram(&history, Terms::Standard, lanes, Stretch::all(&history)).lanes;
+        all.into_iter().map(|lane| lane.name).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(names(&lanes), "A B top mid bot l₁");
+    lanes.shift(setup, run.node("B"), true);
+    lanes.shift(setup, run.node("l1"), false);
+    lanes.toggle(setup, run.node("mid"));
+    assert_eq!(names(&lanes), "B A top bot l₁");
+    for node in setup.nodes() {
+        if lanes.all(setup).contains(&(node, true)) {
+            lanes.toggle(setup, node);
+        }
+    }
+    assert_eq!(names(&lanes), "l₁", "the last one stays");
+}
+
+#[test]
+fn the_drawing_ends_arrived_messages_at_their_lane_and_lost_ones_short_of_it() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare"]);
+    let (metrics, drawing) = drawn(&history(&run));
+    let tips: Vec<(Course, f32)> = drawing
+        .parts
+        .iter()
+        .filter_map(|part| match (part.ink, &part.shape) {
+            (Ink::Flight(_, course), Shape::Line(_, tip)) if part.target.is_some() => Some((course, tip.y)),
+            _ => None,
+        })
+        .collect();
+    let done: Vec<f32> = tips.iter().filter(|(course, _)| *course == Course::Done).map(|tip| tip.1).collect();
+    let lost: Vec<f32> = tips.iter().filter(|(course, _)| *course == Course::Lost).map(|tip| tip.1).collect();
+    assert_eq!(done, [metrics.y(2)]);
+    assert!(lost.len() == 1 && lost[0] < metrics.y(3) && lost[0] > metrics.y(0), "{lost:?}");
+    let mut keys: Vec<u64> = drawing.parts.iter().map(|part| part.key).collect();
+    keys.sort_unstable();
+    keys.dedup();
+    assert_eq!(keys.len(), drawing.parts.len(), "no two parts share a key");
+}
+
+#[test]
+fn a_step_changes_only_the_pieces_that_are_near_it() {
+    let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
+    let mut last: Vec<Piece> = Vec::new();
+    for step in 0..120 {
+        let event = Schedule::Duel.next(history.world()).expect("a duel goes on");
+        history.act(&event).expect("it is enabled");
+        let parts = drawn(&history).1.parts;
+        let (count, pieces) = (parts.len(), pieces(parts));
+        assert_eq!(pieces.iter().map(|piece| piece.parts.len()).sum::<usize>(), count, "no part is lost");
+        assert!(pieces.is_sorted_by(|a, b| a.key < b.key), "those behind come first");
+        let changed = pieces.iter().filter(|piece| !last.contains(piece)).count();
+        // Four layers: each has what still changes, and what came to rest just now.
+        assert!(changed <= 8 || step < 8, "{changed} of {} pieces at step {step}", pieces.len());
+        last = pieces;
+    }
+}
+
+#[test]
+fn two_runs_are_drawn_from_their_ends_with_the_step_in_which_they_part() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "A>top prepare", "A>mid prepare"]);
+    let mut history = history(&run);
+    let first = history.cursor();
+    history.seek(1);
+    let other = history.act(&Event::Drop(MsgId(0))).expect("it is in flight");
+    let paired = paired(&history, Terms::Standard, &Lanes::default(), (first, other));
+    assert_eq!(paired.parts_at, 2);
+    let ends =
+        paired.diagrams.map(|(diagram, _)| (diagram.now, flight(&diagram, "prepare (1,A)", "A", "top").end));
+    assert_eq!(ends, [(3, End::Arrived(2)), (2, End::Dropped(2))]);
+}
+
+/// What the drawing shows of each message: its number, how far it has come, and whether it can be acted on.
+fn courses(history: &History) -> Vec<(MsgId, Course, bool)> {
+    let course = |part: Part| match (part.target, part.ink) {
+        (Some(Target::Message(id)), Ink::Flight(_, course)) => Some((id, course, part.can_act)),
+        _ => None,
+    };
+    drawn(history).1.parts.into_iter().filter_map(course).collect()
+}
+
+#[test]
+fn a_message_that_was_held_is_shown_so_whatever_became_of_it() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "hold A>top prepare", "release A>top prepare", "A>top prepare"]);
+    let mut history = history(&run);
+    let course = |history: &History| courses(history)[0].1;
+    for (at, expected) in [(1, Course::Pending), (2, Course::Held), (3, Course::Pending), (4, Course::Done)] {
+        history.seek(at);
+        assert_eq!(course(&history), expected, "after step {at}");
+    }
+}
+
+/// What is yet to be sent is no button: a click there goes to its moment.
+#[test]
+fn only_messages_on_their_way_can_be_acted_on() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "A>top prepare", "B prepares 2", "drop B>mid prepare"]);
+    let mut history = history(&run);
+    for at in 0..history.line().len() {
+        history.seek(at);
+        let mut offered: Vec<MsgId> =
+            courses(&history).into_iter().filter(|(.., can_act)| *can_act).map(|(id, ..)| id).collect();
+        offered.sort_unstable();
+        let in_flight: Vec<MsgId> = history.world().in_flight().iter().map(|packet| packet.id).collect();
+        assert_eq!(offered, in_flight, "after step {at}");
+    }
+}
+
+/// A person who pans a little stays in the same step, and who pans on comes to the next one, at every zoom.
+#[test]
+fn a_scrolled_diagram_begins_with_the_nearest_step() {
+    let size = Size { width: 800.0, height: 260.0 };
+    for column in [4, 8, 13, 20, 30, 44, 64, 90, 180_u8] {
+        let metrics = Metrics::fitting(f32::from(column), size, 6);
+        let width = i32::from(column);
+        for step in [0, 1, 7, 400] {
+            let at = metrics.scrolled_to(step);
+            assert_eq!(metrics.first_at(at), step);
+            assert_eq!(metrics.first_at(at + width / 2 - 1), step, "{column} px: a little to the right");
+            assert_eq!(metrics.first_at(at + width - 1), step + 1, "{column} px: further to the right");
+            let left = (at - width / 2 + 1).max(0);
+            assert_eq!(metrics.first_at(left), step, "{column} px: a little to the left");
+        }
+    }
+}

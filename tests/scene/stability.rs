@@ -1,0 +1,153 @@
+//! The view-model: what stays as it is while a run goes on.
+
+use crate::common::{ALL, Run, pmmc, two};
+use paxoscope::app::{Action, AppState, Progress, Shelf};
+use paxoscope::protocol::{Act, NodeId, Role, Value};
+use paxoscope::scene::{Marks, PillState, Size, Stretch, Target, View, journal, stage, timeline, value_slot};
+use paxoscope::sim::{Event, History, MsgId};
+use paxoscope::text::Terms;
+use std::rc::Rc;
+
+#[test]
+fn a_value_keeps_its_colour_when_others_are_proposed() {
+    let mut run = Run::new(two());
+    let slot = |run: &Run, value: &str| value_slot(&run.world, &Value::new(value));
+    run.play(&["ask A zebra"]).phase1("A", 1, ALL).play(&["A accepts?"]);
+    assert_eq!(slot(&run, "zebra"), 2);
+    run.play(&["ask B ant"]).phase1("B", 2, "top").play(&["crash A"]);
+    run.play(&["B>mid prepare", "mid>B promise", "B accepts?"]);
+    let proposed: Vec<&str> = run.world.ledger().proposed.iter().map(Value::as_str).collect();
+    assert_eq!(proposed, ["zebra", "ant"]);
+    assert_eq!((slot(&run, "zebra"), slot(&run, "ant"), slot(&run, "foo")), (2, 3, 0));
+}
+
+/// The values on all cards at a stop of a lesson, on a stage of this width.
+fn values(route: &str, width: f32) -> Vec<String> {
+    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    state.reduce(Action::Arrive(route.to_owned()));
+    let cards = stage(&state.session().expect(route).view(), Size { width, height: 800.0 }).cards;
+    let lines = cards.into_iter().flat_map(|placed| placed.card.lines);
+    lines.filter_map(|line| Some(line.value?.text)).collect()
+}
+
+#[test]
+fn a_value_is_written_in_short_where_its_line_has_no_room_for_it() {
+    for width in [390.0, 1440.0] {
+        let (long, short) =
+            (values("#/lesson/converge/38", width), values("#/lesson/two-proposers/20", width));
+        assert_eq!(long, ["W $20", "W $20", "D $10", "D $10", "D $10", "D $10", "D $10"]);
+        assert_eq!(short, ["foo", "foo"]);
+    }
+}
+
+#[test]
+fn a_long_scrubber_shows_every_choice_and_every_fault() {
+    let mut run = Run::new(two());
+    run.phase1("A", 1, ALL).phase2("A", ALL);
+    let mut history = History::new(Rc::clone(run.world.setup()));
+    for event in &run.events {
+        history.act(event).expect("it happened before");
+    }
+    for _ in 0..200 {
+        for event in
+            [Event::Crash(NodeId(0)), Event::Restart(NodeId(0)), Event::Request(NodeId(1), Value::new("x"))]
+        {
+            history.act(&event).expect("it can happen");
+        }
+    }
+    let ticks = timeline(&history, Terms::Standard).ticks;
+    let count = |kind: &str| ticks.iter().filter(|tick| tick.kind == kind).count();
+    assert_eq!((count("chosen"), count("fault")), (1, 200));
+    assert!(ticks.len() < 450, "the others are thinned out: {}", ticks.len());
+}
+
+/// Nobody has received it: it must look like what the network has lost, wherever it is shown.
+#[test]
+fn what_reaches_a_crashed_node_looks_lost() {
+    let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
+    let (prepare, crash) = (Event::Act(NodeId(0), Act::Prepare { round: 1 }), Event::Crash(NodeId(2)));
+    for (event, state, tick) in [
+        (&prepare, None, "act"),
+        (&Event::Deliver(MsgId(1)), Some(PillState::Arrived), "prepare"),
+        (&crash, None, "fault"),
+        (&Event::Deliver(MsgId(0)), Some(PillState::Lost), "fault"),
+        (&Event::Drop(MsgId(2)), Some(PillState::Lost), "fault"),
+    ] {
+        history.act(event).expect("it can happen");
+        let size = Size { width: 844.0, height: 450.0 };
+        let pills = stage(&View::of(&history, Terms::Standard), size).pills;
+        let gone = pills.iter().map(|pill| pill.state).find(|state| !matches!(state, PillState::Flying));
+        assert_eq!(gone, state, "{event:?}");
+        let ticks = timeline(&history, Terms::Standard).ticks;
+        assert_eq!(ticks.last().map(|tick| tick.kind), Some(tick), "{event:?}");
+    }
+}
+
+/// Who goes back sees the moment as it was, and no message set out again while the line of now moves left.
+#[test]
+fn messages_set_out_only_on_the_way_forward() {
+    let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
+    let setting_out = |history: &History| {
+        let pills = stage(&View::of(history, Terms::Standard), Size { width: 844.0, height: 450.0 }).pills;
+        pills.iter().filter(|pill| pill.start.is_some()).count()
+    };
+    let answer = Event::Deliver(MsgId(0));
+    history.act(&Event::Act(NodeId(0), Act::Prepare { round: 1 })).expect("it can happen");
+    assert_eq!(setting_out(&history), 3);
+    history.act(&answer).expect("it can happen");
+    assert_eq!(setting_out(&history), 1);
+    history.seek(1);
+    assert_eq!(setting_out(&history), 0);
+    history.act(&answer).expect("it happened before");
+    assert_eq!(setting_out(&history), 1);
+    history.seek(0);
+    history.seek(1);
+    assert_eq!(setting_out(&history), 3);
+}
+
+/// A message that is still in flight lights up where it was sent, as it does on the stage.
+#[test]
+fn the_log_lights_up_with_what_a_step_sent_and_what_it_was_about() {
+    let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
+    for event in [Event::Act(NodeId(0), Act::Prepare { round: 1 }), Event::Deliver(MsgId(0))] {
+        history.act(&event).expect("it can happen");
+    }
+    let rows = journal(&history, Terms::Standard, Stretch { from: 0, to: 9 });
+    let lit = |message| {
+        let marks = Marks { lit: Some(Target::Message(MsgId(message))), selected: None };
+        rows.iter().map(|row| row.is_lit(marks)).collect::<Vec<_>>()
+    };
+    assert_eq!(lit(0), [true, true], "sent, then received");
+    assert_eq!(lit(1), [true, false], "in flight");
+    assert_eq!(lit(3), [false, true], "the answer");
+    assert_eq!(lit(9), [false, false]);
+}
+
+/// Seventeen nodes on a screen of 1440×900 pixels: four clients ask, each of five replicas proposes each request to three
+/// leaders. Sixty labels would lie on each other.
+#[test]
+fn what_could_not_be_read_is_listed_only() {
+    let start = pmmc::cluster("clients=4 requests=1 replicas=5 leaders=3 acceptors=5");
+    let mut history = History::new(Rc::clone(start.setup()));
+    for client in start.setup().nodes().filter(|&node| start.setup().role(node) == Role::Client) {
+        history.act(&Event::Act(client, Act::Ask)).expect("it has a request");
+    }
+    let requests: Vec<_> = history.world().in_flight().iter().map(|packet| packet.id).collect();
+    for request in requests {
+        history.act(&Event::Deliver(request)).expect("it is in flight");
+    }
+    let stage = stage(&View::of(&history, Terms::Standard), Size { width: 844.0, height: 450.0 });
+    let flying: Vec<_> = stage.pills.iter().filter(|pill| pill.state == PillState::Flying).collect();
+    assert_eq!((flying.len() + stage.hidden, stage.arrows.len()), (60, flying.len()));
+    assert!(flying.len() > 12, "{}", flying.len());
+    let (width, height) = (24.7 * stage.unit, 22.0 * stage.unit);
+    for (index, pill) in flying.iter().enumerate() {
+        for older in &flying[..index] {
+            let (x, y) = ((pill.at.x - older.at.x).abs(), (pill.at.y - older.at.y).abs());
+            assert!(
+                (width - x).max(0.0) * (height - y).max(0.0) <= 0.2 * width * height,
+                "{pill:?} {older:?}"
+            );
+        }
+    }
+}

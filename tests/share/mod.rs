@@ -1,0 +1,8 @@
+//! Links, run files and traces.
+
+mod files;
+mod fuzz;
+mod links;
+mod settings_golden;
+mod switches;
+mod traces;

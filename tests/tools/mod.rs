@@ -1,0 +1,3 @@
+//! Requests to the worker.
+
+mod requests;
