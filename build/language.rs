@@ -1,13 +1,6 @@
-//! From a language's folder to the text that the page fetches when somebody chooses it: all sentences, and what it says of
-//! lessons. Part of the build script, and of `tests/text/languages.rs`, which makes languages of its own.
+//! Reads the translations that are not Fluent messages: titles of lessons and chapters, and pseudo-code.
 
-#[path = "plurals.rs"]
-mod plurals;
-
-use super::text::marks::{ENTRY, TEXT};
-use plurals::plurals;
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 
 /// What a language says of lessons.
 #[derive(Default)]
@@ -20,27 +13,14 @@ pub struct Lessons {
     pub code: BTreeMap<String, String>,
 }
 
-/// The text of a language: its head, `tag plurals`, then the entries of the catalogue. Those of lessons, chapters
-/// and lines of code have keys that begin with an `@`, which no sentence's has, and stand first.
-pub fn written(tag: &str, sentences: &str, lessons: &Lessons) -> Result<String, String> {
-    let plurals = plurals(tag).ok_or_else(|| format!("static/text/{tag}: there is no such language"))?;
-    let mut entries: BTreeMap<&str, String> = BTreeMap::new();
-    entries.extend(lessons.chapters.iter().map(|(chapter, words)| (chapter.as_str(), words.clone())));
-    entries.extend(lessons.code.iter().map(|(line, words)| (line.as_str(), words.clone())));
-    entries.extend(lessons.words.iter().map(|(slug, words)| (slug.as_str(), words.join("\t"))));
-    let mut text = format!("{tag} {plurals}");
-    for (name, words) in entries {
-        // Writing to a string cannot fail.
-        let _ = write!(text, "{ENTRY}@{name}{TEXT}{words}");
+impl Lessons {
+    /// All translations as one table, sorted by key.
+    pub fn phrases(self) -> Vec<(String, String)> {
+        let mut phrases = self.chapters;
+        phrases.extend(self.code);
+        phrases.extend(self.words.into_iter().map(|(slug, words)| (slug, words.join("\t"))));
+        phrases.into_iter().collect()
     }
-    text.push_str(sentences);
-    Ok(text)
-}
-
-/// A sentence without arguments.
-pub fn word<'a>(sentences: &'a str, key: &str) -> Option<&'a str> {
-    let (_, rest) = sentences.split_once(&format!("{ENTRY}{key}{TEXT}"))?;
-    rest.split(ENTRY).next()
 }
 
 /// Reads `titles.txt`: a line `[chapter] words` for a chapter; for a lesson or start `name: title`, and indented below its one

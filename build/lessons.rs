@@ -4,7 +4,6 @@
 //! properties the file expects to be broken at its end. Whether a lesson is sound, and whether this reading is the same
 //! as that of `src/lesson`, is for the tests.
 
-use super::fingerprint::fingerprint;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
@@ -57,15 +56,8 @@ pub fn title_and_summary(lesson: &Lesson) -> Result<[&str; 2], String> {
     Ok([entry("title")?, entry("summary")?])
 }
 
-/// The fingerprint of all lessons and starts, and of their translations.
-pub fn fingerprint_of_all<'a>(lessons: impl Iterator<Item = &'a Lesson>, translations: &str) -> String {
-    let sources = lessons.map(|lesson| lesson.source.as_str()).chain([translations]);
-    fingerprint(&sources.collect::<String>())
-}
-
-/// A line for each lesson and start: name, scenes, separated by commas, titles of parts, separated by slashes. The
-/// fingerprint of all lines stands before them.
-pub fn contents<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Result<(String, String), String> {
+/// A line for each lesson and start: name, scenes, separated by commas, titles of parts, separated by slashes.
+pub fn contents<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Result<String, String> {
     let mut lines = String::new();
     for Lesson { slug, source } in lessons {
         let (parts, scenes) = headings(source);
@@ -75,8 +67,7 @@ pub fn contents<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Result<(String
         }
         let _ = writeln!(lines, "{slug}\t{scenes}\t{parts}");
     }
-    let fingerprint = fingerprint(&lines);
-    Ok((format!("{fingerprint}\n{lines}"), fingerprint))
+    Ok(lines)
 }
 
 /// What stands between the titles of parts, none of which has it.

@@ -17,3 +17,5 @@ pub mod worker;
 pub mod app;
 #[cfg(feature = "ui")]
 pub mod ui;
+
+mod compat;

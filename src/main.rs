@@ -1,5 +1,9 @@
-//! Starts the page.
+//! The entry point of the WebAssembly module, which runs both in the page and in its workers.
 
 fn main() {
-    paxoscope::ui::start();
+    if web_sys::window().is_some() {
+        paxoscope::ui::start();
+    } else {
+        paxoscope::worker::start();
+    }
 }

@@ -1,5 +1,5 @@
 // The page's service worker: one whole build of the page, for use without a network. Before this stands `self.build`, which
-// `xtask/src/publish/offline.rs` writes: the build's name, and a digest of each of its files.
+// `cli/site/src/offline.rs` writes: the build's name, and a digest of each of its files.
 //
 // Every build has a cache of its own, which is filled whole before anything comes from it. A page keeps the build that it
 // was opened with, also while another window goes on to a newer one: `PAGES` holds which build each open page is of.
@@ -81,7 +81,7 @@ async function answer({ request, clientId, resultingClientId }, name) {
   return (await caches.match(HERE + name, { cacheName })) ?? (await lesson(name, cacheName)) ?? fetch(request);
 }
 
-// Lessons are kept together, in one file of the build that they belong to.
+// A tab that still runs a build without embedded lessons fetches them from that build's cache.
 async function lesson(name, cacheName) {
   if (!name.startsWith("lessons/")) return undefined;
   const texts = await caches.match(HERE + LESSONS, { cacheName });

@@ -1,5 +1,5 @@
-// Keeps the page for use without a network, and hears of new builds. The build puts this behind the lines that start the page
-// (`xtask/src/publish/apart.rs`). What it knows stands in the root's `data-offline`, by which style sheets show some of the words
+// Keeps the page for use without a network, and hears of new builds.
+// What it knows stands in the root's `data-offline`, by which style sheets show some of the words
 // that `src/ui/offline.rs` has ready:
 //   offer    nothing is kept, on a first visit or since somebody counts the bytes: they are asked first
 //   filling  all files are being fetched
@@ -10,7 +10,7 @@
 const root = document.documentElement;
 const workers = navigator.serviceWorker;
 const folder = new URL(".", document.baseURI).href;
-const build = document.querySelector("meta[name=build]").content;
+const build = document.querySelector("meta[name=build]")?.content;
 // So long, in milliseconds, a visit belongs to the page alone.
 const STAY_MS = 5000;
 
@@ -21,10 +21,8 @@ const show = (state) => {
   root.dataset.offline = state;
 };
 
-// Whoever prints by the browser's own menu needs the second part of the program (`static/rest.js`) before there is time to
-// fetch it: when the pointer is on its way there.
-const prepare = () => globalThis.paxoscopeRest?.(1).catch(() => {});
-root.addEventListener("mouseleave", ({ clientY }) => clientY < 1 && prepare());
+// An embedded page has no banner. Once the module has started, the banner is not ours to remove.
+if (location.search.includes("embed") && !document.querySelector("main")) document.querySelector(".banner")?.remove();
 
 // The diagram sets out one picture after the stage (`src/ui/later.rs`). From the next one on it is exactly as far.
 addEventListener("transitionrun", ({ target }) => {
@@ -66,7 +64,6 @@ async function look(registration) {
   if ((await buildOf(newest)) !== build) return root.dataset.offline === "later" || show("update");
   if (newest === active) active.postMessage(workers.controller ? "tidy" : "claim");
   show("ready");
-  prepare();
 }
 
 let kept;
@@ -91,7 +88,7 @@ function update() {
 }
 
 // A frame has a storage of its own in each page that it stands in: nobody would find again there what is kept.
-if (workers && window === top) {
+if (build && workers && window === top) {
   const deeds = { take, update, later: () => show("later") };
   addEventListener("click", ({ target }) => deeds[target.closest?.("[data-do]")?.dataset.do]?.());
   const known = (await workers.getRegistration())?.scope === folder;

@@ -14,3 +14,4 @@ mod tools;
 mod app;
 mod project;
 mod compat;
+mod external;

@@ -1,14 +1,13 @@
 //! Everything that a person, the clock or the address bar can do to the application.
 
 use super::{
-    AuthorAction, CheckAction, Goal, HallAction, Later, Problem, Progress, RunsAction, Sheet, TimeChange,
+    AuthorAction, CheckAction, Goal, HallAction, Problem, Progress, RunsAction, Sheet, TimeChange,
     ToolsAction, Wisher,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
 use crate::share::Route;
 use crate::sim::{Event, MomentId, Schedule};
-use crate::text::Chapter;
 use std::rc::Rc;
 
 /// Something that the application is asked to do.
@@ -123,24 +122,32 @@ pub enum Action {
     Tools(ToolsAction),
     /// Do something with the search through every schedule, or hear from it.
     Check(CheckAction),
-    /// The text of a lesson has come; or it can't be had.
+    /// Ignored.
+    #[deprecated(note = "nothing is loaded on demand")]
     Receive {
         /// The lesson's name in addresses.
         slug: String,
         /// The text.
         text: Option<String>,
     },
-    /// Have [`Later::Extras`] fetched, if they are not here yet.
+    /// Ignored.
+    #[deprecated(note = "nothing is loaded on demand")]
     FetchExtras,
-    /// A part of the program has come, or can't be had.
-    ReceivePart(Later, bool),
-    /// A text of rules has come; or it can't be had.
-    ReceiveRules(Chapter, Option<String>),
+    /// Ignored.
+    #[deprecated(note = "nothing is loaded on demand")]
+    #[allow(deprecated, reason = "its type is deprecated too")]
+    ReceivePart(super::Later, bool),
+    /// Ignored.
+    #[deprecated(note = "nothing is loaded on demand")]
+    #[allow(deprecated, reason = "its type is deprecated too")]
+    ReceiveRules(crate::text::Chapter, Option<String>),
     /// Speak the language with this tag, for somebody.
     Speak(String, Wisher),
-    /// The text of a language has come; or it can't be had.
+    /// Ignored.
+    #[deprecated(note = "nothing is loaded on demand")]
     ReceiveLanguage(Option<String>),
-    /// What lessons cover has come, for the search; or it can't be had.
+    /// Ignored.
+    #[deprecated(note = "nothing is loaded on demand")]
     ReceiveContents(Option<String>),
     /// Close what is open: help, message, menu.
     Close,
@@ -159,6 +166,20 @@ pub enum Action {
 }
 
 impl Action {
+    /// Whether the action is deprecated and has no effect.
+    #[expect(deprecated, reason = "lists the deprecated actions")]
+    pub(super) fn is_ignored(&self) -> bool {
+        matches!(
+            self,
+            Action::Receive { .. }
+                | Action::FetchExtras
+                | Action::ReceivePart(..)
+                | Action::ReceiveRules(..)
+                | Action::ReceiveLanguage(_)
+                | Action::ReceiveContents(_)
+        )
+    }
+
     /// Whether a person has gone on with this, so that what went wrong before is no longer news.
     pub(super) fn goes_on(&self) -> bool {
         !matches!(
@@ -172,12 +193,7 @@ impl Action {
                 | Action::Resize(_)
                 | Action::Time(_)
                 | Action::Restore(_)
-                | Action::Receive { .. }
-                | Action::ReceivePart(..)
-                | Action::ReceiveRules(..)
                 | Action::Speak(..)
-                | Action::ReceiveLanguage(_)
-                | Action::ReceiveContents(_)
                 | Action::Tools(_)
                 | Action::Check(_)
                 | Action::Hall(_)

@@ -1,10 +1,8 @@
-//! Writing a lesson in the page: recorded from a run, dropped as a file, come by a link, or typed. The tools read and play it
-//! with every change; the lesson that was sound last is what is shown. What somebody has written stays, whatever comes.
+//! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
 
-use super::errands::Purpose;
 use super::{AppState, Course, Finished, LessonPage, Page, Parcel, Problem};
-use crate::share::{OWN, OwnPlace, Route, unpack_own_lesson};
-use crate::tools::Errand;
+use crate::share::{OWN, OwnPlace, Route};
+use crate::tools::drafts;
 use std::rc::Rc;
 
 /// The lesson that somebody writes.
@@ -64,53 +62,75 @@ pub enum AuthorAction {
 }
 
 impl AppState {
-    /// Does what an author does.
+    /// Handles an action of the editor.
     pub(super) fn write_lesson(&mut self, action: &AuthorAction) {
         match action {
             AuthorAction::Record(title) => {
                 let Some(session) = self.session() else { return };
-                let run = session.packed(Parcel::Itf);
-                self.errands.add(Purpose::Record, &Errand::Record(title, &run));
+                match drafts::record(title, &session.history, session.terms) {
+                    Ok(source) => self.resume_draft(&source, None),
+                    Err(reason) => self.refuse(reason),
+                }
             }
             AuthorAction::Edit(source) => {
                 let before = Rc::clone(&self.author.source);
-                self.write_draft(source, &before);
+                self.store_draft(source, &before);
+                self.play_draft(None);
             }
-            AuthorAction::Resume(draft) => self.resume_draft(draft),
+            AuthorAction::Resume(draft) => self.resume_draft(draft, None),
             AuthorAction::Toggle => self.author.is_open = !self.author.is_open,
             AuthorAction::Save => {
                 let (name, text) = ("lesson.md".to_owned(), Rc::clone(&self.author.source));
                 self.errands.offer(Parcel::Lesson, name, text);
             }
-            AuthorAction::Link => {
-                let source = Rc::clone(&self.author.source);
-                self.errands.add(Purpose::OwnLink, &Errand::OwnLink(&source));
-            }
+            AuthorAction::Link => match drafts::link(&self.author.source) {
+                Ok(link) => self.author.link = Some(link.into()),
+                Err(reason) => self.refuse(reason),
+            },
         }
     }
 
-    /// Has this file as the latest draft, instead of that which it was made from.
-    fn write_draft(&mut self, source: &Rc<str>, before: &str) {
+    pub(super) fn refuse(&mut self, reason: String) {
+        self.problem = Some(Problem::Refused(reason.into()));
+    }
+
+    /// Makes `source` the latest draft, replacing the draft `before`.
+    fn store_draft(&mut self, source: &str, before: &str) {
         self.author.kept = merge_drafts(source, before, &self.author.kept).into();
-        self.author.source = Rc::clone(source);
+        self.author.source = source.into();
         self.author.link = None;
-        self.play_draft();
     }
 
-    /// Goes on with a draft, which may have mistakes.
-    fn resume_draft(&mut self, draft: &Rc<str>) {
+    fn resume_draft(&mut self, draft: &str, stop: Option<usize>) {
         self.author.is_open = true;
-        self.write_draft(draft, "");
+        self.store_draft(draft, "");
+        self.play_draft(stop);
     }
 
-    /// Has the tools read and play the file that somebody writes.
-    pub(super) fn play_draft(&mut self) {
-        self.errands.add(Purpose::Own, &Errand::Lesson(&self.author.source));
+    /// Plays the current draft. If an address asks for a `stop`, a draft with errors opens without its faulty lines.
+    pub(super) fn play_draft(&mut self, stop: Option<usize>) {
+        let source = Rc::clone(&self.author.source);
+        self.author.mistake = Rc::default();
+        let Err(mistake) = self.show_own(&source, stop) else { return };
+        self.author.mistake = mistake.as_str().into();
+        let is_shown = match stop {
+            Some(_) => self.show_own(&drafts::without_errors(&source), stop).is_ok(),
+            None => self.is_writing(),
+        };
+        if !is_shown {
+            self.refuse(mistake);
+        }
     }
 
-    /// Has the tools read and play a lesson's file that somebody brings. If it is sound it is shown; drafts stay as they are.
-    pub(super) fn bring_lesson(&mut self, source: &Rc<str>) {
-        self.errands.add(Purpose::Brought(Rc::clone(source)), &Errand::Lesson(source));
+    /// Opens a lesson from a file or a link. The drafts are not changed.
+    pub(super) fn bring_lesson(&mut self, source: &str, stop: Option<usize>) {
+        match self.show_own(source, stop) {
+            Ok(()) => {
+                self.author.source = source.into();
+                (self.author.mistake, self.author.link) = (Rc::default(), None);
+            }
+            Err(mistake) => self.refuse(mistake),
+        }
     }
 
     /// The address of the lesson that is looked at, if it is not built in: it brings the lesson to anybody. While the file has a
@@ -121,7 +141,7 @@ impl AppState {
         has_place.then(|| Route::Own(OwnPlace { code: page.course.code.to_string(), stop: page.stop }))
     }
 
-    /// Has the tools read the lesson of an address first, if it is not built in and not here. The answer is where to go at once.
+    /// Opens the lesson of a route if it is neither built in nor loaded. Otherwise returns the route to follow.
     pub(super) fn go_to_own(&mut self, route: &Route) -> Option<Route> {
         let course = self.shelf.course(OWN);
         match route {
@@ -130,59 +150,24 @@ impl AppState {
                 if course.is_some_and(|course| *course.code == *place.code) {
                     return Some(here).filter(|here| *here != self.route());
                 }
-                self.shelf.wait_for(Some(here));
-                self.errands.add(Purpose::OwnSource, &Errand::OwnSource(&place.code));
+                match drafts::source(&place.code) {
+                    Ok(source) => {
+                        self.author.is_open = false;
+                        self.bring_lesson(&source, Some(place.stop));
+                    }
+                    Err(reason) => self.refuse(reason),
+                }
             }
             // Without a lesson in it, the address is that of the latest draft.
-            Route::Lesson { slug, .. } if slug == OWN => {
+            Route::Lesson { slug, stop } if slug == OWN => {
                 let draft = self.author.drafts().next().map(|(_, draft)| draft);
                 let draft = draft.filter(|draft| course.is_none() || **draft != *self.author.source);
-                let Some(draft) = draft.map(Rc::from) else { return Some(route.clone()) };
-                self.shelf.wait_for(Some(route.clone()));
-                self.resume_draft(&draft);
+                let Some(draft) = draft.map(str::to_owned) else { return Some(route.clone()) };
+                self.resume_draft(&draft, Some(*stop));
             }
             _ => return Some(route.clone()),
         }
         None
-    }
-
-    /// What the tools say to an author.
-    pub(super) fn hear_of_lesson(&mut self, purpose: &Purpose, answer: &Result<Rc<str>, Rc<str>>) {
-        match (purpose, answer) {
-            (Purpose::Own, Ok(lesson)) => {
-                self.author.mistake = Rc::default();
-                self.show_own(lesson);
-            }
-            (Purpose::Sound, Ok(lesson)) => self.show_own(lesson),
-            (Purpose::Brought(source), Ok(lesson)) => {
-                self.author.source = Rc::clone(source);
-                (self.author.mistake, self.author.link) = (Rc::default(), None);
-                self.show_own(lesson);
-            }
-            (Purpose::Own, Err(mistake)) => {
-                self.author.mistake = Rc::clone(mistake);
-                // Whoever has the file before them reads it there.
-                if self.awaited_stop().is_some() {
-                    self.errands.add(Purpose::Sound, &Errand::Sound(&self.author.source));
-                } else if !self.is_writing() {
-                    self.problem = Some(Problem::Refused(Rc::clone(mistake)));
-                }
-            }
-            (Purpose::Record, Ok(source)) => self.resume_draft(source),
-            (Purpose::OwnSource, Ok(source)) => {
-                // Whoever follows a link reads.
-                self.author.is_open = false;
-                self.bring_lesson(source);
-            }
-            (Purpose::OwnLink, Ok(link)) => self.author.link = Some(Rc::clone(link)),
-            (_, Err(words)) => {
-                self.problem = Some(Problem::Refused(Rc::clone(words)));
-                if self.awaited_stop().is_some() {
-                    self.shelf.wait_for(None);
-                }
-            }
-            _ => {}
-        }
     }
 
     /// Whether the file of a lesson is shown.
@@ -190,29 +175,15 @@ impl AppState {
         self.author.is_open && matches!(&self.page, Page::Lesson(page) if page.course.lesson.slug == OWN)
     }
 
-    /// The stop that somebody waits for, if it is one of a lesson that is not built in.
-    pub(super) fn awaited_stop(&self) -> Option<usize> {
-        match self.shelf.awaited() {
-            Some(Route::Lesson { slug, stop }) if slug == OWN => Some(*stop),
-            _ => None,
-        }
-    }
-
-    /// Shows a lesson that the tools have played, at the stop that somebody waits for, or at which it was.
-    fn show_own(&mut self, lesson: &str) {
-        let awaited = self.awaited_stop();
-        if awaited.is_some() {
-            self.shelf.wait_for(None);
-        }
-        let course = match read_own(lesson) {
-            Ok(course) => Rc::new(course),
-            Err(problem) => return self.problem = Some(problem),
-        };
+    /// Shows a lesson at `stop`, or else at the current stop.
+    fn show_own(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
+        let course = Course::play(OWN, source).map_err(|error| drafts::describe(&error, source))?;
+        let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
             _ => None,
         };
-        let stop = awaited.or(shown).unwrap_or(0).min(course.last_stop());
+        let stop = stop.or(shown).unwrap_or(0).min(course.last_stop());
         self.shelf.put(Rc::clone(&course));
         self.note_run();
         // One that was left is another lesson of the same name.
@@ -222,15 +193,8 @@ impl AppState {
             self.kept.put(left);
             self.sheet = None;
         }
+        Ok(())
     }
-}
-
-/// A lesson as the tools answer: what stands for its file in addresses, and below that the lesson, packed.
-fn read_own(answer: &str) -> Result<Course, Problem> {
-    let (code, lesson) = answer.split_once('\n').ok_or(Problem::OtherTools)?;
-    let (lesson, run) = unpack_own_lesson(lesson).ok_or(Problem::OtherTools)?;
-    let course = Course::new(Rc::new(lesson), run).map_err(Problem::NotEnabled)?;
-    Ok(Course { code: code.into(), ..course })
 }
 
 impl super::Errands {

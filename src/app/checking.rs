@@ -166,6 +166,7 @@ impl AppState {
             CheckAction::Refused(id, words) => {
                 if self.checker.search.as_ref().is_some_and(|search| search.id == *id) {
                     self.checker.search = None;
+                    self.checker.finding.take_if(|finding| finding.state == SearchState::Searching);
                     self.problem = Some(Problem::Refused(Rc::clone(words)));
                 }
             }

@@ -1,6 +1,7 @@
 //! A lesson, played to the end once, so that every stop of it is a moment of one history.
 
-use crate::lesson::{Entry, Lesson, Run};
+use crate::lesson::{self, Entry, Lesson, LessonError, Run};
+use crate::share::link_consequences;
 use crate::sim::{History, MomentId, NotEnabled};
 use std::rc::Rc;
 
@@ -20,6 +21,14 @@ pub struct Course {
 }
 
 impl Course {
+    /// Parses a lesson and plays it to its end.
+    pub(super) fn play(slug: &str, source: &str) -> Result<Self, LessonError> {
+        let mut lesson = lesson::parse(slug, source)?;
+        let run = lesson::run(&lesson)?;
+        link_consequences(&mut lesson, &run);
+        Ok(Course::new(Rc::new(lesson), run).expect("the lesson has just played these events"))
+    }
+
     /// A lesson that was played, played again.
     pub fn new(lesson: Rc<Lesson>, run: Run) -> Result<Self, NotEnabled> {
         let mut history = History::new(Rc::clone(&lesson.setup));

@@ -63,18 +63,6 @@ pub struct Finished {
 /// What is done with the answer.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Purpose {
-    /// It becomes the lesson that somebody writes.
-    Record,
-    /// It is the lesson that somebody writes, read and played.
-    Own,
-    /// It is the lesson of a file that somebody has brought, read and played.
-    Brought(Rc<str>),
-    /// It is what can be played of a draft that has a mistake.
-    Sound,
-    /// It is the link to that.
-    OwnLink,
-    /// It is the file of a lesson that came by a link.
-    OwnSource,
     /// It is shown beside the link.
     Code(Rc<str>),
     /// It is saved under this name.
@@ -111,8 +99,8 @@ impl Errands {
         self.waiting().iter().rev().find_map(|waiting| match &waiting.purpose {
             Purpose::Code(_) => Some(say("tools-code", &[])),
             Purpose::Save(_, name) => Some(say("tools-save", &[("name", name.as_str().into())])),
-            Purpose::Open | Purpose::OwnSource => Some(say("tools-open", &[])),
-            _ => None,
+            Purpose::Open => Some(say("tools-open", &[])),
+            Purpose::TakeUp(_) => None,
         })
     }
 
@@ -185,7 +173,7 @@ impl AppState {
     pub(super) fn open_text(&mut self, text: &str) {
         // A lesson's file begins with its head.
         if text.starts_with("---") {
-            return self.bring_lesson(&Rc::from(text));
+            return self.bring_lesson(text, None);
         }
         self.errands.add(Purpose::Open, &Errand::Open(text));
     }
@@ -196,15 +184,6 @@ impl AppState {
     }
 
     fn hear(&mut self, id: u32, purpose: Purpose, answer: &Result<Rc<str>, Rc<str>>) {
-        if let Purpose::Record
-        | Purpose::Own
-        | Purpose::Brought(_)
-        | Purpose::Sound
-        | Purpose::OwnLink
-        | Purpose::OwnSource = purpose
-        {
-            return self.hear_of_lesson(&purpose, answer);
-        }
         match (purpose, answer) {
             (Purpose::Code(of), Ok(text)) => {
                 self.errands.code = Qr::parse(text).map(|code| (of, Rc::new(code)));
@@ -223,7 +202,6 @@ impl AppState {
             // It may be from a newer version of the page: it is left alone.
             (Purpose::TakeUp(_), Err(_)) => {}
             (_, Err(words)) => self.problem = Some(Problem::Refused(Rc::clone(words))),
-            _ => {}
         }
     }
 
@@ -263,10 +241,6 @@ impl AppState {
     pub(super) fn forget_lost_errands(&mut self) {
         if self.errands.is_lost && !matches!(self.problem, Some(Problem::ToolsLost)) {
             self.errands.waiting.clear();
-            // Nor for a lesson that they would have read: a visit that began with it would stay empty.
-            if self.awaited_stop().is_some() {
-                self.shelf.wait_for(None);
-            }
         }
     }
 }

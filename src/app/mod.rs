@@ -22,8 +22,6 @@ mod problem;
 mod progress;
 mod reduce;
 mod report;
-mod rest;
-mod rules;
 mod run_to;
 mod runs;
 mod saved;
@@ -56,12 +54,9 @@ pub use lesson_page::LessonPage;
 pub use problem::{Problem, warnings_of};
 pub use progress::{Progress, Theme, merge_progress};
 pub use report::{AskedOfHall, Report};
-pub use rest::{Later, Rest};
-pub use rules::RulesTexts;
 pub use run_to::{GOAL_STEPS_MAX, Leap};
 pub use runs::RunsAction;
 pub use saved::{Saved, merge_changed, merge_runs};
-pub use search::address_of_contents;
 pub use session::Session;
 pub use sheet::{Parcel, Sheet};
 pub use shelf::Shelf;
@@ -69,3 +64,6 @@ pub use speech::{Speech, Wisher};
 pub use state::{AppState, Kept, Page, Sandbox, first_sandbox};
 pub use time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use tour::TourStop;
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};

@@ -23,15 +23,20 @@ pub enum Problem {
         /// The last one there is.
         last: usize,
     },
-    /// The text of the lesson with this title can't be had.
+    /// Never raised.
+    #[deprecated(note = "nothing is loaded on demand")]
     NotFetched(&'static str),
-    /// What came for the lesson with this title is another text than the page was built with.
+    /// Never raised.
+    #[deprecated(note = "nothing is loaded on demand")]
     NotOurText(&'static str),
-    /// The text of this language can't be had.
+    /// Never raised.
+    #[deprecated(note = "nothing is loaded on demand")]
     NoLanguage(&'static str),
-    /// The rest of the program can't be had.
+    /// Never raised.
+    #[deprecated(note = "nothing is loaded on demand")]
     NoRest,
-    /// The text of rules can't be had, or is not the one that the page was built with.
+    /// Never raised.
+    #[deprecated(note = "nothing is loaded on demand")]
     NoRules,
     /// That can't happen now.
     NotEnabled(NotEnabled),
@@ -99,6 +104,7 @@ impl Problem {
     }
 
     /// Whether the address leads nowhere, or not yet.
+    #[expect(deprecated, reason = "released variants")]
     pub fn is_about_address(&self) -> bool {
         matches!(
             self,
@@ -121,11 +127,12 @@ impl Problem {
                 let args = [("stop", Arg::from(stop.to_string())), ("last", last.to_string().into())];
                 say("problem-no-such-stop", &args)
             }
-            Problem::NotFetched(title) => say("problem-not-fetched", &[("title", (*title).into())]),
-            Problem::NotOurText(title) => say("problem-not-our-text", &[("title", (*title).into())]),
-            Problem::NoLanguage(name) => say("problem-no-language", &[("name", (*name).into())]),
-            Problem::NoRest => say("problem-no-rest", &[]),
-            Problem::NoRules => say("problem-no-rules", &[]),
+            #[expect(deprecated, reason = "released variants")]
+            Problem::NotFetched(_)
+            | Problem::NotOurText(_)
+            | Problem::NoLanguage(_)
+            | Problem::NoRest
+            | Problem::NoRules => say("problem-not-loaded", &[]),
             Problem::NotEnabled(reason) => say(&format!("refused-{}", reason.key()), &[]),
             Problem::NeverCame(goal, count) => {
                 say("problem-never-came", &[("goal", goal.as_str().into()), ("count", (*count).into())])

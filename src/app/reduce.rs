@@ -12,7 +12,7 @@ use std::rc::Rc;
 impl AppState {
     /// The state after an action. An action that can't be carried out leaves a [`Problem`] and all else as it was.
     pub fn reduce(&mut self, action: Action) {
-        if self.puts_off(&action) {
+        if action.is_ignored() {
             return;
         }
         if let Action::Arrive(hash) = &action {
@@ -42,12 +42,7 @@ impl AppState {
             Action::OpenText(text) => self.open_text(&text),
             Action::Tools(action) => self.use_tools(&action),
             Action::Check(action) => self.check(&action),
-            Action::Receive { slug, text } => self.receive(&slug, text.as_deref()),
-            Action::ReceivePart(part, is_here) => self.receive_part(part, is_here),
-            Action::ReceiveRules(chapter, text) => self.receive_rules(chapter, text.as_deref()),
             Action::Speak(tag, by) => self.want_language(&tag, by),
-            Action::ReceiveLanguage(text) => self.receive_language(text.as_deref()),
-            Action::ReceiveContents(text) => self.receive_contents(text.as_deref()),
             Action::Close => self.close(),
             Action::Highlight(target) => self.highlight = target,
             Action::Resize(size) => self.stage_size = size,
@@ -77,6 +72,7 @@ impl AppState {
             Action::Runs(change) => self.change_runs(&change),
             other => self.move_noted(other),
         }
+        self.translate_lesson();
         self.settle_guess(is_step);
         self.forget_lost_errands();
         self.note_progress();
@@ -176,15 +172,11 @@ impl AppState {
     }
 
     pub(super) fn go(&mut self, route: &Route) {
-        self.shelf.wait_for(None);
         if *route == self.route() {
             return;
         }
         let Some(route) = &self.go_to_own(route) else { return };
-        if self.shelf.lacks(route) {
-            self.shelf.wait_for(Some(route.clone()));
-            return;
-        }
+        self.shelf.load_for(route);
         // Within an open lesson only the stop changes: what the person has added to its history stays.
         if let (Page::Lesson(page), Route::Lesson { slug, stop }) = (&mut self.page, route)
             && page.course.lesson.slug == *slug
@@ -222,7 +214,7 @@ impl AppState {
         };
         if let Some(tab) = wanted(&self.page) {
             self.time.is_open = true;
-            self.show_tab(tab);
+            self.time.tab = tab;
         } else if wanted(left) == Some(self.time.tab) {
             self.time.tab = TimeTab::Diagram;
         }

@@ -192,14 +192,11 @@ impl AppState {
         self.resume(run);
     }
 
-    /// Takes up a run as soon as all is here that it needs.
-    pub(super) fn resume(&mut self, saved: &str) {
-        if self.puts_off_saved(saved) {
-            return;
-        }
-        if address(saved).is_some_and(|route| self.shelf.lacks(&route)) {
-            self.shelf.keep(saved);
-        } else if let Some(page) = self.read_page(saved) {
+    /// Restores a stored run as a page that was left.
+    fn resume(&mut self, saved: &str) {
+        let Some(route) = address(saved) else { return };
+        self.shelf.load_for(&route);
+        if let Some(page) = self.read_page(saved) {
             self.kept.put(page);
         }
     }

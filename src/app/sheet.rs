@@ -53,7 +53,7 @@ impl Parcel {
             Parcel::Png(_) => "png",
         };
         let words = title.split(|c: char| !is_letter_or_digit(c)).filter(|word| !word.is_empty());
-        let name = words.map(str::to_ascii_lowercase).collect::<Vec<_>>().join("-");
+        let name = words.map(str::to_lowercase).collect::<Vec<_>>().join("-");
         format!("{}.{end}", if name.is_empty() { "run" } else { &name })
     }
 

@@ -1,8 +1,8 @@
 //! The state of the whole application.
 
 use super::{
-    Author, Checker, Course, Errands, Guess, Hall, LessonPage, Problem, Progress, Rest, RulesTexts, Saved,
-    Session, Sheet, Shelf, Speech, TimeView,
+    Author, Checker, Course, Errands, Guess, Hall, LessonPage, Problem, Progress, Saved, Session, Sheet,
+    Shelf, Speech, TimeView,
 };
 use crate::scene::{Marks, Size, Target, View};
 use crate::share::{Route, Run, default_cluster};
@@ -37,13 +37,18 @@ pub struct AppState {
     pub kept: Kept,
     /// What the browser keeps of runs.
     pub saved: Saved,
-    /// The lessons whose texts are here.
+    /// The lessons that have been opened.
     pub shelf: Shelf,
-    /// The rest of the program, if it is not here yet.
-    pub rest: Rest,
-    /// Which texts of rules are here.
-    pub rules: RulesTexts,
-    /// Whether what lessons cover is here, which the search looks at.
+    /// Unused.
+    #[deprecated(note = "nothing is loaded on demand")]
+    #[allow(deprecated, reason = "its type is deprecated too")]
+    pub rest: super::Rest,
+    /// Unused.
+    #[deprecated(note = "nothing is loaded on demand")]
+    #[allow(deprecated, reason = "its type is deprecated too")]
+    pub rules: super::RulesTexts,
+    /// Unused.
+    #[deprecated(note = "nothing is loaded on demand")]
     pub has_contents: bool,
     /// What the tools are asked for.
     pub errands: Errands,
@@ -230,6 +235,7 @@ impl AppState {
     pub const SPEED_MIN: i8 = -3;
 
     /// The state at the start of a visit.
+    #[expect(deprecated, reason = "deprecated fields must be initialized")]
     pub fn new(progress: Progress) -> Self {
         let mut time = TimeView::default();
         time.show_words(progress.reads_tables);
@@ -247,9 +253,9 @@ impl AppState {
             kept: Kept::default(),
             saved: Saved::default(),
             shelf: Shelf::default(),
-            rest: Rest::default(),
-            rules: RulesTexts::default(),
-            has_contents: false,
+            rest: super::Rest::default(),
+            rules: super::RulesTexts::default(),
+            has_contents: true,
             errands: Errands::default(),
             checker: Checker::default(),
             author: Author::default(),
@@ -312,7 +318,7 @@ impl AppState {
     /// The page of an address.
     pub(super) fn open(&self, route: &Route) -> Result<Page, Problem> {
         match route {
-            // The tools have to read a lesson that is not built in first (`AppState::go_to_own`).
+            // `AppState::go_to_own` opens a lesson that is not built in.
             Route::Home | Route::Own(_) => Ok(Page::Home),
             Route::Ladder => Ok(Page::Ladder),
             Route::Glossary(term) => Ok(Page::Glossary(term.clone())),

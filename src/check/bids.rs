@@ -2,7 +2,7 @@
 //! proposer in phase 1 that may still send one. Numbers that nobody has prepared yet are not among them.
 
 use crate::protocol::synod::{Adoption, Config, Message, Proposer};
-use crate::protocol::{self, Ballot, NodeId, NodeSet, Phase, Proposal, Value, sort_by};
+use crate::protocol::{self, Ballot, NodeId, NodeSet, Phase, Proposal, Value};
 use crate::sim::World;
 
 /// What acceptors may still accept under an old number.
@@ -41,7 +41,7 @@ pub(super) fn bids(world: &World, config: &Config) -> Vec<Bid> {
             Some((Ballot { round, proposer: id }, proposer))
         })
         .collect();
-    sort_by(&mut preparing, |(a, _), (b, _)| config.numbering.compare(*a, *b));
+    preparing.sort_by(|(a, _), (b, _)| config.numbering.compare(*a, *b));
     for (ballot, proposer) in preparing {
         let reach: NodeSet =
             config.acceptor_ids().filter(|&id| may_accept(world, config, id, ballot)).collect();

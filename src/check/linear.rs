@@ -7,7 +7,7 @@
 use super::Verdict;
 use crate::protocol::pmmc::Config;
 use crate::protocol::store::{Operation, Store};
-use crate::protocol::{Sequence, Setup, Value, sort_by};
+use crate::protocol::{Sequence, Setup, Value};
 use crate::sim::{Call, World};
 use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History};
@@ -32,7 +32,7 @@ pub(super) fn judge(world: &World) -> Verdict {
 fn first_odd(config: &Config, calls: &[&Call]) -> usize {
     let mut answered: Vec<(usize, u32)> =
         calls.iter().enumerate().filter_map(|(place, call)| Some((place, call.answer.as_ref()?.1))).collect();
-    sort_by(&mut answered, |(_, one), (_, other)| one.cmp(other));
+    answered.sort_by_key(|(_, at)| *at);
     let until = |step: u32| {
         let known = |call: &&&Call| call.asked <= step;
         let answer = |call: &&Call| {
@@ -64,7 +64,7 @@ fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
             _ => return false,
         }
     }
-    sort_by(&mut placed, |(one, _), (other, _)| one.cmp(other));
+    placed.sort_by_key(|(at, _)| *at);
     // From behind: nobody may have been answered before somebody asked who stands further in front.
     let mut latest_question = 0;
     placed.iter().all(|(_, call)| {
@@ -122,7 +122,7 @@ fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
     }
     // Of one step, answers go first: a client that is told something may ask the next thing in a later step only.
     let order = |(step, _, action): &(u32, usize, Action<Told>)| (*step, matches!(action, Action::Call(_)));
-    sort_by(&mut actions, |one, other| order(one).cmp(&order(other)));
+    actions.sort_by_key(order);
     let actions = actions.into_iter().map(|(_, process, action)| (process, action)).collect();
     WGLChecker::<Application>::is_linearizable(History::from_actions(actions))
 }

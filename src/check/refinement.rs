@@ -5,7 +5,7 @@
 //! the run. What was lost was sent all the same. What proposers and learners know, the specification leaves out.
 
 use crate::protocol::synod::{Config, Message};
-use crate::protocol::{self, Ballot, Map, NodeId, NodeSet, Numbering, Proposal, Set, Setup, Value, sort_by};
+use crate::protocol::{self, Ballot, Map, NodeId, NodeSet, Numbering, Proposal, Set, Setup, Value};
 use crate::sim::{Event, Packet, Step, World};
 use std::rc::Rc;
 
@@ -249,7 +249,7 @@ pub(super) fn shown_safe(
         .collect();
     let of_value = promises.iter().filter_map(|(_, vote)| vote.as_ref()).filter(|vote| vote.1 == *value);
     let mut limits: Vec<Option<Vote>> = of_value.cloned().map(Some).collect();
-    sort_by(&mut limits, Ord::cmp);
+    limits.sort_unstable();
     limits.insert(0, None);
     limits.into_iter().rev().find_map(|highest| {
         let limit = highest.as_ref().map(|vote| vote.0);

@@ -32,7 +32,7 @@ pub struct Lesson {
 }
 
 /// A part of a lesson: what the list of steps shows as one.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Part {
     /// Its heading.
     pub title: String,
@@ -45,12 +45,12 @@ pub struct Part {
 }
 
 /// A piece of a part.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Item {
     /// Something to read.
     Prose(Block),
     /// Events and expectations.
-    Run(Vec<Line>),
+    Run(#[serde(skip)] Vec<Line>),
     /// Something to predict.
     Ask(Question),
     /// Something to look at.
@@ -58,9 +58,10 @@ pub enum Item {
 }
 
 /// A question with one right answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Question {
     /// Where it stands.
+    #[serde(skip)]
     pub place: Place,
     /// What is asked.
     pub text: Vec<Inline>,
@@ -71,28 +72,30 @@ pub struct Question {
 }
 
 /// An answer to choose.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Choice {
     /// The answer.
     pub text: Vec<Inline>,
     /// Whether the author says that it is the right one.
     pub is_right: bool,
     /// What holds if it is the right one, once what was asked about has happened. Nothing where the author just says.
+    #[serde(skip)]
     pub facts: Vec<Expectation>,
     /// What would follow if it were right: whoever gives a wrong answer is told.
     pub consequence: Consequence,
 }
 
 /// What would follow if a wrong answer were right.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Consequence {
     /// In words; empty where the author says nothing.
     pub text: Vec<Inline>,
     /// A run in which it follows.
+    #[serde(skip)]
     pub trial: Option<Trial>,
-    /// The address of that run, from `#` on. Only a lesson that has been packed has it; else it is empty.
+    /// The address of that run, from `#` on. Empty until the lesson has been played for the page.
     pub address: String,
-    /// What is otherwise there, [`Trial::change`]; of a packed lesson, too.
+    /// What is otherwise there, [`Trial::change`].
     pub change: String,
 }
 
@@ -104,7 +107,7 @@ impl Question {
 }
 
 /// A block of prose.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Block {
     /// A paragraph.
     Paragraph(Vec<Inline>),
@@ -117,7 +120,7 @@ pub enum Block {
 }
 
 /// A piece of a paragraph.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Inline {
     /// Text.
     Text(String),

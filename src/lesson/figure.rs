@@ -4,7 +4,7 @@ use super::LessonError;
 use super::source::Placed;
 
 /// What a figure shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Figure {
     /// Two majorities of so many nodes, and where they meet.
     Majorities(u32),

@@ -1,10 +1,10 @@
-//! The index: what the page knows of every lesson and deck before it has fetched any. The build script writes it.
+//! The index of lessons and decks. The build script writes it, so listing lessons does not parse them.
 
-use super::contents::contents;
+use super::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS};
 use crate::text::{ENGLISH, spoken, words_of};
 use std::sync::LazyLock;
 
-/// A lesson, or a start, that can be fetched.
+/// A built-in lesson or scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     /// Its key in links; no lesson and no start have the same.
@@ -102,6 +102,12 @@ pub(super) fn columns<const N: usize>(line: &'static str) -> [&'static str; N] {
     std::array::from_fn(|_| columns.next().unwrap_or_default())
 }
 
+/// The scene ids and the part titles of a lesson.
+fn contents(slug: &str) -> [&'static str; 2] {
+    let mut rows = include_str!(concat!(env!("OUT_DIR"), "/contents.txt")).lines().map(columns);
+    rows.find(|[of, _, _]| *of == slug).map(|[_, scenes, parts]| [scenes, parts]).unwrap_or_default()
+}
+
 /// The pieces between separators; none of nothing.
 fn list(text: &'static str, separator: &'static str) -> impl Iterator<Item = &'static str> {
     text.split(separator).filter(|piece| !piece.is_empty())
@@ -118,20 +124,22 @@ impl Entry {
         list(self.fails, ",")
     }
 
-    /// The ids of the scenes that it covers, each once; none where they are not known.
+    /// The ids of the scenes that it covers, each once.
     pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
         list(contents(self.slug)[0], ",")
     }
 
-    /// The titles of its parts; none where they are not known.
+    /// The titles of its parts.
     pub fn parts(&self) -> impl Iterator<Item = &'static str> + use<> {
         list(contents(self.slug)[1], " // ")
     }
 
-    /// What the lesson's file is known by: it changes with the lessons. All have one, for their names cost less than
-    /// numbers without any order.
-    pub fn fingerprint(&self) -> String {
-        [env!("PAXOSCOPE_LESSONS"), "-", &self.path()].concat()
+    /// The Markdown source in [`Entry::text_language`].
+    pub(crate) fn source(&self) -> Option<&'static str> {
+        let translations = TRANSLATIONS.iter().filter(|(tag, ..)| *tag == self.text_language);
+        let english = BUILT_IN.iter().chain(BUILT_IN_STARTS).copied();
+        let mut sources = translations.map(|&(_, slug, source)| (slug, source)).chain(english);
+        sources.find(|(slug, _)| *slug == self.slug).map(|(_, source)| source)
     }
 
     /// The same with its text in another language.
@@ -150,7 +158,7 @@ impl Entry {
 }
 
 impl Deck {
-    /// The ids of its scenes, in the order of the slides. The page counts them only, and does not carry them.
+    /// The ids of its scenes, in the order of the slides.
     pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
         let lines = include_str!(concat!(env!("OUT_DIR"), "/deck_scenes.txt")).lines();
         let key = self.key;

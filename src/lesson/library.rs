@@ -1,5 +1,4 @@
-//! All lessons and scenes in full, for the command line and for tests. The page doesn't carry them: it knows the index
-//! and fetches what is opened.
+//! The embedded lessons, and the scenes of the decks.
 
 use super::{Lesson, parse};
 use std::rc::Rc;

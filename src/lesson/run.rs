@@ -33,7 +33,7 @@ impl Run {
 
 /// A place at which the reader of a lesson pauses: one on arrival at each part, and one after
 /// each event; what happens to every message or timer of a kind is one thing to him.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Stop {
     /// The part, by its index.
     pub part: usize,

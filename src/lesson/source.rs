@@ -57,7 +57,7 @@ impl<'a> Placed<'a> {
     }
 
     /// A part of this stretch. The text must be a slice of this one: its address says where it stands.
-    fn part(self, part: &'a str) -> Self {
+    pub fn part(self, part: &'a str) -> Self {
         let before = &self.text[..part.as_ptr().addr() - self.text.as_ptr().addr()];
         let place = match before.rsplit_once('\n') {
             None => Place { column: self.place.column + before.chars().count(), ..self.place },

@@ -6,7 +6,7 @@ use super::{Choice, Item, LessonError, Question};
 use crate::text::Arg;
 
 /// Which answer to a question the core found right.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Verdict {
     /// The part that asks, by its index.
     pub part: usize,

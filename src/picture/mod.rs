@@ -40,7 +40,7 @@ pub struct Subject<'a> {
 }
 
 /// What is wanted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Wanted {
     /// What is to be seen.
     pub motif: Motif,
@@ -51,7 +51,7 @@ pub struct Wanted {
 }
 
 /// What a picture shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Motif {
     /// The stage after so many steps of the line; past its end means at the end.
     Stage(usize),
@@ -60,7 +60,7 @@ pub enum Motif {
 }
 
 /// A picture's language.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Form {
     /// Scalable Vector Graphics.
     Svg,

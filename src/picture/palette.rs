@@ -7,7 +7,7 @@ use crate::protocol::MessageKind;
 const TOKENS: &str = include_str!("../../static/styles/tokens.css");
 
 /// On what ground a picture stands.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Theme {
     /// A light one.
     #[default]

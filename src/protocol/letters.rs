@@ -1,5 +1,4 @@
-//! Letters and digits of all scripts, without Unicode's tables, which would be two kilobytes of the page: what is no known
-//! punctuation, picture or private sign counts as a letter.
+//! The characters allowed in names and values. Stored runs depend on this set, so it may only grow.
 
 /// Whether this may stand within a name. Every letter and digit of Unicode may.
 pub fn is_letter_or_digit(sign: char) -> bool {

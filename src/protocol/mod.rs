@@ -42,6 +42,9 @@ pub use rules::Cited;
 pub use sequence::Sequence;
 pub use settings::{Member, SettingError};
 pub use setup::Setup;
-pub use sorted::{Map, Set, sort_by};
+pub use sorted::{Map, Set};
 pub use state::{NodeState, Outcome};
 pub use vocabulary::{Act, Fact, MessageKind, Phase, Timer};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::sort_by;

@@ -222,9 +222,7 @@ impl Node {
     }
 }
 
-/// Runs one input of a node and puts what it did into the words of all constructions. For each of them it is a function of its own,
-/// so that the page has those that a first visit does without fetched later (ARCHITECTURE.md, 19).
-#[inline(never)]
+/// Runs one input of a node and puts what it did into the words of all constructions.
 fn drive<R: Replica>(
     node: &mut R,
     context: Context<'_, R::Config>,

@@ -11,8 +11,7 @@ pub trait Cited {
     fn facts(&self) -> Vec<(&'static str, Fact)>;
 }
 
-/// Notes what a sentence mentions. As a function of its own it is there once, and not once for each of two hundred rules.
-#[inline(never)]
+/// Notes what a sentence mentions.
 pub(super) fn note<T: Clone>(
     facts: &mut Vec<(&'static str, Fact)>,
     name: &'static str,

@@ -1,17 +1,6 @@
-//! Maps and sets as sorted lists: small ones, of which there are many kinds. Each kind of a tree from the standard
-//! library costs the page several kilobytes, and is no faster at the sizes that a run has.
+//! Small maps and sets as sorted vectors, which are cheap to clone, hash and compare.
 
 use std::borrow::Borrow;
-use std::cmp::Ordering;
-
-/// Sorts a short list; what is equal keeps its order. The standard library's sorts cost the page four kilobytes of code for
-/// each type of what is sorted.
-pub fn sort_by<T>(items: &mut Vec<T>, compare: impl Fn(&T, &T) -> Ordering) {
-    for item in std::mem::take(items) {
-        let at = items.partition_point(|other| compare(other, &item).is_le());
-        items.insert(at, item);
-    }
-}
 
 /// A map by key, in the order of its keys.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

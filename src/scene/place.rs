@@ -17,8 +17,7 @@ impl Point {
     }
 }
 
-/// The number, or the bound that it is beyond; the upper one counts where the two cross. (The standard library's `clamp`
-/// refuses such bounds, in a sentence for which it brings along the formatter of floats.)
+/// Like [`f32::clamp`], for bounds that may cross in a small window: the upper bound wins.
 pub fn bounded(value: f32, low: f32, high: f32) -> f32 {
     value.max(low).min(high)
 }

@@ -1,6 +1,6 @@
 //! Files: a run with all its branches, as JSON that people can read. docs/files.md describes them.
 
-use super::json::{Json, NotJson};
+use super::json::{Document, NotJson, as_list, as_number, compact, parse};
 use super::words::{
     BadMember, cluster_json, member, optional, read_cluster, read_event, read_schedule, read_terms,
     schedule_json, short_text, terms_json, write_event,
@@ -8,6 +8,7 @@ use super::words::{
 use super::{Run, RunError};
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::MomentId;
+use serde_json::{Value as Json, json};
 use std::rc::Rc;
 
 /// The largest file that is read, in bytes.
@@ -23,7 +24,7 @@ pub const MOMENT_NAME_MAX: usize = 80;
 pub const NAMES_MAX: usize = 1_000;
 
 /// The version of files that this writes, and the highest that it reads.
-pub(super) const VERSION: u32 = 1;
+const VERSION: u32 = 1;
 
 /// Why a file can't be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,22 +63,24 @@ impl From<BadMember> for FileError {
 /// Writes a run as a file. The same run is written the same way everywhere, byte for byte.
 pub fn write_file(run: &Run) -> String {
     let event = |(id, (parent, event)): (u32, &(MomentId, _))| {
-        write_event(Json::object([("id", id.into()), ("parent", parent.0.into())]), &run.setup, event)
+        compact(&write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event))
     };
-    let name = |(moment, name): &(MomentId, String)| {
-        Json::object([("moment", moment.0.into()), ("name", Json::text(&**name))])
-    };
-    Json::object([
-        ("paxoscope", VERSION.into()),
-        ("cluster", cluster_json(&run.setup)),
-        ("terms", terms_json(run.terms)),
-        ("schedule", run.schedule.as_ref().map_or(Json::Null, schedule_json)),
-        ("events", Json::list((1..).zip(&run.events).map(event))),
-        ("names", Json::list(run.names.iter().map(name))),
-        ("cursor", run.cursor.0.into()),
-        ("end", run.end.0.into()),
-    ])
-    .write_lines(&["events", "names"])
+    let name = |(moment, name): &(MomentId, String)| compact(&json!({ "moment": moment.0, "name": name }));
+    header(run)
+        .member("schedule", &run.schedule.as_ref().map(schedule_json))
+        .lines("events", (1..).zip(&run.events).map(event))
+        .lines("names", run.names.iter().map(name))
+        .member("cursor", &run.cursor.0)
+        .member("end", &run.end.0)
+        .finish()
+}
+
+/// The members that every run file starts with.
+pub(super) fn header(run: &Run) -> Document {
+    Document::default()
+        .member("paxoscope", &VERSION)
+        .member("cluster", &cluster_json(&run.setup))
+        .member("terms", &terms_json(run.terms))
 }
 
 /// Reads a file. Every event has been let happen, so [`Run::history`] will not fail.
@@ -85,9 +88,8 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
     if text.len() > FILE_MAX {
         return Err(FileError::TooLarge(text.len()));
     }
-    // Some editors put a byte order mark before the text.
-    let json = Json::parse(text.trim_start_matches('\u{feff}')).map_err(FileError::NotJson)?;
-    match json.get("paxoscope").and_then(Json::as_number::<u32>) {
+    let json = parse(text).map_err(FileError::NotJson)?;
+    match json.get("paxoscope").and_then(as_number::<u32>) {
         Some(VERSION) => {}
         Some(newer) if newer > VERSION => return Err(FileError::Newer(newer)),
         _ => return Err(FileError::NotOurs),
@@ -95,7 +97,7 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
     let setup = Rc::new(read_setup(&json)?);
     let events = read_events(&json, &setup)?;
     let last = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
-    let moment = |value: &Json| value.as_number().map(MomentId);
+    let moment = |value: &Json| as_number(value).map(MomentId);
     let cursor = optional(&json, "cursor", moment)?;
     let end = optional(&json, "end", moment)?.or(cursor).unwrap_or(last);
     let run = Run {
@@ -119,28 +121,28 @@ pub(super) fn read_setup(json: &Json) -> Result<Setup, FileError> {
 }
 
 fn read_events(json: &Json, setup: &Setup) -> Result<Vec<(MomentId, crate::sim::Event)>, FileError> {
-    let list = member(json, "events", Json::as_list)?;
+    let list = member(json, "events", as_list)?;
     if list.len() > EVENTS_MAX {
         return Err(FileError::TooManyEvents(list.len()));
     }
     let read = |(id, event): (u32, &Json)| {
         let bad = |bad| FileError::Member { event: Some(id), bad };
         // An id says where the event stands, so that its children can be found by eye. It can't say otherwise.
-        optional(event, "id", |value| value.as_number().filter(|&number: &u32| number == id)).map_err(bad)?;
-        let parent = optional(event, "parent", Json::as_number).map_err(bad)?.unwrap_or(id - 1);
+        optional(event, "id", |value| as_number(value).filter(|&number: &u32| number == id)).map_err(bad)?;
+        let parent = optional(event, "parent", as_number).map_err(bad)?.unwrap_or(id - 1);
         Ok((MomentId(parent), read_event(event, setup).map_err(bad)?))
     };
     (1..).zip(list).map(read).collect()
 }
 
 fn read_names(json: &Json) -> Result<Vec<(MomentId, String)>, FileError> {
-    let names = optional(json, "names", Json::as_list)?.unwrap_or_default();
+    let names = optional(json, "names", as_list)?.unwrap_or_default();
     if names.len() > NAMES_MAX {
         return Err(FileError::TooManyNames(names.len()));
     }
     let read = |name: &Json| {
         let text = member(name, "name", |value| short_text(value, MOMENT_NAME_MAX))?;
-        Ok((MomentId(member(name, "moment", Json::as_number)?), text))
+        Ok((MomentId(member(name, "moment", as_number)?), text))
     };
     names.iter().map(read).collect()
 }

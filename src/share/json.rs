@@ -1,28 +1,9 @@
-//! JSON as files and traces use it: members stay in the order in which they are written, and numbers are whole.
-//!
-//! The library reads it; what has no meaning here becomes [`Json::Other`].
+//! The JSON layout of run files and traces, on top of `serde_json`.
 
-use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
-use std::fmt;
-
-/// A piece of JSON.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Json {
-    /// `null`.
-    Null,
-    /// `true` or `false`.
-    Bool(bool),
-    /// A whole number from 0.
-    Number(u64),
-    /// A text.
-    Text(String),
-    /// A list.
-    List(Vec<Json>),
-    /// An object: its members in their order.
-    Object(Vec<(String, Json)>),
-    /// A number below 0 or with a fraction: nothing that is read here has any.
-    Other,
-}
+use serde::Serialize;
+use serde_json::Value;
+use serde_json::ser::{Formatter, Serializer};
+use std::io;
 
 /// Where JSON breaks off: the first line and column that can't be read, from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,202 +14,75 @@ pub struct NotJson {
     pub column: usize,
 }
 
-impl Json {
-    /// Reads JSON. The library limits nesting, at 128.
-    pub fn parse(text: &str) -> Result<Json, NotJson> {
-        serde_json::from_str(text).map_err(|why| NotJson { line: why.line(), column: why.column() })
-    }
+/// Parses JSON, ignoring a byte order mark.
+pub fn parse(text: &str) -> Result<Value, NotJson> {
+    serde_json::from_str(text.trim_start_matches('\u{feff}'))
+        .map_err(|why| NotJson { line: why.line(), column: why.column() })
+}
 
-    /// A text.
-    pub fn text(text: impl Into<String>) -> Json {
-        Json::Text(text.into())
-    }
+/// A non-negative integer that fits into `N`.
+pub fn as_number<N: TryFrom<u64>>(value: &Value) -> Option<N> {
+    value.as_u64()?.try_into().ok()
+}
 
-    /// A list.
-    pub fn list(items: impl IntoIterator<Item = Json>) -> Json {
-        Json::List(items.into_iter().collect())
-    }
+/// The items of an array.
+pub fn as_list(value: &Value) -> Option<&[Value]> {
+    value.as_array().map(Vec::as_slice)
+}
 
-    /// An object with these members, in this order.
-    pub fn object<const N: usize>(members: [(&str, Json); N]) -> Json {
-        Json::Object(members.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
-    }
+/// Writes a value on one line.
+pub fn compact(value: &impl Serialize) -> String {
+    let mut bytes = Vec::new();
+    value.serialize(&mut Serializer::with_formatter(&mut bytes, Escaping)).expect("keys are strings");
+    String::from_utf8(bytes).expect("JSON is UTF-8")
+}
 
-    /// This object with one more member.
-    #[must_use]
-    pub fn with(mut self, key: &str, value: Json) -> Json {
-        if let Json::Object(members) = &mut self {
-            members.push((key.to_owned(), value));
-        }
+/// A top-level object with one member per line, so that files are easy to read and to diff.
+#[derive(Default)]
+pub struct Document(String);
+
+impl Document {
+    pub fn member(mut self, key: &str, value: &impl Serialize) -> Self {
+        self.key(key);
+        self.0 += &compact(value);
         self
     }
 
-    /// The member of this name, if this is an object that has it; of several the first.
-    pub fn get(&self, key: &str) -> Option<&Json> {
-        let Json::Object(members) = self else { return None };
-        members.iter().find(|(name, _)| name == key).map(|(_, value)| value)
-    }
-
-    /// The text, if this is one.
-    pub fn as_text(&self) -> Option<&str> {
-        if let Json::Text(text) = self { Some(text) } else { None }
-    }
-
-    /// The number, if this is one that fits.
-    pub fn as_number<N: TryFrom<u64>>(&self) -> Option<N> {
-        if let Json::Number(number) = self { N::try_from(*number).ok() } else { None }
-    }
-
-    /// What it is, if it is `true` or `false`.
-    pub fn as_bool(&self) -> Option<bool> {
-        if let Json::Bool(value) = self { Some(*value) } else { None }
-    }
-
-    /// The items, if this is a list.
-    pub fn as_list(&self) -> Option<&[Json]> {
-        if let Json::List(items) = self { Some(items) } else { None }
-    }
-
-    /// Writes it on one line, without spaces.
-    pub fn write(&self, out: &mut String) {
-        match self {
-            Json::Null | Json::Other => out.push_str("null"),
-            Json::Bool(value) => out.push_str(if *value { "true" } else { "false" }),
-            Json::Number(number) => out.push_str(&number.to_string()),
-            Json::Text(text) => write_text(text, out),
-            Json::List(items) => {
-                out.push('[');
-                for (index, item) in items.iter().enumerate() {
-                    out.push_str(if index > 0 { "," } else { "" });
-                    item.write(out);
-                }
-                out.push(']');
-            }
-            Json::Object(members) => {
-                out.push('{');
-                for (index, (key, value)) in members.iter().enumerate() {
-                    out.push_str(if index > 0 { "," } else { "" });
-                    write_text(key, out);
-                    out.push(':');
-                    value.write(out);
-                }
-                out.push('}');
-            }
+    /// Adds an array with one item per line. The items are JSON text.
+    pub fn lines(mut self, key: &str, items: impl IntoIterator<Item = String>) -> Self {
+        self.key(key);
+        let mut is_empty = true;
+        for item in items {
+            self.0.extend([if is_empty { "[" } else { "," }, "\n    ", &item]);
+            is_empty = false;
         }
+        self.0 += if is_empty { "[]" } else { "\n  ]" };
+        self
     }
 
-    /// Writes an object over several lines: each member on its own, and of these lists each item.
-    pub fn write_lines(&self, spread: &[&str]) -> String {
-        let Json::Object(members) = self else { return self.to_string() };
-        let mut out = String::from("{");
-        for (index, (key, value)) in members.iter().enumerate() {
-            out.push_str(if index > 0 { ",\n  " } else { "\n  " });
-            write_text(key, &mut out);
-            out.push_str(": ");
-            match value {
-                Json::List(items) if !items.is_empty() && spread.contains(&key.as_str()) => {
-                    out.push('[');
-                    for (index, item) in items.iter().enumerate() {
-                        out.push_str(if index > 0 { ",\n    " } else { "\n    " });
-                        item.write(&mut out);
-                    }
-                    out.push_str("\n  ]");
-                }
-                _ => value.write(&mut out),
-            }
-        }
-        out.push_str("\n}\n");
-        out
+    pub fn finish(self) -> String {
+        self.0 + "\n}\n"
+    }
+
+    fn key(&mut self, key: &str) {
+        let separator = if self.0.is_empty() { "{" } else { "," };
+        self.0.extend([separator, "\n  ", &compact(&key), ": "]);
     }
 }
 
-impl fmt::Display for Json {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut out = String::new();
-        self.write(&mut out);
-        f.write_str(&out)
-    }
-}
+/// Also escapes characters that could end a `<script>` element or a line.
+struct Escaping;
 
-impl From<u32> for Json {
-    fn from(number: u32) -> Self {
-        Json::Number(number.into())
-    }
-}
-
-fn write_text(text: &str, out: &mut String) {
-    out.push('"');
-    for c in text.chars() {
-        match c {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            '\n' => out.push_str("\\n"),
-            // What a script element or a line-based tool might take for an end is escaped too.
-            '\0'..='\x1f' | '\x7f' | '<' | '\u{2028}' | '\u{2029}' => {
-                out.push_str("\\u");
-                let digit = |at: u32| char::from_digit(u32::from(c) >> (4 * at) & 0xf, 16);
-                out.extend((0..4).rev().filter_map(digit));
-            }
-            _ => out.push(c),
-        }
-    }
-    out.push('"');
-}
-
-impl<'de> Deserialize<'de> for Json {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Reader)
-    }
-}
-
-/// Builds a piece of JSON of what the library reads.
-struct Reader;
-
-impl<'de> Visitor<'de> for Reader {
-    type Value = Json;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("JSON")
-    }
-
-    fn visit_unit<E>(self) -> Result<Json, E> {
-        Ok(Json::Null)
-    }
-
-    fn visit_bool<E>(self, value: bool) -> Result<Json, E> {
-        Ok(Json::Bool(value))
-    }
-
-    fn visit_u64<E>(self, number: u64) -> Result<Json, E> {
-        Ok(Json::Number(number))
-    }
-
-    fn visit_i64<E>(self, number: i64) -> Result<Json, E> {
-        Ok(u64::try_from(number).map_or(Json::Other, Json::Number))
-    }
-
-    fn visit_f64<E>(self, _number: f64) -> Result<Json, E> {
-        Ok(Json::Other)
-    }
-
-    fn visit_str<E>(self, text: &str) -> Result<Json, E> {
-        Ok(Json::text(text))
-    }
-
-    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Json, A::Error> {
-        let mut list = Vec::new();
-        while let Some(item) = items.next_element()? {
-            list.push(item);
-        }
-        Ok(Json::List(list))
-    }
-
-    fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Json, A::Error> {
-        let mut object: Vec<(String, Json)> = Vec::new();
-        while let Some((key, value)) = members.next_entry()? {
-            object.push((key, value));
-        }
-        Ok(Json::Object(object))
+impl Formatter for Escaping {
+    fn write_string_fragment<W: ?Sized + io::Write>(
+        &mut self,
+        writer: &mut W,
+        fragment: &str,
+    ) -> io::Result<()> {
+        fragment.chars().try_for_each(|c| match c {
+            '\x7f' | '<' | '\u{2028}' | '\u{2029}' => write!(writer, "\\u{:04x}", u32::from(c)),
+            _ => writer.write_all(c.encode_utf8(&mut [0; 4]).as_bytes()),
+        })
     }
 }
 
@@ -237,24 +91,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn json_survives_being_written_and_read() {
-        let text = r#"{"b":[1,2,18446744073709551615,null],"a":{"":"\"\\\n\u0007\u003c/script> é 𝄞\u2028"},"t":true}"#;
-        let json = Json::parse(text).expect("sound");
-        assert_eq!(json.to_string(), text, "in the order in which it was");
-        assert_eq!(json.get("b").and_then(|b| b.as_list()?[1].as_number::<u8>()), Some(2));
-        let lines = json.write_lines(&["b"]);
-        assert!(lines.starts_with("{\n  \"b\": [\n    1,\n    2,\n"), "{lines}");
-        assert_eq!(Json::parse(&lines), Ok(json));
+    fn order_and_escapes_survive_a_round_trip() {
+        let text = r#"{"b":[18446744073709551615,null],"a":"\"\\\n\u0007\u003c/script> é 𝄞\u2028"}"#;
+        assert_eq!(compact(&parse(text).expect("JSON")), text);
     }
 
     #[test]
-    fn what_is_not_json_says_where() {
-        for (text, line, column) in
-            [("", 1, 0), ("{\n  \"a\": ]", 2, 8), ("[1] 2", 1, 5), ("{\"a\": \"b", 1, 8)]
-        {
-            assert_eq!(Json::parse(text), Err(NotJson { line, column }), "{text}");
-        }
-        assert_eq!(Json::parse("[-1, 1.5, 1e3]"), Ok(Json::list([Json::Other, Json::Other, Json::Other])));
-        assert!(Json::parse(&"[".repeat(1_000_000)).is_err());
+    fn errors_have_a_position() {
+        assert_eq!(parse("{\n  \"a\": ]"), Err(NotJson { line: 2, column: 8 }));
+        assert!(parse(&"[".repeat(1_000_000)).is_err());
     }
 }

@@ -27,7 +27,8 @@ pub use escape::escaped;
 pub use file::{EVENTS_MAX, FILE_MAX, FileError, MOMENT_NAME_MAX, NAMES_MAX, parse_file, write_file};
 pub use itf::{STATES_MAX, TraceError, parse_itf, write_itf};
 pub use json::NotJson;
-pub use lesson::{OWN, PACKED_VERSION, pack_lesson, pack_own_lesson, unpack_lesson, unpack_own_lesson};
+pub use lesson::OWN;
+pub(crate) use lesson::{linear_run, link_consequences};
 pub use link::{LINK_MAX, LinkError, LinkTooLong, parse_link, write_link};
 pub use own_link::{OWN_LINK, OwnPlace, parse_own_link, write_own_link};
 pub use packed::{parse_packed, write_packed};
@@ -42,3 +43,8 @@ pub use words::BadMember;
 
 /// The longest name of a node that is read, in characters.
 pub const NAME_MAX: usize = 24;
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::lesson::{
+    PACKED_VERSION, pack_lesson, pack_own_lesson, unpack_lesson, unpack_own_lesson,
+};

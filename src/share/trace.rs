@@ -1,13 +1,14 @@
 //! A run as other tools read it: events one by one, and `ShiViz`'s text. docs/files.md describes both.
 
 use super::Run;
-use super::file::VERSION;
-use super::json::Json;
-use super::words::{cluster_json, terms_json, write_event};
+use super::file::header;
+use super::json::compact;
+use super::words::write_event;
 use crate::protocol::Set;
 use crate::protocol::{Ballot, Content, NodeId, Proposal, Setup};
 use crate::sim::{Causality, Event, Packet, Step};
 use crate::text::Notation;
+use serde_json::{Value as Json, json};
 
 /// Writes the events of the line, with where each happened, which rules were applied and what was sent, as JSON. It is a file
 /// of the line with more in it, so the page opens it, too.
@@ -16,29 +17,21 @@ pub fn write_events(run: &Run) -> String {
     let mut steps = Vec::new();
     run.play(|_, step| steps.push(step.clone()));
     let causality = Causality::of(setup, &steps);
-    let packets =
-        |packets: &[std::rc::Rc<Packet>]| Json::list(packets.iter().map(|packet| packet_json(setup, packet)));
-    let event = |(number, step): (u32, &Step)| {
-        let place = causality.place(number).map_or(Json::Null, |node| Json::text(setup.name(node)));
-        let event = write_event(Json::object([("step", number.into())]), setup, &step.event);
-        let rule = |(node, rule): &(NodeId, crate::protocol::Rule)| {
-            Json::object([("node", Json::text(setup.name(*node))), ("rule", Json::text(rule.key()))])
-        };
-        event
-            .with("at", place)
-            .with("received", step.consumed.as_ref().map_or(Json::Null, |packet| packet_json(setup, packet)))
-            .with("rules", Json::list(step.rules.iter().map(rule)))
-            .with("sent", packets(&step.sent))
-            .with("lost", packets(&step.lost))
+    let packets = |packets: &[std::rc::Rc<Packet>]| {
+        packets.iter().map(|packet| packet_json(setup, packet)).collect::<Json>()
     };
-    let events = Json::list((1..).zip(&steps).map(event));
-    Json::object([
-        ("paxoscope", VERSION.into()),
-        ("cluster", cluster_json(setup)),
-        ("terms", terms_json(run.terms)),
-        ("events", events),
-    ])
-    .write_lines(&["events"])
+    let event = |(number, step): (u32, &Step)| {
+        let place = causality.place(number).map_or(Json::Null, |node| json!(setup.name(node)));
+        let mut event = write_event(json!({ "step": number }), setup, &step.event);
+        let rule = |(node, rule): &(NodeId, crate::protocol::Rule)| json!({ "node": setup.name(*node), "rule": rule.key() });
+        event["at"] = place;
+        event["received"] = step.consumed.as_ref().map(|packet| packet_json(setup, packet)).into();
+        event["rules"] = step.rules.iter().map(rule).collect();
+        event["sent"] = packets(&step.sent);
+        event["lost"] = packets(&step.lost);
+        compact(&event)
+    };
+    header(run).lines("events", (1..).zip(&steps).map(event)).finish()
 }
 
 /// Writes the events of the line in `ShiViz`'s format: a line with the node and its vector clock, a line with what
@@ -58,7 +51,7 @@ pub fn write_shiviz(run: &Run) -> String {
         let clock = entries.map(|(host, &count)| (host.clone(), count.into())).collect();
         let words = event_words(&notation, step);
         text.extend([hosts[node.index()].as_str(), " "]);
-        Json::Object(clock).write(&mut text);
+        text += &compact(&Json::Object(clock));
         text.extend(["\n", words.as_str(), "\n"]);
     }
     text
@@ -90,46 +83,46 @@ fn event_words(notation: &Notation<'_>, step: &Step) -> String {
 /// Writes a message.
 pub(super) fn packet_json(setup: &Setup, packet: &Packet) -> Json {
     let message = &packet.message;
-    let json = Json::object([
-        ("id", packet.id.0.into()),
-        ("kind", Json::text(message.kind().key())),
-        ("from", Json::text(setup.name(packet.from))),
-        ("to", Json::text(setup.name(packet.to))),
-        ("number", ballot_json(setup, message.ballot().unwrap_or(Ballot::UNNUMBERED))),
-        ("proposal", option_json(message.proposal().map(|proposal| proposal_json(setup, proposal)))),
-        ("promised", option_json(message.promised().map(|ballot| ballot_json(setup, ballot)))),
-        ("copy_of", option_json(packet.copy_of.map(|id| id.0.into()))),
-        ("held", Json::Bool(packet.is_held)),
-    ]);
+    let mut json = json!({
+        "id": packet.id.0,
+        "kind": message.kind().key(),
+        "from": setup.name(packet.from),
+        "to": setup.name(packet.to),
+        "number": ballot_json(setup, message.ballot().unwrap_or(Ballot::UNNUMBERED)),
+        "proposal": option_json(message.proposal().map(|proposal| proposal_json(setup, proposal))),
+        "promised": option_json(message.promised().map(|ballot| ballot_json(setup, ballot))),
+        "copy_of": option_json(packet.copy_of.map(|id| id.0.into())),
+        "held": packet.is_held,
+    });
     match message.content() {
-        Content::Found(value) => {
-            json.with("found", option_json(value.map(|value| Json::text(value.as_str()))))
-        }
-        Content::Answer(is_yes) => json.with("answer", Json::Bool(is_yes)),
-        Content::State(state) => json.with("state", Json::text(state.key())),
+        Content::Found(value) => json["found"] = option_json(value.map(|value| json!(value.as_str()))),
+        Content::Answer(is_yes) => json["answer"] = json!(is_yes),
+        Content::State(state) => json["state"] = json!(state.key()),
         Content::Entry(index, value) => {
-            json.with("index", index.into()).with("value", Json::text(value.as_str()))
+            json["index"] = json!(index);
+            json["value"] = json!(value.as_str());
         }
-        _ => json,
+        _ => {}
     }
+    json
 }
 
 /// Writes a proposal number.
 pub(super) fn ballot_json(setup: &Setup, ballot: Ballot) -> Json {
-    Json::object([("round", ballot.round.into()), ("proposer", Json::text(setup.name(ballot.proposer)))])
+    json!({ "round": ballot.round, "proposer": setup.name(ballot.proposer) })
 }
 
 /// Writes a proposal.
 pub(super) fn proposal_json(setup: &Setup, proposal: &Proposal) -> Json {
-    let value = Json::text(proposal.value.as_str());
-    Json::object([("number", ballot_json(setup, proposal.ballot)), ("value", value)])
+    let value = json!(proposal.value.as_str());
+    json!({ "number": ballot_json(setup, proposal.ballot), "value": value })
 }
 
 /// Writes what may be missing, as Quint does: a variant `Some` or `None`.
 pub(super) fn option_json(value: Option<Json>) -> Json {
     let (tag, value) = match value {
         Some(value) => ("Some", value),
-        None => ("None", Json::object([("#tup", Json::List(Vec::new()))])),
+        None => ("None", json!({ "#tup": [] })),
     };
-    Json::object([("tag", Json::text(tag)), ("value", value)])
+    json!({ "tag": tag, "value": value })
 }

@@ -1,12 +1,13 @@
 //! Clusters, schedules and events in the words of files.
 
 use super::NAME_MAX;
-use super::json::Json;
+use super::json::{as_list, as_number};
 use super::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, named, word_of};
 use crate::protocol::synod::{Config, Layout, ProposerConfig, Switch, Switches};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::sim::{Event, Latency, MsgId, RandomSchedule, Schedule};
 use crate::text::Terms;
+use serde_json::{Value as Json, json};
 
 /// A member of an object is missing, or can't be what it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,10 +25,9 @@ impl BadMember {
     /// The member of this object can't be what it is.
     pub(super) fn of(object: &Json, key: &'static str) -> Self {
         let told = |value: &Json| match value {
-            Json::Text(text) => text.chars().take(FOUND_MAX).collect(),
-            Json::List(_) => "[…]".to_owned(),
+            Json::String(text) => text.chars().take(FOUND_MAX).collect(),
+            Json::Array(_) => "[…]".to_owned(),
             Json::Object(_) => "{…}".to_owned(),
-            Json::Other => "−".to_owned(),
             _ => value.to_string(),
         };
         BadMember { key, found: object.get(key).map(told) }
@@ -61,52 +61,52 @@ fn choice<T: Copy, const N: usize>(
     key: &'static str,
     table: &Table<T, N>,
 ) -> Result<T, BadMember> {
-    let chosen = optional(object, key, |value| named(table, value.as_text()?))?;
+    let chosen = optional(object, key, |value| named(table, value.as_str()?))?;
     Ok(chosen.unwrap_or(table[0].1))
 }
 
 /// A text of 1 to so many characters.
 pub(super) fn short_text(value: &Json, length_max: usize) -> Option<String> {
-    let text = value.as_text()?;
+    let text = value.as_str()?;
     (1..=length_max).contains(&text.chars().take(length_max + 1).count()).then(|| text.to_owned())
 }
 
 /// Writes a cluster: every option is named.
 pub(super) fn cluster_json(setup: &Setup) -> Json {
     let Some(config) = setup.apart() else {
-        let words = setup.cluster().settings().into_iter().map(|(key, value)| (key, Json::text(value)));
-        return words.fold(Json::object([("protocol", Json::text(setup.key()))]), |json, (key, value)| {
-            json.with(key, value)
-        });
+        return [("protocol", setup.key().to_owned())]
+            .into_iter()
+            .chain(setup.cluster().settings())
+            .collect();
     };
-    let proposer = |proposer: &ProposerConfig| {
-        let wants = proposer.wants.as_ref().map_or(Json::Null, |value| Json::text(value.as_str()));
-        let name = Json::text(&*proposer.name);
-        Json::object([("name", name), ("wants", wants), ("first", proposer.first.into())])
+    let proposer = |ProposerConfig { name, wants, first }: &ProposerConfig| {
+        let wants = wants.as_ref().map(Value::as_str);
+        json!({ "name": name, "wants": wants, "first": first })
     };
-    let names = |names: &[String]| Json::list(names.iter().map(Json::text));
-    let quorum = |quorum: Option<u32>| quorum.map_or(Json::Null, Json::from);
-    let json = Json::object([
-        ("protocol", Json::text(setup.key())),
-        ("proposers", Json::list(config.proposers.iter().map(proposer))),
-        ("acceptors", names(&config.acceptors)),
-        ("learners", names(&config.learners)),
-        ("numbers", Json::text(word_of(&NUMBERS, &config.numbering).1)),
-        ("rejections", Json::text(word_of(&REJECTIONS, &config.rejections).1)),
-        ("learning", Json::text(word_of(&LEARNING, &config.learning).1)),
-        ("adoption", Json::text(word_of(&ADOPTION, &config.adoption).1)),
-        ("promise_quorum", quorum(config.promise_quorum)),
-        ("accept_quorum", quorum(config.accept_quorum)),
-        ("eager", Json::Bool(config.eager)),
-    ]);
+    let proposers: Json = config.proposers.iter().map(proposer).collect();
+    let mut json = json!({
+        "protocol": setup.key(),
+        "proposers": proposers,
+        "acceptors": config.acceptors,
+        "learners": config.learners,
+        "numbers": word_of(&NUMBERS, &config.numbering).1,
+        "rejections": word_of(&REJECTIONS, &config.rejections).1,
+        "learning": word_of(&LEARNING, &config.learning).1,
+        "adoption": word_of(&ADOPTION, &config.adoption).1,
+        "promise_quorum": config.promise_quorum,
+        "accept_quorum": config.accept_quorum,
+        "eager": config.eager,
+    });
     // The rules of Paxos go without saying, so that older versions read what they know.
-    let word = |switch: Switch| Json::text(config.switches.word(switch));
-    config.switches.off().fold(json, |json, switch| json.with(switch.key(), word(switch)))
+    for switch in config.switches.off() {
+        json[switch.key()] = json!(config.switches.word(switch));
+    }
+    json
 }
 
 /// Reads a cluster. Whether it can be built is for [`crate::protocol::Cluster::validate`] to say.
 pub(super) fn read_cluster(json: &Json) -> Result<Setup, BadMember> {
-    match json.get("protocol").and_then(Json::as_text) {
+    match json.get("protocol").and_then(Json::as_str) {
         Some("synod") => read_synod(json).map(Setup::Synod),
         key => {
             let setup = key.and_then(Setup::usual).ok_or_else(|| BadMember::of(json, "protocol"))?;
@@ -120,7 +120,7 @@ fn read_settings(json: &Json, mut setup: Setup) -> Result<Setup, BadMember> {
     let mut usual = setup.cluster().settings();
     usual.extend(setup.cluster().rules());
     for (key, usual) in usual {
-        let words = optional(json, key, Json::as_text)?.unwrap_or(&usual);
+        let words = optional(json, key, Json::as_str)?.unwrap_or(&usual);
         setup.cluster_mut().set(key, words).map_err(|_| BadMember::of(json, key))?;
     }
     Ok(setup)
@@ -128,18 +128,18 @@ fn read_settings(json: &Json, mut setup: Setup) -> Result<Setup, BadMember> {
 
 fn read_synod(json: &Json) -> Result<Config, BadMember> {
     let name = |value: &Json| short_text(value, NAME_MAX);
-    let names = |value: &Json| value.as_list()?.iter().map(name).collect::<Option<Vec<_>>>();
-    let proposers = member(json, "proposers", Json::as_list)?.iter().map(|proposer| {
+    let names = |value: &Json| value.as_array()?.iter().map(name).collect::<Option<Vec<_>>>();
+    let proposers = member(json, "proposers", as_list)?.iter().map(|proposer| {
         let wants = optional(proposer, "wants", |value| short_text(value, Value::LENGTH_MAX))?;
         Ok(ProposerConfig {
             name: member(proposer, "name", name)?,
             wants: wants.map(|text| Value::new(&text)),
-            first: member(proposer, "first", Json::as_number)?,
+            first: member(proposer, "first", as_number)?,
         })
     });
     let mut switches = Switches::default();
     for switch in Switch::ALL {
-        let word = |value: &Json| switches.turn(switch, value.as_text()?).ok();
+        let word = |value: &Json| switches.turn(switch, value.as_str()?).ok();
         optional(json, switch.key(), word)?;
     }
     Ok(Config {
@@ -151,8 +151,8 @@ fn read_synod(json: &Json) -> Result<Config, BadMember> {
         rejections: choice(json, "rejections", &REJECTIONS)?,
         learning: choice(json, "learning", &LEARNING)?,
         adoption: choice(json, "adoption", &ADOPTION)?,
-        promise_quorum: optional(json, "promise_quorum", Json::as_number)?,
-        accept_quorum: optional(json, "accept_quorum", Json::as_number)?,
+        promise_quorum: optional(json, "promise_quorum", as_number)?,
+        accept_quorum: optional(json, "accept_quorum", as_number)?,
         switches,
         eager: optional(json, "eager", Json::as_bool)?.unwrap_or(false),
     })
@@ -160,7 +160,7 @@ fn read_synod(json: &Json) -> Result<Config, BadMember> {
 
 /// Writes whose words are used.
 pub(super) fn terms_json(terms: Terms) -> Json {
-    Json::text(word_of(&TERMS, &terms).1)
+    json!(word_of(&TERMS, &terms).1)
 }
 
 /// Reads whose words are used, from the member of that name.
@@ -170,18 +170,17 @@ pub(super) fn read_terms(json: &Json) -> Result<Terms, BadMember> {
 
 /// Writes a schedule.
 pub(super) fn schedule_json(schedule: &Schedule) -> Json {
-    let play = |word: &str| Json::object([("play", Json::text(word))]);
+    let play = |word: &str| json!({ "play": word });
     match schedule {
         Schedule::InOrder => play("in-order"),
         Schedule::Duel => play("duel"),
         Schedule::Synchronous => play("synchronous"),
         Schedule::RoundRobin => play("round-robin"),
         Schedule::Random(random) => {
-            let latency = Json::text(random.latency.key());
-            let mut json = play("random").with("seed", Json::Number(random.seed)).with("latency", latency);
+            let mut json = json!({ "play": "random", "seed": random.seed, "latency": random.latency.key() });
             let mut random = random.clone();
             for (key, rate) in rates(&mut random) {
-                json = json.with(key, (*rate).into());
+                json[key] = json!(rate);
             }
             json
         }
@@ -207,20 +206,20 @@ fn rates(random: &mut RandomSchedule) -> [(&'static str, &mut u32); 11] {
 
 /// Reads a schedule. What is left out of a seeded one is as in calm play.
 pub(super) fn read_schedule(json: &Json) -> Result<Schedule, BadMember> {
-    match json.get("play").and_then(Json::as_text) {
+    match json.get("play").and_then(Json::as_str) {
         Some("in-order") => Ok(Schedule::InOrder),
         Some("duel") => Ok(Schedule::Duel),
         Some("synchronous") => Ok(Schedule::Synchronous),
         Some("round-robin") => Ok(Schedule::RoundRobin),
         Some("random") => {
-            let mut random = RandomSchedule::calm(member(json, "seed", Json::as_number)?);
+            let mut random = RandomSchedule::calm(member(json, "seed", as_number)?);
             let latency = |value: &Json| {
-                let key = value.as_text()?;
+                let key = value.as_str()?;
                 Latency::ALL.into_iter().find(|latency| latency.key() == key)
             };
             random.latency = optional(json, "latency", latency)?.unwrap_or(random.latency);
             for (key, rate) in rates(&mut random) {
-                *rate = optional(json, key, Json::as_number)?.unwrap_or(*rate);
+                *rate = optional(json, key, as_number)?.unwrap_or(*rate);
             }
             Ok(Schedule::Random(random))
         }
@@ -228,35 +227,34 @@ pub(super) fn read_schedule(json: &Json) -> Result<Schedule, BadMember> {
     }
 }
 
-/// Writes an event into an object: its kind, and what it is about.
-pub(super) fn write_event(json: Json, setup: &Setup, event: &Event) -> Json {
-    let node = |id: NodeId| Json::text(setup.name(id));
-    let json = json.with("event", Json::text(event_key(event)));
-    match event {
-        Event::Request(id, value) => json.with("node", node(*id)).with("value", Json::text(value.as_str())),
-        Event::Act(id, Act::Prepare { round }) => {
-            json.with("node", node(*id)).with("number", (*round).into())
-        }
+/// Adds an event's kind and arguments to an object.
+pub(super) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json {
+    let node = |id: NodeId| json!(setup.name(id));
+    json["event"] = json!(event_key(event));
+    if let Some(id) = event.node() {
+        json["node"] = node(id);
+    }
+    let (key, value) = match event {
+        Event::Request(_, value) => ("value", json!(value.as_str())),
+        Event::Act(_, Act::Prepare { round }) => ("number", json!(round)),
         Event::Act(
-            id,
+            _,
             Act::Propose { place } | Act::Resend { place } | Act::Execute { place } | Act::Reply { place },
-        ) => json.with("node", node(*id)).with("place", (*place).into()),
-        Event::Act(id, _) | Event::Crash(id) | Event::Restart(id) => json.with("node", node(*id)),
-        Event::Fire(id, timer) => json.with("node", node(*id)).with("timer", Json::text(timer.key())),
+        ) => ("place", json!(place)),
+        Event::Fire(_, timer) => ("timer", json!(timer.key())),
         Event::Deliver(id)
         | Event::Drop(id)
         | Event::Duplicate(id)
         | Event::Hold(id)
-        | Event::Release(id) => json.with("message", id.0.into()),
-        Event::Cut(link) | Event::Mend(link) => {
-            json.with("link", Json::list([node(link.low), node(link.high)]))
-        }
+        | Event::Release(id) => ("message", json!(id.0)),
+        Event::Cut(link) | Event::Mend(link) => ("link", json!([node(link.low), node(link.high)])),
         Event::Partition(groups) => {
-            let group = |group: &NodeSet| Json::list(group.iter().map(node));
-            json.with("groups", Json::list(groups.iter().map(group)))
+            ("groups", groups.iter().map(|group| group.iter().map(node).collect::<Json>()).collect())
         }
-        Event::Heal => json,
-    }
+        Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal => return json,
+    };
+    json[key] = value;
+    json
 }
 
 /// The word for a kind of event.
@@ -292,22 +290,22 @@ pub(super) fn event_key(event: &Event) -> &'static str {
 
 /// Reads an event. Whether it can happen is for the world to say.
 pub(super) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
-    let named = |value: &Json| setup.node_named(value.as_text()?);
+    let named = |value: &Json| setup.node_named(value.as_str()?);
     let node = || member(json, "node", named);
-    let message = || member(json, "message", Json::as_number).map(MsgId);
-    let place = || member(json, "place", Json::as_number);
+    let message = || member(json, "message", as_number).map(MsgId);
+    let place = || member(json, "place", as_number);
     let link = || {
-        member(json, "link", |value| match value.as_list()? {
+        member(json, "link", |value| match as_list(value)? {
             [a, b] => Some(Link::new(named(a)?, named(b)?)),
             _ => None,
         })
     };
-    Ok(match json.get("event").and_then(Json::as_text).unwrap_or_default() {
+    Ok(match json.get("event").and_then(Json::as_str).unwrap_or_default() {
         "request" => {
             let value = member(json, "value", |value| short_text(value, Value::LENGTH_MAX))?;
             Event::Request(node()?, Value::new(&value))
         }
-        "prepare" => Event::Act(node()?, Act::Prepare { round: member(json, "number", Json::as_number)? }),
+        "prepare" => Event::Act(node()?, Act::Prepare { round: member(json, "number", as_number)? }),
         "send-accept" => Event::Act(node()?, Act::SendAccept),
         "send-success" => Event::Act(node()?, Act::SendSuccess),
         "send-check" => Event::Act(node()?, Act::SendCheck),
@@ -325,7 +323,7 @@ pub(super) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
         "hold" => Event::Hold(message()?),
         "release" => Event::Release(message()?),
         "fire" => {
-            let timer = |value: &Json| value.as_text().and_then(Timer::named);
+            let timer = |value: &Json| value.as_str().and_then(Timer::named);
             Event::Fire(node()?, member(json, "timer", timer)?)
         }
         "crash" => Event::Crash(node()?),
@@ -333,8 +331,8 @@ pub(super) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
         "cut" => Event::Cut(link()?),
         "mend" => Event::Mend(link()?),
         "partition" => {
-            let group = |group: &Json| group.as_list()?.iter().map(named).collect::<Option<NodeSet>>();
-            let groups = |value: &Json| value.as_list()?.iter().map(group).collect();
+            let group = |group: &Json| group.as_array()?.iter().map(named).collect::<Option<NodeSet>>();
+            let groups = |value: &Json| value.as_array()?.iter().map(group).collect();
             Event::Partition(member(json, "groups", groups)?)
         }
         "heal" => Event::Heal,

@@ -1,6 +1,6 @@
 //! What was proposed under which number: whether one number has two values, and whether what is proposed is safe.
 
-use crate::protocol::{NodeId, NodeSet, Proposal, Role, Setup, sort_by};
+use crate::protocol::{NodeId, NodeSet, Proposal, Role, Setup};
 
 /// The first breaches of what must hold of every proposal, and all proposals, as far as they are not kept elsewhere.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,7 +72,7 @@ fn unsafe_for<'a>(
 ) -> Option<&'a Proposal> {
     let compare = |a: &Proposal, b: &Proposal| setup.numbering().compare(a.ballot, b.ballot);
     let mut below: Vec<_> = votes.iter().filter(|(accepted, _)| compare(accepted, issued).is_lt()).collect();
-    sort_by(&mut below, |(a, _), (b, _)| compare(b, a));
+    below.sort_by(|(a, _), (b, _)| compare(b, a));
     let (other, _) = below.iter().find(|(accepted, _)| accepted.value != issued.value)?;
     let asked = voters(setup, issued);
     let need = (asked.len() + 1).saturating_sub(setup.quorums()?.accept);

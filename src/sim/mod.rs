@@ -4,7 +4,6 @@
 
 mod branches;
 mod causality;
-mod chacha;
 mod compare;
 mod costs;
 mod duel;

@@ -1,9 +1,10 @@
 //! Random play from a seed: the same seed from the same world gives the same run, on every machine.
 
-use super::chacha::ChaCha8;
 use super::schedule::spontaneous;
 use super::{Event, MsgId, Packet, World};
 use crate::protocol::{Link, NodeId};
+use rand_chacha::ChaCha8Rng;
+use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::rc::Rc;
 
 /// How long messages are in flight, between the shortest and the longest time of a [`RandomSchedule`].
@@ -227,7 +228,7 @@ impl<'a> Free<'a> {
 }
 
 /// The chance of one step: a stream of its own for every step, so that it does not matter how a world was reached.
-struct Chance(ChaCha8);
+struct Chance(ChaCha8Rng);
 
 impl Chance {
     fn new(seed: u64, step: u32) -> Self {
@@ -240,9 +241,12 @@ impl Chance {
     }
 
     fn stream(seed: u64, purpose: u8, number: u32) -> Self {
-        let [low, high] = [seed & u64::from(u32::MAX), seed >> 32]
-            .map(|half| u32::try_from(half).expect("half of the bits"));
-        Chance(ChaCha8::new([[low, high, u32::from(purpose), 0], [0; 4]], number))
+        let mut key = [0; 32];
+        key[..8].copy_from_slice(&seed.to_le_bytes());
+        key[8] = purpose;
+        let mut generator = ChaCha8Rng::from_seed(key);
+        generator.set_stream(number.into());
+        Chance(generator)
     }
 
     /// A number from 0 to `most`.

@@ -10,7 +10,6 @@ use super::{Costs, Event, Ledger, MsgId, NotEnabled};
 use crate::protocol::Set;
 use crate::protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Setup, Timer, TimerChange,
-    sort_by,
 };
 use std::rc::Rc;
 
@@ -146,7 +145,7 @@ impl World {
     pub fn timers_of(&self, node: NodeId) -> Vec<Timer> {
         let mut timers: Vec<Timer> =
             self.timers.iter().filter(|pending| pending.node == node).map(|pending| pending.timer).collect();
-        sort_by(&mut timers, Ord::cmp);
+        timers.sort_unstable();
         timers
     }
 

@@ -1,9 +1,9 @@
 //! The glossary: what each deck calls a notion, what that means, and where a text mentions it. Its one source is
 //! `static/text/<language>/glossary.ftl`.
 
-use super::catalogue::{has, own_word, plain, say};
+use super::catalogue::{has, own_word, say};
 use super::language::{in_english, spoken};
-use crate::protocol::{is_letter_or_digit, sort_by};
+use crate::protocol::is_letter_or_digit;
 use std::cell::{Cell, RefCell};
 
 /// A notion that has a name.
@@ -55,14 +55,14 @@ impl Glossary {
     /// That of the language that is spoken.
     fn read() -> Self {
         let (mut terms, mut forms) = (Vec::new(), Vec::new());
-        let words = |key: &str| plain(key).unwrap_or_default();
+        let words = |key: &str| -> &'static str { say(key, &[]).leak() };
         for (index, key) in (0..).zip(words("glossary-terms").split(' ')) {
             let term = Term { key, index };
             terms.push(term);
             forms.extend(words(&["forms-", key].concat()).split(", ").map(|form| (form, term)));
         }
         // The longest first, since some begin with others.
-        sort_by(&mut forms, |(one, _), (other, _)| other.len().cmp(&one.len()));
+        forms.sort_by_key(|(form, _)| std::cmp::Reverse(form.len()));
         Glossary { terms, forms }
     }
 }

@@ -1,120 +1,86 @@
-//! The languages of the page. English is in it; every other is a text beside it (`build/language.rs` writes it), fetched when
-//! somebody chooses it. What is said is said in one language at a time, so that no caller has to name it.
+//! The embedded languages. Each thread has one current language, so callers of [`say`] never name it.
 
 use super::catalogue::{Catalogue, say};
-use super::marks::ENTRY;
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell};
 
-/// A language that the page can speak.
+/// A language of the interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Language {
-    /// Its tag in addresses and in HTML: `de`.
+    /// Its tag in URLs and HTML, such as `de`.
     pub tag: &'static str,
-    /// Its name in itself.
+    /// Its native name.
     pub name: &'static str,
-    /// By what its text is known that belongs to this build; empty for English.
+    /// Always empty.
+    #[deprecated(note = "languages are embedded")]
     pub fingerprint: &'static str,
 }
 
-/// The tag of the language that the page carries.
+/// The tag of the default language.
 pub const ENGLISH: &str = "en";
 
-/// The texts of all other languages, for the command line and for tests.
-#[cfg(not(target_family = "wasm"))]
-pub const LANGUAGE_TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
-
-/// A language whose text is here.
-pub(super) struct Known {
-    tag: &'static str,
-    text: &'static str,
-    catalogue: Catalogue,
+/// A folder of `static/text/`, as the build script embeds it.
+pub(crate) struct Source {
+    pub tag: &'static str,
+    name: &'static str,
+    /// Fluent source text.
+    pub messages: &'static str,
+    /// See [`words_of`]. Sorted by key.
+    phrases: &'static [(&'static str, &'static str)],
 }
+
+/// All languages, English first.
+pub(crate) static SOURCES: &[Source] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
 thread_local! {
-    /// What was fetched, once in a visit and for all of it.
-    static KNOWN: RefCell<Vec<&'static Known>> = const { RefCell::new(Vec::new()) };
-    /// What is spoken; nothing is English.
-    static SPOKEN: Cell<Option<&'static Known>> = const { Cell::new(None) };
+    /// One catalogue for each of [`SOURCES`], parsed on first use.
+    static CATALOGUES: Vec<OnceCell<Catalogue>> = SOURCES.iter().map(|_| OnceCell::new()).collect();
+    /// The position of the current language in [`SOURCES`].
+    static CURRENT: Cell<usize> = const { Cell::new(0) };
 }
 
-/// The languages that the page can speak.
+/// The languages of the interface, English first.
+#[expect(deprecated, reason = "the field must be initialized")]
 pub fn languages() -> impl Iterator<Item = Language> {
-    include_str!(concat!(env!("OUT_DIR"), "/languages.txt")).lines().map(|line| {
-        let mut columns = line.split('\t');
-        let mut column = || columns.next().unwrap_or_default();
-        Language { tag: column(), name: column(), fingerprint: column() }
-    })
+    SOURCES.iter().map(|source| Language { tag: source.tag, name: source.name, fingerprint: "" })
 }
 
-/// Knows the language of this text from now on. False for a text of another build, of which nothing is kept.
-pub fn learn_language(all: &str) -> bool {
-    let Some((fingerprint, text)) = all.split_once(' ') else { return false };
-    let (head, _) = text.split_once(ENTRY).unwrap_or_default();
-    let Some((tag, _)) = head.split_once(' ') else { return false };
-    if languages().any(|language| language.tag == tag && language.fingerprint != fingerprint) {
-        return false;
-    }
-    if find(tag).is_none() {
-        let all: &str = String::leak(all.to_owned());
-        let (head, entries) = all[fingerprint.len() + 1..].split_once(ENTRY).unwrap_or_default();
-        let (tag, plurals) = head.split_once(' ').unwrap_or_default();
-        let known = Known { tag, text: all, catalogue: Catalogue::new(entries, plurals) };
-        let known: &'static Known = Box::leak(Box::new(known));
-        KNOWN.with_borrow_mut(|all| all.push(known));
-    }
-    true
-}
-
-/// Speaks a language from now on. False where its text is not known: then nothing changes.
+/// Sets the current language. Returns false, and changes nothing, if the tag is unknown.
 pub fn speak(tag: &str) -> bool {
-    #[cfg(not(target_family = "wasm"))]
-    LANGUAGE_TEXTS.iter().filter(|(of, _)| *of == tag).for_each(|(_, text)| {
-        learn_language(text);
-    });
-    let known = find(tag);
-    if known.is_some() || tag == ENGLISH {
-        SPOKEN.set(known);
-    }
-    known.is_some() || tag == ENGLISH
+    SOURCES.iter().position(|source| source.tag == tag).inspect(|&found| CURRENT.set(found)).is_some()
 }
 
-fn find(tag: &str) -> Option<&'static Known> {
-    KNOWN.with_borrow(|known| known.iter().copied().find(|known| known.tag == tag))
-}
-
-/// The tag of the language that is spoken.
+/// The tag of the current language.
 pub fn spoken() -> &'static str {
-    SPOKEN.get().map_or(ENGLISH, |known| known.tag)
+    SOURCES[CURRENT.get()].tag
 }
 
-/// The direction in which the language that is spoken is written, as HTML has it.
+/// The writing direction of the current language: `ltr` or `rtl`.
 pub fn direction() -> String {
     say("language-direction", &[])
 }
 
-/// Does something with English words, whatever is spoken: lessons' files and typed conditions have the same words in every
-/// language, so that they can be read everywhere.
+/// Runs `act` in English. Lesson scripts and typed conditions use the same keywords in every language.
 pub fn in_english<T>(act: impl FnOnce() -> T) -> T {
-    let spoken = SPOKEN.replace(None);
+    let current = CURRENT.replace(0);
     let done = act();
-    SPOKEN.set(spoken);
+    CURRENT.set(current);
     done
 }
 
-/// What somebody else has to learn to speak as we do; nothing for English.
-pub fn text_spoken() -> &'static str {
-    SPOKEN.get().map_or("", |known| known.text)
+/// Looks something up in the current language, then in English.
+pub(super) fn with_catalogues<T>(find: impl Fn(&Catalogue) -> Option<T>) -> Option<T> {
+    CATALOGUES.with(|catalogues| {
+        [CURRENT.get(), 0].into_iter().find_map(|at| {
+            find(catalogues[at].get_or_init(|| Catalogue::new(SOURCES[at].tag, SOURCES[at].messages)))
+        })
+    })
 }
 
-/// The sentences of the language that is spoken; nothing for English.
-pub(super) fn catalogue() -> Option<&'static Catalogue> {
-    SPOKEN.get().map(|known| &known.catalogue)
-}
-
-/// What the language that is spoken says of a lesson, a start, a chapter or a line of pseudo-code: the first two have their title,
-/// their one line and the tag of their text's language, with tabs between them.
+/// Translates a chapter title or a line of pseudo-code. For a lesson's slug, returns its title, its summary and the
+/// language of its text, separated by tabs.
 pub fn words_of(name: &str) -> Option<&'static str> {
-    catalogue()?.pattern(&["@", name].concat())
+    let phrases = SOURCES[CURRENT.get()].phrases;
+    phrases.binary_search_by_key(&name, |(key, _)| key).ok().map(|at| phrases[at].1)
 }
 
 /// A count with its digits in groups, as the language writes it. (What numbers a place, such as a step, is written without.)

@@ -1,21 +1,17 @@
 //! What the tools do.
 
-use super::{Errand, Job, Picture, Reply, Writing, heed_speech, parse_request, read_run, write_reply};
+use super::{
+    Errand, Job, Picture, Reply, Writing, drafts, heed_speech, parse_request, read_run, write_reply,
+};
 use crate::check::spec::Constants;
-use crate::lesson::{self, LessonError, record};
+use crate::lesson;
 use crate::picture::{Subject, export};
 use crate::scene::Lanes;
 use crate::share::{
-    LinkError, OWN, OWN_LINK, Qr, Run, RunError, pack_own_lesson, parse_own_link, parse_packed, write_events,
-    write_file, write_itf, write_own_link, write_packed, write_shiviz,
+    LinkError, OWN, Qr, Run, RunError, parse_packed, write_events, write_file, write_itf, write_packed,
+    write_shiviz,
 };
 use crate::text::say;
-
-/// In how many lines mistakes are passed over before nothing of a lesson is shown.
-const MISTAKES_MAX: usize = 100;
-
-/// A lesson of nothing.
-const BLANK: &str = "---\ntitle: …\nsummary: …\nproposers: A wants foo\nacceptors: A1 A2 A3\n---\n\n## …\n";
 
 /// What comes of a request at once.
 pub enum Begun {
@@ -27,7 +23,6 @@ pub enum Begun {
 
 /// Begins to do what is requested.
 pub fn begin(request: &str) -> Begun {
-    crate::text::know_all();
     if heed_speech(request) {
         return Begun::Answered(None);
     }
@@ -42,7 +37,6 @@ pub fn begin(request: &str) -> Begun {
 
 /// Answers a request that takes no time. One that can't be understood has no number to answer to, or comes from another build.
 pub fn answer(request: &str) -> Option<String> {
-    crate::text::know_all();
     let (id, errand) = parse_request(request)?;
     let done = errand.ok_or_else(|| say("problem-tools-other", &[])).and_then(|errand| perform(&errand));
     Some(match done {
@@ -67,11 +61,14 @@ fn perform(errand: &Errand<'_>) -> Result<String, String> {
             })
         }
         Errand::Draw(picture) => draw(picture),
-        Errand::Record(title, run) => recorded(title, run),
+        Errand::Record(title, run) => {
+            let run = unpack(run)?;
+            drafts::record(title, &run.history().map_err(RunError::words)?, run.terms)
+        }
         Errand::Lesson(source) => played(source),
-        Errand::Sound(source) => sound(source),
-        Errand::OwnLink(source) => write_own_link(source).ok_or_else(|| say("own-too-long", &[])),
-        Errand::OwnSource(code) => parse_own_link(code).ok_or_else(|| say("own-bad-link", &[])),
+        Errand::Sound(source) => played(&drafts::without_errors(source)),
+        Errand::OwnLink(source) => drafts::link(source),
+        Errand::OwnSource(code) => drafts::source(code),
         // It takes a while: `begin` begins it.
         Errand::Check(_) => Err(say("problem-tools-other", &[])),
         Errand::Open(text) => match read_run(text) {
@@ -81,46 +78,13 @@ fn perform(errand: &Errand<'_>) -> Result<String, String> {
     }
 }
 
-fn recorded(title: &str, run: &str) -> Result<String, String> {
-    let run = unpack(run)?;
-    let history = run.history().map_err(RunError::words)?;
-    let step = |step| say("record-ambiguous", &[("step", u32::try_from(step).unwrap_or(u32::MAX).into())]);
-    record(title, &history, run.terms).map_err(step)
-}
-
-/// A lesson, packed, below what stands for its file in addresses; or its first mistake, as `line:column: words`.
+/// The lesson's code in links, then the packed lesson on a new line.
+#[expect(deprecated, reason = "the released reply is a packed lesson")]
 fn played(source: &str) -> Result<String, String> {
-    // Nobody counts lines in a field: the one that is meant is quoted.
-    read(source).map_err(|error| {
-        let line = source.lines().nth(error.line.saturating_sub(1)).unwrap_or_default().trim();
-        if line.is_empty() { error.to_string() } else { format!("{error}\n» {line}") }
-    })
-}
-
-/// What there is of a lesson without the lines that have mistakes, so that there is something to look at while they are mended; a
-/// blank one if that is not enough.
-fn sound(source: &str) -> Result<String, String> {
-    let mut lines: Vec<&str> = source.lines().collect();
-    for _ in 0..MISTAKES_MAX {
-        match read(&lines.join("\n")) {
-            Ok(lesson) => return Ok(lesson),
-            // Without one of its dashes the head would be something else.
-            Err(LessonError { line, .. })
-                if lines.get(line.wrapping_sub(1)).is_some_and(|line| *line != "---") =>
-            {
-                lines.remove(line - 1);
-            }
-            Err(_) => break,
-        }
-    }
-    played(BLANK)
-}
-
-fn read(source: &str) -> Result<String, LessonError> {
-    let lesson = lesson::parse(OWN, source)?;
-    let run = lesson::run(&lesson)?;
-    let link = write_own_link(source).unwrap_or_default();
-    Ok([link.trim_start_matches(OWN_LINK), "\n", &pack_own_lesson(&lesson, &run)].concat())
+    let describe = |error| drafts::describe(&error, source);
+    let lesson = lesson::parse(OWN, source).map_err(describe)?;
+    let run = lesson::run(&lesson).map_err(describe)?;
+    Ok(format!("{}\n{}", drafts::code(source), crate::share::pack_own_lesson(&lesson, &run)))
 }
 
 fn unpack(run: &str) -> Result<Run, String> {

@@ -1,13 +1,8 @@
 //! What a search reports: how far it has come, and how it ended.
-//!
-//! | line | |
-//! |---|---|
-//! | 1 | `searching`, `complete`, `stopped depth`, `stopped memory`, or `found` and the goal |
-//! | 2 | worlds found, worlds come to, depth, worlds still to look at, bytes, milliseconds |
-//! | 3 | where something is found: the packed run that leads to it, from the start of the run that was given |
 
+use super::frame;
 use crate::check::{Goal, Limit, Outcome, Progress};
-use std::fmt::Write as _;
+use serde::{Deserialize, Serialize};
 
 /// What a search reports.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,40 +42,33 @@ impl SearchState {
     }
 }
 
-/// Writes a report.
-pub fn write_report(report: &Report<'_>) -> String {
-    let mut text = match &report.state {
-        SearchState::Searching => "searching".to_owned(),
-        SearchState::Complete => "complete".to_owned(),
-        SearchState::Stopped(Limit::Depth) => "stopped depth".to_owned(),
-        SearchState::Stopped(Limit::Memory) => "stopped memory".to_owned(),
-        SearchState::Found(goal) => format!("found {}", goal.write()),
-    };
-    let Progress { states, generated, depth, frontier, bytes } = report.progress;
-    // Writing to a string cannot fail.
-    let _ = write!(text, "\n{states} {generated} {depth} {frontier} {bytes} {}\n{}", report.ms, report.run);
-    text
+#[derive(Serialize, Deserialize)]
+enum WireState {
+    Searching,
+    Complete,
+    Stopped(Limit),
+    Found(String),
 }
 
-/// Reads a report.
+/// Encodes a report.
+pub fn write_report(report: &Report<'_>) -> String {
+    let state = match &report.state {
+        SearchState::Searching => WireState::Searching,
+        SearchState::Complete => WireState::Complete,
+        SearchState::Stopped(limit) => WireState::Stopped(*limit),
+        SearchState::Found(goal) => WireState::Found(goal.write()),
+    };
+    frame::write(&(state, report.progress, report.ms), &[report.run])
+}
+
+/// Decodes a report.
 pub fn parse_report(text: &str) -> Option<Report<'_>> {
-    let mut lines = text.splitn(3, '\n');
-    let state = match lines.next()? {
-        "searching" => SearchState::Searching,
-        "complete" => SearchState::Complete,
-        "stopped depth" => SearchState::Stopped(Limit::Depth),
-        "stopped memory" => SearchState::Stopped(Limit::Memory),
-        found => SearchState::Found(Goal::parse(found.strip_prefix("found ")?)?),
+    let ((state, progress, ms), texts) = frame::parse(text)?;
+    let state = match state {
+        WireState::Searching => SearchState::Searching,
+        WireState::Complete => SearchState::Complete,
+        WireState::Stopped(limit) => SearchState::Stopped(limit),
+        WireState::Found(goal) => SearchState::Found(Goal::parse(&goal)?),
     };
-    let mut numbers = lines.next()?.split(' ').map(|number| number.parse::<u64>().ok());
-    let mut number = || numbers.next().flatten();
-    let progress = Progress {
-        states: number()?,
-        generated: number()?,
-        depth: u32::try_from(number()?).ok()?,
-        frontier: number()?,
-        bytes: number()?,
-    };
-    let ms = u32::try_from(number()?).ok()?;
-    Some(Report { state, progress, ms, run: lines.next()? })
+    Some(Report { state, progress, ms, run: texts.first()? })
 }

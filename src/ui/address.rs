@@ -44,12 +44,10 @@ pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Di
     // The address that is to follow; empty for none.
     let next = use_mut_ref(String::new);
     let has_failed = state.problem.as_ref().is_some_and(Problem::is_about_address);
-    let is_ahead = has_failed || state.shelf.awaited().is_some() || state.rest.is_awaited();
-    use_work((state.address(), is_ahead), move |(shown, is_ahead): &(String, bool)| {
+    use_work((state.address(), has_failed), move |(shown, has_failed): &(String, bool)| {
         let is_new_page = last.replace(page.clone()) != page;
-        // An address whose lesson is on its way stays until that is there; one that led nowhere stays to be read and
-        // mended, until something else is shown.
-        let hash = if *is_ahead || is_new_page { String::new() } else { shown.clone() };
+        // An invalid address stays in the address bar, where it can be corrected.
+        let hash = if *has_failed || is_new_page { String::new() } else { shown.clone() };
         let (is_late, is_waiting) = (!hash.is_empty(), !next.replace(hash).is_empty());
         if is_new_page {
             follow(&known, shown, true);

@@ -2,7 +2,6 @@
 
 use super::address::{arrival, use_address};
 use super::banner::banner;
-use super::fetching::{fetching_note, use_fetching};
 use super::focus::{use_arrival, use_focus_rescue};
 use super::glossary::{glossary_page, term_note};
 use super::hall::hall_page;
@@ -27,7 +26,7 @@ use super::spacetime::spacetime_region;
 use super::stage::{StageProps, stage_region};
 use super::store::{Dispatch, Store};
 use super::table::table_region;
-use super::tools::use_tools;
+use super::tools::{busy_note, use_tools};
 use super::tour::tour_hint;
 use super::transport::transport;
 use super::words::{flag, leaf, phrase};
@@ -47,9 +46,6 @@ use yew::prelude::*;
 pub fn App() -> Html {
     let store = use_reducer(|| {
         let mut state = AppState::new(browser::load_progress());
-        if browser::lacks_rest(&say("rest-missing", &[])) {
-            state.lack_rest();
-        }
         state.author.kept = Rc::from(browser::load_drafts());
         if let Some(saved) = browser::load_runs() {
             state.take_up(&saved);
@@ -79,10 +75,8 @@ pub fn App() -> Html {
     use_remote(&store, &dispatch);
     use_paper(&dispatch);
     dress(&store.0);
-    let has_only_begun = use_fetching(&store.0, &dispatch);
     use_focus_rescue(&store.0);
-    let is_drawn = !has_only_begun && !store.0.lacks_rules();
-    use_arrival(is_drawn.then(|| place(&store.0)), store.0.tour().is_some());
+    use_arrival(Some(place(&store.0)), store.0.tour().is_some());
     let in_rush = use_rush(store.0.session().map(|session| session.history.cursor()));
     use_work(in_rush, |in_rush| browser::mark_page("data-rush", in_rush.then_some("true")));
     use_work(store.0.asked_to_search, |asked| {
@@ -104,14 +98,8 @@ pub fn App() -> Html {
     use_work(state.progress.lacks_letters, |lacks| {
         browser::mark_page("data-letters", lacks.then_some("off"));
     });
-    if has_only_begun && state.missing_language().is_some() {
-        return Html::default();
-    }
     let content = match &state.page {
-        Page::Home if has_only_begun => Html::default(),
-        _ if has_only_begun && state.rest.is_awaited() => Html::default(),
         Page::Home => home_page(&dispatch, state),
-        _ if state.lacks_rules() => Html::default(),
         Page::Ladder => ladder_page(),
         Page::Glossary(term) => glossary_page(term),
         Page::Lesson(LessonPage { session, .. }) | Page::Sandbox(Sandbox { session, .. }) => {
@@ -124,12 +112,10 @@ pub fn App() -> Html {
                 { banner(&dispatch, &trail(state), page_key(state), theme) }
             }
             { problem_bar(&dispatch, state.problem.as_ref()) }
-            { fetching_note(state) }
+            { busy_note(state) }
             { content }
             // It is there before anything is said: in a region that has just come, nobody hears a word.
-            if !has_only_begun {
-                { later("heard", state, |_, state| live_region(if state.lacks_rules() { Vec::new() } else { state.aloud() })) }
-            }
+            { later("heard", state, |_, state| live_region(state.aloud())) }
             { term_note() }
             { tour_hint(state) }
             { sheet_html(state) }

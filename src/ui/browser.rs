@@ -2,16 +2,15 @@
 //! them (storage in a private window) costs that feature, never the page.
 
 use super::storage::{load, save};
-use crate::app::{Later, Progress, Theme, merge_changed, merge_drafts, merge_progress};
+use crate::app::{Progress, Theme, merge_changed, merge_drafts, merge_progress};
 use crate::scene::{Rect, Size};
 use crate::share::is_same_place;
 use crate::text::{direction, spoken};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 use web_sys::{
-    Element, HtmlElement, MessageEvent, ResizeObserver, ResizeObserverEntry, Response, ScrollIntoViewOptions,
+    Element, HtmlElement, MessageEvent, ResizeObserver, ResizeObserverEntry, ScrollIntoViewOptions,
     ScrollLogicalPosition, Window,
 };
 
@@ -40,34 +39,6 @@ pub fn show_hash(hash: &str, is_new_page: bool) {
     } else {
         history.replace_state_with_url(&state, "", Some(hash))
     };
-}
-
-/// Fetches a text that lies beside the page; nothing if it can't be had.
-pub async fn fetch_text(address: &str) -> Option<String> {
-    let response: Response = JsFuture::from(window().fetch_with_str(address)).await.ok()?.dyn_into().ok()?;
-    if !response.ok() {
-        return None;
-    }
-    JsFuture::from(response.text().ok()?).await.ok()?.as_string()
-}
-
-/// The script's function that fetches a part of the program (`static/rest.js`). A page that was built whole has none.
-const REST: &str = "paxoscopeRest";
-
-/// Whether parts of the program have yet to be fetched. If one must be had at once and can't, these words ask what to do.
-pub fn lacks_rest(words: &str) -> bool {
-    let fetch = ability(&window(), REST);
-    fetch.is_some_and(|fetch| js_sys::Reflect::set(&fetch, &"words".into(), &words.into()).is_ok())
-}
-
-/// Fetches a part of the program, and says whether it is here.
-pub async fn fetch_part(part: Later) -> bool {
-    let number = JsValue::from(part as u32);
-    let promise = ability(&window(), REST).and_then(|fetch| fetch.call1(&JsValue::UNDEFINED, &number).ok());
-    match promise {
-        Some(promise) => JsFuture::from(js_sys::Promise::from(promise)).await.is_ok(),
-        None => true,
-    }
 }
 
 const PROGRESS_KEY: &str = "paxoscope.progress.1";

@@ -7,7 +7,7 @@ use super::words::{button, leaf, word};
 use crate::app::{Action, AppState, CheckAction, FindingView, goals, loopless, unsplit};
 use crate::check::{Bounds, EXPERIMENTS, Experiment, LOG_EXPERIMENTS};
 use crate::protocol::Setup;
-use crate::text::{Chapter, say};
+use crate::text::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -26,10 +26,7 @@ pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html
     html! {
         <section class="check" aria-labelledby="check-title">
             <h2 id="check-title" tabindex="-1">{ word("check-title") }</h2>
-            // All other words come with those of rules.
-            if state.rules.has(Chapter::Experiments) {
-                { search(dispatch, state, setup) }
-            }
+            { search(dispatch, state, setup) }
             <p class="actions">{ button("line small", word("check-close"), act(dispatch, CheckAction::Close)) }</p>
         </section>
     }

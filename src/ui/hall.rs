@@ -112,7 +112,14 @@ fn words(state: &AppState, report: &Report) -> Html {
 fn use_fit(facts: &(String, String, (Size, Size))) -> Html {
     use_work(facts.clone(), |_| {
         for words in browser::all(".hall-words") {
-            for style in ["", "--type:1", "--type:.9", "--type:.8", "--type:.8;height:auto"] {
+            for style in [
+                "",
+                "--type:1",
+                "--type:.9",
+                "--type:.8",
+                "--type:.8;height:auto",
+                "--type:.8;height:auto;max-height:70dvh",
+            ] {
                 let _ = words.set_attribute("style", style);
                 if words.scroll_height() <= words.client_height() {
                     break;

@@ -17,7 +17,7 @@ type Facts = (bool, Vec<MessageKind>, Terms);
 
 /// The help sheet.
 pub fn help_sheet(state: &AppState) -> Html {
-    let session = state.session().filter(|_| !state.lacks_rules());
+    let session = state.session();
     let kinds = session.map(|session| session.history.world().setup().cluster().kinds());
     let terms = session.map_or(Terms::Standard, |session| session.terms);
     let facts = (!state.progress.lacks_letters, kinds.unwrap_or_default(), terms);

@@ -69,7 +69,7 @@ fn use_later(sight: &Sight) -> Html {
         let state = Rc::clone(&sight.state);
         after_picture(move || before.set(state));
     });
-    use_work((moment(&state), state.time.tab, state.rules), |(_, tab, _)| {
+    use_work((moment(&state), state.time.tab), |(_, tab)| {
         rescue();
         reveal_step(*tab);
     });

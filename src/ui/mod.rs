@@ -9,10 +9,8 @@ mod beside;
 mod browser;
 mod check;
 mod cluster;
-mod desk;
 mod dialog;
 mod drawing;
-mod fetching;
 mod files;
 mod focus;
 mod glossary;
@@ -58,6 +56,7 @@ mod tour;
 mod transport;
 mod words;
 mod work;
+mod worker;
 
 /// Mounts the page.
 pub fn start() {

@@ -8,7 +8,7 @@ use super::store::Dispatch;
 use super::words::{flag, leaf, tongue};
 use crate::app::LessonPage;
 use crate::lesson::Item;
-use crate::scene::{self, Marks, Metrics, Size, Stretch, View, bounded};
+use crate::scene::{self, Marks, Metrics, Size, Stretch, View};
 use crate::sim::History;
 use crate::text::Met;
 use std::rc::Rc;
@@ -65,7 +65,7 @@ fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
     let each = count.div_ceil(count.div_ceil(STEPS_MAX));
     // Few steps have more room each.
     #[expect(clippy::cast_precision_loss, reason = "at most 29 columns")]
-    let column = bounded((WIDTH - 170.0) / (each + 1) as f32, 26.0, 72.0);
+    let column = ((WIDTH - 170.0) / (each + 1) as f32).clamp(26.0, 72.0);
     let drawn = |from: usize| {
         let stretch = Stretch { from, to: stop.events.min(from + each) };
         let diagram = scene::diagram(&run, page.course.lesson.terms, &page.session.lanes, stretch);

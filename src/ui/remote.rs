@@ -94,11 +94,10 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
             open_speaker();
         }
     });
-    // While the rest of the program is on its way, what was kept is still to come.
     let shown = if hall.is_on { hall.view.key() } else { "" };
-    use_work((shown, store.0.rest.is_awaited()), |(shown, is_awaited)| {
+    use_work(shown, |shown| {
         // A frame shares what the tab keeps with the page around it, which may have been ours.
-        if !is_awaited && !browser::is_framed() {
+        if !browser::is_framed() {
             browser::save_for_tab(HALL_KEY, shown);
         }
     });

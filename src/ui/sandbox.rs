@@ -6,20 +6,18 @@ use super::prose;
 use super::schedule::schedule_form;
 use super::store::{Dispatch, send};
 use super::words::{button, leaf, phrase, tongue, word};
-use crate::app::{Action, AppState, Course, Later, Sandbox};
+use crate::app::{Action, AppState, Course, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;
-use crate::text::{Chapter, Met, say};
+use crate::text::{Met, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The sandbox's panel.
 pub fn sandbox_region(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
     let setup = sandbox.session.history.world().setup();
-    // Who comes near with the pointer wants what is missing here.
-    let is_missing = state.rest.lacks(Later::Extras) && !state.rest.is_awaited() && state.problem.is_none();
     html! {
-        <section class="panel sandbox" aria-label={phrase("region-lesson")} onpointerover={is_missing.then(|| send(dispatch, Action::FetchExtras))}>
+        <section class="panel sandbox" aria-label={phrase("region-lesson")}>
             if let Some(origin) = &sandbox.origin {
                 <div class="aside-note">
                     { leaf("p", "", say("sandbox-from", &[("title", origin.course.title().into())])) }
@@ -42,8 +40,7 @@ pub fn sandbox_region(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) 
     }
 }
 
-/// What can be done with the run. Who plays and the cluster are settings for whoever goes there: they are fetched when the
-/// pointer comes near, or by the button in their place.
+/// The checker, the scheduler and the cluster settings.
 fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
     let setup = sandbox.session.history.world().setup();
     html! {
@@ -54,25 +51,9 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
                     { button("line", word("keep-duelling"), send(dispatch, Action::KeepDuelling)) }
                 </p>
             }
-            if state.rest.lacks(Later::Extras) {
-                <p class="actions">{ button("line", word("sandbox-settings"), send(dispatch, Action::FetchExtras)) }</p>
-            } else {
-                { forms(dispatch, state, sandbox) }
-            }
-        </>
-    }
-}
-
-/// The checker, who plays, and the cluster.
-fn forms(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
-    let setup = sandbox.session.history.world().setup();
-    html! {
-        <>
             { check_panel(dispatch, state, setup) }
-            if state.rules.has(Chapter::Runs) && state.rules.has(Chapter::Code) {
-                { schedule_form(dispatch, &sandbox.session.player) }
-                { cluster_form(ClusterProps { setup: Rc::clone(setup) }) }
-            }
+            { schedule_form(dispatch, &sandbox.session.player) }
+            { cluster_form(ClusterProps { setup: Rc::clone(setup) }) }
         </>
     }
 }

@@ -79,10 +79,10 @@ pub fn use_drop(dispatch: &Dispatch) {
                     });
                 let Some(files) = files else { return };
                 event.prevent_default();
-                match files.and_then(|files| files.get(0)) {
-                    Some(file) if event.type_() == "drop" => read_file(&file, &dispatch),
-                    // What reads it is here when it is let go.
-                    _ => dispatch.dispatch(Action::FetchExtras),
+                if let Some(file) = files.and_then(|files| files.get(0))
+                    && event.type_() == "drop"
+                {
+                    read_file(&file, &dispatch);
                 }
             })
         });

@@ -19,7 +19,7 @@ use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::{
     self, Drawing, Ink, JournalRow, Knowledge, Lane, Marks, Metrics, Offer, Piece, Point, Shape, Size, Target,
 };
-use crate::text::{Arg, Chapter, say};
+use crate::text::{Arg, say};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -97,7 +97,6 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
         TimeTab::Spec => scene::spec_sheet(history, session.terms)
             .map(|sheet| spec_page(dispatch, &sheet))
             .unwrap_or_default(),
-        TimeTab::Ladder if !state.rules.has(Chapter::Code) => Html::default(),
         TimeTab::Ladder => neighbour_page(dispatch, session, time),
     }
 }

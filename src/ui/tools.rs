@@ -1,45 +1,49 @@
 //! What the page asks its tools for, and the files that come of it. If they can't be had, the page says so and goes on.
 
-use super::desk::{News, Wanted, use_desk};
 use super::files::{download, download_png};
 use super::store::Dispatch;
 use super::words::word;
 use super::work::use_work;
+use super::worker::{Requests, WorkerEvent, use_worker};
 use crate::app::{Action, AppState, CheckAction, Parcel, ToolsAction};
+use crate::text::say;
 use crate::tools::Reply;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Has the tools do what is wanted, and gives the browser the files that have come. Searches have a desk of their own:
+/// Has the tools do what is wanted, and gives the browser the files that have come. Searches have a worker of their own:
 /// they take long, and are ended by ending their worker.
 #[hook]
 pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     let errands = &state.errands;
     let waiting = errands.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
-    let wanted = Wanted { waiting: waiting.collect(), calls: errands.calls(), is_here: false };
-    use_desk(wanted, dispatch, |dispatch, news| {
-        dispatch.dispatch(Action::Tools(match news {
-            News::Said(Reply::Done(id, text)) => ToolsAction::Reply(*id, Ok((*text).into())),
-            News::Said(Reply::Failed(id, words)) => ToolsAction::Reply(*id, Err((*words).into())),
-            News::Lost => ToolsAction::Lost,
-            // Nothing that is asked for here reports on the way.
-            News::Other | News::Said(_) => ToolsAction::Other,
+    let requests =
+        Requests { pending: waiting.collect(), generation: errands.calls(), on_main_thread: false };
+    let to_files = dispatch.clone();
+    use_worker(requests, move |event| {
+        to_files.dispatch(Action::Tools(match event {
+            WorkerEvent::Reply(Reply::Done(id, text)) => ToolsAction::Reply(id, Ok(text.into())),
+            WorkerEvent::Reply(Reply::Failed(id, words)) => ToolsAction::Reply(id, Err(words.into())),
+            WorkerEvent::Crashed(_) => ToolsAction::Lost,
+            WorkerEvent::Reply(_) | WorkerEvent::Unavailable => return,
         }));
     });
     let checker = &state.checker;
-    let wanted = Wanted {
-        waiting: checker.waiting().into_iter().collect(),
-        calls: checker.calls(),
-        is_here: checker.is_here(),
+    let requests = Requests {
+        pending: checker.waiting().into_iter().collect(),
+        generation: checker.calls(),
+        on_main_thread: checker.is_here(),
     };
-    use_desk(wanted, dispatch, |dispatch, news| {
-        dispatch.dispatch(Action::Check(match news {
-            News::Said(Reply::Done(id, report) | Reply::Progress(id, report)) => {
-                CheckAction::Report(*id, (*report).into())
+    let to_checker = dispatch.clone();
+    use_worker(requests, move |event| {
+        to_checker.dispatch(Action::Check(match event {
+            WorkerEvent::Reply(Reply::Done(id, report) | Reply::Progress(id, report)) => {
+                CheckAction::Report(id, report.into())
             }
-            News::Said(Reply::Failed(id, words)) => CheckAction::Refused(*id, (*words).into()),
-            News::Lost => CheckAction::Lost,
-            News::Other | News::Said(_) => CheckAction::Other,
+            WorkerEvent::Reply(Reply::Failed(id, words)) => CheckAction::Refused(id, words.into()),
+            WorkerEvent::Crashed(id) => CheckAction::Refused(id, say("problem-tools-lost", &[]).into()),
+            WorkerEvent::Unavailable => CheckAction::Lost,
+            WorkerEvent::Reply(Reply::Ready(_)) => return,
         }));
     });
     use_work(errands.finished().last().map(|finished| finished.id), {
@@ -65,4 +69,9 @@ pub fn again_button(dispatch: &Dispatch) -> Html {
         word("tools-again"),
         super::store::send(dispatch, Action::Tools(ToolsAction::Again)),
     )
+}
+
+/// Says that a file is being read or written. An open dialog says so itself.
+pub fn busy_note(state: &AppState) -> Html {
+    html! { <p class="fetching" aria-live="polite">{ state.errands.words().filter(|_| state.sheet.is_none()) }</p> }
 }

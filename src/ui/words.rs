@@ -8,13 +8,11 @@ use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, VTag};
 
 /// A sentence of the catalogue, as an attribute.
-#[inline(never)]
 pub fn phrase(key: &str) -> AttrValue {
     AttrValue::from(say(key, &[]))
 }
 
 /// A sentence of the catalogue, as text.
-#[inline(never)]
 pub fn word(key: &str) -> Html {
     Html::from(phrase(key))
 }
@@ -24,7 +22,6 @@ pub fn leaf(name: &'static str, class: &'static str, content: impl Into<Html>) -
     element(name, class, content.into())
 }
 
-#[inline(never)]
 fn element(name: &'static str, class: &'static str, content: Html) -> Html {
     let mut tag = VTag::new(name);
     if !class.is_empty() {
@@ -55,13 +52,11 @@ pub fn button(class: &'static str, words: impl Into<Html>, onclick: Callback<Mou
     plain_button(class, words.into(), onclick)
 }
 
-#[inline(never)]
 fn plain_button(class: &'static str, words: Html, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" {class} {onclick}>{ words }</button> }
 }
 
 /// A button with a sign, whose label says what it does.
-#[inline(never)]
 pub fn icon_button(label: AttrValue, sign: Html, disabled: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="icon" aria-label={label.clone()} title={label} {disabled} {onclick}>{ sign }</button>

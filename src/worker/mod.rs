@@ -1,97 +1,62 @@
-//! The tools in their worker: what the page sends is answered, and nothing else is there. `static/tools_loader.js` starts
-//! the module; the page's side is `ui/desk.rs`. Where the page can have no worker, the same module runs on the page's own
-//! thread (`static/tools_here.js`) and speaks through ports, in slices so short that the page stays alive.
+//! Runs the requests of [`crate::tools`]: in a Web Worker, or on the page's thread if the browser allows no worker.
 
-use crate::tools::{BUILD, Begun, Job, Reply, STOP, begin, write_reply};
+use crate::tools::{BUILD, Begun, Job, Reply, begin, write_reply};
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use std::cell::Cell;
+use js_sys::Date;
 use std::rc::Rc;
-use wasm_bindgen::prelude::Closure;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-/// Where the page is heard and answered.
-#[derive(Clone)]
-struct Line {
-    /// The worker's own, or a port, which takes the same calls.
-    scope: DedicatedWorkerGlobalScope,
-    /// Whether it works on the page's own thread.
-    is_here: bool,
-    /// Whether the page has hung up: nobody waits for what is being done.
-    is_over: Rc<Cell<bool>>,
-}
-
-/// Listens to the page: in a worker at once, on the page's own thread to every port that `static/tools_here.js` hands over.
+/// Starts answering the page. Call this in a worker.
 pub fn start() {
     console_error_panic_hook::set_once();
-    let global = JsValue::from(js_sys::global());
-    // Only a page has a window.
-    if js_sys::Reflect::has(&global, &JsValue::from_str("window")).unwrap_or(false) {
-        let take = Closure::<dyn FnMut(JsValue)>::new(|port| Line::new(port, true).listen());
-        // A property of a window can always be set.
-        let _ = js_sys::Reflect::set(&global, &JsValue::from_str("paxoscopeTools"), take.as_ref());
-        // It is there for as long as the page is.
-        take.forget();
-    } else {
-        Line::new(global, false).listen();
-    }
+    let scope = || js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>();
+    let send = move |reply: &str| scope().post_message(&reply.into()).expect("a string can be posted");
+    let runner = Runner::new(100.0, send);
+    EventListener::new(&scope(), "message", move |event| {
+        runner.handle(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
+    })
+    .forget();
+    send(&write_reply(Reply::Ready(BUILD)));
 }
 
-impl Line {
-    fn new(scope: JsValue, is_here: bool) -> Line {
-        Line { scope: scope.unchecked_into(), is_here, is_over: Rc::default() }
+/// Answers requests. A search runs in time slices, and ends when the runner is dropped.
+pub(crate) struct Runner {
+    slice_ms: f64,
+    send: Box<dyn Fn(&str)>,
+}
+
+impl Runner {
+    pub fn new(slice_ms: f64, send: impl Fn(&str) + 'static) -> Rc<Self> {
+        Rc::new(Runner { slice_ms, send: Box::new(send) })
     }
 
-    fn listen(self) {
-        let line = self.clone();
-        let hear = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-            let Some(request) = event.data().as_string() else { return };
-            if request == STOP {
-                return line.is_over.set(true);
-            }
-            let _watch = line.watch();
-            match begin(&request) {
-                Begun::Answered(Some(reply)) => line.tell(&reply),
-                Begun::Answered(None) => {}
-                Begun::Job(job) => line.clone().work(job, js_sys::Date::now()),
-            }
-        });
-        self.scope.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-        // It listens for as long as somebody speaks.
-        hear.forget();
-        self.tell(&write_reply(Reply::Ready(BUILD)));
-    }
-
-    fn tell(&self, text: &str) {
-        // A text can always be sent.
-        let _ = self.scope.post_message(&text.into());
-    }
-
-    /// Will say that the tools are lost, unless it is dropped first: after a panic, or for want of memory, nothing is done any
-    /// more but what was put off before. Of a worker's end the page hears by itself.
-    fn watch(&self) -> Option<Timeout> {
-        let line = self.clone();
-        self.is_here.then(|| Timeout::new(0, move || line.tell("lost")))
-    }
-
-    /// Works on a job for a slice, tells how far it has come, and goes on after whatever else is waiting.
-    fn work(self, mut job: Box<Job>, begun: f64) {
-        const WORLDS: u32 = 100;
-        if self.is_over.get() {
-            return;
+    pub fn handle(self: &Rc<Self>, request: &str) {
+        match begin(request) {
+            Begun::Answered(Some(reply)) => (self.send)(&reply),
+            Begun::Answered(None) => {}
+            Begun::Job(job) => self.run_slice(job, Date::now()),
         }
-        let _watch = self.watch();
-        let slice_ms = if self.is_here { 8.0 } else { 100.0 };
-        let slice = js_sys::Date::now();
-        let mut goes_on = true;
-        while goes_on && js_sys::Date::now() - slice < slice_ms {
-            goes_on = job.advance(WORLDS);
+    }
+
+    fn run_slice(self: &Rc<Self>, mut job: Box<Job>, started: f64) {
+        const STATES_PER_CLOCK_READING: u32 = 100;
+        let deadline = Date::now() + self.slice_ms;
+        let mut is_running = true;
+        while is_running && Date::now() < deadline {
+            is_running = job.advance(STATES_PER_CLOCK_READING);
         }
-        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "not fifty days")]
-        let ms = (js_sys::Date::now() - begun) as u32;
-        self.tell(&job.report(ms));
-        if goes_on {
-            Timeout::new(0, move || self.work(job, begun)).forget();
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than fifty days")]
+        (self.send)(&job.report((Date::now() - started) as u32));
+        if is_running {
+            let runner = Rc::downgrade(self);
+            Timeout::new(0, move || {
+                if let Some(runner) = runner.upgrade() {
+                    runner.run_slice(job, started);
+                }
+            })
+            .forget();
         }
     }
 }

@@ -1,38 +1,20 @@
-//! Writing lessons in the page: recorded, typed, dropped, linked; with the tools on the other side.
+//! Writing lessons in the page: recorded, typed, dropped, linked.
 
-use paxoscope::app::{
-    Action, AppState, AuthorAction, Page, Problem, Progress, Shelf, ToolsAction, merge_drafts,
-};
+use paxoscope::app::{Action, AppState, AuthorAction, Page, Problem, Progress, merge_drafts};
 use paxoscope::share::{OWN_LINK, parse_own_link, parse_route, write_own_link};
-use paxoscope::tools::{Reply, answer, parse_reply};
 use std::rc::Rc;
 
 const SMALL: &str = "---\ntitle: Mine\nsummary: s\nproposers: A wants foo from 8\nacceptors: top mid bot\n---\n\n\
     ## One\n\nAsk.\n\n```run\nA prepares 8\ndeliver prepare A -> top\n```\n";
 
 fn opened(hash: &str) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
-    serve(&mut state);
     state
-}
-
-/// Lets the tools answer until nothing is asked any more.
-fn serve(state: &mut AppState) {
-    while let Some(waiting) = state.errands.waiting().first().cloned() {
-        let reply = answer(&waiting.request).expect("an answer");
-        let reply = match parse_reply(&reply).expect("our own words") {
-            Reply::Done(id, text) => ToolsAction::Reply(id, Ok(Rc::from(text))),
-            Reply::Failed(id, words) => ToolsAction::Reply(id, Err(Rc::from(words))),
-            other => panic!("{other:?}"),
-        };
-        state.reduce(Action::Tools(reply));
-    }
 }
 
 fn write(state: &mut AppState, action: AuthorAction) {
     state.reduce(Action::Author(action));
-    serve(state);
 }
 
 fn lesson(state: &AppState) -> &paxoscope::app::LessonPage {
@@ -61,7 +43,6 @@ fn what_was_done_by_hand_becomes_a_lesson_that_is_open_to_be_written() {
 fn what_is_typed_is_played_and_a_mistake_leaves_the_lesson_that_was_sound() {
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(SMALL)));
-    serve(&mut state);
     assert_eq!(lesson(&state).course.run.events.len(), 2);
     write(&mut state, AuthorAction::Toggle);
     state.reduce(Action::Last);
@@ -83,7 +64,6 @@ fn what_is_typed_is_played_and_a_mistake_leaves_the_lesson_that_was_sound() {
 fn a_dropped_lesson_that_is_not_sound_says_so_and_what_is_open_stays() {
     let mut state = opened("#/lesson/duel/4");
     state.reduce(Action::OpenText(Rc::from("---\ntitle: x\n---\n")));
-    serve(&mut state);
     assert!(
         matches!(&state.problem, Some(Problem::Refused(words)) if words.starts_with("1:1: ")),
         "{:?}",
@@ -96,7 +76,6 @@ fn a_dropped_lesson_that_is_not_sound_says_so_and_what_is_open_stays() {
 fn a_lesson_goes_into_a_link_and_comes_out_of_it() {
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(SMALL)));
-    serve(&mut state);
     write(&mut state, AuthorAction::Link);
     let link = state.author.link.clone().expect("a link");
     assert!(link.starts_with(OWN_LINK) && link.len() < 220, "{link}");
@@ -109,25 +88,12 @@ fn a_lesson_goes_into_a_link_and_comes_out_of_it() {
 
 #[test]
 fn what_was_written_is_there_again_after_a_visit() {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.author.kept = Rc::from(SMALL);
     state.reduce(Action::Go(parse_route("#/lesson/own/2").expect("an address")));
-    serve(&mut state);
     assert_eq!((lesson(&state).course.lesson.title.as_str(), lesson(&state).stop), ("Mine", 2));
     let state = opened("#/lesson/own/0");
     assert_eq!(state.problem, Some(Problem::NoSuchLesson("own".to_owned())), "nobody has written one here");
-}
-
-/// Nothing is shown while the first page of a visit is awaited.
-#[test]
-fn whoever_puts_the_loss_of_the_tools_aside_waits_for_no_lesson() {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
-    let link = write_own_link(SMALL).expect("short");
-    state.reduce(Action::Go(parse_route(&link).expect("an address")));
-    state.reduce(Action::Tools(ToolsAction::Lost));
-    assert_eq!((state.problem.as_ref(), state.shelf.awaited().is_some()), (Some(&Problem::ToolsLost), true));
-    state.reduce(Action::Close);
-    assert_eq!((state.problem.as_ref(), state.shelf.awaited()), (None, None));
 }
 
 #[test]
@@ -154,11 +120,9 @@ fn what_a_lesson_brings_stays_text() {
     let hostile = SMALL.replace("Ask.", "[x](javascript:alert(1)) & more");
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(&*hostile)));
-    serve(&mut state);
     assert!(matches!(state.problem, Some(Problem::Refused(_))), "{:?}", state.problem);
     let hostile = SMALL.replace("title: Mine", "title: <img src=x onerror=alert(1)>");
     state.reduce(Action::OpenText(Rc::from(&*hostile)));
-    serve(&mut state);
     assert_eq!(lesson(&state).course.lesson.title, "<img src=x onerror=alert(1)>", "a title is a text");
 }
 
@@ -166,7 +130,6 @@ fn what_a_lesson_brings_stays_text() {
 fn written(title: &str) -> AppState {
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(SMALL)));
-    serve(&mut state);
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", title))));
     state
 }
@@ -183,7 +146,6 @@ fn a_draft_is_lost_to_nothing_that_somebody_brings() {
     let draft = Rc::clone(&state.author.source);
     for text in ["---\ntitle: x\n---\n", &SMALL.replace("Mine", "A friend's")] {
         state.reduce(Action::OpenText(Rc::from(text)));
-        serve(&mut state);
         assert_eq!(drafts(&state), ["Green tea"]);
     }
     assert_eq!(lesson(&state).course.lesson.title, "A friend's");
@@ -205,10 +167,9 @@ fn a_draft_with_a_mistake_is_there_again_after_a_visit() {
     let broken = SMALL.replace("-> top", "-> nobody\ndeliver prepare A -> mid");
     write(&mut state, AuthorAction::Edit(Rc::from(&*broken)));
     let address = state.address();
-    let mut next = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut next = AppState::new(Progress::default());
     next.author.kept = Rc::clone(&state.author.kept);
     next.reduce(Action::Go(parse_route(&address).expect("an address")));
-    serve(&mut next);
     assert!(next.is_writing() && next.problem.is_none(), "{:?}", next.problem);
     assert_eq!((&*next.author.source, &next.author.mistake), (&*broken, &state.author.mistake));
     assert_eq!(next.address(), "#/lesson/own/0", "nobody else could read it");
@@ -232,7 +193,6 @@ fn of_a_draft_whose_head_has_a_mistake_there_is_a_place_to_mend_it() {
         let mut state = opened("#/");
         state.author.kept = Rc::from(SMALL.replace(sound, mistake));
         state.reduce(Action::Go(parse_route("#/lesson/own/0").expect("an address")));
-        serve(&mut state);
         assert!(state.is_writing() && !state.author.mistake.is_empty(), "{mistake}: {:?}", state.problem);
         assert_eq!(lesson(&state).course.lesson.title, title, "{mistake}");
     }
@@ -278,10 +238,8 @@ fn who_returns_to_a_lesson_after_another_one_has_come_has_its_file_again() {
     state.reduce(Action::Explore);
     let sandbox = state.address();
     state.reduce(Action::OpenText(Rc::from(SMALL)));
-    serve(&mut state);
     state.reduce(Action::Arrive(sandbox));
     state.reduce(Action::Return);
-    serve(&mut state);
     assert_eq!(lesson(&state).course.lesson.title, "Tea");
     assert!(state.author.source.contains("Tea"), "{}", state.author.source);
 }

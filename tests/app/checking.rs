@@ -1,11 +1,13 @@
 //! Checking in the page: what is asked of the tools, what they report, and what becomes of the run.
 
-use paxoscope::app::{Action, AppState, CheckAction, Page, Problem, Progress, Shelf};
+use paxoscope::app::{Action, AppState, CheckAction, Page, Problem, Progress};
 use paxoscope::check::{EXPERIMENTS, LOG_EXPERIMENTS};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::share::{Route, default_cluster, parse_packed, write_packed};
-use paxoscope::tools::{Begun, Errand, Reply, SearchState, begin, parse_reply, parse_request};
+use paxoscope::tools::{
+    Begun, Errand, Reply, Report, SearchState, begin, parse_reply, parse_request, write_report,
+};
 
 fn sandbox(key: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
@@ -143,15 +145,19 @@ fn a_search_is_cancelled_and_its_late_words_are_not_heard() {
 /// What a worker has taken it holds until it is ended; a small one is there for the next hint.
 #[test]
 fn a_worker_that_has_become_large_ends_with_its_search() {
+    let report = |state, bytes| {
+        let progress = paxoscope::check::Progress { bytes, ..Default::default() };
+        write_report(&Report { state, progress, ms: 9, run: "" }).into()
+    };
     for (most, is_ended) in [(1_u64 << 20, false), (100 << 20, true)] {
         let mut state = sandbox("attempt-2");
         act(&mut state, CheckAction::Begin { is_from_now: false });
         let (id, _) = state.checker.waiting().expect("a search is wanted");
         let calls = state.checker.calls();
-        act(&mut state, CheckAction::Report(id, format!("searching\n9 9 9 9 {most} 9\n").into()));
+        act(&mut state, CheckAction::Report(id, report(SearchState::Searching, most)));
         assert_eq!(state.checker.calls(), calls, "it is still searching");
         // What it was still to look at it needs no more, but the browser has not got it back.
-        act(&mut state, CheckAction::Report(id, "complete\n9 9 9 0 1 9\n".into()));
+        act(&mut state, CheckAction::Report(id, report(SearchState::Complete, 1)));
         assert!(!state.checker.is_searching() && state.finding().is_some());
         assert_eq!(state.checker.calls(), calls + u32::from(is_ended), "{most}");
     }
@@ -281,7 +287,7 @@ fn what_is_found_for_a_run_that_was_left_is_opened_as_a_run_of_its_own() {
 #[test]
 fn a_rule_that_is_switched_off_is_off_in_the_search() {
     for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
-        let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+        let mut state = AppState::new(Progress::default());
         act(&mut state, CheckAction::Try(experiment.key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         let (_, request) = state.checker.waiting().expect("a search is wanted");
@@ -302,7 +308,7 @@ fn what_the_page_finds_comes_of_the_rule_that_is_switched_off() {
         ("shared-numbers", "Broken in 16 steps, and no fewer"),
         ("shared-refused", "Complete: no schedule within these bounds goes there"),
     ] {
-        let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+        let mut state = AppState::new(Progress::default());
         act(&mut state, CheckAction::Try(key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         serve(&mut state, 10_000);
@@ -314,7 +320,7 @@ fn what_the_page_finds_comes_of_the_rule_that_is_switched_off() {
 #[test]
 fn an_experiment_is_one_click_from_its_search() {
     for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
-        let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+        let mut state = AppState::new(Progress::default());
         state.reduce(Action::Check(CheckAction::Try(experiment.key)));
         assert_eq!(state.problem, None, "{}", experiment.key);
         let session = state.session().expect("a run");

@@ -1,7 +1,7 @@
 //! Errands: what the page asks its tools for, what it does with the answers, and how it goes on without them.
 
 use paxoscope::app::{
-    Action, AppState, Page, Parcel, Problem, Progress, RunsAction, Sheet, Shelf, ToolsAction, first_sandbox,
+    Action, AppState, Page, Parcel, Problem, Progress, RunsAction, Sheet, ToolsAction, first_sandbox,
     merge_runs,
 };
 use paxoscope::check::spec::TlcFile;
@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// A sandbox after two steps.
 fn sandbox() -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(first_sandbox()));
     state.reduce(Action::Choose(1));
     state.reduce(Action::Step);
@@ -146,7 +146,7 @@ fn the_loss_of_the_tools_is_said_and_they_can_be_called_again() {
     tools(&mut state, ToolsAction::Lost);
     let problem = state.problem.clone().expect("it is said");
     assert_eq!(problem, Problem::ToolsLost);
-    assert!(problem.can_be_tried_again() && problem.words().contains("could not be loaded"));
+    assert!(problem.can_be_tried_again() && problem.words().contains("has stopped"));
     assert_eq!((place(&state), work(&mut state), state.errands.words()), (before, 0, None));
     // Neither a pointer that moves nor the clock puts it aside.
     state.reduce(Action::Highlight(None));
@@ -206,7 +206,7 @@ fn a_file_that_is_only_looked_at_is_not_kept() {
     let file: Rc<str> = write_file(&friend.session().expect("a run").run()).into();
     let own = sandbox();
     let (kept, at_own) = (own.to_save(), place(&own));
-    let at_home = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let at_home = AppState::new(Progress::default());
     for (mut state, otherwise) in [(own, kept), (at_home, None)] {
         state.reduce(Action::OpenText(Rc::clone(&file)));
         work(&mut state);
@@ -217,7 +217,7 @@ fn a_file_that_is_only_looked_at_is_not_kept() {
         renamed.reduce(Action::Runs(RunsAction::Name(start, "at first".to_owned())));
         state.reduce(Action::Choose(1));
         for state in [renamed, state] {
-            let mut later = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+            let mut later = AppState::new(Progress::default());
             later.take_up(&state.to_save().expect("now it is a run of one's own"));
             later.reduce(Action::Go(first_sandbox()));
             assert!(place(&later) == place(&state) && place(&later) != at_own);
@@ -239,7 +239,7 @@ fn a_file_that_was_gone_on_with_costs_nobody_their_own_run() {
         state.reduce(Action::OpenText(Rc::clone(&file)));
         work(&mut state);
         state.reduce(Action::Step);
-        let mut later = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+        let mut later = AppState::new(Progress::default());
         later.take_up(&state.to_save().expect("two runs"));
         later.reduce(Action::Go(first_sandbox()));
         assert_eq!(later.session().expect("a run").history.names().next(), Some((here, "mine")));
@@ -256,7 +256,7 @@ fn a_run_that_an_earlier_version_kept_is_taken_up() {
     let before = sandbox();
     let session = before.session().expect("a run");
     let saved = format!("{}\n{}", write_route(&first_sandbox()), write_file(&session.run()));
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.take_up(&saved);
     assert_eq!((state.kept.latest_run(), state.errands.words()), (None, None));
     assert_eq!(work(&mut state), 1);
@@ -264,13 +264,13 @@ fn a_run_that_an_earlier_version_kept_is_taken_up() {
     state.reduce(Action::Go(first_sandbox()));
     assert_eq!(place(&state), place(&before));
     // It is kept packed from now on, beside what comes after it, whether anybody looks at it or not.
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.take_up(&saved);
     work(&mut state);
     state.reduce(Action::Go(parse_route("#/sandbox?acceptors=5").expect("a cluster")));
     state.reduce(Action::Choose(1));
     let kept = merge_runs(&state.to_save().expect("two runs"), &saved);
-    let mut later = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut later = AppState::new(Progress::default());
     later.take_up(&kept);
     later.reduce(Action::Go(first_sandbox()));
     assert_eq!(place(&later), place(&before));

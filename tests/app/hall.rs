@@ -2,14 +2,14 @@
 
 use paxoscope::app::{
     Action, AppState, Course, HallAction, HallView, KeyPress, LessonPage, Page, Pointer, Progress, Report,
-    Shelf, TimeTab, command_for,
+    TimeTab, command_for,
 };
 use paxoscope::lesson::{index, parse, run};
 use paxoscope::share::parse_route;
 use std::rc::Rc;
 
 fn opened(hash: &str) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state

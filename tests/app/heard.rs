@@ -1,13 +1,13 @@
 //! What whoever hears the page is told: of every step something, of the story everything once, of questions all that it takes
 //! to answer them.
 
-use paxoscope::app::{Action, AppState, Heard, LessonPage, Page, Progress, Shelf};
+use paxoscope::app::{Action, AppState, Heard, LessonPage, Page, Progress};
 use paxoscope::lesson::{Block, Item, index};
 use paxoscope::scene::{Safety, Size, safety, stage};
 use paxoscope::share::parse_route;
 
 fn opened(hash: &str) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state

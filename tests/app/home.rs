@@ -1,8 +1,8 @@
 //! The catalogue on the home page: what it lists, what it says of each lesson, what a search finds.
 
-use paxoscope::app::{Action, AppState, Home, KeyPress, Progress, Reading, Shelf, command_for, home};
+use paxoscope::app::{Action, AppState, Home, KeyPress, Progress, Reading, command_for, home};
 use paxoscope::check::{judge, properties};
-use paxoscope::lesson::{CONTENTS_TEXT, SceneKind, decks, index, library, report, run, scenes, starts};
+use paxoscope::lesson::{SceneKind, decks, index, library, report, run, scenes, starts};
 use paxoscope::share::{Route, parse_route, write_route};
 use paxoscope::sim::World;
 use std::collections::BTreeSet;
@@ -104,7 +104,7 @@ fn lessons_of_a_chapter_stand_together_in_the_order_in_which_they_are_taught() {
 
 #[test]
 fn the_catalogue_says_how_far_each_lesson_was_read() {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     for (slug, stop) in [("duel", 3), ("agents", 0), ("one-proposer", 0)] {
         state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop }));
     }
@@ -180,22 +180,7 @@ fn escape_ends_a_search_and_its_key_begins_one() {
     state.reduce(Action::Search("duel".to_owned()));
     state.reduce(Action::Close);
     assert_eq!(state.wanted, "");
-    let mut lesson = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut lesson = AppState::new(Progress::default());
     lesson.reduce(Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 0 }));
     assert_eq!(command_for(&lesson, &slash, None), None, "in a lesson the key is free");
-}
-
-#[test]
-fn what_lessons_cover_is_fetched_when_somebody_begins_to_search() {
-    for begin in [Action::AskToSearch, Action::Search("d".to_owned())] {
-        let mut state = AppState::new(Progress::default());
-        assert!(!state.wants_contents(), "the catalogue shows none of it");
-        state.reduce(begin);
-        assert!(state.wants_contents());
-        state.reduce(Action::ReceiveContents(None));
-        state.reduce(Action::ReceiveContents(Some("00000000\nduel\t\tA part".to_owned())));
-        assert_eq!((state.has_contents, &state.problem), (false, &None), "the search goes on without");
-        state.reduce(Action::ReceiveContents(Some(CONTENTS_TEXT.to_owned())));
-        assert!(state.has_contents && !state.wants_contents());
-    }
 }

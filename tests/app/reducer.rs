@@ -1,7 +1,7 @@
 //! The application without its interface: what actions do to its state, and what they must not do.
 
 use paxoscope::app::{
-    Action, AppState, Goal, LaneChange, Page, Progress, Shelf, TimeChange, first_sandbox, is_enabled,
+    Action, AppState, Goal, LaneChange, Page, Progress, TimeChange, first_sandbox, is_enabled,
 };
 use paxoscope::lesson::{Item, index};
 use paxoscope::protocol::NodeId;
@@ -10,7 +10,7 @@ use paxoscope::share::{Route, parse_route};
 use paxoscope::sim::{Event, MsgId, Schedule};
 
 fn opened(hash: &str) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state

@@ -1,7 +1,7 @@
 //! Running to a goal and back, what can be typed as a goal, and the tree of runs as the application changes it.
 
 use crate::common::two;
-use paxoscope::app::{Action, AppState, Goal, Page, Problem, Progress, RunsAction, Shelf};
+use paxoscope::app::{Action, AppState, Goal, Page, Problem, Progress, RunsAction};
 use paxoscope::lesson::{Comparison, Predicate};
 use paxoscope::protocol::{MessageKind, NodeId, Phase, Setup, Value};
 use paxoscope::scene::{runs, side_by_side};
@@ -11,7 +11,7 @@ use paxoscope::text::{Notation, Terms};
 use std::rc::Rc;
 
 fn opened(hash: &str) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state

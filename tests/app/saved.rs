@@ -1,14 +1,12 @@
 //! The runs that the browser keeps: what would be lost is kept, what is kept comes back.
 
-use paxoscope::app::{
-    Action, AppState, Progress, RunsAction, Shelf, first_sandbox, merge_changed, merge_runs,
-};
+use paxoscope::app::{Action, AppState, Progress, RunsAction, first_sandbox, merge_changed, merge_runs};
 use paxoscope::protocol::{NodeId, Setup};
 use paxoscope::share::{Route, escaped, parse_route};
 use paxoscope::sim::Event;
 
 fn at(route: Route) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(route));
     state
 }
@@ -22,7 +20,7 @@ fn play(state: &mut AppState, actions: &[Action]) {
 
 /// The next visit of somebody whose browser kept this.
 fn next_visit(saved: &str, route: Route) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.take_up(saved);
     state.reduce(Action::Go(route));
     state

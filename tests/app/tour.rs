@@ -1,12 +1,12 @@
 //! The tour of a first visit: whoever does what its hints are at gets through it, and nobody is led twice.
 
-use paxoscope::app::{Action, AppState, LessonPage, Page, Progress, Sheet, Shelf, TourStop};
+use paxoscope::app::{Action, AppState, LessonPage, Page, Progress, Sheet, TourStop};
 use paxoscope::scene::{Target, Verb};
 use paxoscope::share::parse_route;
 use paxoscope::sim::Event;
 
 fn opened(hash: &str, progress: Progress) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(progress) };
+    let mut state = AppState::new(progress);
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state

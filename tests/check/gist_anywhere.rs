@@ -1,7 +1,7 @@
 //! The search by the gist of worlds may begin anywhere: in the middle of whatever a person has done by hand it comes to the same
 //! end as the one that leaves nothing out, within whatever bounds, whatever rules are switched off and whatever is looked for.
 //!
-//! Tens of thousands of beginnings, once: `cargo test --profile tool --no-default-features --test gist_anywhere -- --ignored`
+//! Tens of thousands of beginnings run with `cargo xtask test --full`.
 
 use crate::common::weather::Dice;
 use crate::common::{Run, cluster};

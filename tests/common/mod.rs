@@ -5,10 +5,10 @@
 //! `A>top prepare` for a delivery, and `drop`, `twice`, `hold`, `release`, `ask`, `fire`, `suspect` and `again` for
 //! detection and retransmission, `crash`, `restart`, `cut`, `mend`, `split`, `heal` before what they are about.
 
-pub mod oracle;
 pub mod pmmc;
 pub mod readers;
 pub mod runs;
+pub mod seeds;
 pub mod source;
 pub mod rungs;
 pub mod search;

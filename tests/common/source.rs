@@ -24,7 +24,9 @@ pub fn files(places: &[&str], endings: &[&str]) -> Vec<File> {
 
 fn collect(place: &str, endings: &[&str], files: &mut Vec<File>) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(place);
-    if let Ok(entries) = fs::read_dir(&path) {
+    if let Ok(entries) = fs::read_dir(&path)
+        && !place.ends_with("node_modules")
+    {
         for entry in entries {
             let name = entry.expect("readable").file_name();
             collect(&format!("{place}/{}", name.to_string_lossy()), endings, files);

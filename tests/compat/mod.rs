@@ -1,4 +1,5 @@
 //! Data stored in format version 1 still opens with the same meaning. Never regenerate these fixtures.
 
+mod deprecated;
 mod runs;
 mod storage;

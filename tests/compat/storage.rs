@@ -1,7 +1,6 @@
 //! The `paxoscope.*.1` keys of local storage.
 
-use paxoscope::app::{Action, AppState, Page, Progress, ToolsAction, first_sandbox};
-use paxoscope::tools::{Reply, answer, parse_reply};
+use paxoscope::app::{Action, AppState, Page, Progress, first_sandbox};
 use serde_json::Value;
 
 fn stored(key: &str) -> String {
@@ -34,12 +33,6 @@ fn lesson_drafts_open_whole() {
     let mut state = AppState::new(Progress::default());
     state.author.kept = drafts.as_str().into();
     state.reduce(Action::Arrive("#/lesson/own/2".to_owned()));
-    // Released programs answer the worker's requests themselves.
-    while let Some(waiting) = state.errands.waiting().first() {
-        let reply = answer(&waiting.request).expect("a reply");
-        let Some(Reply::Done(id, text)) = parse_reply(&reply) else { panic!("{reply}") };
-        state.reduce(Action::Tools(ToolsAction::Reply(id, Ok(text.into()))));
-    }
     let Page::Lesson(page) = &state.page else { panic!("{:?}", state.problem) };
     assert_eq!((page.stop, page.course.run.events.len()), (2, 3));
     let lesson = &page.course.lesson;

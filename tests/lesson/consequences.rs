@@ -1,8 +1,8 @@
 //! Wrong answers: each is told what would follow if it were right, and where a run can show it, one does.
 
-use paxoscope::lesson::{Entry, Inline, Item, Lesson, Question, Run, library, parse, run};
+use paxoscope::lesson::{Inline, Item, Lesson, Question, Run, library, parse, run};
 use paxoscope::scene::invitation;
-use paxoscope::share::{Route, pack_lesson, parse_route, unpack_lesson};
+use paxoscope::share::{Route, parse_route};
 
 /// The questions of a lesson, each with its part and its place there.
 fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, &Question)> {
@@ -64,13 +64,10 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
 /// The page gets the address of a run, in a cluster with another rule, that ends where the claim holds.
 #[test]
 fn a_trial_is_a_run_that_the_page_can_open() {
-    let mut trials = 0;
+    let (shelf, mut trials) = (paxoscope::app::Shelf::full(), 0);
     for lesson in library().iter() {
-        let played = run(lesson).expect("it holds");
-        let entry = Entry::find(&lesson.slug).expect("it is listed");
-        let text = pack_lesson(lesson, &played, &entry.fingerprint());
-        let (fetched, _) = unpack_lesson(&entry, &text).expect("it can be read");
-        for (old, new) in questions(lesson).zip(questions(&fetched)) {
+        let fetched = &shelf.course(&lesson.slug).expect("it is built in").lesson;
+        for (old, new) in questions(lesson).zip(questions(fetched)) {
             for (old, new) in old.2.choices.iter().zip(&new.2.choices) {
                 let address = &new.consequence.address;
                 assert_eq!(old.consequence.text, new.consequence.text);

@@ -1,5 +1,6 @@
 //! Bad lessons: each is told where it is wrong and why, and no input makes the parser or the player panic.
 
+use crate::common::seeds;
 use paxoscope::lesson::{BUILT_IN, examine, parse, run};
 use paxoscope::sim::NotEnabled;
 use proptest::prelude::*;
@@ -284,7 +285,7 @@ fn survives(source: &str) {
 fn a_lesson_without_some_line_is_survived() {
     for (_, source) in BUILT_IN {
         let lines: Vec<&str> = source.lines().collect();
-        for skipped in 0..lines.len() {
+        for skipped in (0..lines.len()).step_by(seeds::stride().into()) {
             survives(&[&lines[..skipped], &lines[skipped + 1..]].concat().join("\n"));
         }
     }
@@ -294,7 +295,7 @@ fn a_lesson_without_some_line_is_survived() {
 fn a_lesson_that_breaks_off_is_survived() {
     for (_, source) in BUILT_IN {
         let ends = source.char_indices().map(|(at, _)| at).filter(|at| at % 13 == 0);
-        ends.for_each(|end| survives(&source[..end]));
+        ends.step_by(seeds::stride().into()).for_each(|end| survives(&source[..end]));
         survives(&source.replace('\n', "\r\n"));
         survives(&source.replace(' ', "\t"));
     }
@@ -308,6 +309,8 @@ fn deep_nesting_is_survived() {
 }
 
 proptest! {
+    #![proptest_config(seeds::proptest(2500))]
+
     #[test]
     fn a_garbled_lesson_is_survived(
         which in 0..BUILT_IN.len(),

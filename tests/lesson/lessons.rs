@@ -41,7 +41,6 @@ fn the_index_finds_its_lessons() {
     for (slug, _) in BUILT_IN {
         let entry = Entry::find(slug).expect("it is listed");
         assert_eq!(entry.slug, *slug);
-        assert!(entry.fingerprint().ends_with(slug));
     }
     assert_eq!(Entry::find("nowhere"), None);
 }

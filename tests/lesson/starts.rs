@@ -1,10 +1,10 @@
 //! Starts: what they expect holds, they open at their end with their past, and what is kept of them.
 
-use paxoscope::app::{Action, AppState, Page, Problem, Progress, Shelf};
+use paxoscope::app::{Action, AppState, Page, Problem, Progress};
 use paxoscope::check::{judge, properties};
-use paxoscope::lesson::{BUILT_IN_STARTS, Entry, report, run, start_library, starts};
+use paxoscope::lesson::{BUILT_IN_STARTS, Entry, report, start_library, starts};
 use paxoscope::scene;
-use paxoscope::share::{Route, pack_lesson, parse_route, write_route};
+use paxoscope::share::{Route, parse_route, write_route};
 use paxoscope::text;
 
 fn start(slug: &str) -> Route {
@@ -13,7 +13,7 @@ fn start(slug: &str) -> Route {
 
 /// A visit that begins at a start.
 fn at(slug: &str) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(start(slug)));
     assert_eq!(state.problem, None, "{slug}");
     state
@@ -56,7 +56,6 @@ fn the_index_of_starts_says_what_they_say() {
     for entry in starts() {
         assert!(text::has(&format!("starts-{}", entry.chapter)), "{}", entry.chapter);
         assert_eq!(Entry::find(entry.slug), Some(entry));
-        assert!(Shelf::address(&entry).starts_with(&format!("lessons/{}.txt?v=", entry.slug)));
     }
 }
 
@@ -124,13 +123,13 @@ fn a_run_of_ones_own_from_a_start_is_kept_and_comes_back() {
     let mut state = at("lost-success");
     state.reduce(Action::Step);
     let saved = state.to_save().expect("something to lose");
-    let mut later = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut later = AppState::new(Progress::default());
     later.take_up(&saved);
     assert_eq!(later.kept.latest_run().map(|(route, _)| route), Some(start("lost-success")));
     later.reduce(Action::Go(start("lost-success")));
     assert_eq!(later.to_save(), Some(saved.clone()));
     // A run that begins otherwise is not this start's: it was rewritten since.
-    let mut other = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut other = AppState::new(Progress::default());
     other.take_up(&saved.replace("lost-success", "two-routes"));
     assert_eq!(other.kept.latest_run(), None);
 }
@@ -158,7 +157,7 @@ fn a_new_cluster_is_no_longer_the_start_and_undo_brings_it_back() {
 
 #[test]
 fn what_is_no_start_is_said() {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     for slug in ["nowhere", "duel"] {
         state.reduce(Action::Go(start(slug)));
         assert_eq!(state.problem, Some(Problem::NoSuchStart(slug.to_owned())));
@@ -167,17 +166,4 @@ fn what_is_no_start_is_said() {
     state.reduce(Action::Go(Route::Lesson { slug: "duel-begins".to_owned(), stop: 0 }));
     assert_eq!(state.problem, Some(Problem::NoSuchLesson("duel-begins".to_owned())));
     assert!(matches!(state.page, Page::Home));
-}
-
-#[test]
-fn a_start_is_fetched_when_it_is_opened() {
-    let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(start("duel-begins")));
-    assert_eq!(state.shelf.missing().map(|entry| entry.slug), Some("duel-begins"));
-    let starts = start_library();
-    let lesson = starts.iter().find(|lesson| lesson.slug == "duel-begins").expect("a start");
-    let entry = Entry::find("duel-begins").expect("it is in the list");
-    let text = pack_lesson(lesson, &run(lesson).expect("it holds"), &entry.fingerprint());
-    state.reduce(Action::Receive { slug: "duel-begins".to_owned(), text: Some(text) });
-    assert_eq!((state.route(), state.problem.clone()), (start("duel-begins"), None));
 }

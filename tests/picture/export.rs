@@ -1,6 +1,6 @@
 //! Pictures for slides: an XML parser reads them, nothing that stands in them is lost, and what is hostile stays text.
 //!
-//! The goldens in `tests/picture/golden/` are of one small run. `UPDATE_GOLDENS=1 cargo test --test pictures` writes them
+//! The goldens in `tests/picture/golden/` are of one small run. `UPDATE_GOLDENS=1 cargo test picture::` writes them
 //! anew. What `pdflatex` and Mermaid make of pictures is tested by `cargo xtask test --only pictures`.
 
 use crate::common::{ALL, Run, cluster, two};

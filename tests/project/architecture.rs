@@ -3,7 +3,7 @@
 use crate::common::source::{File, code, code_and_literals, files, has_word};
 
 /// The rooms in their order, each with those it may import.
-const ROOMS: [(&str, &[&str]); 12] = [
+const ROOMS: [(&str, &[&str]); 13] = [
     ("protocol", &[]),
     ("sim", &["protocol"]),
     ("check", &["protocol", "sim"]),
@@ -15,11 +15,18 @@ const ROOMS: [(&str, &[&str]); 12] = [
     ("tools", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture"]),
     ("worker", &["tools"]),
     ("app", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools"]),
-    ("ui", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),
+    (
+        "ui",
+        &[
+            "protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "worker",
+            "app",
+        ],
+    ),
+    ("compat", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),
 ];
 
 /// The files that are in no room: they only declare the rooms, or start one.
-const OUTSIDE: [&str; 3] = ["lib.rs", "main.rs", "bin/tools.rs"];
+const OUTSIDE: [&str; 2] = ["lib.rs", "main.rs"];
 
 /// What only the interface and the worker may name: the browser.
 const BROWSER: [&str; 7] = ["yew", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
@@ -55,7 +62,8 @@ fn complaints(file: &File) -> Vec<String> {
         let mut complain = |what: &str| complaints.push(format!("{}:{number}: {what}", file.path));
         if let Some((_, allowed)) = known {
             for name in after_each(line, "crate::") {
-                if name != room && !allowed.contains(&name) {
+                let is_reexport = line.starts_with("pub use crate::compat::");
+                if name != room && !is_reexport && !allowed.contains(&name) {
                     complain(&format!("{room} may not import {name:?}"));
                 }
             }
@@ -74,8 +82,8 @@ fn complaints(file: &File) -> Vec<String> {
         for word in IMPURE.iter().filter(|word| has_word(line, word)) {
             complain(&format!("{word} has no place in the core"));
         }
-        if has_word(line, "rand_chacha") && inside != "sim/chacha.rs" {
-            complain("chance comes from sim/random.rs, through sim/chacha.rs");
+        if has_word(line, "rand_chacha") && inside != "sim/random.rs" {
+            complain("chance comes from sim/random.rs");
         }
     }
     complaints
@@ -140,7 +148,7 @@ fn every_room_comes_after_those_it_imports() {
 #[test]
 fn the_rooms_stand_in_lib_in_their_order() {
     let lib = files(&["src/lib.rs"], &[".rs"]).remove(0);
-    let declared = after_each(&lib.text, "pub mod ").join(" ");
+    let declared = after_each(&lib.text, "mod ").join(" ");
     assert_eq!(declared, ROOMS.map(|(room, _)| room).join(" "));
 }
 
@@ -149,7 +157,7 @@ fn nothing_reads_the_folder_that_is_not_part_of_the_repository() {
     let outside = concat!("..", "/shared");
     let endings = [".rs", ".toml", ".html", ".css", ".md", ".yml", ".ftl", ".json", ".sh"];
     let places =
-        ["src", "tests", "xtask", "benches", "static", "examples", "docs", "Cargo.toml", "Trunk.toml"];
+        ["src", "tests", "cli", "xtask", "benches", "static", "examples", "docs", "Cargo.toml", "Trunk.toml"];
     for file in files(&places, &endings) {
         assert!(!file.text.contains(outside), "{} names {outside}", file.path);
     }
@@ -201,7 +209,7 @@ fn the_scanner_lets_pass_what_is_allowed() {
         ("src/main.rs", "wasm_bindgen::f();"),
         ("src/app/state.rs", "let catalogue = 1; let yewish = 2; let dialog = 3;"),
         ("src/text/catalogue.rs", "thread_local! { static A: u8 = 0; }"),
-        ("src/sim/chacha.rs", "use rand_chacha::ChaCha8Rng;"),
+        ("src/sim/random.rs", "use rand_chacha::ChaCha8Rng;"),
     ] {
         assert_eq!(check(path, text), 0, "{path}: {text}");
     }

@@ -3,7 +3,7 @@
 use crate::common::source::{File, code_and_literals, files, literals};
 
 fn rust() -> Vec<File> {
-    files(&["src", "tests", "xtask", "benches", "examples"], &[".rs"])
+    files(&["src", "tests", "cli", "xtask", "benches", "examples"], &[".rs"])
 }
 
 fn assert_none(complaints: &[String]) {
@@ -31,6 +31,7 @@ fn nothing_is_left_to_do() {
     let places = [
         "src",
         "tests",
+        "cli",
         "xtask",
         "benches",
         "examples",
@@ -55,7 +56,7 @@ const TOKENS: &str = "static/styles/tokens.css";
 #[test]
 fn colours_stand_in_the_tokens_only() {
     let mut complaints = Vec::new();
-    for file in files(&["static/styles", "index.html"], &[".css", ".html"]) {
+    for file in files(&["static/styles"], &[".css"]) {
         if file.path != TOKENS {
             complain_of_colours(&file.path, &file.text, &mut complaints);
         }
@@ -108,4 +109,13 @@ fn hashed_collections_are_named_nowhere() {
         complaints.extend(found.map(|name| format!("{}: {name}", file.path)));
     }
     assert_none(&complaints);
+}
+
+#[test]
+fn theme_colours_match_the_tokens() {
+    use paxoscope::picture::{Palette, Theme};
+    for (name, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
+        let tag = format!("{name})\" content=\"{}\"", Palette::new(theme).colour("panel"));
+        assert!(include_str!("../../index.html").contains(&tag), "{tag}");
+    }
 }

@@ -1,19 +1,17 @@
 //! Questions about the next step, made from the rules: what is right is what happens, and what is wrong is not.
 
-use paxoscope::app::{Action, AppState, Problem, Progress, Shelf};
+use paxoscope::app::{Action, AppState, Problem, Progress};
 use paxoscope::check::EXPERIMENTS;
 use paxoscope::lesson::{library, run};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::scene::{Prediction, Target, prediction, rule_name};
-use paxoscope::share::{default_cluster, parse_route};
+use paxoscope::share::parse_route;
 use paxoscope::sim::{Event, History};
-use paxoscope::text::{Terms, know_all};
 use std::rc::Rc;
 
 fn opened(hash: &str) -> AppState {
-    know_all();
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
@@ -169,7 +167,6 @@ fn too_late_an_accept_is_ignored_and_whoever_expects_it_accepted_has_missed_the_
 /// Where a rule is switched off, somebody may take it for granted.
 #[test]
 fn whoever_takes_a_broken_rule_for_granted_is_told_so() {
-    know_all();
     let lesson = library().iter().find(|lesson| lesson.slug == "duel").cloned().expect("a lesson");
     let tried = run(&lesson).expect("it holds").trials.swap_remove(0);
     let mut history = History::new(tried.setup);
@@ -315,15 +312,14 @@ fn hands_are_counted_for_a_guess_too() {
 
 #[test]
 fn asking_changes_nothing_in_the_run() {
-    let mut history = History::new(Rc::new(default_cluster()));
-    for _ in 0..12 {
-        let world = Rc::clone(history.world());
-        let Some(event) = world.progress().first().cloned() else { break };
-        let _ = prediction(&history, Terms::Standard, &event);
-        assert!(Rc::ptr_eq(history.world(), &world));
-        history.act(&event).expect("it was offered");
+    let mut state = opened("#/lesson/duel/3");
+    let run = |state: &AppState| (state.route(), state.session().expect("a run").run());
+    let before = run(&state);
+    for is_open in [true, false] {
+        state.reduce(Action::Guess);
+        assert_eq!(state.guess.is_some(), is_open);
+        assert_eq!(run(&state), before);
     }
-    assert!(matches!(history.events().last(), Some(Event::Deliver(_) | Event::Act(..))));
 }
 
 /// Other constructions have settings of the same name that mean something else: what a promise tells, what a leader takes over.

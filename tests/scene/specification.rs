@@ -1,16 +1,15 @@
 //! The TLA+ specification beside the run: what is lit, what is told, what can be done.
 
-use paxoscope::app::{Action, AppState, Progress, Shelf, TimeTab};
+use paxoscope::app::{Action, AppState, Progress, TimeTab};
 use paxoscope::lesson::{library, run};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{SpecSheet, spec_sheet};
 use paxoscope::share::{Route, default_cluster};
 use paxoscope::sim::{Event, History, RandomSchedule, Schedule};
-use paxoscope::text::{Terms, know_all};
+use paxoscope::text::Terms;
 use std::rc::Rc;
 
 fn sheet(history: &History) -> SpecSheet {
-    know_all();
     spec_sheet(history, Terms::Standard).expect("single-decree Paxos")
 }
 
@@ -108,7 +107,7 @@ fn what_no_step_takes_is_listed_with_the_reason() {
 /// The lesson about the specification opens it, and who leaves the lesson has the diagram again.
 #[test]
 fn the_lesson_opens_the_specification() {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     assert_eq!(state.time.tab, TimeTab::Diagram);
     state.reduce(Action::Go(Route::Lesson { slug: "specification".into(), stop: 0 }));
     assert_eq!((state.time.is_open, state.time.tab), (true, TimeTab::Spec));

@@ -1,7 +1,7 @@
 //! The view-model: what stays as it is while a run goes on.
 
 use crate::common::{ALL, Run, pmmc, two};
-use paxoscope::app::{Action, AppState, Progress, Shelf};
+use paxoscope::app::{Action, AppState, Progress};
 use paxoscope::protocol::{Act, NodeId, Role, Value};
 use paxoscope::scene::{Marks, PillState, Size, Stretch, Target, View, journal, stage, timeline, value_slot};
 use paxoscope::sim::{Event, History, MsgId};
@@ -23,7 +23,7 @@ fn a_value_keeps_its_colour_when_others_are_proposed() {
 
 /// The values on all cards at a stop of a lesson, on a stage of this width.
 fn values(route: &str, width: f32) -> Vec<String> {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Arrive(route.to_owned()));
     let cards = stage(&state.session().expect(route).view(), Size { width, height: 800.0 }).cards;
     let lines = cards.into_iter().flat_map(|placed| placed.card.lines);

@@ -1,6 +1,6 @@
 //! The stage of every construction, at the sizes of a desk, a hall, half of a hall and a phone.
 
-use paxoscope::app::{Action, AppState, HallAction, Page, Progress, Shelf};
+use paxoscope::app::{Action, AppState, HallAction, Page, Progress};
 use paxoscope::lesson::index;
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Rect, Size, View, stage};
@@ -35,7 +35,7 @@ fn every_card_has_room_and_covers_no_other() {
 /// A message's arrow ends at the edge of a card: under it nobody would see its head.
 #[test]
 fn every_arrow_ends_where_its_head_can_be_seen() {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     let mut seen = 0;
     for slug in ["specification", "converge", "attempt-4", "bank", "two-leaders", "multi-paxos", "duel"] {
         for at in 0..=present(&mut state, slug, 0) {
@@ -74,7 +74,7 @@ fn present(state: &mut AppState, slug: &str, at: usize) -> usize {
 fn the_back_row_can_read_every_step_of_every_lesson() {
     const WORDS: f32 = 12.3;
     const FULL: [&str; 3] = ["quorums", "pmmc-reconfigure", "leaders-and-paxos"];
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     let (mut small, mut asked) = (Vec::new(), 0);
     for slug in index().map(|entry| entry.slug) {
         for at in 0..=present(&mut state, slug, 0) {

@@ -1,12 +1,12 @@
 //! The stage as a table says what the picture says: every node with every field, every message with what can be done.
 
-use paxoscope::app::{Action, AppState, Progress, Shelf, TimeTab};
+use paxoscope::app::{Action, AppState, Progress, TimeTab};
 use paxoscope::lesson::index;
 use paxoscope::scene::{Verb, table};
 use paxoscope::share::{Route, parse_route};
 
 fn opened(hash: &str, progress: Progress) -> AppState {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(progress) };
+    let mut state = AppState::new(progress);
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state

@@ -167,7 +167,7 @@ fn every_mistake_is_named() {
         "\"promise_quorum\":4",
         &FileError::Cluster(ConfigError::Quorum(4)),
     );
-    assert_refused("\"promise_quorum\":2", "\"promise_quorum\":-2", &member(None, "promise_quorum", "−"));
+    assert_refused("\"promise_quorum\":2", "\"promise_quorum\":-2", &member(None, "promise_quorum", "-2"));
     assert_refused(
         "\"rejections\":\"answered\"",
         "\"rejections\":\"loud\"",
@@ -176,7 +176,7 @@ fn every_mistake_is_named() {
     assert_refused("\"eager\":false", "\"eager\":0", &member(None, "eager", "0"));
     assert_refused("\"terms\": \"marshall\"", "\"terms\": \"latin\"", &member(None, "terms", "latin"));
     assert_refused("\"play\":\"random\"", "\"play\":[]", &member(None, "play", "[…]"));
-    assert_refused("\"seed\":1", "\"seed\":9", &member(None, "seed", "−"));
+    assert_refused("\"seed\":1", "\"seed\":9", &member(None, "seed", "9.844674407370955e+19"));
     assert_refused("\"message\":0", "\"massage\":0", &member(2, "message", None));
     assert_refused("\"message\":0", "\"message\":4294967296", &member(2, "message", "4294967296"));
     assert_refused("\"event\":\"send-accept\"", "\"event\":\"send\"", &member(10, "event", "send"));

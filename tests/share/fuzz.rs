@@ -1,6 +1,6 @@
 //! Whatever is read, nothing breaks: what is accepted can be opened and written again, what is not is refused.
 //!
-//! A million inputs, once: `cargo test --profile tool --no-default-features --test share_fuzz -- --ignored`
+//! A million inputs run with `cargo xtask test --full`.
 
 use crate::common::runs::{line_in, line_of, tree};
 use base64::Engine;

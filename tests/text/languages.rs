@@ -1,14 +1,14 @@
 //! All languages are complete, their lessons are the same lessons, and a run goes on when somebody chooses another one.
 
 use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
-use paxoscope::app::{Action, AppState, Page, Progress, Report, Wisher, home};
+use paxoscope::app::{Action, AppState, Page, Progress, Report, Wisher};
 use paxoscope::lesson::{
     Choice, Entry, Item, Lesson, TRANSLATIONS, index, library, parse, run, start_library, starts,
 };
-use paxoscope::share::{Route, pack_lesson};
+use paxoscope::share::Route;
 use paxoscope::text::{
-    ENGLISH, LANGUAGE_TEXTS, Met, Piece as Words, Term, code_lines, grouped, languages, learn_language,
-    mentions, say, speak, spoken, tenths, terms, words_of,
+    ENGLISH, Language, Met, Piece as Words, Term, code_lines, grouped, languages, mentions, say, speak,
+    spoken, tenths, terms, words_of,
 };
 use paxoscope::tools::{Errand, Reply, begin, parse_reply, write_request, write_speech};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,7 +24,7 @@ fn folder(tag: &str) -> PathBuf {
 
 fn messages(tag: &str) -> Messages {
     let mut messages = Messages::new();
-    for place in ["", "rules"] {
+    for place in ["", "rules/code", "rules/experiments", "rules/runs"] {
         for entry in fs::read_dir(folder(tag).join(place)).expect("a folder") {
             let path = entry.expect("a file").path();
             if path.extension().is_none_or(|extension| extension != "ftl") {
@@ -65,7 +65,7 @@ fn arguments(pattern: &Pattern<&str>) -> BTreeSet<String> {
 fn every_language_says_all_that_english_says() {
     let english = messages(ENGLISH);
     assert!(english.len() > 1_000);
-    for (tag, _) in LANGUAGE_TEXTS {
+    for Language { tag, .. } in languages().skip(1) {
         let other = messages(tag);
         let missing: Vec<&String> = english.keys().filter(|key| !other.contains_key(*key)).collect();
         assert!(missing.is_empty(), "{tag} lacks {missing:#?}");
@@ -79,12 +79,12 @@ fn every_language_says_all_that_english_says() {
 
 #[test]
 fn every_lesson_and_start_has_a_title_in_every_language() {
-    for (tag, _) in LANGUAGE_TEXTS {
+    for Language { tag, .. } in languages().skip(1) {
         let english: Vec<Entry> = index().chain(starts()).collect();
         assert!(speak(tag));
         for (entry, old) in index().chain(starts()).zip(english) {
             let slug = entry.slug;
-            assert_eq!(entry.language, *tag, "titles.txt has no title for {slug}");
+            assert_eq!(entry.language, tag, "titles.txt has no title for {slug}");
             assert!(!entry.title.is_empty() && !entry.summary.is_empty(), "{slug}");
             assert_ne!(entry.summary, old.summary, "{slug}");
             assert!(
@@ -103,7 +103,7 @@ fn every_line_of_pseudo_code_is_written_in_every_language() {
     let lines: Vec<&str> =
         constructions().filter(|line| !line.is_empty() && !line.starts_with('[')).collect();
     assert!(lines.len() > 400);
-    for (tag, _) in LANGUAGE_TEXTS {
+    for Language { tag, .. } in languages().skip(1) {
         assert!(speak(tag));
         for line in &lines {
             let text = line.split('@').next().unwrap_or_default().trim_end();
@@ -128,7 +128,7 @@ fn comments_of_the_specification_are_written_in_every_language() {
         is_comment &= !line.ends_with("*)");
     }
     assert!(comments.len() > 20);
-    for (tag, _) in LANGUAGE_TEXTS {
+    for Language { tag, .. } in languages().skip(1) {
         assert!(speak(tag));
         for line in &comments {
             assert!(words_of(line).is_some(), "code.txt of {tag} lacks \"{line}\"");
@@ -199,18 +199,9 @@ fn translated_lessons_are_the_same_lessons() {
     }
 }
 
-fn packed(slug: &str, tag: &'static str) -> String {
-    let source = TRANSLATIONS.iter().find(|(of, other, _)| (*of, *other) == (tag, slug));
-    let lesson =
-        source.map_or_else(|| english(slug), |(_, _, source)| parse(slug, source).expect("it is read"));
-    let entry = Entry::find(slug).expect("a lesson").with_text_in(tag);
-    pack_lesson(&lesson, &run(&lesson).expect("it holds"), &entry.fingerprint())
-}
-
 fn duel_at(stop: usize) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Lesson { slug: "duel".to_owned(), stop }));
-    state.reduce(Action::Receive { slug: "duel".to_owned(), text: Some(packed("duel", ENGLISH)) });
     state
 }
 
@@ -229,50 +220,17 @@ fn in_the_middle_of_a_lesson_all_goes_on_in_the_other_language() {
     state.reduce(Action::Step);
     let (at, title_before) = (state.session().expect("a run").history.cursor(), title(&state));
     let before = Report::of(&state).expect("a lesson is open");
-    assert_eq!((spoken(), state.missing_text()), (ENGLISH, None));
     choose(&mut state, "de");
     assert_eq!(spoken(), "de");
     let report = Report::of(&state).expect("a lesson is open");
     assert_ne!(report.step, before.step, "what happened is told in German at once");
-    assert_eq!(title(&state), title_before, "the lesson stays until its text comes");
-    let entry = state.missing_text().expect("the German text is wanted");
-    assert_eq!((entry.slug, entry.text_language), ("duel", "de"));
-    state.reduce(Action::Receive { slug: "duel".to_owned(), text: Some(packed("duel", "de")) });
     assert_ne!(title(&state), title_before);
-    assert_eq!(state.missing_text(), None);
     assert_eq!(state.session().expect("a run").history.cursor(), at);
     choose(&mut state, ENGLISH);
-    state.reduce(Action::Receive { slug: "duel".to_owned(), text: Some(packed("duel", ENGLISH)) });
     assert_eq!(
         (title(&state), Report::of(&state)),
         (title_before, Some(Report { address: state.address(), ..before }))
     );
-}
-
-#[test]
-fn a_text_that_comes_after_the_language_was_changed_is_read_all_the_same() {
-    let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 }));
-    choose(&mut state, "de");
-    state.reduce(Action::Receive { slug: "duel".to_owned(), text: Some(packed("duel", ENGLISH)) });
-    assert_eq!(title(&state), "A opens with (8,A)");
-    assert_eq!(state.problem, None);
-    assert_eq!(state.missing_text().map(|entry| entry.text_language), Some("de"));
-}
-
-/// All lessons and starts are translated, so this learns a German that lacks one text, before the whole one is known.
-#[test]
-fn a_text_without_a_translation_stays_and_is_known_to_be_english() {
-    let (_, german) = LANGUAGE_TEXTS.iter().find(|(tag, _)| *tag == "de").expect("German");
-    let summary = "Vier Clients, fünf Repliken, drei Leader, fünf Acceptoren und ein Speicher.";
-    let poorer = german.replace(&format!("{summary}\tde"), &format!("{summary}\t{ENGLISH}"));
-    assert!(poorer != *german && learn_language(&poorer));
-    choose(&mut AppState::new(Progress::default()), "de");
-    let entry = Entry::find("pmmc-large").expect("a start");
-    assert_eq!((entry.language, entry.text_language), ("de", ENGLISH));
-    let listed = home(&Progress::default(), "");
-    let languages: BTreeSet<[&str; 2]> = listed.entries().map(|entry| entry.languages).collect();
-    assert_eq!(languages, BTreeSet::from([["de", "de"], ["de", ENGLISH]]));
 }
 
 #[test]
@@ -367,7 +325,7 @@ fn the_glossary_follows_the_language_there_and_back() {
 
 #[test]
 fn no_words_mention_two_terms() {
-    for tag in [ENGLISH].into_iter().chain(LANGUAGE_TEXTS.iter().map(|(tag, _)| *tag)) {
+    for tag in languages().map(|language| language.tag) {
         speak(tag);
         let mut seen = BTreeMap::new();
         for term in terms() {

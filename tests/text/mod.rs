@@ -2,6 +2,5 @@
 
 mod catalogue;
 mod languages;
-mod rules_text;
 mod terms;
 mod words;

@@ -11,7 +11,7 @@ use paxoscope::text;
 use std::collections::BTreeSet;
 
 fn sources() -> Vec<File> {
-    files(&["src", "xtask", "build.rs"], &[".rs"])
+    files(&["src", "cli", "build.rs"], &[".rs"])
 }
 
 fn keys() -> BTreeSet<String> {
@@ -204,6 +204,7 @@ fn every_key_of_the_catalogue_is_used() {
     let terms: BTreeSet<String> = text::terms().iter().flat_map(of_terms).collect();
     let is_used = |key: &str| {
         literals.contains(key)
+            || literals.contains(&*format!("{key} = "))
             || terms.contains(key)
             || groups.contains(key)
             || options.contains(key)

@@ -63,15 +63,12 @@ fn what_is_not_understood_is_refused_and_breaks_nothing() {
     for request in ["", "7", "x code\ny", "code\ny", "-1 code\ny"] {
         assert_eq!(answer(request), None, "{request:?}");
     }
-    for request in
-        ["7 dance\n", "7 picture svg\n\n", "7 picture svg light stage x 0\n\n", "7 picture\n", "7 \n"]
-    {
-        let reply = answer(request).expect("it has a number");
-        assert!(
-            matches!(parse_reply(&reply), Some(Reply::Failed(7, words)) if words.contains("Reload")),
-            "{reply}"
-        );
+    let request = write_request(7, &Errand::Code("é"));
+    for (end, _) in request.char_indices() {
+        assert_eq!(answer(&request[..end]), None);
     }
+    let reply = answer(&request.replace("Code", "Record")).expect("it has an id");
+    assert!(matches!(parse_reply(&reply), Some(Reply::Failed(7, _))), "{reply}");
     for reply in ["", "7 done", "x done\n", "7 perhaps\n", "nothing"] {
         assert_eq!(parse_reply(reply), None, "{reply:?}");
     }

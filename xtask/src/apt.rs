@@ -4,7 +4,7 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use crate::process::{on_path, output, run, succeeds};
+use crate::process::{is_root, on_path, run, succeeds};
 
 /// Installs packages by `apt-get`, as root or by `sudo` without a password. False where neither is possible.
 pub fn install(packages: &[&str]) -> Result<bool> {
@@ -18,7 +18,7 @@ pub fn install(packages: &[&str]) -> Result<bool> {
 /// How `apt-get` is called here, if it may be used without asking.
 fn apt() -> Option<impl Fn(&[&str]) -> Command> {
     on_path("apt-get")?;
-    let is_root = output(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0");
+    let is_root = is_root();
     if !is_root && !succeeds(Command::new("sudo").args(["-n", "true"])) {
         return None;
     }

@@ -14,7 +14,6 @@ use crate::arguments::Bench;
 use crate::browsers;
 use crate::page;
 use crate::process;
-use crate::size;
 use crate::workspace::Workspace;
 
 /// Something that is measured and printed.
@@ -33,7 +32,7 @@ const MEASUREMENTS: &[Measurement] = &[
 
 /// Runs all measurements.
 pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
-    if options.is_about_search {
+    if options.subject.is_some() {
         return contest::measure(workspace);
     }
     let page = page::given_or_built(workspace, options.page.as_deref())?;
@@ -45,10 +44,7 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
 }
 
 fn page_size(_: &Workspace, page: &Path) -> Result<()> {
-    let report = size::Report::of(page)?;
-    for (sum, what) in report.sums() {
-        println!("{what}: {} bytes, {} gzipped", sum.raw, sum.gzipped);
-    }
+    println!("{} bytes gzipped", paxoscope_site::Site::read(page)?.gzipped_size());
     Ok(())
 }
 
@@ -77,12 +73,12 @@ fn multi_paxos(workspace: &Workspace, _: &Path) -> Result<()> {
 /// An example program, built as the tools are, without the page.
 fn example(workspace: &Workspace, name: &str) -> Command {
     let mut command =
-        workspace.cargo(&["run", "--quiet", "--profile", "tool", "-p", "paxoscope", "--no-default-features"]);
+        workspace.cargo(&["run", "--profile", "release", "-p", "paxoscope", "--no-default-features"]);
     command.args(["--example", name, "--"]);
     command
 }
 
 fn page_in_chromium(workspace: &Workspace, page: &Path) -> Result<()> {
-    let mut command = workspace.cargo(&["run", "--quiet", "-p", "paxoscope-browser", "--bin", "bench"]);
+    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", "bench"]);
     process::run(command.envs(browsers::chromium(workspace)?).env("PAXOSCOPE_DIST", page))
 }

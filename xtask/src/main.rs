@@ -1,79 +1,53 @@
-//! The developer command line of Paxoscope: `cargo xtask help`.
-//!
-//! Everything a developer or a build machine does to this repository goes through here, on Linux, macOS and Windows
-//! alike. Tools that the page needs (Trunk, wasm-bindgen, wasm-opt, `WebDriver`s) are installed into a cache of the
-//! user's own, in the versions pinned in `versions`; nothing is installed into the system except browsers, npm
-//! and LaTeX, and those only where `apt-get` may be used without asking.
+//! Commands for contributors; see `cargo xtask help`. This package does not depend on the core, so it compiles quickly.
 
 mod apt;
 mod arguments;
 mod bench;
-mod beside;
 mod browsers;
 mod conda;
-mod explore;
-mod export;
-mod lessons;
+mod install;
 mod page;
-mod pictures;
 mod process;
-mod publish;
 mod release;
-mod shrink;
-mod single;
-mod size;
+mod serve;
 mod stages;
-mod steady;
 mod suite;
 mod tlc;
 mod tools;
 mod versions;
-mod wasm_opt;
 mod workspace;
 
+use arguments::{Arguments, Task};
+use clap::{CommandFactory, Parser};
 use std::process::ExitCode;
-
-use arguments::Task;
 use workspace::Workspace;
 
 fn main() -> ExitCode {
-    if let Some(module) = wasm_opt::called_by_trunk() {
-        return wasm_opt::stand_in(&module);
-    }
-    let task = match arguments::parse(lexopt::Parser::from_env()) {
-        Ok(task) => task,
-        Err(error) => {
-            eprintln!("{error:#}\n\n{}", arguments::HELP);
-            return ExitCode::from(2);
-        }
-    };
-    match run(task) {
-        Ok(code) => code,
-        Err(error) => {
-            eprintln!("\nerror: {error:#}");
-            ExitCode::FAILURE
-        }
-    }
+    run(Arguments::parse().task).unwrap_or_else(|error| {
+        eprintln!("\nerror: {error:#}");
+        ExitCode::FAILURE
+    })
 }
 
-fn run(task: Task) -> anyhow::Result<ExitCode> {
+fn run(task: Option<Task>) -> anyhow::Result<ExitCode> {
     let workspace = Workspace::find()?;
     match task {
-        Task::Serve(options) => page::serve(&workspace, &options)?,
-        Task::Dist(options) => page::dist(&workspace, &options)?,
-        Task::Test(options) => return suite::run(&workspace, &options),
-        Task::Shots(options) => page::shots(&workspace, &options)?,
-        Task::Release(options) => release::run(&workspace, &options)?,
-        Task::Bench(options) => bench::run(&workspace, &options)?,
-        Task::Lessons(options) => return lessons::run(&options),
-        Task::PackLessons => lessons::pack(&workspace)?,
-        Task::Shrink => shrink::run(&workspace)?,
-        Task::Explore(options) => {
-            let arguments: Vec<_> = std::env::args_os().skip(1).collect();
-            return explore::run(&workspace, &options, &arguments);
-        }
-        Task::Export(options) => export::run(&options)?,
-        Task::Help => println!("{}", arguments::HELP),
+        Some(Task::Serve(options)) => serve::run(&workspace, &options)?,
+        Some(Task::Dist(options)) => page::dist(&workspace, &options)?,
+        Some(Task::Test(options)) => return suite::run(&workspace, &options),
+        Some(Task::Shots(options)) => page::shots(&workspace, &options)?,
+        Some(Task::Release(options)) => release::run(&workspace, &options)?,
+        Some(Task::Bench(options)) => bench::run(&workspace, &options)?,
+        Some(Task::Lessons(_) | Task::Export(_)) => return forward(&workspace, "dev"),
+        Some(Task::Explore(_)) => return forward(&workspace, "release"),
+        Some(Task::Shrink) => println!("The page needs no post-processing; this hook can be removed."),
+        None => Arguments::command().print_help()?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Passes the command line on to the `paxoscope` command.
+fn forward(workspace: &Workspace, profile: &str) -> anyhow::Result<ExitCode> {
+    let status = workspace.cli(profile).current_dir(".").args(std::env::args_os().skip(1)).status()?;
+    Ok(status.code().and_then(|code| u8::try_from(code).ok()).map_or(ExitCode::FAILURE, ExitCode::from))
 }

@@ -64,15 +64,13 @@ pub fn executable(name: &str) -> String {
     format!("{name}{}", env::consts::EXE_SUFFIX)
 }
 
-/// PATH with folders put in front of it.
-pub fn path_with(first: &[&Path]) -> Result<std::ffi::OsString> {
-    let old = env::var_os("PATH").unwrap_or_default();
-    let folders = first.iter().map(|folder| folder.to_path_buf()).chain(env::split_paths(&old));
-    env::join_paths(folders).context("a tool's folder has a character in its name that PATH cannot hold")
-}
-
 fn shown(command: &Command) -> String {
     let name = Path::new(command.get_program()).file_stem().unwrap_or(OsStr::new("?"));
     let words = std::iter::once(name).chain(command.get_args());
     words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" ")
+}
+
+/// Whether this process runs as root.
+pub fn is_root() -> bool {
+    output(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }

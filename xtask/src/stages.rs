@@ -1,209 +1,190 @@
-//! What `cargo xtask test` runs, as data. A new check is a new row in [`STAGES`].
+//! The stages of `cargo xtask test`.
 
-use std::ffi::OsString;
-use std::fs;
-
-use anyhow::{Context as _, Result, bail};
-
-use crate::arguments;
-use crate::browsers;
-use crate::lessons;
-use crate::page;
-use crate::pictures;
-use crate::process::run;
-use crate::size;
-use crate::steady;
-use crate::suite::{self, LeftOut};
-use crate::tlc;
-use crate::tools;
+use crate::process::{on_path, run};
+use crate::suite::Suite;
 use crate::workspace::Workspace;
+use crate::{apt, browsers, install, page, tlc, tools};
+use anyhow::{Context, Result, ensure};
+use paxoscope_site::Site;
+use paxoscope_site::build::TARGET;
+use std::process::Command;
 
-/// One step of the suite.
 pub struct Stage {
-    /// How `--only` calls it.
+    /// The name for `--only`.
     pub name: &'static str,
-    /// What it does, for the person reading along.
     pub title: &'static str,
-    /// Whether `--no-browser` leaves it out.
     pub is_browser: bool,
-    /// The stages before it whose work it uses.
+    pub is_full_only: bool,
+    /// Earlier stages that this one depends on.
     pub needs: &'static [&'static str],
-    /// Whether the whole suite goes on beside it until its work is needed: it keeps one core busy, and not the others.
-    pub is_beside: bool,
-    /// What becomes of it where time is short.
-    pub late: Late,
-    /// Does it.
-    pub run: Run,
+    pub run: fn(&mut Suite) -> Result<()>,
 }
 
-/// Does the work of a stage.
-pub type Run = fn(&Workspace, &arguments::Test) -> Result<()>;
-
-/// What becomes of a stage that would begin after the time for it is over (`--minutes`).
-#[derive(Clone, Copy)]
-pub enum Late {
-    /// It runs all the same.
-    Whole,
-    /// It asks once more what another browser has answered, so it does only this.
-    InPart(Run),
-}
-
-/// All stages, in the order in which they run: what fails quickly comes first.
+/// All stages in order. Quick ones come first.
 pub const STAGES: &[Stage] = &[
-    stage("tools", "what this machine must have", tools),
-    Stage { needs: &["tools"], is_beside: true, ..stage("page", "the release page", release_page) },
-    stage("format", "formatting", format),
-    stage("lint", "lints, on this machine", lint),
-    stage("lint-core", "lints, core without the page", lint_core),
-    Stage { needs: &["tools"], ..stage("lint-wasm", "lints, for the browser", lint_wasm) },
-    stage("unit", "tests on this machine", unit),
-    stage("rival", "the search and Stateright, on the same models", check_models),
-    stage("lessons", "lessons", check_lessons),
-    stage("docs", "documentation", docs),
-    stage("pictures", "pictures, in LaTeX and Mermaid", check_pictures),
-    stage("tlc", "the specification, in TLC", check_specification),
-    Stage { is_browser: true, ..stage("browsers", "browsers and their drivers", get_browsers) },
-    Stage { needs: IN_BROWSER, is_browser: true, ..stage("chromium", "the page in Chromium", chromium) },
+    stage("tools", "npm and the WebAssembly target", prerequisites),
+    stage("format", "rustfmt", format),
+    Stage { needs: &["tools"], ..stage("lint-js", "ESLint and tsc", lint_javascript) },
+    stage("lint", "clippy", |suite| clippy(suite, &["--workspace", "--all-targets"])),
+    stage("lint-core", "clippy, without the interface", |suite| clippy(suite, &["--no-default-features"])),
     Stage {
-        needs: IN_BROWSER,
-        is_browser: true,
-        late: Late::InPart(firefox_in_part),
-        ..stage("firefox", "the page in Firefox", firefox)
+        needs: &["tools"],
+        ..stage("lint-wasm", "clippy, for the browser", |suite| clippy(suite, &["--target", TARGET]))
     },
+    stage("docs", "rustdoc", docs),
+    stage("unit", "host tests", unit),
+    stage("lessons", "the built-in lessons", lessons),
+    stage("rival", "state counts, compared with Stateright", stateright).full_only(),
+    stage("pictures", "exported pictures, in LaTeX and Mermaid", pictures).full_only(),
+    stage("tlc", "the specification, in TLC", specification).full_only(),
+    stage("page", "the page and its size", page_size),
     Stage {
-        needs: IN_BROWSER,
         is_browser: true,
-        late: Late::InPart(webkit_in_part),
-        ..stage("webkit", "the page in WebKit", webkit)
+        ..stage("browsers", "browsers and drivers", |suite| browsers::all(suite.workspace).map(drop))
     },
+    stage("chromium", "the page in Chromium", |suite| in_browser(suite, "chromium", &[])).in_browser(),
+    stage("firefox", "the page in Firefox; a smoke set without --full", firefox).in_browser(),
+    stage("webkit", "the page in WebKit", webkit).in_browser().full_only(),
+    stage("install", "cargo install and the release archives", install::check).in_browser().full_only(),
 ];
 
-/// A stage that needs nothing before it, nor a browser.
-const fn stage(name: &'static str, title: &'static str, run: Run) -> Stage {
-    Stage { name, title, is_browser: false, needs: &[], is_beside: false, late: Late::Whole, run }
+const fn stage(name: &'static str, title: &'static str, run: fn(&mut Suite) -> Result<()>) -> Stage {
+    Stage { name, title, is_browser: false, is_full_only: false, needs: &[], run }
 }
 
-const IN_BROWSER: &[&str] = &["tools", "page", "browsers"];
-
-/// Whoever is to install something by hand hears so at once, and not after all that needs compiling. Tools that are compiled
-/// are those of the stage that uses them: Trunk's takes minutes, most of them on one core.
-fn tools(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    match tools::npm() {
-        Err(error) if suite::chosen(options)?.iter().any(|stage| stage.is_browser) => return Err(error),
-        Err(error) => println!("{error:#}"),
-        Ok(()) => (),
+impl Stage {
+    const fn full_only(self) -> Self {
+        Stage { is_full_only: true, ..self }
     }
-    tools::wasm_target(workspace)
-}
 
-fn format(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    run(&mut workspace.cargo(&["fmt", "--all", "--check"])).context("`cargo fmt --all` puts it right")
-}
-
-fn lint(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    run(&mut workspace.cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]))
-}
-
-fn lint_core(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    // Tests and examples are the same as with the page, and `unit` builds them without it.
-    let core = ["clippy", "-p", "paxoscope", "--no-default-features", "--lib"];
-    run(workspace.cargo(&core).args(["--", "-D", "warnings"]))
-}
-
-fn lint_wasm(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    let page = ["clippy", "-p", "paxoscope", "--target", "wasm32-unknown-unknown", "--", "-D", "warnings"];
-    run(&mut workspace.cargo(&page))
-}
-
-/// The core's tests need no page, so they are built without it. This command line is tested apart from them: together,
-/// cargo would unite their features and build it anew, and Windows does not let a running program be overwritten.
-fn unit(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    let core = ["test", "-p", "paxoscope", "--no-default-features", "--no-fail-fast"];
-    let mut all = workspace.cargo(&core);
-    all.args(["--lib", "--test", "all"]);
-    for file in alone(workspace)? {
-        all.args(["--test", &file]);
+    const fn in_browser(self) -> Self {
+        Stage { is_browser: true, needs: &["tools", "page", "browsers"], ..self }
     }
-    run(&mut all)?;
-    run(workspace.cargo(&core).arg("--doc"))?;
-    run(&mut workspace.cargo(&["test", "-p", "xtask"]))
 }
 
-/// What is measured against Stateright must be the same search on both sides: both must find equally many states. Only the
-/// one program is built that has these tests.
-fn check_models(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    run(&mut workspace.cargo(&["test", "-p", "paxoscope-benches", "--bin", "paxoscope-benches"]))
-}
-
-/// The files of `tests/` that are in no list of `tests/all/main.rs`, and so are programs of their own.
-fn alone(workspace: &Workspace) -> Result<Vec<String>> {
-    let folder = workspace.root.join("tests");
-    let list = fs::read_to_string(folder.join("all").join("main.rs")).context("tests/all/main.rs is gone")?;
-    let mut alone = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
-        if let Some(test) = name.strip_suffix(".rs")
-            && !list.contains(&format!("\"../{name}\""))
-        {
-            alone.push(test.to_owned());
-        }
+fn prerequisites(suite: &mut Suite) -> Result<()> {
+    if !suite.options.no_browser {
+        tools::npm()?;
     }
-    Ok(alone)
+    tools::wasm_target(suite.workspace)
 }
 
-fn check_lessons(_: &Workspace, _: &arguments::Test) -> Result<()> {
-    lessons::check()
+fn format(suite: &mut Suite) -> Result<()> {
+    run(&mut suite.workspace.cargo(&["fmt", "--all", "--check"])).context("run `cargo fmt --all`")
 }
 
-fn check_pictures(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    pictures::check(workspace)
+fn lint_javascript(suite: &mut Suite) -> Result<()> {
+    if !tools::has_npm() {
+        suite.skip("the JavaScript linters need npm");
+        return Ok(());
+    }
+    let folder = suite.workspace.root.join("tests/javascript");
+    run(Command::new(tools::NPM).current_dir(&folder).args([
+        "ci",
+        "--no-audit",
+        "--no-fund",
+        "--ignore-scripts",
+    ]))?;
+    run(Command::new(tools::NPM).current_dir(&folder).args(["run", "lint"]))
 }
 
-fn check_specification(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    tlc::check(workspace)
+fn clippy(suite: &Suite, arguments: &[&str]) -> Result<()> {
+    run(suite.workspace.cargo(&["clippy"]).args(arguments).args(["--", "-D", "warnings"]))
 }
 
-fn docs(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    let mut command = workspace.cargo(&["doc", "--no-deps", "--workspace", "--document-private-items"]);
+fn docs(suite: &mut Suite) -> Result<()> {
+    let mut command = suite.workspace.cargo(&["doc", "--no-deps", "--workspace", "--document-private-items"]);
     run(command.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-fn release_page(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    let folder = page::build_for_browsers(workspace, options.make)?;
-    if options.make == arguments::Make::Release { size::Report::of(&folder)?.check() } else { Ok(()) }
+/// `cargo test` for some targets. Selecting the same packages each time gives the same features, so the core is built once.
+fn tests(workspace: &Workspace, targets: &[&str]) -> Command {
+    let mut command = workspace.cargo(&["test", "--workspace", "--no-default-features", "--no-fail-fast"]);
+    command.args(["--exclude=xtask", "--exclude=paxoscope-benches"]).args(targets).arg("--");
+    command.env("RUST_BACKTRACE", "0");
+    command
 }
 
-fn get_browsers(workspace: &Workspace, _: &arguments::Test) -> Result<()> {
-    browsers::all(workspace).map(drop)
+fn unit(suite: &mut Suite) -> Result<()> {
+    let mut host = tests(suite.workspace, &["--lib", "--bin=paxoscope", "--test=all", "--test=command_line"]);
+    host.args(["--skip=external::", "--skip=lessons_command_accepts"]);
+    if suite.options.full {
+        host.arg("--include-ignored").env("PAXOSCOPE_ALL_SEEDS", "1");
+    }
+    suite.count(&mut host)?;
+    suite.count(&mut tests(suite.workspace, &["--doc"]))?;
+    suite.count(&mut suite.workspace.cargo(&["test", "-p", "xtask"]))
 }
 
-fn chromium(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    in_browser(workspace, "chromium", &[], &options.filter)
+fn lessons(suite: &mut Suite) -> Result<()> {
+    suite.count(tests(suite.workspace, &["--test=command_line"]).arg("lessons_command_accepts"))
 }
 
-/// What Firefox is not asked for, unless it is named, since it could only say again what Chromium has said: what axe-core finds in
-/// the whole page, screen by screen, and every lesson from its beginning to its end. It took half of the time.
-const NOT_IN_FIREFOX: &[&str] = &["--skip=fault", "--skip=catalogue::every_lesson"];
-
-fn firefox(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    in_browser(workspace, "firefox", NOT_IN_FIREFOX, &options.filter)
+fn stateright(suite: &mut Suite) -> Result<()> {
+    suite.count(&mut suite.workspace.cargo(&[
+        "test",
+        "-p",
+        "paxoscope-benches",
+        "--bin",
+        "paxoscope-benches",
+    ]))
 }
 
-/// What people do most, in every way of doing it: a run by hand, its branches, the checker; lessons, written and presented, by keys
-/// alone; links and files; another language. Where time is short, Firefox is asked no more than this.
-const MOST_USED: &[&str] = &[
+/// The tests of `tests/external/` whose names start with `name`.
+fn external(workspace: &Workspace, name: &str) -> Command {
+    let mut command = tests(workspace, &["--test=all"]);
+    command.args(["--include-ignored", &format!("external::{name}")]);
+    command
+}
+
+fn pictures(suite: &mut Suite) -> Result<()> {
+    let packages = ["texlive-latex-base", "texlive-latex-recommended", "texlive-pictures"];
+    if on_path("pdflatex").is_some() || apt::install(&packages)? {
+        suite.count(&mut external(suite.workspace, "pictures::latex"))?;
+    } else {
+        suite.skip("TikZ pictures need pdflatex and Beamer");
+    }
+    match tools::npm_file(suite.workspace, &tools::MERMAID)? {
+        Some(module) => {
+            suite.count(external(suite.workspace, "pictures::mermaid").env("PAXOSCOPE_MERMAID", module))?;
+        }
+        None => suite.skip("Mermaid needs npm"),
+    }
+    Ok(())
+}
+
+fn specification(suite: &mut Suite) -> Result<()> {
+    match tlc::jar(suite.workspace)? {
+        Some(jar) => suite.count(external(suite.workspace, "tlc").env("PAXOSCOPE_TLC", jar))?,
+        None => suite.skip("TLC needs Java and pip"),
+    }
+    Ok(())
+}
+
+fn page_size(suite: &mut Suite) -> Result<()> {
+    const ALARM_BYTES: usize = 1_500_000;
+    let build = suite.page.take().expect("the suite starts the build");
+    let size = Site::read(&build.join().expect("the build does not panic")?)?.gzipped_size();
+    println!("The page is {size} bytes gzipped.");
+    ensure!(size <= ALARM_BYTES || suite.options.build.quick, "a first visit exceeds {ALARM_BYTES} bytes");
+    Ok(())
+}
+
+/// Tests that need Chromium's debugging protocol, or whose result does not depend on the browser: axe-core's rules, and
+/// playing every chapter.
+const CHROMIUM_ONLY: &[&str] = &["--skip=fault", "--skip=catalogue::every_chapter", "--skip=in_chromium"];
+
+const FIREFOX_SMOKE: &[&str] = &[
     "errors_of_every_kind",
     "requests_to_elsewhere",
-    "author::",
-    "branches::",
     "check::shortest",
-    "check::bad",
-    "hall::",
-    "keyboard::",
-    "language::",
+    "hall::whole_story",
     "lesson::",
-    "share::",
-    "--skip=fault",
+    "loading::",
+    "messages::",
+    "offline::page_works",
+    "single::single_file_opens",
+    "tools::",
 ];
 
 /// What `WebKit` can't be asked for, besides what Firefox is not: its driver is slow to bring a second window to the front, and does not
@@ -223,61 +204,37 @@ const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=no_browser_outlives",
 ];
 
-fn firefox_in_part(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    // The page as one file has rules of its own in each browser.
-    in_browser(
-        workspace,
-        "firefox",
-        &[MOST_USED, &["single::", "messages::", "crashes::", "places::reload"]].concat(),
-        &options.filter,
-    )
+fn firefox(suite: &mut Suite) -> Result<()> {
+    let selection = if suite.options.full { &[] } else { FIREFOX_SMOKE };
+    in_browser(suite, "firefox", &[selection, CHROMIUM_ONLY].concat())
 }
 
-fn webkit(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    in_webkit(workspace, &[], options)
-}
-
-/// Where time is short: stepping, by hand and through lessons.
-fn webkit_in_part(workspace: &Workspace, options: &arguments::Test) -> Result<()> {
-    in_webkit(workspace, &["errors_of_every_kind", "keyboard::", "lesson::"], options)
-}
-
-fn in_webkit(workspace: &Workspace, usual: &[&str], options: &arguments::Test) -> Result<()> {
+fn webkit(suite: &mut Suite) -> Result<()> {
     if !browsers::has_webkit() {
-        bail!(LeftOut("WebKit takes Debian's webkit2gtk-driver and xvfb"));
+        suite.skip("WebKit needs Debian's webkit2gtk-driver and xvfb");
+        return Ok(());
     }
-    in_browser(workspace, "webkit", &[usual, NOT_IN_FIREFOX, NOT_IN_WEBKIT].concat(), &options.filter)
+    in_browser(suite, "webkit", &[CHROMIUM_ONLY, NOT_IN_WEBKIT].concat())
 }
 
-/// Runs the tests that are named, and else the usual ones.
-fn in_browser(workspace: &Workspace, browser: &str, usual: &[&str], named: &[OsString]) -> Result<()> {
-    let usual: Vec<OsString> = usual.iter().map(OsString::from).collect();
-    let filter = if named.is_empty() { &usual } else { named };
-    let environment = browsers::all(workspace)?;
-    let tests = |how: &[&str]| {
-        let mut command = workspace.cargo(&["test", "-p", "paxoscope-browser", "--no-fail-fast", "--"]);
-        command.args(how).envs(environment.iter().cloned());
-        command.env("PAXOSCOPE_BROWSER", browser).env("PAXOSCOPE_DIST", page::browsers_folder(workspace));
-        // What went wrong is in the message, and forty lines of the test's own calls would push it out of sight.
-        command.env("RUST_BACKTRACE", "0");
-        command
-    };
-    // Two at a time: more browsers than that wait for each other on a small machine and run into time limits.
-    steady::run(tests(&["--test-threads=2"]).args(filter), &mut tests(&["--test-threads=1", "--exact"]))
+/// Runs the tests named on the command line, or else the given selection.
+fn in_browser(suite: &mut Suite, browser: &str, selection: &[&str]) -> Result<()> {
+    let mut command = browser_tests(
+        suite.workspace,
+        &["--test=page", "--test=harness", "--test=measure", "--test=same_run"],
+    )?;
+    command.env("PAXOSCOPE_BROWSER", browser).args(&suite.options.filter);
+    if suite.options.filter.is_empty() {
+        command.args(selection);
+    }
+    suite.count(&mut command)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn names_are_unique_and_needs_come_before() {
-        for (index, stage) in STAGES.iter().enumerate() {
-            let before: Vec<&str> = STAGES[..index].iter().map(|stage| stage.name).collect();
-            assert!(!before.contains(&stage.name), "{} is there twice", stage.name);
-            for need in stage.needs {
-                assert!(before.contains(need), "{} needs {need}, which does not come before it", stage.name);
-            }
-        }
-    }
+/// `cargo test` for targets of `tests/browser`, with the drivers and the page in its environment.
+pub fn browser_tests(workspace: &Workspace, targets: &[&str]) -> Result<Command> {
+    let mut command = tests(workspace, targets);
+    command.envs(browsers::all(workspace)?).env("PAXOSCOPE_DIST", page::browsers_folder(workspace));
+    // More browsers than this starve each other on a small machine.
+    command.arg("--test-threads=2");
+    Ok(command)
 }

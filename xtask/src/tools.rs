@@ -1,4 +1,4 @@
-//! Finding the tools the page is built and tested with, and installing those that are missing.
+//! Finding the tools the page is tested with, and installing those that are missing.
 //!
 //! A tool on PATH counts if it is of the pinned version; otherwise it is installed into the cache, in a folder named
 //! after its version, so that two checkouts with different pins live side by side.
@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
+use paxoscope_site::build::{TARGET, has_target};
 
 use crate::process::{executable, on_path, output, run};
 use crate::versions;
@@ -19,8 +20,6 @@ struct CargoTool<'a> {
     package: &'a str,
     program: &'a str,
     version: &'a str,
-    /// What cargo is told besides, so that nothing is built that nobody here asks for.
-    options: &'a [&'a str],
     /// What the person waiting is told.
     duration: &'a str,
 }
@@ -33,13 +32,6 @@ pub struct NpmPackage {
     file: &'static str,
 }
 
-/// wasm-opt, as a script for Node.
-pub const WASM_OPT: NpmPackage =
-    NpmPackage { name: "binaryen", version: versions::BINARYEN, file: "bin/wasm-opt" };
-/// The minifier, as a script for Node. (esbuild itself is a program for each system, which npm puts in place by a script of
-/// its own; this one needs none.)
-pub const ESBUILD: NpmPackage =
-    NpmPackage { name: "esbuild-wasm", version: versions::ESBUILD, file: "bin/esbuild" };
 /// The accessibility checker, as a script for the page.
 pub const AXE: NpmPackage = NpmPackage { name: "axe-core", version: versions::AXE, file: "axe.min.js" };
 /// The slides in which the example deck shows the page, as a module for a browser.
@@ -51,11 +43,7 @@ pub const MERMAID: NpmPackage =
 
 /// Adds the compilation target of the page, if it is missing.
 pub fn wasm_target(workspace: &Workspace) -> Result<()> {
-    const TARGET: &str = "wasm32-unknown-unknown";
-    let mut rustc = Command::new("rustc");
-    let sysroot = output(rustc.args(["--print", "sysroot"]).current_dir(&workspace.root));
-    let sysroot = sysroot.context("cannot run rustc; install Rust as https://rustup.rs says")?;
-    if Path::new(sysroot.trim()).join("lib").join("rustlib").join(TARGET).is_dir() {
+    if has_target(&workspace.root)? {
         return Ok(());
     }
     if on_path("rustup").is_none() {
@@ -76,27 +64,10 @@ const SOON: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_DEBUG", "false"),
 ];
 
-/// Trunk, in the pinned version. It works here without the network, so it can do without encryption.
-pub fn trunk(workspace: &Workspace) -> Result<PathBuf> {
-    let (program, version, duration) = ("trunk", versions::TRUNK, "a few minutes");
-    let options = &["--no-default-features"];
-    cargo_tool(workspace, &CargoTool { package: program, program, version, options, duration })
-}
-
-/// wasm-bindgen, in the version that Cargo.lock asks for.
-pub fn wasm_bindgen(workspace: &Workspace) -> Result<PathBuf> {
-    let lock = fs::read_to_string(workspace.root.join("Cargo.lock")).context("cannot read Cargo.lock")?;
-    let version =
-        versions::in_lock_file(&lock, "wasm-bindgen").context("Cargo.lock names no wasm-bindgen")?;
-    let (package, program, duration) = ("wasm-bindgen-cli", "wasm-bindgen", "about 2 minutes");
-    let options = &["--no-default-features", "--bin", program];
-    cargo_tool(workspace, &CargoTool { package, program, version, options, duration })
-}
-
 /// geckodriver, in the pinned version.
 pub fn geckodriver(workspace: &Workspace) -> Result<PathBuf> {
     let (program, version, duration) = ("geckodriver", versions::GECKODRIVER, "about 2 minutes");
-    cargo_tool(workspace, &CargoTool { package: program, program, version, options: &[], duration })
+    cargo_tool(workspace, &CargoTool { package: program, program, version, duration })
 }
 
 fn cargo_tool(workspace: &Workspace, tool: &CargoTool) -> Result<PathBuf> {
@@ -115,10 +86,10 @@ fn cargo_tool(workspace: &Workspace, tool: &CargoTool) -> Result<PathBuf> {
     }
     println!("  by having cargo build it: {}", tool.duration);
     let install = |locked: &[&str]| {
-        let mut command = workspace.cargo(&["install", "--quiet", "--version", tool.version, "--root"]);
+        let mut command = workspace.cargo(&["install", "--version", tool.version, "--root"]);
         // The tool is built for this machine, whatever the page's build has been told.
         command.env_remove("CARGO_BUILD_TARGET").env_remove("RUSTFLAGS").envs(SOON);
-        run(command.arg(&folder).args(tool.options).args(locked).arg(tool.package))
+        run(command.arg(&folder).args(locked).arg(tool.package))
     };
     if let Err(error) = install(&["--locked"]) {
         // A tool's own lock file may name a crate that was withdrawn since.
@@ -138,23 +109,18 @@ fn first_right(programs: impl IntoIterator<Item = PathBuf>, version: &str) -> Op
 }
 
 /// Windows has npm as a command file, which is found by its whole name only.
-const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-fn has_npm() -> bool {
+pub fn has_npm() -> bool {
     output(Command::new(NPM).arg("--version")).is_some()
 }
 
-const NO_NPM: &str = "there is no npm: the tests in browsers need it, and without it the page is larger than it may be.\n  \
+const NO_NPM: &str = "there is no npm: the tests in browsers need it.\n  \
      On Debian: sudo apt-get install npm\n  Elsewhere: install Node.js from https://nodejs.org";
 
 /// Makes sure that npm is here, and installs it where that may be done without asking.
 pub fn npm() -> Result<()> {
     if has_npm() || (apt::install(&["npm"]).context(NO_NPM)? && has_npm()) { Ok(()) } else { bail!(NO_NPM) }
-}
-
-/// A script for Node, or nothing where there is no Node with npm.
-pub fn script(workspace: &Workspace, package: &NpmPackage) -> Result<Option<PathBuf>> {
-    if on_path("node").is_some() { npm_file(workspace, package) } else { Ok(None) }
 }
 
 /// A file of an npm package, or nothing where there is no npm.

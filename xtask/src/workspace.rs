@@ -8,6 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 
 /// The folders this command line works in.
+#[derive(Clone)]
 pub struct Workspace {
     /// The repository.
     pub root: PathBuf,
@@ -28,6 +29,14 @@ impl Workspace {
         // Programs are run in the repository, so a relative folder would mean two places.
         let tools = std::path::absolute(tools)?;
         Ok(Self { root, target, tools })
+    }
+
+    /// Builds and runs the `paxoscope` command, without its page.
+    pub fn cli(&self, profile: &str) -> Command {
+        let mut command =
+            self.cargo(&["run", "--no-default-features", "--profile", profile, "--manifest-path"]);
+        command.arg(self.root.join("cli/Cargo.toml")).arg("--");
+        command
     }
 
     /// A cargo command in the repository.

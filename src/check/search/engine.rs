@@ -42,7 +42,7 @@ pub enum Outcome {
 }
 
 /// A bound on the search itself, rather than on what may happen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Limit {
     /// Runs were cut off at the greatest number of steps.
     Depth,
@@ -51,7 +51,7 @@ pub enum Limit {
 }
 
 /// How far a search has come.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Progress {
     /// How many different worlds it has found.
     pub states: u64,

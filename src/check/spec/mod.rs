@@ -6,7 +6,7 @@ mod shape;
 mod steps;
 
 pub use model::TlcFile;
-pub use search::{SpecOptions, SpecReport, explore_spec};
+pub use search::{SpecOptions, SpecReport, explore_spec, explore_spec_with_progress};
 pub use shape::{Constants, ConstantsError};
 pub use steps::{Action, Broken, Steps};
 

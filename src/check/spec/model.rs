@@ -5,7 +5,7 @@ use super::shape::Constants;
 use std::fmt::Write as _;
 
 /// A file that TLC wants. It also wants `-deadlock`, since a behaviour may end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum TlcFile {
     /// The specification.
     Specification,

@@ -39,17 +39,25 @@ const AT_ONCE: usize = 32;
 
 /// Searches the specification: until two values are chosen, or there is nothing more to look at, or it is full.
 pub fn explore_spec(options: &SpecOptions) -> Result<SpecReport, ConstantsError> {
+    explore_spec_with_progress(options, |_| ())
+}
+
+/// Like [`explore_spec`], and calls `progress` regularly with the number of states found so far.
+pub fn explore_spec_with_progress(
+    options: &SpecOptions,
+    mut progress: impl FnMut(u64),
+) -> Result<SpecReport, ConstantsError> {
     options.constants.check()?;
     Ok(match options.constants.bits() {
-        ..=32 => explore::<u32>(options),
-        33..=64 => explore::<u64>(options),
-        _ => explore::<u128>(options),
+        ..=32 => explore::<u32>(options, &mut progress),
+        33..=64 => explore::<u64>(options, &mut progress),
+        _ => explore::<u128>(options, &mut progress),
     })
 }
 
 /// Every step that changes something sends one message more, and none is ever taken back: so a state's level is how many
 /// messages there are, and only those of the level that is being found must be compared with each other.
-fn explore<W: Word>(options: &SpecOptions) -> SpecReport {
+fn explore<W: Word>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> SpecReport {
     let steps = Steps::new(options.constants, options.broken);
     let named = |state: W| if options.symmetry { steps.canonical(state) } else { state };
     let mut seen = Table::<W>::default();
@@ -81,6 +89,7 @@ fn explore<W: Word>(options: &SpecOptions) -> SpecReport {
             seen.insert_all(&votes, &mut states);
             bad = states[old..].iter().copied().find(|&state| steps.is_inconsistent(state));
             seen.insert_all(&others, &mut states);
+            progress(states.len() as u64);
             votes.clear();
             others.clear();
             report.is_stopped = states.len() > options.states_max;

@@ -1,7 +1,6 @@
 //! How large a diagram is drawn, and where its steps and lanes are.
 
 use crate::scene::Size;
-use crate::scene::place::bounded;
 
 /// How large steps and lanes are drawn, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,10 +29,10 @@ impl Metrics {
         let count = lanes.max(1) as f32;
         // Where there is height to spare, as beside the stage in a hall, words may take more of the width.
         let width = size.width.max((2.4 * size.height).min(2.1 * size.width));
-        let unit = bounded((width / 820.0).min(size.height / 220.0), 1.0, 2.4);
+        let unit = (width / 820.0).min(size.height / 220.0).clamp(1.0, 2.4);
         // Large values must not reach up to the scale.
         let top = 34.0 + 10.0 * unit;
-        let pitch = bounded((size.height - top - Self::BOTTOM) / count, 22.0, 56.0 * unit);
+        let pitch = ((size.height - top - Self::BOTTOM) / count).clamp(22.0, 56.0 * unit);
         Metrics { column, pitch, left: 14.0, top, unit }
     }
 

@@ -51,7 +51,7 @@ pub struct Diagram {
 }
 
 /// A stretch of the line, both ends included.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Stretch {
     /// The first step.
     pub from: usize,

@@ -1,12 +1,13 @@
 //! Reading a trace: which events lead from state to state.
 
-use super::{CONTENTS, spelled, variable, variables};
+use super::{CONTENTS, spelled, tagged, variable, variables};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Role, Setup, Value};
 use crate::share::file::read_setup;
-use crate::share::json::{Json, NotJson};
+use crate::share::json::{NotJson, as_list, as_number, parse};
 use crate::share::words::{event_key, read_event, read_terms};
 use crate::share::{FILE_MAX, FileError, Run, RunError};
 use crate::sim::{Event, MomentId, World};
+use serde_json::Value as Json;
 use std::rc::Rc;
 
 /// The most states that are read.
@@ -44,8 +45,8 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     if text.len() > FILE_MAX {
         return Err(TraceError::TooLarge(text.len()));
     }
-    let json = Json::parse(text.trim_start_matches('\u{feff}')).map_err(TraceError::NotJson)?;
-    let states = json.get("states").and_then(Json::as_list).ok_or(TraceError::NotItf)?;
+    let json = parse(text).map_err(TraceError::NotJson)?;
+    let states = json.get("states").and_then(as_list).ok_or(TraceError::NotItf)?;
     if states.len() > STATES_MAX {
         return Err(TraceError::TooManyStates(states.len()));
     }
@@ -58,7 +59,7 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     if !shows(reader.world.setup(), &standard(first), 0)?(&reader.world) {
         return Err(TraceError::Unexplained(0));
     }
-    let events = json.get("events").and_then(Json::as_list).unwrap_or_default();
+    let events = json.get("events").and_then(as_list).unwrap_or_default();
     for (index, state) in states.iter().enumerate().skip(1) {
         let told = events.get(index - 1).or_else(|| state.get("action"));
         let told = told.and_then(|event| read_event(&canonical(event), &setup).ok());
@@ -89,7 +90,7 @@ fn shows<'a>(
 /// Whether these are messages as they were written until 2026-12-20, when only those that hold something had a member for it. The
 /// other variables explain such a trace.
 fn is_older(setup: &Setup, shown: &Json) -> bool {
-    let messages = shown.get("#set").and_then(Json::as_list).unwrap_or_default();
+    let messages = shown.get("#set").and_then(as_list).unwrap_or_default();
     let is_older = |json: &Json| {
         json.get("copy_of").is_some() && CONTENTS.into_iter().any(|key| json.get(key).is_none())
     };
@@ -116,7 +117,7 @@ impl Explainer {
             return Ok(());
         }
         // Several may lead there: a timer that fires, and the same done by hand. The variable `action` tells them apart.
-        let action = state.get("action").and_then(Json::as_text);
+        let action = state.get("action").and_then(Json::as_str);
         let mut candidates = self.candidates(state);
         candidates.sort_by_key(|event| action != Some(event_key(event)));
         for event in candidates {
@@ -152,25 +153,25 @@ impl Explainer {
         let mut events = self.world.enabled();
         let setup = &**self.world.setup();
         let field = |node: NodeId, key: &str| {
-            let entries = state.get("proposers")?.get("#map")?.as_list()?;
-            let is_it = |entry: &&[Json]| entry.first().and_then(Json::as_text) == Some(setup.name(node));
+            let entries = state.get("proposers")?.get("#map")?.as_array()?;
+            let is_it = |entry: &&[Json]| entry.first().and_then(Json::as_str) == Some(setup.name(node));
             entries
                 .iter()
-                .filter_map(Json::as_list)
+                .filter_map(as_list)
                 .find(is_it)?
                 .get(1)?
                 .get(key)?
                 .get("#set")?
-                .as_list()?
+                .as_array()?
                 .first()
                 .cloned()
         };
         for node in setup.with_role(Role::Proposer) {
             let wants = field(node, "wants");
             events.extend(
-                wants.as_ref().and_then(Json::as_text).map(|text| Event::Request(node, Value::new(text))),
+                wants.as_ref().and_then(Json::as_str).map(|text| Event::Request(node, Value::new(text))),
             );
-            let round = field(node, "number").and_then(|number| number.get("round")?.as_number());
+            let round = field(node, "number").and_then(|number| as_number(&number["round"]));
             events.extend(round.map(|round| Event::Act(node, Act::Prepare { round })));
         }
         events.extend(partition(setup, state));
@@ -180,11 +181,11 @@ impl Explainer {
 
 /// The partition that cuts the links that are cut in a state: nodes that a link connects are together.
 fn partition(setup: &Setup, state: &Json) -> Option<Event> {
-    let cut = |pair: &Json| match pair.as_list()? {
-        [a, b] => Some(Link::new(setup.node_named(a.as_text()?)?, setup.node_named(b.as_text()?)?)),
+    let cut = |pair: &Json| match as_list(pair)? {
+        [a, b] => Some(Link::new(setup.node_named(a.as_str()?)?, setup.node_named(b.as_str()?)?)),
         _ => None,
     };
-    let cuts: Vec<Link> = state.get("cut")?.get("#set")?.as_list()?.iter().filter_map(cut).collect();
+    let cuts: Vec<Link> = state.get("cut")?.get("#set")?.as_array()?.iter().filter_map(cut).collect();
     let mut groups: Vec<NodeSet> = setup.nodes().map(|node| [node].into_iter().collect()).collect();
     for link in setup.links().into_iter().filter(|link| !cuts.contains(link)) {
         let low = groups.iter().position(|group| group.contains(link.low))?;
@@ -207,29 +208,26 @@ fn standard(json: &Json) -> Json {
 /// numbers as numbers, and without remarks.
 fn canonical(json: &Json) -> Json {
     match json {
-        Json::List(items) => Json::list(items.iter().map(canonical)),
-        Json::Object(members) => match &members[..] {
-            [(key, Json::Text(digits))] if key == "#bigint" => {
-                digits.parse().map_or(Json::Other, Json::Number)
+        Json::Array(items) => items.iter().map(canonical).collect::<Json>(),
+        Json::Object(members) => match tagged(members) {
+            Some(("#bigint", Json::String(digits))) => {
+                digits.parse::<u64>().map_or_else(|_| json.clone(), Json::from)
             }
-            [(key, items)] if key == "#tup" => canonical(items),
-            [(key, Json::List(items))] if key == "#set" || key == "#map" => {
-                let items = each_once(items.iter().map(canonical));
-                Json::Object(vec![(key.clone(), Json::List(items))])
+            Some(("#tup", items)) => canonical(items),
+            Some((tag @ ("#set" | "#map"), Json::Array(items))) => {
+                let mut items: Vec<Json> = items.iter().map(canonical).collect();
+                items.sort_by_cached_key(Json::to_string);
+                items.dedup();
+                [(tag, items)].into_iter().collect()
             }
             _ => {
-                let remarkless = members.iter().filter(|(key, _)| key != "#meta");
-                Json::Object(each_once(remarkless.map(|(key, value)| (key.clone(), canonical(value)))))
+                let members = members.iter().filter(|(key, _)| *key != "#meta");
+                let mut members: serde_json::Map<_, _> =
+                    members.map(|(key, value)| (key.clone(), canonical(value))).collect();
+                members.sort_keys();
+                Json::Object(members)
             }
         },
         _ => json.clone(),
     }
-}
-
-/// Sorts things, and keeps one of those that are equal. There may be millions: whoever sends a trace chooses how many.
-fn each_once<T: Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
-    let mut items: Vec<T> = items.collect();
-    items.sort_unstable();
-    items.dedup();
-    items
 }

@@ -1,6 +1,7 @@
 //! The types of what a trace holds, in Apalache's notation (its ADR 002): Apalache reads only traces that say them.
 
-use crate::share::json::Json;
+use super::tagged;
+use serde_json::Value as Json;
 use std::fmt;
 
 /// What is known of the type of a place in a trace, from what stands there.
@@ -19,24 +20,26 @@ pub(super) enum Type {
 }
 
 impl Type {
+    /// Fills in the open parts of this type from another value.
+    pub(super) fn refine(&mut self, value: &Json) {
+        *self = std::mem::replace(self, Type::Open).and(Type::of(value));
+    }
+
     /// The one type of all these values.
-    pub(super) fn of_all<'a>(values: impl IntoIterator<Item = &'a Json>) -> Self {
+    fn of_all<'a>(values: impl IntoIterator<Item = &'a Json>) -> Self {
         values.into_iter().fold(Type::Open, |known, value| known.and(Type::of(value)))
     }
 
     fn of(value: &Json) -> Self {
         match value {
             Json::Bool(_) => Type::Bool,
-            Json::List(items) => Type::Sequence(Box::new(Type::of_all(items))),
-            Json::Object(members) => match &members[..] {
-                [(key, _)] if key == "#bigint" => Type::Int,
-                [(key, Json::List(items))] if key == "#tup" => {
-                    Type::Tuple(items.iter().map(Type::of).collect())
-                }
-                [(key, Json::List(items))] if key == "#set" => Type::Set(Box::new(Type::of_all(items))),
-                [(key, Json::List(pairs))] if key == "#map" => {
-                    let all =
-                        |at: usize| Type::of_all(pairs.iter().filter_map(|pair| pair.as_list()?.get(at)));
+            Json::Array(items) => Type::Sequence(Box::new(Type::of_all(items))),
+            Json::Object(members) => match tagged(members) {
+                Some(("#bigint", _)) => Type::Int,
+                Some(("#tup", Json::Array(items))) => Type::Tuple(items.iter().map(Type::of).collect()),
+                Some(("#set", Json::Array(items))) => Type::Set(Box::new(Type::of_all(items))),
+                Some(("#map", Json::Array(pairs))) => {
+                    let all = |at: usize| Type::of_all(pairs.iter().filter_map(|pair| pair.get(at)));
                     Type::Function(Box::new(all(0)), Box::new(all(1)))
                 }
                 _ => {

@@ -46,9 +46,7 @@ region-in-flight = Unterwegs
 region-inspector = Inspektor
 region-safety = Sicherheit
 region-transport = Steuerung
-rest-title = Der Rest von Paxoscope
 
-fetching = „{ $title }“ ist unterwegs …
 
 lesson-by = nach { $by }
 lesson-place = Schritt { $part } von { $parts }
@@ -193,7 +191,6 @@ next-nothing = nichts mehr zu tun
 
 sandbox-title = Dein eigener Lauf
 sandbox-lead = Mit allem auf der Bühne kannst du etwas tun: mit Nachrichten, Knoten, Verbindungen. Bei „Schritt“ wählt der Spieler; alles andere, was du tust, beginnt einen neuen Zweig.
-sandbox-settings = Spieler und Cluster ändern
 sandbox-from = Du erkundest von „{ $title }“ aus.
 cluster-numbers = Nummern
 cluster-rejections = Ablehnungen

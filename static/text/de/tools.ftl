@@ -5,6 +5,7 @@ tools-save = „{ $name }“ wird vorbereitet …
 tools-open = Die Datei wird gelesen …
 tools-again = Noch einmal versuchen
 
-problem-tools-lost = Was Bilder zeichnet, Dateien liest und Traces schreibt, konnte nicht geladen werden oder wurde beendet. Dein Lauf ist, wie er war.
+problem-tools-lost = Die Hintergrundaufgabe wurde abgebrochen, vielleicht aus Speichermangel. Der Lauf ist unverändert.
 problem-no-png = Als PNG ist das Bild diesem Browser zu groß. Nimm weniger Schritte oder SVG.
 problem-tools-other = Die Seite wurde erneuert, seit du sie geöffnet hast. Lade sie neu, um Bilder zu zeichnen, Dateien zu lesen und Traces zu schreiben; dein Lauf bleibt erhalten.
+problem-not-loaded = Die Seite wurde nicht vollständig geladen. Bitte neu laden.

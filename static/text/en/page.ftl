@@ -26,8 +26,6 @@ region-inspector = Inspector
 region-safety = Safety
 region-transport = Transport
 
-rest-title = The rest of Paxoscope
-fetching = “{ $title }” is on its way …
 
 lesson-by = after { $by }
 lesson-place = step { $part } of { $parts }
@@ -172,7 +170,6 @@ next-nothing = nothing left to do
 
 sandbox-title = Your own run
 sandbox-lead = Everything on the stage can be acted on: messages, nodes, links. Step lets the player choose; any other act of yours adds a branch.
-sandbox-settings = Change players and cluster
 sandbox-from = You are exploring from “{ $title }”.
 cluster-numbers = Numbers
 cluster-rejections = Refusals

@@ -39,9 +39,8 @@ impl Browser {
 
     /// What is asked of the driver for a new session. Only Chromium takes more arguments.
     pub(crate) fn capabilities(self, profile: &TempDir, more: &[&str]) -> Value {
-        const ALWAYS: [&str; 9] = [
+        const ALWAYS: [&str; 8] = [
             "--headless=new",
-            "--no-sandbox",
             "--disable-gpu",
             "--disable-dev-shm-usage",
             "--disable-quic",
@@ -54,7 +53,10 @@ impl Browser {
         match self {
             Self::Chromium => {
                 let profile = format!("--user-data-dir={}", profile.path().join("profile").display());
-                let arguments: Vec<&str> = [&ALWAYS, more, &[&profile]].concat();
+                let mut arguments: Vec<&str> = [&ALWAYS, more, &[&profile]].concat();
+                // Chromium refuses to use its sandbox as root.
+                let is_root = Command::new("id").arg("-u").output().is_ok_and(|id| id.stdout == b"0\n");
+                arguments.extend(is_root.then_some("--no-sandbox"));
                 json!({
                     "timeouts": time_limits,
                     "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },

@@ -63,7 +63,7 @@ impl PageServer {
         let paths = Paths::default();
         let mut routes = Router::new()
             .nest_service(SUB_PATH, ServeDir::new(folder))
-            .fallback_service(ServeDir::new(folder))
+            .fallback_service(ServeDir::new(folder).precompressed_gzip())
             .layer(middleware::from_fn_with_state(Arc::new(headers()?), add_headers));
         for (path, other) in others {
             routes = routes.nest_service(path, ServeDir::new(other));

@@ -103,7 +103,7 @@ impl Session {
         // Another hash alone would not load anything.
         self.client.goto("about:blank").await?;
         self.client.goto(url).await.with_context(|| format!("cannot load {url}"))?;
-        self.wait_until("window.wasmBindings !== undefined && document.querySelector('main')").await?;
+        self.wait_until("document.querySelector('main')").await?;
         self.settle().await
     }
 
@@ -111,14 +111,6 @@ impl Session {
     pub async fn goto_route(&self, route: &str) -> Result<()> {
         self.client.execute("location.hash = arguments[0]", vec![json!(route)]).await?;
         self.settle().await
-    }
-
-    /// Has the sandbox's settings fetched, if nothing else has brought them yet.
-    pub async fn settings(&self) -> Result<()> {
-        self.wait_for(".panel.sandbox").await?;
-        let press = "[...document.querySelectorAll('.sandbox button')].find(button => button.textContent === 'Change players and cluster')?.click()";
-        self.client.execute(press, Vec::new()).await?;
-        self.wait_for("form.cluster").await.map(drop)
     }
 
     /// Waits until an element is there.
@@ -142,7 +134,7 @@ impl Session {
         }
     }
 
-    /// Waits until fonts are there, a new address has been heard of, no lesson is on its way, and what has changed is
+    /// Waits until fonts are there, a new address has been heard of, no file is being read, and what has changed is
     /// drawn, with what follows by a picture. (The browser tells of a new address by a task of its own, and the page draws
     /// what follows by a timer: ours stands behind them in the queue.)
     pub async fn settle(&self) -> Result<()> {

@@ -14,7 +14,7 @@ async fn prepared(script: &str) -> Result<(tempfile::TempDir, PageServer, Sessio
     // In a file of its own, since it is served under our policy.
     let page = "<!doctype html><title>Made up</title><main>x</main><script src=\"made_up.js\"></script>";
     std::fs::write(folder.path().join("index.html"), page)?;
-    std::fs::write(folder.path().join("made_up.js"), format!("window.wasmBindings = {{}};{script}"))?;
+    std::fs::write(folder.path().join("made_up.js"), script)?;
     let server = PageServer::serve(folder.path()).await?;
     Ok((folder, server, measure::measured(true).await?))
 }

@@ -38,7 +38,6 @@ async fn a_seed_gives_the_same_run_on_this_machine_and_in_the_browser() -> Resul
     let server = PageServer::start().await?;
     let session = Session::start().await?;
     session.open(&server.url("/#/sandbox")).await?;
-    session.settings().await?;
     session.evaluate(&set(".schedule select", "stormy")).await?;
     session.wait_for(".schedule input[inputmode=numeric]").await?;
     session.evaluate(&set(".schedule input[inputmode=numeric]", &SEED.to_string())).await?;

@@ -2,6 +2,7 @@
 //! survive, and a violation found on each rung that it calls broken.
 
 use crate::common::rungs::{asked, cluster, lengths};
+use crate::common::seeds;
 use crate::common::weather::{Weather, play};
 use paxoscope::check::{Property, judge};
 use paxoscope::sim::World;
@@ -58,7 +59,7 @@ fn storm(start: &World, weather: &Weather, seeds: Range<u64>, steps: u32) -> Tal
     tally
 }
 
-/// A hundred thousand runs without a violation, of which enough come to something.
+/// Up to a hundred thousand runs without a violation, of which enough come to something.
 #[track_caller]
 fn survives(start: &World, weather: &Weather, steps: u32) {
     survives_all(start, weather, 0..100_000, steps);
@@ -66,7 +67,7 @@ fn survives(start: &World, weather: &Weather, steps: u32) {
 
 #[track_caller]
 fn survives_all(start: &World, weather: &Weather, seeds: Range<u64>, steps: u32) {
-    let tally = storm(start, weather, seeds, steps);
+    let tally = storm(start, weather, seeds::of(seeds), steps);
     let enough = tally.runs / 20;
     assert!(tally.told > enough && tally.ordered > enough, "{tally:?}");
 }

@@ -2,6 +2,7 @@
 //! takes over, and whoever lags catches up.
 
 use crate::common::pmmc::{cluster, go_on, holds, serve};
+use crate::common::seeds;
 use crate::common::weather::Dice;
 use paxoscope::check::Property;
 use paxoscope::protocol::{Act, NodeId, Role, Value};
@@ -97,7 +98,7 @@ fn one_acceptor_and_one_replica_may_fail_for_ever() {
 
 /// Storms, and then nothing fails any more: everybody is served, and in the end all replicas are where the first one is.
 fn recover(settings: &str, seeds: u64) {
-    for seed in 0..seeds {
+    for seed in seeds::of(0..seeds) {
         let mut dice = Dice::new(seed);
         let mut world = cluster(settings);
         let storm = RandomSchedule {

@@ -2,6 +2,7 @@
 //! fails any more, or one acceptor and all leaders but one are gone for good, every client is served.
 
 use crate::common::pmmc::{cluster, holds, serve};
+use crate::common::seeds;
 use crate::common::weather::Dice;
 use paxoscope::check::Property;
 use paxoscope::protocol::{NodeId, Role, Value};
@@ -62,7 +63,7 @@ fn of(world: &World, role: Role) -> Vec<NodeId> {
 /// Storms, repairs, lets some nodes crash for good, and asks for one more command of each client.
 fn recover(common: &str, seeds: u64, gone: fn(&World, &mut Dice) -> Vec<NodeId>) {
     let first: u64 = common.bytes().map(u64::from).sum::<u64>() * 1_000_000;
-    for seed in first..first + seeds {
+    for seed in seeds::of(first..first + seeds) {
         let mut dice = Dice::new(seed);
         let settings = mixture(common, &mut dice);
         let mut world = cluster(&settings);

@@ -2,6 +2,7 @@
 //! that each deliberately broken variant is caught.
 
 use crate::common::pmmc::{cluster, holds};
+use crate::common::seeds;
 use paxoscope::check::{Property, judge, properties};
 use paxoscope::protocol::{NodeId, Value};
 use paxoscope::sim::{Event, RandomSchedule, World};
@@ -52,6 +53,7 @@ fn usurp(world: &World, salt: u64) -> Option<Event> {
 
 #[track_caller]
 fn is_safe(settings: &str, seeds: u64, steps: u32) {
+    let seeds = seeds::count(seeds);
     let decided = survive(settings, seeds, steps);
     let least = usize::try_from(seeds).expect("few") / 2;
     assert!(decided >= least, "{settings}: only {decided} slots in {seeds} runs");

@@ -2,6 +2,7 @@
 //! anew for every run, and runs are judged on their way as well as at their end.
 
 use crate::common::pmmc::{cluster, holds};
+use crate::common::seeds;
 use crate::common::weather::Dice;
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Node, NodeId, Role, pmmc};
@@ -131,6 +132,7 @@ fn play(common: &str, keeps: &[&str], seeds: u64, steps: u32) -> (usize, usize, 
 /// Asserts that no run breaks anything, and that there was something to break.
 #[track_caller]
 fn are_safe(common: &str, keeps: &[&str], seeds: u64, steps: u32) {
+    let seeds = seeds::count(seeds);
     let (decided, answered, runs) = play(common, keeps, seeds, steps);
     assert!(runs * 2 > seeds, "{common}: something was decided in {runs} of {seeds} runs only");
     assert!(decided as u64 > seeds && answered as u64 > seeds / 2, "{common}: {decided}, {answered}");

@@ -1,5 +1,6 @@
 //! Safety under every fault, in thousands of random runs; and the same with a rule broken, which must be noticed.
 
+use crate::common::seeds;
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::synod::{
     Adoption, Config, Layout, Learning, Message as Synod, Node as SynodNode, ProposerConfig, Rejections,
@@ -231,12 +232,8 @@ fn drive_watched(
     Ok(())
 }
 
-fn cases(cases: u32) -> ProptestConfig {
-    ProptestConfig { failure_persistence: None, max_shrink_iters: 4000, ..ProptestConfig::with_cases(cases) }
-}
-
 proptest! {
-    #![proptest_config(cases(10_000))]
+    #![proptest_config(seeds::proptest(10_000))]
 
     #[test]
     fn random_schedules_are_safe(config in clusters(), schedule in schedules()) {
@@ -256,7 +253,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(cases(500))]
+    #![proptest_config(seeds::proptest(500))]
 
     #[test]
     fn schedules_by_turns_are_safe(config in clusters(), is_synchronous in any::<bool>()) {
@@ -290,7 +287,7 @@ const DISAGREEMENT: &str = "two values are chosen";
 #[test]
 fn random_schedules_notice_a_broken_rule() {
     let clusters = clusters().prop_map(|config| Config { adoption: Adoption::Own, ..config });
-    let mut runner = TestRunner::new(ProptestConfig { max_shrink_iters: 0, ..cases(10_000) });
+    let mut runner = TestRunner::new(ProptestConfig { max_shrink_iters: 0, ..seeds::proptest(10_000) });
     let result = runner.run(&(clusters, schedules()), |(config, schedule)| {
         drive(&config, 250, |world, _| schedule.next(world)).map_err(TestCaseError::fail)
     });

@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context as _, Result};
 
 use crate::browsers;
-use crate::process::{output, run};
+use crate::process::{is_root, output, run};
 use crate::tools;
 use crate::workspace::Workspace;
 
@@ -37,8 +37,7 @@ impl Module {
     pub fn build(workspace: &Workspace, profile: &str) -> Result<Self> {
         tools::wasm_target(workspace)?;
         let target = ["--target", "wasm32-unknown-unknown", "--bin", "in_browser"];
-        let mut cargo =
-            workspace.cargo(&["build", "--quiet", "--profile", profile, "-p", "paxoscope-benches"]);
+        let mut cargo = workspace.cargo(&["build", "--profile", profile, "-p", "paxoscope-benches"]);
         run(cargo.args(target))?;
         let folder = workspace.target.join("wasm32-unknown-unknown").join(profile);
         let file = folder.join("in_browser.wasm");
@@ -57,8 +56,9 @@ impl Module {
     pub fn shortest(&self, workspace: &Workspace) -> Result<f64> {
         let profile = workspace.target.join(format!("in-browser-{}", std::process::id()));
         let mut chromium = Command::new(&self.browser);
-        chromium.args(["--headless=new", "--no-sandbox", "--disable-gpu", "--no-first-run", "--dump-dom"]);
+        chromium.args(["--headless=new", "--disable-gpu", "--no-first-run", "--dump-dom"]);
         chromium.args(["--disable-background-networking", "--disable-component-update", "--disable-sync"]);
+        chromium.args(is_root().then_some("--no-sandbox"));
         chromium.arg(format!("--user-data-dir={}", profile.display()));
         let said = output(chromium.arg(format!("file://{}", self.page.display())));
         fs::remove_dir_all(&profile).ok();

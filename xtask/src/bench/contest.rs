@@ -83,7 +83,7 @@ impl Found {
 
 /// Measures everybody, prints what comes out, and writes it into the report.
 pub fn measure(workspace: &Workspace) -> Result<()> {
-    run(&mut workspace.cargo(&["build", "--quiet", "--profile", "tool", "-p", "paxoscope-benches"]))?;
+    run(&mut workspace.cargo(&["build", "--profile", "release", "-p", "paxoscope-benches"]))?;
     let mut table = String::from("| what | target | measured |\n|---|---|---|\n");
     let mut add = |row: String| {
         println!("{row}");
@@ -94,9 +94,9 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
         add(beside_stateright(workspace, &model)?);
     }
     let title = "the same search compiled to WebAssembly, in Chromium: 4 acceptors, 2 values, 2 ballots, 20,609 states";
-    add(in_chromium(workspace, "tool", title, "at least 0.6 of native")?);
-    let title = "the same, compiled for size, as the page's own tools are";
-    add(in_chromium(workspace, "release", title, "")?);
+    add(in_chromium(workspace, "release", title, "at least 0.6 of native")?);
+    let title = "the same, compiled for size, as the page is";
+    add(in_chromium(workspace, "web", title, "")?);
     match beside_tlc(workspace)? {
         Some(row) => add(row),
         None => println!("TLC can't be had here, and the table goes without it."),
@@ -107,7 +107,7 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
 
 /// One search, in a process of its own.
 fn search(workspace: &Workspace, arguments: &str) -> Result<Found> {
-    let program = workspace.target.join("tool").join(crate::process::executable("paxoscope-benches"));
+    let program = workspace.target.join("release").join(crate::process::executable("paxoscope-benches"));
     let said = output(Command::new(program).args(arguments.split(' ')));
     let said = said.with_context(|| format!("`paxoscope-benches {arguments}` failed"))?;
     read(&said).with_context(|| format!("`paxoscope-benches {arguments}` said: {said}"))

@@ -1,11 +1,14 @@
 //! Measures the page in Chromium and prints what it finds: all rows, or those whose title has the word that is given.
 
+use std::fs::{self, File};
 use std::time::Duration;
 
 use anyhow::Result;
+use flate2::{Compression, read::GzEncoder};
 use paxoscope_browser::measure::{self, Frames, Latency, Spread, Start};
 use paxoscope_browser::steps::Step;
 use paxoscope_browser::{Browser, PageServer, Session};
+use serde_json::json;
 
 /// What is measured. A new measurement is a new row in [`ROWS`].
 struct Row {
@@ -21,6 +24,8 @@ enum Kind {
     Frames(Duration),
     /// How soon it is seen, in so many first visits.
     FirstPaint(usize),
+    /// How soon a lesson is usable over a slow connection, in this many first visits.
+    Usable(usize),
     /// How quickly it answers these keys in turn, pressed this many times with this pause before each.
     Latency(&'static [&'static str], usize, Duration),
 }
@@ -92,6 +97,11 @@ const ROWS: &[Row] = &[
         title: "first visit, a lesson",
         start: Start { route: "#/lesson/two-proposers/3", steps: &[] },
         kind: Kind::FirstPaint(15),
+    },
+    Row {
+        title: "a lesson at 10 Mbit/s",
+        start: Start { route: "#/lesson/duel/0", steps: &[] },
+        kind: Kind::Usable(7),
     },
     Row { title: "home, at rest", start: HOME, kind: Kind::Activity(Duration::from_secs(3)) },
     Row {
@@ -213,6 +223,7 @@ async fn main() -> Result<()> {
     for Row { title, start, kind } in ROWS.iter().filter(|row| row.title.contains(&wanted)) {
         match *kind {
             Kind::FirstPaint(visits) => first_paint(&server, title, start.route, visits).await?,
+            Kind::Usable(visits) => usable(title, start.route, visits).await?,
             Kind::Activity(time) => {
                 let session = measure::measured(false).await?;
                 let found = measure::activity(&session, &server, *start, time).await?;
@@ -258,5 +269,39 @@ async fn first_paint(server: &PageServer, title: &str, route: &str, visits: usiz
         "{title}: something is seen after median {:.0} ms, p95 {:.0} ms, max {:.0} ms ({visits} visits)",
         spread.median_ms, spread.p95_ms, spread.max_ms,
     );
+    Ok(())
+}
+
+/// Serves the page gzipped at 10 Mbit/s with 40 ms of latency, and times the first frame that shows a node.
+async fn usable(title: &str, route: &str, visits: usize) -> Result<()> {
+    const WATCH: &str = "(function look() {
+        if (document.querySelector('.card')) setTimeout(() => window.usable = performance.now());
+        else requestAnimationFrame(look);
+    })()";
+    let (page, gzipped) = (std::env::var("PAXOSCOPE_DIST")?, tempfile::tempdir()?);
+    for entry in walkdir::WalkDir::new(&page) {
+        let path = entry?.into_path();
+        let copy = gzipped.path().join(path.strip_prefix(&page)?);
+        if path.is_dir() {
+            fs::create_dir_all(copy)?;
+        } else {
+            let mut encoder = GzEncoder::new(File::open(path)?, Compression::default());
+            std::io::copy(&mut encoder, &mut File::create(copy.with_added_extension("gz"))?)?;
+        }
+    }
+    let server = PageServer::serve(gzipped.path()).await?;
+    let mut times = Vec::new();
+    for _ in 0..visits {
+        let session = Session::start_in(Browser::Chromium).await?;
+        let link = json!({ "offline": false, "latency": 40, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
+        session.devtools("Network.emulateNetworkConditions", link).await?;
+        session.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await?;
+        session.open(&server.url(&format!("/{route}"))).await?;
+        session.wait_until("window.usable").await?;
+        times.extend(session.evaluate("window.usable").await?.as_f64());
+    }
+    if let Some(Spread { median_ms, max_ms, .. }) = Spread::of(times) {
+        println!("{title}: usable after median {median_ms:.0} ms, max {max_ms:.0} ms ({visits} visits)");
+    }
     Ok(())
 }

@@ -124,7 +124,6 @@ async fn sandbox_in_trouble_has_no_accessibility_fault() -> Result<()> {
         page.click_in("Inspector", "button", "cut A – A₁").await?;
         page.click_in("Inspector", "button", "Split into these groups").await?;
         page.alerts("at least two groups").await?;
-        page.settings().await?;
         page.fill("Promise quorum", "9").await?;
         has_no_faults(page, "errors").await
     })

@@ -149,7 +149,6 @@ async fn slow_computer_prints_every_step_too() -> Result<()> {
                 steps[0]?.lastChild.data, steps.at(-1)?.lastChild.data]);
         })();";
     visit("#/lesson/first-minute", async |page| {
-        reach_for_menu(page).await?;
         let seen = page.client.execute_async(SLOWLY, Vec::new()).await?;
         let [first, last] = [
             "1. A prepares 1: it asks every acceptor for a promise.",
@@ -161,17 +160,10 @@ async fn slow_computer_prints_every_step_too() -> Result<()> {
     .await
 }
 
-/// The pointer has been on its way to the browser's menu: what printing needs is there.
-async fn reach_for_menu(page: &Visit) -> Result<()> {
-    page.client.execute_async("globalThis.paxoscopeRest(1).then(arguments[0])", Vec::new()).await?;
-    Ok(())
-}
-
 /// The longest lesson has hundreds of steps: nine of them share a page. (To make a file of it would take a driver too long.)
 #[tokio::test]
 async fn longest_lesson_is_put_on_paper_step_by_step() -> Result<()> {
     visit("#/lesson/election", async |page| {
-        reach_for_menu(page).await?;
         page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
         page.wait_until("document.querySelector('.paper section:last-of-type .strip > li')").await?;
         let numbers =

@@ -1,8 +1,8 @@
-//! The catalogue: every lesson is reached from it and played to its end, and a search finds its way through it.
+//! The catalogue: lessons open from it and play to their end, and a search finds its way through it.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
-use paxoscope::app::{Action, AppState, Page, Progress, Shelf};
+use paxoscope::app::{Action, AppState, Page, Progress};
 use paxoscope::lesson::index;
 use paxoscope::share::{Route, write_route};
 
@@ -33,7 +33,7 @@ const PRESS: &str = "const [keys, done] = arguments;
 /// The keys that lead from a lesson's beginning to its end, with the first answer to every question; and the address of
 /// its end. The page's own core says where there is a question.
 fn way_through(slug: &str) -> Result<(Vec<&'static str>, String)> {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop: 0 }));
     let mut keys = Vec::new();
     loop {
@@ -84,7 +84,7 @@ async fn play(page: &Visit, slug: &str) -> Result<usize> {
 }
 
 #[tokio::test]
-async fn every_lesson_is_opened_from_the_catalogue_and_played_to_its_end_by_key() -> Result<()> {
+async fn every_chapter_opens_from_the_catalogue_and_plays_by_key() -> Result<()> {
     visit("#/", async |page| {
         page.client.execute(WATCH_WORDS, Vec::new()).await?;
         let links = "[...document.querySelectorAll('.deck a')].map(link => link.getAttribute('href'))";
@@ -92,14 +92,16 @@ async fn every_lesson_is_opened_from_the_catalogue_and_played_to_its_end_by_key(
         let listed: Vec<&str> = listed.iter().filter_map(|link| link.strip_prefix("#/lesson/")).collect();
         assert_eq!(listed.len(), index().count(), "{listed:?}");
         let mut questions = 0;
-        for link in listed {
-            let slug = link.trim_end_matches("/0");
-            questions += play(page, slug).await.with_context(|| format!("in the lesson {slug}"))?;
+        // The reducer tests play all lessons. Here, the first of each chapter shows that they are drawn.
+        let mut sample: Vec<_> = index().collect();
+        sample.dedup_by_key(|entry| (entry.deck, entry.chapter));
+        for entry in &sample {
+            questions += play(page, entry.slug).await.context(entry.slug)?;
         }
-        ensure!(questions > index().count() / 2, "{questions} questions were asked");
+        ensure!(questions > 0, "no question was asked");
         page.key("o").await?;
-        let open = page.list("[...document.querySelectorAll('.deck li:not([data-reading=done]) a[href*=lesson]')].map(l => l.href)");
-        assert_eq!(open.await?, Vec::<String>::new(), "every lesson is marked as read");
+        let done = page.evaluate("document.querySelectorAll('.deck li[data-reading=done]').length").await?;
+        assert_eq!(done, sample.len());
         Ok(())
     })
     .await

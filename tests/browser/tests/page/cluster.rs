@@ -21,7 +21,6 @@ async fn apply(page: &Visit) -> Result<()> {
 #[tokio::test]
 async fn another_cluster_starts_a_new_run_and_undo_brings_the_old_one_back() -> Result<()> {
     visit(SANDBOX, async |page| {
-        page.settings().await?;
         page.keys(&["1", "ArrowRight"]).await?;
         let said = page.status().await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
@@ -45,7 +44,6 @@ async fn another_cluster_starts_a_new_run_and_undo_brings_the_old_one_back() -> 
 #[tokio::test]
 async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
     visit(SANDBOX, async |page| {
-        page.settings().await?;
         page.keys(&["1", "ArrowRight"]).await?;
         let said = page.status().await?;
         page.fill("Promise quorum", "9").await?;
@@ -70,7 +68,6 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
 async fn quorums_that_do_not_meet_are_applied_with_a_warning() -> Result<()> {
     const WARNING: &str = "These quorums need not meet: two different values can be chosen.";
     visit(SANDBOX, async |page| {
-        page.settings().await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.fill("Promise quorum", "2").await?;
         page.fill("Accept quorum", "2").await?;
@@ -121,7 +118,6 @@ async fn open_chart(page: &Visit) -> Result<()> {
 #[tokio::test]
 async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
     visit(SANDBOX, async |page| {
-        page.settings().await?;
         open_chart(page).await?;
         let cells =
             "[...document.querySelectorAll('.quorums td button')].map(cell => cell.textContent).join('')";

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::wd::WindowHandle;
-use paxoscope::app::{Action, AppState, Page, Progress, Shelf};
+use paxoscope::app::{Action, AppState, Page, Progress};
 use paxoscope::lesson::index;
 use paxoscope::share::Route;
 use paxoscope_browser::{Session, Viewport};
@@ -160,7 +160,7 @@ async fn speaker_sees_how_much_time_has_passed() -> Result<()> {
 
 /// The moments of all lessons at which most is told, the longest first.
 fn longest_stories() -> Vec<String> {
-    let mut state = AppState { shelf: Shelf::full(), ..AppState::new(Progress::default()) };
+    let mut state = AppState::new(Progress::default());
     let mut all = Vec::new();
     for entry in index() {
         state.reduce(Action::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));

@@ -85,21 +85,23 @@ async fn link_opens_in_its_language_and_so_do_the_links_made_there() -> Result<(
     .await
 }
 
-/// All texts are translated, so this is served a German that lacks one.
+/// All texts are translated, so this patches the module's index to say that one is not.
 #[tokio::test]
 async fn what_is_not_translated_is_shown_in_english_and_says_so() -> Result<()> {
     let folder =
         std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
-    let (texts, summary) = (tempfile::tempdir()?, "fünf Acceptoren und ein Speicher.");
-    fs::create_dir(texts.path().join("rules"))?;
-    for name in ["de.txt", "rules/runs.txt"] {
-        let text = fs::read_to_string(folder.join("text").join(name))?;
-        fs::write(
-            texts.path().join(name),
-            text.replace(&format!("{summary}\tde"), &format!("{summary}\ten")),
-        )?;
+    let copy = tempfile::tempdir()?;
+    let [translated, untranslated] =
+        ["de", "en"].map(|tag| format!("fünf Acceptoren und ein Speicher.\t{tag}").into_bytes());
+    for file in fs::read_dir(folder)? {
+        let file = file?;
+        let Ok(mut bytes) = fs::read(file.path()) else { continue };
+        if let Some(at) = bytes.windows(translated.len()).position(|window| window == translated) {
+            bytes[at..at + translated.len()].copy_from_slice(&untranslated);
+        }
+        fs::write(copy.path().join(file.file_name()), bytes)?;
     }
-    let server = PageServer::serve_with(&folder, &[("/text", texts.path().to_owned())]).await?;
+    let server = PageServer::serve(copy.path()).await?;
     let session = Session::start().await?;
     session.open(&server.url("/#/start/pmmc-large?lang=de")).await?;
     session.wait_for(".lesson .told[lang=en]").await?;

@@ -14,7 +14,7 @@ async fn check_loads_from(path: &str) -> Result<()> {
     let paths = server.take_paths();
     let strays: Vec<_> = paths.iter().filter(|asked| !asked.starts_with(path)).collect();
     assert!(strays.is_empty(), "{strays:?} are not below {path}");
-    assert!(paths.iter().any(|asked| asked.ends_with("_bg.wasm")), "{paths:?}");
+    assert!(paths.iter().any(|asked| asked.contains(".wasm")), "{paths:?}");
     Ok(())
 }
 
@@ -50,4 +50,15 @@ async fn what_is_seen_first_stays() -> Result<()> {
         })";
     assert_eq!(session.client.execute_async(script, Vec::new()).await?, "the same");
     Ok(())
+}
+
+#[tokio::test]
+async fn no_action_needs_the_network_once_the_page_has_loaded() -> Result<()> {
+    let (mut server, session) = (PageServer::start().await?, Session::start().await?);
+    session.open(&server.url("/")).await?;
+    server.stop().await?;
+    session.goto_route("#/lesson/multi-paxos/3?lang=de").await?;
+    session.wait_until("document.documentElement.lang === 'de' && document.querySelector('.card')").await?;
+    session.press("l").await?;
+    session.wait_for(".qr-dark").await.map(drop)
 }

@@ -28,7 +28,6 @@ mod offline;
 mod places;
 mod playing;
 mod questions;
-mod rest;
 mod share;
 mod sheet;
 mod single;

@@ -140,7 +140,6 @@ async fn markup_in_the_names_of_a_file_is_shown_as_text() -> Result<()> {
 async fn markup_in_a_typed_value_is_shown_as_text() -> Result<()> {
     let value = "<img src=x onerror=h()>";
     visit("#/sandbox", async |page| {
-        page.settings().await?;
         page.client.execute("window.h = () => { window.harmed = true; }", Vec::new()).await?;
         let card = page.card("proposer A").await?;
         page.click_on_stage(&card).await?;

@@ -73,7 +73,7 @@ async fn checker_and_hall_have_no_fault(page: &Visit, mode: &str) -> Result<()> 
 }
 
 #[tokio::test]
-async fn forced_colours_and_more_contrast_leave_everything_to_be_seen() -> Result<()> {
+async fn forced_colours_and_more_contrast_leave_everything_to_be_seen_in_chromium() -> Result<()> {
     visit("#/sandbox", async |page| {
         if page.browser != Browser::Chromium {
             return Ok(());
@@ -138,7 +138,7 @@ async fn nothing_sticks_out(page: &Visit, what: &str) -> Result<()> {
 }
 
 #[tokio::test]
-async fn on_a_very_large_screen_everything_grows() -> Result<()> {
+async fn on_a_very_large_screen_everything_grows_in_chromium() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         if page.browser != Browser::Chromium {
             return Ok(());

@@ -243,7 +243,7 @@ async fn worker_without_a_build_takes_away_what_was_kept_and_itself() -> Result<
 
 /// Chromium is asked what keeps it from installing the page: its manifest, its icons and its worker are as they must be.
 #[tokio::test]
-async fn browser_would_install_the_page() -> Result<()> {
+async fn browser_would_install_the_page_in_chromium() -> Result<()> {
     let session = Session::start().await?;
     if session.browser != Browser::Chromium {
         return Ok(());
@@ -261,7 +261,7 @@ async fn browser_would_install_the_page() -> Result<()> {
 
 /// Only Chromium says that somebody counts bytes.
 #[tokio::test]
-async fn who_counts_bytes_is_asked_first() -> Result<()> {
+async fn who_counts_bytes_is_asked_first_in_chromium() -> Result<()> {
     let session = Session::start().await?;
     if session.browser != Browser::Chromium {
         return Ok(());

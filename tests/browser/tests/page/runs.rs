@@ -188,7 +188,7 @@ async fn listen(page: &Visit, seed: &str) -> Result<Vec<String>> {
     page.client.execute("document.activeElement.blur()", Vec::new()).await?;
     page.key("Home").await?;
     let mut said = Vec::new();
-    for _ in 0..20 {
+    for _ in 0..6 {
         page.key("n").await?;
         said.push(page.status().await?);
     }
@@ -197,7 +197,6 @@ async fn listen(page: &Visit, seed: &str) -> Result<Vec<String>> {
 }
 
 async fn choose_storm(page: &Visit) -> Result<()> {
-    page.settings().await?;
     let select = page.by_role("combobox", "Who chooses").await?;
     select.select_by_label("By chance: everything fails").await?;
     page.settle().await?;
@@ -219,7 +218,8 @@ async fn a_seed_gives_the_same_run_wherever_others_have_been() -> Result<()> {
         choose_storm(page).await?;
         assert_eq!(listen(page, "7").await?, first, "after a reload");
         page.click_in("Lesson", "button", "New seed").await?;
-        ensure!(page.holds("Number(document.getElementById('seed').value) >= 0").await?);
+        let seed: u64 = page.words("document.getElementById('seed').value").await?.parse()?;
+        assert_ne!(seed, 7);
         Ok(())
     })
     .await

@@ -81,23 +81,16 @@ async fn without_a_worker_the_search_runs_on_the_page_and_says_so() -> Result<()
 async fn without_a_worker_a_search_is_cancelled_and_the_next_one_begins() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.client.execute(NO_WORKERS, Vec::new()).await?;
-        page.evaluate(
-            "(() => {
-                const post = MessagePort.prototype.postMessage;
-                window.posted = [];
-                MessagePort.prototype.postMessage = function (text) { posted.push(text); post.call(this, text); };
-            })()",
-        )
-        .await?;
         begin(page).await?;
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
         set_bound(page, "steps at most", "5").await?;
         page.click("button", "Check from the start").await?;
         verdict_says(page, "Stopped at the greatest number of steps").await?;
-        let late = "posted.slice(posted.findIndex(text => text.startsWith('2 check')))
-            .filter(text => text.startsWith('1 progress')).length";
-        ensure!(page.evaluate(late).await? == 0, "the cancelled search goes on");
+// A running search reads the clock in every slice.
+page.evaluate("void (window.readings = 0, window.Date.now = (now => () => (window.readings++, now()))(window.Date.now))").await?;
+page.settle().await?;
+ensure!(page.holds("window.readings < 3").await?, "the cancelled search goes on");
         // Workers can be had again: so the next search has one.
         page.client.execute("window.Worker = RealWorker", Vec::new()).await?;
         page.click("button", "Check from the start").await?;
@@ -108,46 +101,17 @@ async fn without_a_worker_a_search_is_cancelled_and_the_next_one_begins() -> Res
 }
 
 #[tokio::test]
-async fn search_whose_worker_dies_goes_on_here() -> Result<()> {
+async fn crashed_search_is_reported_and_can_be_started_again() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.note_workers("").await?;
         begin(page).await?;
         says_where(page, false).await?;
         page.client.execute("workers[0].dispatchEvent(new Event('error'))", Vec::new()).await?;
-        says_where(page, true).await?;
+        page.alerts("has stopped").await?;
         page.wait_until("workers[0].isEnded").await?;
+        page.click("button", "Check from the start").await?;
         verdict_says(page, "worlds a second").await?;
         page.click("button", "Cancel").await
-    })
-    .await
-}
-
-/// Nobody can be asked there whether all is well: what was put off before has to say it.
-#[tokio::test]
-async fn end_of_the_tools_on_the_page_is_said_and_they_can_be_asked_again() -> Result<()> {
-    visit(ENDLESS, async |page| {
-        page.client.execute(NO_WORKERS, Vec::new()).await?;
-        begin(page).await?;
-        // As a panic, and as memory that is used up: the module is left in the middle of its work. (By the window: in Firefox a
-        // driver's scripts have a `Date` of their own.)
-        page.client
-            .execute(
-                "const now = window.Date.now;
-                 window.Date.now = () => {
-                     if (!new window.Error().stack.includes('tools')) return now();
-                     window.Date.now = now;
-                     throw new Error('used up');
-                 };",
-                Vec::new(),
-            )
-            .await?;
-        page.alerts("has stopped").await?;
-        set_bound(page, "steps at most", "5").await?;
-        page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped at the greatest number of steps").await?;
-        let errors = page.console_errors().await?;
-        ensure!(errors.iter().all(|error| error.contains("used up")), "{errors:?}");
-        Ok(())
     })
     .await
 }

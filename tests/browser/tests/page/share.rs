@@ -12,7 +12,6 @@ use paxoscope::text::{Terms, say};
 use paxoscope_browser::Session;
 use serde_json::{Value, json};
 use std::rc::Rc;
-use std::time::Duration;
 
 use crate::support::{Visit, visit};
 
@@ -30,17 +29,11 @@ const DRAG: &str = "const [kind, name, text] = arguments;
     const data = new DataTransfer();
     data.items.add(new File([typeof text === 'number' ? 'x'.repeat(text) : text], name));
     document.body.dispatchEvent(new DragEvent(kind, { dataTransfer: data, bubbles: true, cancelable: true }));";
-/// Whether the part of the program that reads files has come; the page that is one file has it from the start.
-const CAN_READ: &str = "location.protocol === 'file:' || !window.paxoscopeRest
-    || performance.getEntriesByType('resource').some(entry => entry.name.includes('_extras'))";
 
 /// Drops a file on the page: its name, and its text, or as many signs as a number says.
 pub async fn drop_file(page: &Session, name: &str, text: impl Into<Value>) -> Result<()> {
     let text = text.into();
     page.client.execute(DRAG, vec![json!("dragover"), json!(name), json!("")]).await?;
-    page.wait_until(CAN_READ).await?;
-    // A hand does not let go at once.
-    tokio::time::sleep(Duration::from_millis(300)).await;
     page.client.execute(DRAG, vec![json!("drop"), json!(name), text]).await?;
     Ok(())
 }

@@ -93,7 +93,7 @@ async fn nothing_sticks_out_of_a_small_window() -> Result<()> {
 }
 
 #[tokio::test]
-async fn letters_of_keys_are_shown_only_where_there_are_keys() -> Result<()> {
+async fn letters_of_keys_are_shown_only_where_there_are_keys_in_chromium() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         let letters = "[...document.querySelectorAll('kbd')].filter(key => key.checkVisibility()).map(key => key.textContent)";
         ensure!(page.list(letters).await?.contains(&"E".to_owned()), "{:?}", page.list(letters).await?);

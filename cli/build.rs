@@ -1,0 +1,47 @@
+//! Embeds the page: the one in the folder `PAXOSCOPE_PAGE`, or else a new build. Debug builds do not build the page,
+//! which keeps `cargo check` and editors fast.
+
+use anyhow::Result;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+fn main() -> Result<()> {
+    println!("cargo::rerun-if-env-changed=PAXOSCOPE_PAGE");
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    match table(&out) {
+        Ok(table) => fs::write(out.join("page.rs"), format!("&[{table}]"))?,
+        Err(error) => println!("cargo::error={error:#}"),
+    }
+    Ok(())
+}
+
+#[cfg(not(feature = "page"))]
+#[expect(clippy::unnecessary_wraps, reason = "the signature with the feature")]
+fn table(_: &Path) -> Result<String> {
+    Ok(String::new())
+}
+
+#[cfg(feature = "page")]
+fn table(out: &Path) -> Result<String> {
+    use paxoscope_site::Site;
+    use paxoscope_site::build::{Profile, SOURCES, build};
+
+    let site = if let Ok(folder) = env::var("PAXOSCOPE_PAGE") {
+        println!("cargo::rerun-if-changed={folder}");
+        Site::read(Path::new(&folder))?
+    } else if env::var("PROFILE")? == "release" {
+        for source in SOURCES {
+            println!("cargo::rerun-if-changed=../{source}");
+        }
+        let mut root = env::current_dir()?;
+        root.pop();
+        // The outer build holds the lock on its own target directory.
+        build(&root, &out.join("target"), Profile::Web)?
+    } else {
+        Site::default()
+    };
+    site.write(&out.join("page"))?;
+    let row =
+        |(name, _)| format!(r#"({name:?}, include_bytes!(concat!(env!("OUT_DIR"), "/page/", {name:?}))),"#);
+    Ok(site.files().map(row).collect())
+}

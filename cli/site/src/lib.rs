@@ -1,0 +1,151 @@
+//! The static files of the page, shared by `cargo xtask` and the `paxoscope` command.
+
+#[cfg(feature = "build")]
+pub mod build;
+mod offline;
+#[cfg(feature = "serve")]
+pub mod serve;
+mod single_file;
+
+use anyhow::{Context, Result, ensure};
+use flate2::{Compression, write::GzEncoder};
+use sha2::{Digest as _, Sha256};
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::Write as _;
+use std::path::Path;
+
+/// The name of the page as a single file.
+pub const SINGLE_FILE: &str = "paxoscope.html";
+
+const INDEX: &str = "index.html";
+
+/// A built page: file contents by relative URL.
+#[derive(Clone, Default)]
+pub struct Site(BTreeMap<String, Vec<u8>>);
+
+impl<'a> FromIterator<(&'a str, &'a [u8])> for Site {
+    fn from_iter<I: IntoIterator<Item = (&'a str, &'a [u8])>>(files: I) -> Self {
+        Site(files.into_iter().map(|(name, bytes)| (name.to_owned(), bytes.to_vec())).collect())
+    }
+}
+
+impl Site {
+    /// Reads a page that [`Site::write`] wrote.
+    pub fn read(folder: &Path) -> Result<Self> {
+        let mut site = Site::default();
+        site.copy(folder, folder)?;
+        site.0.remove(SINGLE_FILE);
+        Ok(site)
+    }
+
+    /// The files, sorted by name.
+    pub fn files(&self) -> impl Iterator<Item = (&str, &[u8])> {
+        self.0.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice()))
+    }
+
+    /// Writes the page into a folder. An earlier build is replaced; unrelated files stay.
+    pub fn write(&self, folder: &Path) -> Result<()> {
+        let index = fs::read(folder.join(INDEX)).unwrap_or_default();
+        if String::from_utf8_lossy(&index).contains("<title>Paxoscope</title>") {
+            for name in offline::listed_files(folder) {
+                fs::remove_file(folder.join(name)).ok();
+            }
+        } else {
+            for file in self.0.keys().map(|name| folder.join(name)) {
+                ensure!(
+                    !file.exists(),
+                    "{} exists and is not part of Paxoscope; choose another folder",
+                    file.display()
+                );
+            }
+        }
+        self.files().try_for_each(|(name, bytes)| write(&folder.join(name), bytes))
+    }
+
+    /// The gzipped size of all files, which bounds what a first visit downloads.
+    pub fn gzipped_size(&self) -> usize {
+        self.0.values().map(|bytes| gzip(bytes).len()).sum()
+    }
+
+    /// Adds a file, or all files in a folder, named relative to `base`.
+    fn copy(&mut self, path: &Path, base: &Path) -> Result<()> {
+        for entry in walkdir::WalkDir::new(path) {
+            let path = entry?.into_path();
+            if path.is_file() {
+                let name = path.strip_prefix(base)?.to_string_lossy().replace('\\', "/");
+                self.insert(
+                    &name,
+                    fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?,
+                );
+            }
+        }
+        Ok(())
+    }
+
+    fn insert(&mut self, name: &str, contents: impl Into<Vec<u8>>) {
+        self.0.insert(name.to_owned(), contents.into());
+    }
+
+    fn bytes(&self, name: &str) -> Result<&[u8]> {
+        Ok(self.0.get(name).with_context(|| format!("the page has no {name}"))?)
+    }
+
+    fn text(&self, name: &str) -> Result<&str> {
+        Ok(str::from_utf8(self.bytes(name)?)?)
+    }
+}
+
+/// The SHA-256 of some bytes, in hexadecimal.
+pub fn sha256(bytes: &[u8]) -> String {
+    hex::encode(Sha256::digest(bytes))
+}
+
+/// The short digest that `static/offline.js` verifies.
+fn digest(bytes: &[u8]) -> String {
+    sha256(bytes)[..16].to_owned()
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory cannot fail")
+}
+
+fn write(file: &Path, bytes: &[u8]) -> Result<()> {
+    let folder = file.parent().map_or(Ok(()), fs::create_dir_all);
+    folder.and_then(|()| fs::write(file, bytes)).with_context(|| format!("cannot write {}", file.display()))
+}
+
+/// An attribute's value in a line of our `index.html`, whose head has one tag per line.
+fn attribute<'a>(line: &'a str, name: &str) -> Option<&'a str> {
+    line.split_once(&format!(" {name}=\""))?.1.split('"').next()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn site(module: &str) -> Result<Site> {
+        Site::from_iter([(INDEX, &b"<title>Paxoscope</title>"[..]), (module, b"")]).with_offline_cache()
+    }
+
+    #[test]
+    fn writing_replaces_an_earlier_build_and_keeps_other_files() -> Result<()> {
+        let folder = tempfile::tempdir()?;
+        fs::write(folder.path().join("notes.txt"), "mine")?;
+        site("old.wasm")?.write(folder.path())?;
+        site("new.wasm")?.write(folder.path())?;
+        let names: Vec<String> = Site::read(folder.path())?.0.into_keys().collect();
+        assert_eq!(names, [INDEX, "new.wasm", "notes.txt", "offline.js"]);
+        Ok(())
+    }
+
+    #[test]
+    fn another_site_is_not_overwritten() -> Result<()> {
+        let folder = tempfile::tempdir()?;
+        fs::write(folder.path().join(INDEX), "my course")?;
+        assert!(site("a.wasm")?.write(folder.path()).is_err());
+        assert_eq!(fs::read_to_string(folder.path().join(INDEX))?, "my course");
+        Ok(())
+    }
+}

@@ -1,0 +1,199 @@
+//! The command line. Usage errors exit with 2.
+#![expect(clippy::doc_markdown, reason = "these comments are help text")]
+
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::error::ErrorKind;
+use clap::{ArgGroup, Args, CommandFactory, Parser, Subcommand};
+use paxoscope::check::spec::Broken;
+use std::path::PathBuf;
+
+/// An interactive teaching visualizer for Paxos
+#[derive(Parser)]
+#[command(name = "paxoscope", version, args_override_self = true)]
+pub enum Command {
+    /// Serve the page on this computer and open it in the browser
+    Serve(paxoscope_site::serve::Options),
+    /// Write the page as static files
+    Dist(Dist),
+    /// Run lessons and check their expectations
+    Lessons(Lessons),
+    /// Export a run as a picture, a trace or a link; a FILE of - is standard output
+    Export(Box<Export>),
+    /// Search every schedule of a protocol, or every state of the TLA+ specification
+    #[command(
+        after_help = "Exit status: 0 if nothing is found, 3 if something is, 4 if a limit stops the search."
+    )]
+    Explore(Explore),
+}
+
+pub fn parse() -> Command {
+    let command = Command::parse();
+    if let Command::Export(export) = &command
+        && export.from.zip(export.to).is_some_and(|(from, to)| from > to)
+    {
+        Command::command().error(ErrorKind::ArgumentConflict, "--from must not be greater than --to").exit();
+    }
+    command
+}
+
+#[derive(Args)]
+pub struct Dist {
+    /// The folder to write to
+    #[arg(default_value = "dist")]
+    pub folder: PathBuf,
+    /// Also write paxoscope.html, which opens without a server
+    #[arg(long)]
+    pub single_file: bool,
+}
+
+#[derive(Args)]
+pub struct Lessons {
+    /// Lesson files (default: the built-in lessons)
+    pub files: Vec<PathBuf>,
+    /// List which lesson covers each scene of the decks
+    #[arg(long)]
+    pub coverage: bool,
+}
+
+#[derive(Args, Default)]
+#[command(group(ArgGroup::new("output").required(true).multiple(true)))]
+#[expect(clippy::struct_excessive_bools, reason = "command-line flags")]
+pub struct Export {
+    /// A run file, an ITF trace, a link, lesson:SLUG, lesson:SLUG:STEP or sandbox:QUERY
+    #[arg(value_name = "RUN")]
+    pub source: String,
+    /// Write an SVG picture
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub svg: Option<PathBuf>,
+    /// Write a TikZ picture
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub tikz: Option<PathBuf>,
+    /// Write a Mermaid sequence diagram
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub mermaid: Option<PathBuf>,
+    /// Write a run file
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub json: Option<PathBuf>,
+    /// Write an ITF trace for Apalache and Quint
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub itf: Option<PathBuf>,
+    /// Write a ShiViz log
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub shiviz: Option<PathBuf>,
+    /// Write the events as JSON
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub events: Option<PathBuf>,
+    /// Write a link to the run
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub link: Option<PathBuf>,
+    /// Draw the network
+    #[arg(long, group = "view")]
+    pub stage: bool,
+    /// Draw the space–time diagram (default)
+    #[arg(long, group = "view")]
+    pub diagram: bool,
+    /// Draw the network after this step (default: the lesson's step, or the last)
+    #[arg(long, value_name = "N")]
+    pub at: Option<usize>,
+    /// The first step of the diagram
+    #[arg(long, value_name = "N")]
+    pub from: Option<usize>,
+    /// The last step of the diagram
+    #[arg(long, value_name = "N")]
+    pub to: Option<usize>,
+    /// Nodes to draw first; a leading dash hides a node
+    #[arg(long, value_name = "B,A,-L", allow_hyphen_values = true)]
+    pub lanes: Option<String>,
+    /// The language of labels, such as de (default: en)
+    #[arg(long = "lang", value_name = "CODE")]
+    pub language: Option<String>,
+    /// The picture's title (default: that of the lesson or protocol)
+    #[arg(long, allow_hyphen_values = true)]
+    pub title: Option<String>,
+    /// Use the dark theme
+    #[arg(long = "dark")]
+    pub is_dark: bool,
+    /// Write TikZ as a complete document
+    #[arg(long = "document")]
+    pub is_document: bool,
+    /// How many steps a sandbox runs (default: 40)
+    #[arg(long, value_name = "N")]
+    pub steps: Option<usize>,
+    /// Run a sandbox on a random schedule (default: deliver in order)
+    #[arg(long, value_name = "N")]
+    pub seed: Option<u64>,
+}
+
+#[derive(Args)]
+#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
+pub struct Explore {
+    #[command(subcommand)]
+    pub model: Option<Model>,
+    #[command(flatten)]
+    pub protocol: Option<ExploreProtocol>,
+}
+
+#[derive(Subcommand)]
+pub enum Model {
+    /// Search the TLA+ specification of single-decree Paxos
+    Spec(ExploreSpec),
+}
+
+#[derive(Args, Default)]
+pub struct ExploreProtocol {
+    /// The protocol, such as synod or multi-paxos
+    pub protocol: String,
+    /// A cluster setting (repeatable)
+    #[arg(long = "set", value_name = "KEY=VALUE", value_parser = setting)]
+    pub settings: Vec<(String, String)>,
+    /// Bounds on proposals, crashes, restarts, drops, duplicates, timers, partitions, depth and memory
+    #[arg(long, value_name = "KEY=N …", default_value = "", hide_default_value = true)]
+    pub bounds: String,
+    /// A property to violate, chosen, "chosen VALUE", stuck or livelock (default: all properties)
+    #[arg(long = "goal", value_name = "GOAL")]
+    pub goals: Vec<String>,
+    /// Merge equivalent states
+    #[arg(long)]
+    pub symmetry: bool,
+    /// Print the run that is found
+    #[arg(long)]
+    pub trace: bool,
+}
+
+#[derive(Args)]
+pub struct ExploreSpec {
+    /// The number of acceptors
+    #[arg(long, default_value_t = 3)]
+    pub acceptors: u32,
+    /// The number of values
+    #[arg(long, default_value_t = 2)]
+    pub values: u32,
+    /// The number of ballots
+    #[arg(long, default_value_t = 2)]
+    pub ballots: u32,
+    /// Stop after this many states
+    #[arg(long, default_value_t = 400_000_000)]
+    pub states: usize,
+    /// Introduce a bug
+    #[arg(long, value_name = "BUG", value_parser = bug())]
+    pub broken: Option<Broken>,
+    /// Merge symmetric states
+    #[arg(long)]
+    pub symmetry: bool,
+    /// Print the run in which two values are chosen
+    #[arg(long)]
+    pub trace: bool,
+    /// Write the specification and a model for TLC instead of searching
+    #[arg(long, value_name = "DIR")]
+    pub tlc: Option<PathBuf>,
+}
+
+fn setting(text: &str) -> Result<(String, String), &'static str> {
+    let (key, value) = text.split_once('=').ok_or("expected KEY=VALUE")?;
+    Ok((key.trim().to_owned(), value.trim().to_owned()))
+}
+
+fn bug() -> impl TypedValueParser<Value = Broken> {
+    PossibleValuesParser::new(Broken::ALL.map(|(name, _)| name))
+        .map(|name| Broken::ALL.into_iter().find(|(known, _)| *known == name).expect("a possible value").1)
+}

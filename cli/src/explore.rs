@@ -1,0 +1,273 @@
+//! `explore`: every schedule of a protocol, or every state of the specification, from the command line.
+
+use std::fs;
+use std::path::Path;
+use std::process::ExitCode;
+use std::rc::Rc;
+use std::time::Instant;
+
+use anyhow::{Context as _, Result, anyhow, bail};
+use indicatif::{ProgressBar, ProgressStyle};
+use paxoscope::app::loopless;
+use paxoscope::check::spec::{
+    Action, Broken, Constants, ConstantsError, SpecOptions, SpecReport, TlcFile, explore_spec_with_progress,
+};
+use paxoscope::check::{Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, Search, properties};
+use paxoscope::protocol::Setup;
+use paxoscope::scene::event_words;
+use paxoscope::share::parse_cluster;
+use paxoscope::sim::{Event, World};
+use paxoscope::text::Terms;
+
+use crate::arguments::{Explore, ExploreProtocol, ExploreSpec, Model};
+
+/// How an exploration ends; as a number, the program's exit code. (1 and 2 are those of mistakes.)
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Ending {
+    /// Nothing of what was looked for is within the bounds.
+    Nothing = 0,
+    /// It was found.
+    Found = 3,
+    /// The memory was used up first, or runs were cut off: neither is known.
+    Stopped = 4,
+}
+
+pub fn run(options: &Explore) -> Result<ExitCode> {
+    let ending = match &options.model {
+        Some(Model::Spec(arguments)) => {
+            let ExploreSpec { acceptors, values, ballots, states, symmetry, broken, .. } = *arguments;
+            let constants = Constants { acceptors, values, ballots };
+            let options = SpecOptions {
+                constants,
+                symmetry,
+                broken: broken.unwrap_or(Broken::Nothing),
+                states_max: states,
+            };
+            match &arguments.tlc {
+                Some(folder) => write_model(&options, folder),
+                None => spec(&options, arguments.trace),
+            }
+        }
+        None => worlds(options.protocol.as_ref().expect("clap requires a protocol")),
+    };
+    ending.map(|ending| ExitCode::from(ending as u8))
+}
+
+/// Counts states on standard error, if that is a terminal. It disappears when dropped.
+fn progress_bar() -> ProgressBar {
+    let style = ProgressStyle::with_template("{spinner} {human_pos} states in {elapsed}");
+    ProgressBar::new_spinner().with_style(style.expect("a valid template"))
+}
+
+fn search(mut finder: Finder) -> (Outcome, Progress) {
+    let bar = progress_bar();
+    while finder.advance(10_000).is_none() {
+        bar.set_position(finder.progress().states);
+    }
+    finder.run()
+}
+
+/// Writes what TLC needs.
+fn write_model(options: &SpecOptions, folder: &Path) -> Result<Ending> {
+    options.constants.check().map_err(|error| refused(&error))?;
+    fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
+    for part in TlcFile::ALL {
+        let file = folder.join(part.name());
+        fs::write(&file, part.text(&options.constants, options.symmetry))
+            .with_context(|| format!("cannot write {}", file.display()))?;
+    }
+    println!("{}: run TLC there with `-deadlock MC`", folder.display());
+    Ok(Ending::Nothing)
+}
+
+#[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
+fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
+    let begun = Instant::now();
+    let bar = progress_bar();
+    let report = explore_spec_with_progress(options, move |states| bar.set_position(states))
+        .map_err(|error| refused(&error))?;
+    let seconds = begun.elapsed().as_secs_f64();
+    let SpecReport { distinct, generated, depth, bytes, trace: found, is_stopped } = report;
+    if is_stopped {
+        println!("stopped at {} states: this is no proof", options.states_max);
+    }
+    if let Some(actions) = &found {
+        println!("Consistency is violated after {} steps", actions.len());
+        if trace {
+            actions
+                .iter()
+                .zip(1..)
+                .for_each(|(action, step)| println!("{step:>4}  {}", action_words(action)));
+        }
+    }
+    if options.broken == Broken::VotesBelowPromise && found.is_none() {
+        // What a promise reports is read off the votes, which here may have come after it (`spec/shape.rs`).
+        println!("no counts: here promises report later votes as well, and in TLC they do not");
+        return Ok(if is_stopped { Ending::Stopped } else { Ending::Nothing });
+    }
+    println!("{:.1} bytes a state", exact(bytes) / exact(distinct));
+    println!("{}", counts(distinct, generated, depth, seconds));
+    Ok(match found {
+        Some(_) => Ending::Found,
+        None if is_stopped => Ending::Stopped,
+        None => Ending::Nothing,
+    })
+}
+
+#[expect(clippy::cast_precision_loss, reason = "printed with one digit")]
+fn exact(number: u64) -> f64 {
+    number as f64
+}
+
+fn refused(error: &ConstantsError) -> anyhow::Error {
+    match error {
+        ConstantsError::Nothing(what) => anyhow!("there must be {what}: 1 or more"),
+        ConstantsError::Crowded(what, most) => anyhow!("at most {most} {what} can be searched"),
+        ConstantsError::TooLarge(bits) => {
+            anyhow!("a state of this size takes {bits} bits, and 128 is the most that is stored")
+        }
+    }
+}
+
+fn action_words(action: &Action) -> String {
+    match action {
+        Action::Phase1a { ballot } => format!("Phase1a({ballot})"),
+        Action::Phase1b { acceptor, ballot } => format!("Phase1b(a{}) for {ballot}", acceptor + 1),
+        Action::Phase2a { ballot, value } => format!("Phase2a({ballot}, v{})", value + 1),
+        Action::Phase2b { acceptor, ballot } => format!("Phase2b(a{}) for {ballot}", acceptor + 1),
+    }
+}
+
+#[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
+fn worlds(options: &ExploreProtocol) -> Result<Ending> {
+    if !Setup::KEYS.contains(&options.protocol.as_str()) {
+        bail!("there is no protocol `{}`; there are: {}", options.protocol, Setup::KEYS.join(", "));
+    }
+    // Settings as addresses have them: `export sandbox:…` takes the same.
+    let settings = options.settings.iter().map(|(key, value)| format!("&{key}={value}"));
+    let query = format!("protocol={}{}", options.protocol, settings.collect::<String>());
+    let setup = parse_cluster(&query).map_err(|error| anyhow!("{}", error.words()))?;
+    let bounds = Bounds::parse(&options.bounds).map_err(|error| bad_bound(&error))?;
+    let mut goals = Vec::new();
+    for goal in &options.goals {
+        goals.push(Goal::parse(goal).ok_or_else(|| anyhow!("`{goal}` is no property and no goal"))?);
+    }
+    if goals.is_empty() {
+        goals.extend(properties(&setup).iter().copied().map(Goal::Breaks));
+    }
+    if let Some(goal) = goals.iter().find(|goal| !goal.fits(&setup)) {
+        let why = loopless(&setup).unwrap_or_default();
+        bail!("`{}` can't be looked for in `{}`. {why}", goal.write(), options.protocol);
+    }
+    if bounds.partitions > 0 && !Bounds::can_split(&setup) {
+        println!("partitions are not tried: more than {} nodes", Bounds::SPLIT_MAX);
+    }
+    let terms = Terms::usual(&setup);
+    let world = World::new(Rc::new(setup));
+    if options.symmetry && !Finder::is_brief(&world, &bounds, &goals) {
+        bail!(
+            "`--symmetry` is for what is chosen, learned, promised or proposed in `synod`, with roles apart; and for \
+             `slot-agreement` in `pmmc`, without clients, faults, `collect`, `ballots=every` and `phase-1=every-slot`, \
+             where each leader runs once"
+        );
+    }
+    // In a livelock nothing fails, and all may go on for ever.
+    let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
+    let within =
+        if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
+    let begun = Instant::now();
+    let (outcome, progress) = if options.symmetry {
+        search(Finder::new(world.clone(), bounds, goals))
+    } else {
+        search(Finder::Whole(Box::new(Search::new(world.clone(), bounds, goals))))
+    };
+    let seconds = begun.elapsed().as_secs_f64();
+    println!("within {within}");
+    let ending = match outcome {
+        Outcome::Found(..) => Ending::Found,
+        Outcome::Stopped(_) => Ending::Stopped,
+        Outcome::Complete => Ending::Nothing,
+    };
+    match outcome {
+        Outcome::Found(goal, events) => {
+            // Where not everything was looked at, there may be a shorter loop.
+            let is_cut = progress.frontier > 0 || progress.depth >= bounds.depth;
+            println!("{}", found_words(&goal, events.len(), is_cut));
+            if options.trace {
+                print_events(world, terms, &events);
+            }
+        }
+        Outcome::Complete => println!("complete: nothing of this within the bounds"),
+        Outcome::Stopped(Limit::Depth) => println!("stopped at depth {}: this is no proof", bounds.depth),
+        Outcome::Stopped(Limit::Memory) => println!("stopped at {} MB: this is no proof", bounds.memory),
+    }
+    let Progress { states, generated, depth, .. } = progress;
+    println!("{}", counts(states, generated, depth, seconds));
+    Ok(ending)
+}
+
+/// The last line, which programs read: TLC's counts, in TLC's words.
+fn counts(distinct: u64, generated: u64, depth: u32, seconds: f64) -> String {
+    format!("distinct {distinct} generated {generated} depth {depth} seconds {seconds:.3}")
+}
+
+fn found_words(goal: &Goal, steps: usize, is_cut: bool) -> String {
+    match goal {
+        Goal::Livelock(Some(before)) => {
+            let rest = if is_cut {
+                "the shortest within `depth` and `memory`; beyond there may be shorter ones"
+            } else {
+                "and none is shorter"
+            };
+            format!("livelock: after {before} steps a loop of {}, {rest}", steps - *before as usize)
+        }
+        _ => format!("{} in {steps} steps, and in no fewer", goal.write()),
+    }
+}
+
+fn bad_bound(error: &BoundsError) -> anyhow::Error {
+    match error {
+        BoundsError::Unknown(key) => {
+            let keys: Vec<&str> = Bounds::KEYS.iter().map(|(key, _)| *key).collect();
+            anyhow!("there is no bound `{key}`; there are: {}", keys.join(", "))
+        }
+        BoundsError::Bad(key, text, most) => anyhow!("`{key}` is a whole number up to {most}, not `{text}`"),
+    }
+}
+
+fn print_events(mut world: World, terms: Terms, events: &[Event]) {
+    for (event, step) in events.iter().zip(1..) {
+        println!("{step:>4}  {}", event_words(&world, terms, event));
+        // It has happened in the search.
+        let _ = world.apply(event);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn last_line_is_one_that_programs_can_read() {
+        assert_eq!(counts(3921, 18_734, 17, 0.0123), "distinct 3921 generated 18734 depth 17 seconds 0.012");
+    }
+
+    #[test]
+    fn a_search_that_was_stopped_proves_nothing() {
+        let ends = |states_max, broken| {
+            let constants = Constants { acceptors: 3, values: 2, ballots: 2 };
+            spec(&SpecOptions { constants, symmetry: false, broken, states_max }, true)
+                .expect("it is searched")
+        };
+        assert_eq!(ends(100, Broken::Nothing), Ending::Stopped);
+        assert_eq!(ends(10_000, Broken::Nothing), Ending::Nothing);
+        assert_eq!(ends(10_000, Broken::FreeChoice), Ending::Found);
+        let ends = |bounds: &str| {
+            let (protocol, bounds) = ("synod".to_owned(), bounds.to_owned());
+            worlds(&ExploreProtocol { protocol, bounds, trace: true, ..ExploreProtocol::default() })
+                .expect("it is searched")
+        };
+        assert_eq!(ends("proposals=3 drops=3 memory=1"), Ending::Stopped);
+        assert_eq!(ends("depth=3"), Ending::Stopped);
+    }
+}

@@ -1,0 +1,302 @@
+//! `export`: pictures for slides, without a browser, the same text as on the page.
+
+use std::fs;
+use std::io::Write as _;
+use std::path::Path;
+use std::rc::Rc;
+
+use anyhow::{Context, Result, anyhow, ensure};
+use paxoscope::lesson::{self, Entry, library, start_library};
+use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
+use paxoscope::protocol::Setup;
+use paxoscope::scene::{Lanes, Stretch};
+use paxoscope::share::{Run, parse_cluster, write_events, write_file, write_itf, write_link, write_shiviz};
+use paxoscope::sim::{History, RandomSchedule, Schedule};
+use paxoscope::text::{ENGLISH, Terms, languages, say, speak};
+use paxoscope::tools::read_run;
+
+use crate::arguments::Export;
+
+/// A run to take pictures of. The cursor of its history is at the moment that the stage shows.
+pub struct LoadedRun {
+    /// What happened.
+    pub history: History,
+    /// Whose words are used.
+    pub terms: Terms,
+    /// What it is called, as on the page.
+    pub title: String,
+}
+
+/// How far a sandbox runs unless told otherwise.
+const STEPS: usize = 40;
+
+/// Writes the pictures that the options ask for.
+pub fn run(options: &Export) -> Result<()> {
+    if let Some(tag) = &options.language {
+        ensure!(speak(tag), "there is no language `{tag}`; there are {}", tags().join(", "));
+    }
+    let mut run = load_run(&options.source, options)?;
+    run.title = options.title.clone().unwrap_or(run.title);
+    let lanes = lanes_of(options, run.history.world().setup())?;
+    let subject = Subject { history: &run.history, terms: run.terms, lanes: &lanes, title: &run.title };
+    let tikz = if options.is_document { Form::TikzDocument } else { Form::Tikz };
+    let wanted = [(Form::Svg, &options.svg), (tikz, &options.tikz), (Form::Mermaid, &options.mermaid)];
+    for (form, file) in wanted {
+        if let Some(file) = file {
+            write(file, &export(subject, wanted_of(options, &run, form)))?;
+        }
+    }
+    let carried = Run::of_line(&run.history, run.terms, None);
+    let link =
+        |run: &Run| write_link(run).map_err(|why| anyhow!("a link would have {} characters", why.length));
+    for (file, text) in [
+        (&options.json, write_file as fn(&Run) -> String),
+        (&options.itf, write_itf),
+        (&options.shiviz, write_shiviz),
+        (&options.events, write_events),
+    ] {
+        if let Some(file) = file {
+            write(file, &text(&carried))?;
+        }
+    }
+    if let Some(file) = &options.link {
+        write(file, &format!("{}\n", link(&carried)?))?;
+    }
+    Ok(())
+}
+
+/// The languages that the page speaks.
+fn tags() -> Vec<&'static str> {
+    [ENGLISH]
+        .into_iter()
+        .chain(languages().map(|language| language.tag).filter(|tag| *tag != ENGLISH))
+        .collect()
+}
+
+/// The lanes as the page has them once somebody has moved or hidden some.
+fn lanes_of(options: &Export, setup: &Setup) -> Result<Lanes> {
+    let Some(names) = &options.lanes else { return Ok(Lanes::default()) };
+    let lane = |name: &str| {
+        let (dash, name) = name.strip_prefix('-').map_or(("", name), |name| ("-", name));
+        let node = setup.node_named(name).with_context(|| {
+            let names: Vec<&str> = setup.nodes().map(|node| setup.name(node)).collect();
+            format!("there is no node `{name}`; there are {}", names.join(", "))
+        })?;
+        Ok(format!("{dash}{}", node.index()))
+    };
+    let lanes = names.split(',').map(lane).collect::<Result<Vec<String>>>()?.join(",");
+    let lanes = Lanes::parse(&lanes).context("lanes are nodes, with commas between them")?;
+    ensure!(lanes.all(setup).iter().any(|(_, is_shown)| *is_shown), "no node is left to be seen");
+    Ok(lanes)
+}
+
+/// What the page calls a run that has no title of its own.
+fn title_of(setup: &Setup) -> String {
+    say(&format!("protocol-{}", setup.key()), &[])
+}
+
+fn wanted_of(options: &Export, run: &LoadedRun, form: Form) -> Wanted {
+    let whole = Stretch::all(&run.history);
+    let stretch = Stretch { from: options.from.unwrap_or(whole.from), to: options.to.unwrap_or(whole.to) };
+    let motif = if options.stage {
+        Motif::Stage(options.at.unwrap_or_else(|| run.history.position()))
+    } else {
+        Motif::Diagram(stretch)
+    };
+    Wanted { motif, form, theme: if options.is_dark { Theme::Dark } else { Theme::Light } }
+}
+
+/// Reads a run. This is the one place where a new kind of source is added.
+pub fn load_run(source: &str, options: &Export) -> Result<LoadedRun> {
+    match source.split_once(':') {
+        Some(("lesson", name)) => lesson_run(name),
+        Some(("sandbox", query)) => sandbox_run(query, options),
+        _ => carried_run(source),
+    }
+}
+
+/// A run that somebody took away: a file, a trace, or a link.
+fn carried_run(source: &str) -> Result<LoadedRun> {
+    let text = if source.contains("#/run/") {
+        source.to_owned()
+    } else {
+        fs::read_to_string(source).with_context(|| {
+            format!("`{source}` is no run: it is a file, a link, lesson:SLUG[:STOP] or sandbox:QUERY")
+        })?
+    };
+    let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
+    let history = run.history().map_err(|why| anyhow!("{why:?}"))?;
+    Ok(LoadedRun { history, terms: run.terms, title: title_of(&run.setup) })
+}
+
+/// A lesson, or a start, from its beginning to its end, seen at one of its stops; at its last one if none is named.
+fn lesson_run(name: &str) -> Result<LoadedRun> {
+    let (slug, stop) = name.split_once(':').map_or((name, None), |(slug, stop)| (slug, Some(stop)));
+    let (lessons, starts) = (library(), start_library());
+    let lesson = lessons.iter().chain(&*starts).find(|lesson| lesson.slug == slug).with_context(|| {
+        let slugs: Vec<&str> = lessons.iter().map(|lesson| lesson.slug.as_str()).collect();
+        format!("there is no lesson `{slug}`; there are {}", slugs.join(", "))
+    })?;
+    let played = lesson::run(lesson).map_err(|error| anyhow!("{error:?}"))?;
+    let mut history = History::new(Rc::clone(&lesson.setup));
+    for event in &played.events {
+        history.act(event).map_err(|why| anyhow!("{why:?}"))?;
+    }
+    let last = played.stops.len() - 1;
+    let stop = match stop {
+        Some(stop) => stop.parse().with_context(|| format!("`{stop}` is no stop: stops are numbers"))?,
+        None => last,
+    };
+    let at = played.stops.get(stop).with_context(|| format!("the lesson `{slug}` ends with stop {last}"))?;
+    history.seek(at.events);
+    // As on the page: in the language that is spoken.
+    let title = Entry::find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
+    Ok(LoadedRun { history, terms: lesson.terms, title })
+}
+
+/// A cluster of the sandbox, moved by a schedule.
+fn sandbox_run(query: &str, options: &Export) -> Result<LoadedRun> {
+    let setup = parse_cluster(query).map_err(|error| anyhow!("`{query}` is no cluster: {error:?}"))?;
+    let schedule =
+        options.seed.map_or(Schedule::InOrder, |seed| Schedule::Random(RandomSchedule::calm(seed)));
+    let mut history = History::new(Rc::new(setup));
+    for _ in 0..options.steps.unwrap_or(STEPS) {
+        let Some(event) = schedule.next(history.world()) else { break };
+        history.act(&event).map_err(|why| anyhow!("{why:?}"))?;
+    }
+    let setup = history.world().setup();
+    let (terms, title) = (Terms::usual(setup), title_of(setup));
+    Ok(LoadedRun { history, terms, title })
+}
+
+fn write(file: &Path, picture: &str) -> Result<()> {
+    if file == Path::new("-") {
+        return Ok(std::io::stdout().write_all(picture.as_bytes())?);
+    }
+    fs::write(file, picture).with_context(|| format!("cannot write {}", file.display()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn loaded(source: &str) -> Result<LoadedRun> {
+        load_run(source, &Export::default())
+    }
+
+    #[test]
+    fn a_lesson_is_seen_at_its_stop() {
+        let at = |source: &str| loaded(source).expect("a lesson").history.position();
+        assert_eq!(at("lesson:duel:0"), 0);
+        assert!(at("lesson:duel:5") > 0 && at("lesson:duel") > at("lesson:duel:5"));
+    }
+
+    #[test]
+    fn a_sandbox_runs_by_a_schedule() {
+        let run = |seed, steps| {
+            let options = Export { steps, seed, ..Export::default() };
+            let run = load_run("sandbox:acceptors=5", &options).expect("a cluster");
+            run.history.events().cloned().collect::<Vec<_>>()
+        };
+        assert_eq!(run(None, None).len(), STEPS);
+        assert_eq!(run(Some(1), Some(25)), run(Some(1), Some(25)));
+        assert_ne!(run(Some(1), Some(25)), run(Some(2), Some(25)));
+    }
+
+    #[test]
+    fn what_was_written_is_read_again() {
+        let folder = std::env::temp_dir().join(format!("paxoscope-export-{}", std::process::id()));
+        fs::create_dir_all(&folder).expect("a folder");
+        let files = ["json", "itf", "link"].map(|end| Some(folder.join(end)));
+        let [json, itf, link] = files.clone();
+        let options = Export { source: "lesson:duel".to_owned(), json, itf, link, ..Export::default() };
+        run(&options).expect("written");
+        let own = loaded("lesson:duel").expect("a lesson").history;
+        for file in files.iter().flatten() {
+            let text = fs::read_to_string(file).expect("a file");
+            let source = if text.starts_with('#') { text.trim() } else { file.to_str().expect("a path") };
+            let read = loaded(source).expect("a run").history;
+            assert!(read.events().eq(own.events()), "{}", file.display());
+        }
+        fs::remove_dir_all(&folder).expect("the folder goes");
+    }
+
+    /// The page calls a lesson's run by its lesson, of which a link says nothing.
+    #[test]
+    fn a_run_that_came_by_link_can_be_called_what_the_page_calls_it() {
+        let folder = std::env::temp_dir().join(format!("paxoscope-title-{}", std::process::id()));
+        fs::create_dir_all(&folder).expect("a folder");
+        let [link, svg] = ["link", "svg"].map(|end| folder.join(end));
+        let of = |source: &str, title: Option<&str>| {
+            let (source, title) = (source.to_owned(), title.map(str::to_owned));
+            run(&Export { source, title, svg: Some(svg.clone()), ..Export::default() }).expect("a picture");
+            fs::read_to_string(&svg).expect("a picture")
+        };
+        run(&Export { source: "lesson:duel".to_owned(), link: Some(link.clone()), ..Export::default() })
+            .expect("a link");
+        let carried = fs::read_to_string(&link).expect("a link");
+        let title = Entry::find("duel").expect("a lesson").title;
+        assert_eq!(of(carried.trim(), Some(title)), of("lesson:duel", None));
+        assert_ne!(of(carried.trim(), None), of("lesson:duel", None));
+        fs::remove_dir_all(&folder).expect("the folder goes");
+    }
+
+    /// The page exports the same text: with its title, and the lanes as somebody has set them.
+    #[test]
+    fn a_picture_is_the_pages() {
+        let file = std::env::temp_dir().join(format!("paxoscope-lanes-{}.svg", std::process::id()));
+        let drawn = |lanes: Option<&str>, stage| {
+            let (source, svg) = ("sandbox:acceptors=3".to_owned(), Some(file.clone()));
+            let lanes = lanes.map(str::to_owned);
+            run(&Export { source, svg, stage, lanes, ..Export::default() })?;
+            Ok::<_, anyhow::Error>(fs::read_to_string(&file)?)
+        };
+        let whole = drawn(None, false).expect("a picture");
+        assert!(whole.contains("<title>Single-decree Paxos: steps 0 to"), "{}", &whole[..400]);
+        let names = |picture: &str| {
+            let at = |name: &str| picture.find(&format!(">{name}</text>"));
+            [at("A"), at("B"), at("L")]
+        };
+        let [a, b, l] = names(&whole);
+        assert!(a < b && l.is_some());
+        let [a, b, l] = names(&drawn(Some("B,A,-L"), false).expect("a picture"));
+        assert!(b < a && b.is_some() && l.is_none());
+        let stage = drawn(Some("-B"), true).expect("a picture");
+        assert!(!stage.contains(">B</text>") && stage.contains(">A</text>"), "nor on the stage");
+        assert!(drawn(Some("A,Z"), false).is_err());
+        assert!(drawn(Some("-A,-B,-A1,-A2,-A3,-L"), false).is_err(), "nobody is left");
+        fs::remove_file(&file).expect("it was written");
+    }
+
+    #[test]
+    fn a_picture_speaks_the_language_that_is_asked_for() {
+        let file = std::env::temp_dir().join(format!("paxoscope-language-{}.svg", std::process::id()));
+        let drawn = |tag: &str| {
+            let (source, svg, language) =
+                ("lesson:duel:1".to_owned(), Some(file.clone()), Some(tag.to_owned()));
+            run(&Export { source, svg, language, ..Export::default() })?;
+            Ok::<_, anyhow::Error>(fs::read_to_string(&file)?)
+        };
+        let german = drawn("de").expect("a picture");
+        let title = Entry::find("duel").expect("a lesson").title;
+        let english = drawn(ENGLISH).expect("a picture");
+        assert!(german.contains(&format!("<title>{title}: ")) && !english.contains(title), "{title}");
+        assert!(drawn("xx").is_err());
+        fs::remove_file(&file).expect("it was written");
+    }
+
+    #[test]
+    fn what_is_no_run_is_refused() {
+        for source in [
+            "",
+            "duel",
+            "#/run/1xyz",
+            "lesson:nonsense",
+            "lesson:duel:x",
+            "lesson:duel:9999",
+            "sandbox:colour=red",
+        ] {
+            assert!(loaded(source).is_err(), "{source}");
+        }
+    }
+}

@@ -1,0 +1,25 @@
+//! The `paxoscope` command.
+
+mod arguments;
+mod explore;
+mod export;
+mod lessons;
+mod page;
+
+use arguments::Command;
+use std::process::ExitCode;
+
+fn main() -> ExitCode {
+    let done = |()| ExitCode::SUCCESS;
+    let result = match arguments::parse() {
+        Command::Serve(options) => page::serve(&options).map(done),
+        Command::Dist(options) => page::dist(&options).map(done),
+        Command::Lessons(options) => lessons::run(&options),
+        Command::Export(options) => export::run(&options).map(done),
+        Command::Explore(options) => explore::run(&options),
+    };
+    result.unwrap_or_else(|error| {
+        eprintln!("error: {error:#}");
+        ExitCode::FAILURE
+    })
+}

@@ -1,0 +1,68 @@
+//! The command line as other programs use it: what it prints last, and how it exits.
+
+use std::fs;
+use std::process::{Command, Output};
+
+fn paxoscope(arguments: &[&str]) -> Output {
+    Command::new(env!("CARGO_BIN_EXE_paxoscope")).args(arguments).output().expect("it starts")
+}
+
+fn last_line(output: &Output) -> String {
+    String::from_utf8_lossy(&output.stdout).lines().last().unwrap_or_default().to_owned()
+}
+
+#[test]
+fn lessons_that_hold_exit_with_0_and_others_with_1() {
+    let lesson = |expected: &str| {
+        format!(
+            "---\ntitle: T\nsummary: S\ndeck: none\nprotocol: synod\nproposers: A wants foo from 1\nacceptors: X\n---\n\nText.\n\n\
+             ## One\n\n```run\nexpect {expected}\n```\n"
+        )
+    };
+    let file = std::env::temp_dir().join(format!("paxoscope-lesson-{}.md", std::process::id()));
+    let name = file.to_str().expect("a path");
+    for (expected, code) in [("chosen = none", 0), ("chosen = foo", 1)] {
+        fs::write(&file, lesson(expected)).expect("written");
+        let output = paxoscope(&["lessons", name]);
+        let last = last_line(&output);
+        assert_eq!(output.status.code(), Some(code), "{last}{}", String::from_utf8_lossy(&output.stderr));
+        assert_eq!(last.ends_with("all hold"), code == 0, "{last}");
+    }
+    fs::remove_file(&file).expect("it was written");
+    assert_eq!(paxoscope(&["lessons", name]).status.code(), Some(1), "a file that is not there");
+}
+
+#[test]
+fn lessons_command_accepts_the_built_in_lessons() {
+    let output = paxoscope(&["lessons"]);
+    assert!(output.status.success() && last_line(&output).ends_with("all hold"), "{output:?}");
+}
+
+#[test]
+fn released_arguments_keep_their_exit_codes() {
+    for (line, code) in [
+        ("export --help", 0),
+        ("lessons --coverage", 0),
+        ("export sandbox:acceptors=5 --stage --tikz - --lang de --title -T --dark --document --at 3", 0),
+        ("export sandbox: --diagram --svg - --from 1 --to 9 --lanes -A,B --steps 9 --steps 20 --seed 7", 0),
+        ("explore spec --acceptors 5 --values 1 --ballots 1 --symmetry", 0),
+        ("export lesson:nonsense --svg -", 1),
+        ("explore nonsense", 1),
+        ("frobnicate", 2),
+        ("export lesson:duel", 2),
+        ("export a b --svg -", 2),
+        ("export a --svg - --stage --diagram", 2),
+        ("export a --svg - --from 5 --to 2", 2),
+        ("explore", 2),
+        ("explore spec --broken everything", 2),
+        ("explore spec --set eager=yes", 2),
+        ("explore paxos --set eager", 2),
+        ("explore spec --broken free-choice --trace", 3),
+        ("explore synod --set eager=yes --goal chosen --symmetry --trace", 3),
+        ("explore spec --states 100", 4),
+        ("explore synod --bounds depth=3", 4),
+    ] {
+        let output = paxoscope(&line.split(' ').collect::<Vec<_>>());
+        assert_eq!(output.status.code(), Some(code), "{line}: {}", String::from_utf8_lossy(&output.stderr));
+    }
+}

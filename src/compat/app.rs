@@ -1,0 +1,119 @@
+//! Loading parts of the page on demand. The page is one module, so nothing is ever missing.
+
+use super::text::Chapter;
+use crate::app::{AppState, Shelf};
+use crate::lesson::Entry;
+use crate::share::Route;
+use crate::text::Language;
+
+/// A part of the program.
+#[deprecated(note = "nothing is loaded on demand")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Later {
+    /// Protocols other than single-decree Paxos.
+    Others,
+    /// Everything beyond stepping through a run.
+    Extras,
+}
+
+/// The missing parts of the program: none.
+#[deprecated(note = "nothing is loaded on demand")]
+#[derive(Clone, Debug, Default)]
+pub struct Rest(());
+
+impl Rest {
+    /// The same as the default.
+    pub fn away() -> Self {
+        Rest(())
+    }
+
+    /// Always false.
+    pub fn lacks(&self, _part: Later) -> bool {
+        false
+    }
+
+    /// Always false.
+    pub fn is_awaited(&self) -> bool {
+        false
+    }
+}
+
+/// The loaded chapters: all.
+#[deprecated(note = "nothing is loaded on demand")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RulesTexts(());
+
+impl RulesTexts {
+    /// Always true.
+    pub fn has(&self, _chapter: Chapter) -> bool {
+        true
+    }
+}
+
+impl AppState {
+    /// Does nothing.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn lack_rest(&mut self) {}
+
+    /// Always `None`.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn wanted_part(&self) -> Option<Later> {
+        None
+    }
+
+    /// Always false.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn lacks_rules(&self) -> bool {
+        false
+    }
+
+    /// Always `None`.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn wanted_rules(&self) -> Option<Chapter> {
+        None
+    }
+
+    /// Always `None`.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn missing_language(&self) -> Option<Language> {
+        None
+    }
+
+    /// Always `None`.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn missing_text(&self) -> Option<Entry> {
+        None
+    }
+
+    /// Always false.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn wants_contents(&self) -> bool {
+        false
+    }
+}
+
+impl Shelf {
+    /// Always `None`.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn awaited(&self) -> Option<&Route> {
+        None
+    }
+
+    /// Always `None`.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn missing(&self) -> Option<Entry> {
+        None
+    }
+
+    /// A relative path for a packed lesson.
+    #[deprecated(note = "nothing is loaded on demand")]
+    pub fn address(entry: &Entry) -> String {
+        format!("lessons/{}.txt", entry.path())
+    }
+}
+
+/// A relative path for the contents of the lessons.
+#[deprecated(note = "nothing is loaded on demand")]
+pub fn address_of_contents() -> String {
+    "text/contents.txt".to_owned()
+}

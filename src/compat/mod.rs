@@ -1,0 +1,17 @@
+//! Deprecated aliases and thin wrappers for released names. Each is re-exported where it was released.
+#![expect(deprecated, reason = "this module defines the deprecated items")]
+
+pub mod app;
+pub mod lesson;
+pub mod text;
+
+/// Sorts a list, keeping the order of equal items.
+#[deprecated(note = "use `slice::sort_by`")]
+#[expect(clippy::ptr_arg, reason = "the released signature")]
+pub fn sort_by<T>(items: &mut Vec<T>, compare: impl Fn(&T, &T) -> std::cmp::Ordering) {
+    items.sort_by(compare);
+}
+
+/// A request that the worker ignores.
+#[deprecated(note = "drop the `Job` to stop a search")]
+pub const STOP: &str = "stop";

@@ -1,0 +1,39 @@
+// Starts the single-file page. Its other files are stored in script elements, gzipped and in base64.
+
+/** @param {string} name */
+function unpack(name) {
+  const base64 = document.getElementById(name)?.textContent ?? "";
+  const gzipped = new Blob([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))]);
+  return new Response(gzipped.stream().pipeThrough(new DecompressionStream("gzip")));
+}
+
+/**
+ * @param {string} text
+ * @param {string} type
+ */
+const blobUrl = (text, type) => URL.createObjectURL(new Blob([text], { type }));
+
+const [bindings, worker, speakerPage, speakerStyle, speakerScript] = await Promise.all(
+  ["bindings.js", "worker.js", "speaker.html", "speaker.css", "speaker.js"].map((name) => unpack(name).text()),
+);
+const module = await unpack("module.wasm").arrayBuffer();
+
+const workerUrl = blobUrl(worker, "text/javascript");
+window.Worker = class extends Worker {
+  constructor() {
+    super(workerUrl);
+  }
+};
+
+const speakerUrl = blobUrl(
+  speakerPage
+    .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${speakerStyle}</style>`)
+    .replace(/<script type="module"[^>]*>/, (tag) => tag.replace(/ src="[^"]*"/, "") + speakerScript),
+  "text/html",
+);
+const openWindow = window.open.bind(window);
+window.open = (url, ...options) => openWindow(String(url).replace(/^speaker\.html/, speakerUrl), ...options);
+
+// The worker imports this URL too. Under file:// it could not read a blob URL of the page.
+const { default: init } = await import(`data:text/javascript,${encodeURIComponent(bindings)}`);
+await init({ module_or_path: module });

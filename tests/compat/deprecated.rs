@@ -1,0 +1,55 @@
+//! Deprecated items still work.
+#![expect(deprecated, reason = "the subject of these tests")]
+
+use paxoscope::app::{Action, AppState, Later, Progress};
+use paxoscope::lesson::{Entry, Item, Question, library, run};
+use paxoscope::share::{pack_lesson, unpack_lesson};
+use paxoscope::text::{LANGUAGE_TEXTS, learn_language};
+
+#[test]
+fn a_packed_lesson_is_the_same_lesson() {
+    for lesson in library().iter() {
+        let entry = Entry::find(&lesson.slug).expect("it is in the list");
+        let before = run(lesson).expect("it holds");
+        let (after, played) = unpack_lesson(&entry, &pack_lesson(lesson, &before, &entry.fingerprint()))
+            .expect("it was just packed");
+        assert_eq!(
+            (&played.stops, &played.events, &played.verdicts),
+            (&before.stops, &before.events, &before.verdicts)
+        );
+        assert_eq!((&after.setup, after.terms, &after.intro), (&lesson.setup, lesson.terms, &lesson.intro));
+        assert_eq!((&after.title, &after.summary, after.deck), (&lesson.title, &lesson.summary, lesson.deck));
+        assert_eq!(after.parts.len(), lesson.parts.len());
+        for (new, old) in after.parts.iter().zip(&lesson.parts) {
+            assert_eq!(
+                (&new.title, &new.scenes, new.items.len()),
+                (&old.title, &old.scenes, old.items.len())
+            );
+            for (new, old) in new.items.iter().zip(&old.items) {
+                match (new, old) {
+                    (Item::Run(new), Item::Run(_)) => assert!(new.is_empty()),
+                    (Item::Ask(new), Item::Ask(old)) => {
+                        assert_eq!((&new.text, &new.explanation), (&old.text, &old.explanation));
+                        let choices = |q: &Question| {
+                            q.choices.iter().map(|c| (c.text.clone(), c.is_right)).collect::<Vec<_>>()
+                        };
+                        assert_eq!(choices(new), choices(old));
+                    }
+                    (new, old) => assert_eq!(new, old),
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_program_that_loads_parts_finds_none_missing() {
+    let mut state = AppState::new(Progress::default());
+    state.lack_rest();
+    state.reduce(Action::Arrive("#/lesson/multi-paxos/2".to_owned()));
+    assert_eq!((state.wanted_part(), state.missing_text(), state.wanted_rules()), (None, None, None));
+    state.reduce(Action::Play);
+    state.reduce(Action::ReceivePart(Later::Others, false));
+    assert!(state.problem.is_none() && state.session().expect("a run").is_playing);
+    assert!(learn_language(LANGUAGE_TEXTS[0].1) && !learn_language("<!doctype html>"));
+}
