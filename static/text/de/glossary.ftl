@@ -4,7 +4,7 @@
 # Formen, gebeugt, wie sie in Texten stehen, und die englischen, denn die meisten Lektionen gibt es nur auf Englisch. „Accepts“
 # fehlt: Auf Deutsch sind das Nachrichten, auf Englisch ist es eine Stimme.
 
-glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage
+glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander
 
 term-number = Vorschlagsnummer
     .javed = proposal number, sqn
@@ -64,7 +64,7 @@ term-quorum = Quorum
     .marshall = majority
     .krishnamurthy = majority
     .meling = majority
-meaning-quorum = Genug Acceptoren, um weiterzumachen: meist mehr als die Hälfte. Je zwei Quoren haben jemanden gemeinsam, der dem späteren sagen kann, was das frühere getan hat.
+meaning-quorum = Genug Acceptoren, um weiterzumachen: meist mehr als die Hälfte. Je zwei Quoren haben einen Acceptor gemeinsam, der einem späteren Proposer seine eigene letzte Stimme meldet.
 forms-quorum = Quorum, Quorums, Quoren, Mehrheit, Mehrheiten, majority, majorities
 
 term-prepare = Prepare
@@ -80,7 +80,7 @@ meaning-accept = Die zweite Frage eines Proposers (Phase 2a): Stimmst du für di
 forms-accept = Accept, acc, p2a
 
 term-accepted = akzeptiert
-meaning-accepted = Die Stimme, und die Nachricht, die von ihr berichtet (Phase 2b). Eine Stimme entscheidet nichts; die eines Quorums tun es.
+meaning-accepted = Die Stimme, und die Nachricht, die von ihr berichtet (Phase 2b). Ein Wert ist gewählt, sobald ein Quorum unter derselben Vorschlagsnummer für ihn gestimmt hat.
 forms-accepted = akzeptiert, akzeptieren, akzeptierte, akzeptierten, accepted, acceptance, acceptances, lrn, p2b
 
 term-refusal = Ablehnung
@@ -113,7 +113,7 @@ forms-last-accepted = letzte Stimme, letzten Stimme, last vote, highest accepted
 term-chosen = gewählt
     .javed = agreed
     .meling = safe to execute
-meaning-chosen = Ein Quorum hat denselben Vorschlag akzeptiert. Von da an kann nichts anderes mehr gewählt werden, auch wenn es noch niemand weiß. Ein Leader ist gewählt, wenn ein Quorum sein Ballot übernommen hat.
+meaning-chosen = Ein Quorum hat denselben Wert unter derselben Vorschlagsnummer akzeptiert. Von da an kann nichts anderes mehr gewählt werden, auch wenn es noch niemand weiß. Ein Leader ist gewählt, wenn ein Quorum sein Ballot übernommen hat.
 forms-chosen = gewählt, gewählte, gewählten, gewählter, chosen
 
 term-decided = entschieden
@@ -157,6 +157,24 @@ term-storage = stabiler Speicher
     .meling = –
 meaning-storage = Was ein Absturz nicht löscht, zum Beispiel eine Festplatte. Versprechen und Stimmen stehen dort, bevor die Antwort hinausgeht.
 forms-storage = stabiler Speicher, stabilen Speicher, stabilem Speicher, stable storage
+
+term-scout = Scout
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = leader
+    .meling = –
+meaning-scout = Der Teilprozess eines Leaders, der Phase 1 für ein Ballot ausführt. Er sendet p1a und sammelt p1b-Antworten, bis eine Mehrheit das Ballot übernommen hat oder eine Antwort ein höheres nennt.
+forms-scout = Scout, Scouts
+
+term-commander = Commander
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = leader
+    .meling = –
+meaning-commander = Der Teilprozess eines Leaders, der Phase 2 für ein Ballot, einen Slot und einen Befehl ausführt. Er sendet p2a und benachrichtigt die Repliken, sobald eine Mehrheit akzeptiert hat.
+forms-commander = Commander, Commanders, Commandern
 
 glossary-title = Glossar
 glossary-lead = Fünf Vorlesungen, fünf Vokabulare: wie jede von ihnen dasselbe nennt.

@@ -5,7 +5,7 @@
 # attributes: “–” where a lecture has none, and nothing where it says the same, or where the word stands in `kind-…` already,
 # since messages are named there. `meaning-…` explains it in a sentence or two. `forms-…` lists what is marked in texts; “–” for nothing.
 
-glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage
+glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander
 
 term-number = proposal number
     .javed = proposal number, sqn
@@ -65,7 +65,7 @@ term-quorum = quorum
     .marshall = majority
     .krishnamurthy = majority
     .meling = majority
-meaning-quorum = Enough acceptors to go on: usually more than half. Any two of them share a member, who can tell the later one what the earlier one did.
+meaning-quorum = Enough acceptors to go on: usually more than half. Any two quorums share an acceptor, which reports its own last vote to a later proposer.
 forms-quorum = quorum, quorums, majority, majorities
 
 term-prepare = prepare
@@ -81,7 +81,7 @@ meaning-accept = The second question of a proposer (phase 2a): vote for this val
 forms-accept = accept, acc, p2a
 
 term-accepted = accepted
-meaning-accepted = The vote, and the message that reports it (phase 2b). One vote decides nothing; those of a quorum do.
+meaning-accepted = The vote, and the message that reports it (phase 2b). A value is chosen once a quorum has voted for it under the same proposal number.
 forms-accepted = accepted, acceptance, acceptances, lrn, p2b
 
 term-refusal = refusal
@@ -114,7 +114,7 @@ forms-last-accepted = last vote, highest accepted, vrnd, vval
 term-chosen = chosen
     .javed = agreed
     .meling = safe to execute
-meaning-chosen = A quorum has accepted the same proposal. From that moment nothing else can be chosen, even while nobody knows of it yet.
+meaning-chosen = A quorum has accepted the same value under the same proposal number. From that moment nothing else can be chosen, even while nobody knows of it yet.
 forms-chosen = chosen
 
 term-decided = decided
@@ -158,6 +158,24 @@ term-storage = stable storage
     .meling = –
 meaning-storage = What a crash can’t erase, a disk for instance. Promises and votes stand there before they are answered.
 forms-storage = stable storage
+
+term-scout = scout
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = leader
+    .meling = –
+meaning-scout = The subprocess of a leader that runs phase 1 for one ballot. It sends p1a and collects p1b replies until a majority has adopted the ballot or a reply names a higher one.
+forms-scout = scout, scouts
+
+term-commander = commander
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = leader
+    .meling = –
+meaning-commander = The subprocess of a leader that runs phase 2 for one ballot, slot and command. It sends p2a and notifies the replicas once a majority has accepted.
+forms-commander = commander, commanders
 
 glossary-title = Glossary
 glossary-lead = Five lectures, five vocabularies: what each of them calls the same thing.
