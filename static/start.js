@@ -3,6 +3,7 @@
 // that `src/ui/offline.rs` has ready:
 //   offer    nothing is kept, on a first visit or since somebody counts the bytes: they are asked first
 //   filling  all files are being fetched
+//   failed   the files could not be fetched or stored
 //   ready    the page works without a network
 //   update   so does a newer build, which waits until somebody wants it
 //   later    the same, and nobody wants to be reminded
@@ -22,7 +23,7 @@ const show = (state) => {
 };
 
 // An embedded page has no banner. Once the module has started, the banner is not ours to remove.
-if (location.search.includes("embed") && !document.querySelector("main")) document.querySelector(".banner")?.remove();
+if (new URLSearchParams(location.search).has("embed") && !document.querySelector("main")) document.querySelector(".banner")?.remove();
 
 // The diagram sets out one picture after the stage (`src/ui/later.rs`). From the next one on it is exactly as far.
 addEventListener("transitionrun", ({ target }) => {
@@ -60,7 +61,7 @@ const buildOf = (worker) =>
 async function look(registration) {
   const { installing, waiting, active } = registration;
   const newest = waiting ?? active;
-  if (!newest) return show(installing ? "filling" : "offer");
+  if (!newest) return show(installing ? "filling" : "failed");
   if ((await buildOf(newest)) !== build) return root.dataset.offline === "later" || show("update");
   if (newest === active) active.postMessage(workers.controller ? "tidy" : "claim");
   show("ready");
@@ -77,7 +78,7 @@ function watch(registration) {
   again();
 }
 
-const take = () => workers.register("offline.js").then(watch, () => show("offer"));
+const take = () => workers.register("offline.js").then(watch, () => show(workers.controller ? "ready" : "failed"));
 
 // The run is kept when a page is left, and taken up again by the next.
 function update() {
@@ -89,7 +90,7 @@ function update() {
 
 // A frame has a storage of its own in each page that it stands in: nobody would find again there what is kept.
 if (build && workers && window === top) {
-  const deeds = { take, update, later: () => show("later") };
+  const deeds = { take, update, later: () => show("later"), dismiss: () => show("offer") };
   addEventListener("click", ({ target }) => deeds[target.closest?.("[data-do]")?.dataset.do]?.());
   const known = (await workers.getRegistration())?.scope === folder;
   addEventListener("appinstalled", take);

@@ -77,7 +77,10 @@ pub struct Export {
     /// Write an ITF trace for Apalache and Quint
     #[arg(long, value_name = "FILE", group = "output")]
     pub itf: Option<PathBuf>,
-    /// Write a ShiViz log
+    /// Write a ShiViz log with the header that its file upload expects
+    #[arg(long, value_name = "FILE", group = "output")]
+    pub shiviz_file: Option<PathBuf>,
+    /// Write a ShiViz log without a header, for pasting
     #[arg(long, value_name = "FILE", group = "output")]
     pub shiviz: Option<PathBuf>,
     /// Write the events as JSON

@@ -6,15 +6,18 @@ use std::process::ExitCode;
 use std::rc::Rc;
 use std::time::Instant;
 
+use anstream::println;
 use anyhow::{Context as _, Result, anyhow, bail};
 use indicatif::{ProgressBar, ProgressStyle};
 use paxoscope::app::loopless;
 use paxoscope::check::spec::{
     Action, Broken, Constants, ConstantsError, SpecOptions, SpecReport, TlcFile, explore_spec_with_progress,
 };
-use paxoscope::check::{Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, Search, properties};
+use paxoscope::check::{
+    Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, Property, Search, properties,
+};
 use paxoscope::protocol::Setup;
-use paxoscope::scene::event_words;
+use paxoscope::scene::{changed_rules, event_words, untried_faults};
 use paxoscope::share::parse_cluster;
 use paxoscope::sim::{Event, World};
 use paxoscope::text::Terms;
@@ -72,9 +75,8 @@ fn write_model(options: &SpecOptions, folder: &Path) -> Result<Ending> {
     options.constants.check().map_err(|error| refused(&error))?;
     fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
     for part in TlcFile::ALL {
-        let file = folder.join(part.name());
-        fs::write(&file, part.text(&options.constants, options.symmetry))
-            .with_context(|| format!("cannot write {}", file.display()))?;
+        let text = part.text_with_bugs(&options.constants, options.symmetry, &[options.broken]);
+        crate::files::write_with_backup(&folder.join(part.name()), &text)?;
     }
     println!("{}: run TLC there with `-deadlock MC`", folder.display());
     Ok(Ending::Nothing)
@@ -147,18 +149,11 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     let settings = options.settings.iter().map(|(key, value)| format!("&{key}={value}"));
     let query = format!("protocol={}{}", options.protocol, settings.collect::<String>());
     let setup = parse_cluster(&query).map_err(|error| anyhow!("{}", error.words()))?;
-    let bounds = Bounds::parse(&options.bounds).map_err(|error| bad_bound(&error))?;
-    let mut goals = Vec::new();
-    for goal in &options.goals {
-        goals.push(Goal::parse(goal).ok_or_else(|| anyhow!("`{goal}` is no property and no goal"))?);
-    }
-    if goals.is_empty() {
-        goals.extend(properties(&setup).iter().copied().map(Goal::Breaks));
-    }
-    if let Some(goal) = goals.iter().find(|goal| !goal.fits(&setup)) {
-        let why = loopless(&setup).unwrap_or_default();
-        bail!("`{}` can't be looked for in `{}`. {why}", goal.write(), options.protocol);
-    }
+    let bounds =
+        Bounds::parse(&format!("{} {}", Bounds::default().exercising(&setup).write(), options.bounds))
+            .map_err(|error| bad_bound(&error))?;
+    let goals = goals(&options.goals, &setup)?;
+    print_caveat(&changed_rules(&setup));
     if bounds.partitions > 0 && !Bounds::can_split(&setup) {
         println!("partitions are not tried: more than {} nodes", Bounds::SPLIT_MAX);
     }
@@ -188,13 +183,24 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
         Outcome::Stopped(_) => Ending::Stopped,
         Outcome::Complete => Ending::Nothing,
     };
+    if ending != Ending::Found && !is_loop {
+        print_caveat(&untried_faults(&bounds));
+    }
     match outcome {
         Outcome::Found(goal, events) => {
             // Where not everything was looked at, there may be a shorter loop.
             let is_cut = progress.frontier > 0 || progress.depth >= bounds.depth;
             println!("{}", found_words(&goal, events.len(), is_cut));
             if options.trace {
-                print_events(world, terms, &events);
+                print_events(world.clone(), terms, &events);
+            }
+            if goal == Goal::Breaks(Property::SafeProposals) {
+                let agreement = if Property::Agreement.applies_to(world.setup()) {
+                    Property::Agreement
+                } else {
+                    Property::SlotAgreement
+                };
+                println!("To continue until two values are chosen, use --goal {}", agreement.key());
             }
         }
         Outcome::Complete => println!("complete: nothing of this within the bounds"),
@@ -204,6 +210,30 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     let Progress { states, generated, depth, .. } = progress;
     println!("{}", counts(states, generated, depth, seconds));
     Ok(ending)
+}
+
+/// The named goals, or else a violation of any property.
+fn goals(names: &[String], setup: &Setup) -> Result<Vec<Goal>> {
+    let all = properties(setup);
+    if names.is_empty() {
+        return Ok(all.iter().copied().map(Goal::Breaks).collect());
+    }
+    let known = all.iter().map(|property| property.key()).collect::<Vec<_>>().join(", ");
+    let parse = |name: &String| match Goal::parse(name) {
+        Some(goal) if goal.fits(setup) => Ok(goal),
+        Some(Goal::Livelock(_)) => bail!("{}", loopless(setup).unwrap_or_default()),
+        Some(_) => {
+            bail!("`{name}` does not apply to this {} cluster; its properties are: {known}", setup.key())
+        }
+        None => bail!("unknown goal `{name}`; use chosen, stuck, livelock or one of: {known}"),
+    };
+    names.iter().map(parse).collect()
+}
+
+fn print_caveat(sentence: &str) {
+    if !sentence.is_empty() {
+        println!("{sentence}");
+    }
 }
 
 /// The last line, which programs read: TLC's counts, in TLC's words.

@@ -1,21 +1,24 @@
 //! `export`: pictures for slides, without a browser, the same text as on the page.
 
-use std::fs;
-use std::io::Write as _;
 use std::path::Path;
 use std::rc::Rc;
 
+use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::lesson::{self, Entry, library, start_library};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch};
-use paxoscope::share::{Run, parse_cluster, write_events, write_file, write_itf, write_link, write_shiviz};
+use paxoscope::share::{
+    EVENTS_MAX, Run, ignored_settings, parse_cluster, parse_file, write_events, write_file, write_itf,
+    write_link, write_shiviz, write_shiviz_file,
+};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::{ENGLISH, Terms, languages, say, speak};
 use paxoscope::tools::read_run;
 
 use crate::arguments::Export;
+use crate::files;
 
 /// A run to take pictures of. The cursor of its history is at the moment that the stage shows.
 pub struct LoadedRun {
@@ -25,6 +28,10 @@ pub struct LoadedRun {
     pub terms: Terms,
     /// What it is called, as on the page.
     pub title: String,
+    /// The run with its branches, names and schedule, if it came from a file or a link.
+    pub tree: Option<Run>,
+    /// Whether the source is a run file of which nothing was ignored.
+    pub is_complete_file: bool,
 }
 
 /// How far a sandbox runs unless told otherwise.
@@ -40,29 +47,42 @@ pub fn run(options: &Export) -> Result<()> {
     let lanes = lanes_of(options, run.history.world().setup())?;
     let subject = Subject { history: &run.history, terms: run.terms, lanes: &lanes, title: &run.title };
     let tikz = if options.is_document { Form::TikzDocument } else { Form::Tikz };
-    let wanted = [(Form::Svg, &options.svg), (tikz, &options.tikz), (Form::Mermaid, &options.mermaid)];
-    for (form, file) in wanted {
-        if let Some(file) = file {
-            write(file, &export(subject, wanted_of(options, &run, form)))?;
-        }
+    let picture = |form| Ok(export(subject, wanted_of(options, &run, form)));
+    let line = Run::of_line(&run.history, run.terms, None);
+    let formats: [(_, &dyn Fn() -> Result<String>); 9] = [
+        (&options.svg, &|| picture(Form::Svg)),
+        (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_letters(tikz))),
+        (&options.mermaid, &|| picture(Form::Mermaid)),
+        (&options.json, &|| Ok(write_file(run.tree.as_ref().unwrap_or(&line)))),
+        (&options.itf, &|| Ok(write_itf(&line))),
+        (&options.shiviz, &|| Ok(write_shiviz(&line))),
+        (&options.shiviz_file, &|| Ok(write_shiviz_file(&line))),
+        (&options.events, &|| Ok(write_events(&line))),
+        (&options.link, &|| Ok(write_link(&line).map_err(|why| anyhow!(why.words()))? + "\n")),
+    ];
+    // Nothing is written until every output is ready.
+    let mut outputs: Vec<(&Path, String)> = Vec::new();
+    for (file, render) in formats {
+        let is_lossless = run.is_complete_file && *file == options.json;
+        let Some(file) = file else { continue };
+        let name = file.display();
+        ensure!(
+            is_lossless || !files::is_same(file, options.source.as_ref()),
+            "replacing the input {name} would lose data; choose another file"
+        );
+        ensure!(
+            !outputs.iter().any(|(other, _)| files::is_same(file, other)),
+            "{name} is named for two outputs"
+        );
+        outputs.push((file, render()?));
     }
-    let carried = Run::of_line(&run.history, run.terms, None);
-    let link =
-        |run: &Run| write_link(run).map_err(|why| anyhow!("a link would have {} characters", why.length));
-    for (file, text) in [
-        (&options.json, write_file as fn(&Run) -> String),
-        (&options.itf, write_itf),
-        (&options.shiviz, write_shiviz),
-        (&options.events, write_events),
-    ] {
-        if let Some(file) = file {
-            write(file, &text(&carried))?;
-        }
+    outputs.iter().try_for_each(|(file, text)| files::write(file, text))
+}
+
+fn warn_of_missing_letters(tikz: &str) {
+    if tikz.contains("[U+") {
+        eprintln!("warning: characters that pdflatex cannot set are written as [U+…]; SVG keeps them");
     }
-    if let Some(file) = &options.link {
-        write(file, &format!("{}\n", link(&carried)?))?;
-    }
-    Ok(())
 }
 
 /// The languages that the page speaks.
@@ -120,13 +140,26 @@ fn carried_run(source: &str) -> Result<LoadedRun> {
     let text = if source.contains("#/run/") {
         source.to_owned()
     } else {
-        fs::read_to_string(source).with_context(|| {
-            format!("`{source}` is no run: it is a file, a link, lesson:SLUG[:STOP] or sandbox:QUERY")
-        })?
+        ensure!(
+            Path::new(source).exists(),
+            "`{source}` is not a file, a link, lesson:SLUG[:STEP] or sandbox:QUERY"
+        );
+        files::read(source.as_ref())?
     };
     let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
-    let history = run.history().map_err(|why| anyhow!("{why:?}"))?;
-    Ok(LoadedRun { history, terms: run.terms, title: title_of(&run.setup) })
+    let history = run.history().map_err(|why| anyhow!(why.words()))?;
+    let warnings = ignored_settings(&text, &run);
+    for warning in &warnings {
+        eprintln!("warning: {warning}");
+    }
+    let is_complete_file = warnings.is_empty() && parse_file(&text).is_ok();
+    Ok(LoadedRun {
+        history,
+        terms: run.terms,
+        title: title_of(&run.setup),
+        tree: Some(run),
+        is_complete_file,
+    })
 }
 
 /// A lesson, or a start, from its beginning to its end, seen at one of its stops; at its last one if none is named.
@@ -137,10 +170,10 @@ fn lesson_run(name: &str) -> Result<LoadedRun> {
         let slugs: Vec<&str> = lessons.iter().map(|lesson| lesson.slug.as_str()).collect();
         format!("there is no lesson `{slug}`; there are {}", slugs.join(", "))
     })?;
-    let played = lesson::run(lesson).map_err(|error| anyhow!("{error:?}"))?;
+    let played = lesson::run(lesson)?;
     let mut history = History::new(Rc::clone(&lesson.setup));
     for event in &played.events {
-        history.act(event).map_err(|why| anyhow!("{why:?}"))?;
+        history.act(event).expect("the event is enabled");
     }
     let last = played.stops.len() - 1;
     let stop = match stop {
@@ -151,34 +184,29 @@ fn lesson_run(name: &str) -> Result<LoadedRun> {
     history.seek(at.events);
     // As on the page: in the language that is spoken.
     let title = Entry::find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
-    Ok(LoadedRun { history, terms: lesson.terms, title })
+    Ok(LoadedRun { history, terms: lesson.terms, title, tree: None, is_complete_file: false })
 }
 
 /// A cluster of the sandbox, moved by a schedule.
 fn sandbox_run(query: &str, options: &Export) -> Result<LoadedRun> {
-    let setup = parse_cluster(query).map_err(|error| anyhow!("`{query}` is no cluster: {error:?}"))?;
+    let setup = parse_cluster(query).map_err(|error| anyhow!(error.words()))?;
     let schedule =
         options.seed.map_or(Schedule::InOrder, |seed| Schedule::Random(RandomSchedule::calm(seed)));
     let mut history = History::new(Rc::new(setup));
-    for _ in 0..options.steps.unwrap_or(STEPS) {
+    for step in 0..options.steps.unwrap_or(STEPS) {
         let Some(event) = schedule.next(history.world()) else { break };
-        history.act(&event).map_err(|why| anyhow!("{why:?}"))?;
+        ensure!(step < EVENTS_MAX, "a run has at most {EVENTS_MAX} steps; lower --steps");
+        history.act(&event).expect("the event is enabled");
     }
     let setup = history.world().setup();
     let (terms, title) = (Terms::usual(setup), title_of(setup));
-    Ok(LoadedRun { history, terms, title })
-}
-
-fn write(file: &Path, picture: &str) -> Result<()> {
-    if file == Path::new("-") {
-        return Ok(std::io::stdout().write_all(picture.as_bytes())?);
-    }
-    fs::write(file, picture).with_context(|| format!("cannot write {}", file.display()))
+    Ok(LoadedRun { history, terms, title, tree: None, is_complete_file: false })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::fs;
 
     fn loaded(source: &str) -> Result<LoadedRun> {
         load_run(source, &Export::default())

@@ -1,10 +1,10 @@
 //! `lessons`: runs lessons without a browser.
 
 use crate::arguments::Lessons;
-use anyhow::{Context, Result};
+use anstream::println;
+use anyhow::Result;
 use paxoscope::app::warnings_of;
 use paxoscope::lesson::{BUILT_IN, BUILT_IN_STARTS, parse, report};
-use std::fs;
 use std::process::ExitCode;
 
 /// Checks lessons, or tells which scenes they cover. Coverage that is not complete is news, not a failure.
@@ -46,7 +46,7 @@ fn in_folder(
 fn given(options: &Lessons) -> Result<report::Report> {
     let mut sources: Vec<(String, String)> = Vec::new();
     for file in &options.files {
-        let source = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+        let source = crate::files::read(file)?;
         sources.push((file.display().to_string(), source));
     }
     let named: Vec<(&str, &str)> =

@@ -3,9 +3,11 @@
 mod arguments;
 mod explore;
 mod export;
+mod files;
 mod lessons;
 mod page;
 
+use anstream::eprintln;
 use arguments::Command;
 use std::process::ExitCode;
 

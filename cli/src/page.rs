@@ -1,6 +1,7 @@
 //! `serve` and `dist`: the page that the build script embedded.
 
 use crate::arguments::Dist;
+use anstream::println;
 use anyhow::{Result, ensure};
 use paxoscope_site::Site;
 use paxoscope_site::serve::{Options, Server};

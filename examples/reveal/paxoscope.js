@@ -6,14 +6,14 @@ export function drive(deck) {
   const say = (message) => frame()?.contentWindow.postMessage({ to: "paxoscope", ...message }, "*");
   const follow = () => {
     const shown = deck.getCurrentSlide()?.querySelectorAll(".fragment.visible[data-step]") ?? [];
-    const last = [...shown].at(-1);
+    const last = [...shown].sort((a, b) => a.dataset.fragmentIndex - b.dataset.fragmentIndex).at(-1);
     say({ do: "goto", at: Number(last?.dataset.step ?? 0) });
   };
   for (const event of ["fragmentshown", "fragmenthidden", "slidechanged"]) deck.on(event, follow);
   // A page that has just been loaded says where it is: then it is told where it should be.
   let heard = new WeakSet();
   addEventListener("message", ({ data, source }) => {
-    if (data?.from === "paxoscope" && source === frame()?.contentWindow && !heard.has(source)) {
+    if (data?.from === "paxoscope" && source === frame()?.contentWindow && (data.first || !heard.has(source))) {
       heard.add(source);
       follow();
     }

@@ -177,8 +177,12 @@ impl AppState {
 
     /// Shows a lesson at `stop`, or else at the current stop.
     fn show_own(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
-        let course = Course::play(OWN, source).map_err(|error| drafts::describe(&error, source))?;
+        let (course, warning) =
+            Course::play(OWN, source).map_err(|error| drafts::describe(&error, source))?;
         let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
+        if let Some(warning) = warning {
+            self.refuse(drafts::describe(&warning, source));
+        }
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
             _ => None,

@@ -216,6 +216,10 @@ impl AppState {
         let Some(challenge) = CHALLENGES.iter().find(|challenge| challenge.key == key) else { return };
         let Some(setup) = challenge.setup() else { return };
         self.start_over(setup.clone());
+        self.set_challenge(challenge, setup);
+    }
+
+    pub(super) fn set_challenge(&mut self, challenge: &'static Challenge, setup: Setup) {
         self.checker.is_open = true;
         self.checker.bounds = challenge.bounds();
         challenge.goal.clone_into(&mut self.checker.goal);

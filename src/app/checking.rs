@@ -2,7 +2,7 @@
 
 use super::worker::Worker;
 use super::{Action, AppState, Challenge, Page, Problem, Sandbox, Session, TakenUp};
-use crate::check::{Bounds, Experiment, Finder, Goal, Limit, Progress, properties};
+use crate::check::{Bounds, Experiment, Finder, Goal, Limit, Progress, Property, properties};
 use crate::protocol::Setup;
 use crate::protocol::synod::Config;
 use crate::scene::{Target, event_words};
@@ -66,6 +66,15 @@ pub struct Checker {
     search: Option<Ongoing>,
     last: u32,
     worker: Worker,
+    fitted: Option<Fitted>,
+}
+
+/// How the bounds were last raised to suit a cluster.
+#[derive(Clone, Debug)]
+struct Fitted {
+    setup: Rc<Setup>,
+    before: Bounds,
+    after: Bounds,
 }
 
 /// A search that is under way.
@@ -177,6 +186,37 @@ impl AppState {
             }
             CheckAction::Play => self.play_finding(),
         }
+    }
+
+    /// When the sandbox's cluster changes, sets bounds that exercise its rules and drops a goal that no longer applies.
+    pub(super) fn fit_checker(&mut self) {
+        let Page::Sandbox(sandbox) = &self.page else { return };
+        let (setup, checker) = (sandbox.session.history.world().setup(), &mut self.checker);
+        let before = match &checker.fitted {
+            Some(fitted) if fitted.setup == *setup => return,
+            Some(fitted) if fitted.after == checker.bounds => fitted.before,
+            _ => checker.bounds,
+        };
+        checker.bounds = before.exercising(setup);
+        checker.fitted = Some(Fitted { setup: Rc::clone(setup), before, after: checker.bounds });
+        if super::goals(setup).iter().all(|(goal, _)| *goal != checker.goal) {
+            checker.goal.clear();
+        }
+    }
+
+    /// If the search stopped at an invariant such as P2c, the actions that continue it until two values are chosen.
+    pub fn search_continuation(&self) -> Option<Vec<Action>> {
+        use Property::{Agreement, OneValue, PromisesKept, SafeProposals, SlotAgreement};
+        let (finding, history) = (self.checker.finding.as_ref()?, &self.session()?.history);
+        let SearchState::Found(Goal::Breaks(SafeProposals | OneValue | PromisesKept)) = finding.state else {
+            return None;
+        };
+        let goal =
+            [Agreement, SlotAgreement].into_iter().find(|goal| properties(&finding.setup).contains(goal))?;
+        let (end, _) = finding.end.filter(|_| Rc::ptr_eq(history.world().setup(), &finding.setup))?;
+        let look = Action::Check(CheckAction::Look(goal.key().to_owned()));
+        (end.index() < history.len())
+            .then(|| vec![look, Action::Travel(end), Action::Check(CheckAction::Begin { is_from_now: true })])
     }
 
     /// Opens a cluster at its start. What was done there before stays, beside the line.

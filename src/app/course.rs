@@ -21,12 +21,12 @@ pub struct Course {
 }
 
 impl Course {
-    /// Parses a lesson and plays it to its end.
-    pub(super) fn play(slug: &str, source: &str) -> Result<Self, LessonError> {
+    /// Parses a lesson and plays it to its end. Also returns the first warning.
+    pub(super) fn play(slug: &str, source: &str) -> Result<(Self, Option<LessonError>), LessonError> {
         let mut lesson = lesson::parse(slug, source)?;
-        let run = lesson::run(&lesson)?;
+        let (run, warning) = lesson::run_stored(&lesson)?;
         link_consequences(&mut lesson, &run);
-        Ok(Course::new(Rc::new(lesson), run).expect("the lesson has just played these events"))
+        Ok((Course::new(Rc::new(lesson), run).expect("the lesson has just played these events"), warning))
     }
 
     /// A lesson that was played, played again.

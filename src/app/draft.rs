@@ -55,11 +55,7 @@ pub struct WordsDraft {
 
 impl WordsDraft {
     fn of(setup: &Setup) -> Self {
-        let rules = setup.cluster().rules();
-        let mut settings = setup.cluster().settings();
-        settings.retain(|(key, _)| rules.iter().all(|(rule, _)| rule != key));
-        settings.extend(rules);
-        WordsDraft { setup: setup.clone(), settings }
+        WordsDraft { setup: setup.clone(), settings: setup.all_settings() }
     }
 
     /// The keys of the settings that are rules, which can be switched off.

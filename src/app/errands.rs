@@ -2,7 +2,7 @@
 //! worker, and brings the answer, or the news that the worker is lost.
 
 use super::{AppState, Page, Parcel, Problem, Sandbox, Session};
-use crate::share::{Qr, parse_packed};
+use crate::share::{Qr, ignored_settings, parse_packed};
 use crate::text::say;
 use crate::tools::{Errand, write_request};
 use std::rc::Rc;
@@ -67,8 +67,8 @@ pub(super) enum Purpose {
     Code(Rc<str>),
     /// It is saved under this name.
     Save(Parcel, String),
-    /// It is opened.
-    Open,
+    /// It is the run in this text, and is opened.
+    Open(Rc<str>),
     /// It is what the browser kept of the page at this address.
     TakeUp(Rc<str>),
 }
@@ -99,7 +99,7 @@ impl Errands {
         self.waiting().iter().rev().find_map(|waiting| match &waiting.purpose {
             Purpose::Code(_) => Some(say("tools-code", &[])),
             Purpose::Save(_, name) => Some(say("tools-save", &[("name", name.as_str().into())])),
-            Purpose::Open => Some(say("tools-open", &[])),
+            Purpose::Open(_) => Some(say("tools-open", &[])),
             Purpose::TakeUp(_) => None,
         })
     }
@@ -175,7 +175,7 @@ impl AppState {
         if text.starts_with("---") {
             return self.bring_lesson(text, None);
         }
-        self.errands.add(Purpose::Open, &Errand::Open(text));
+        self.errands.add(Purpose::Open(text.into()), &Errand::Open(text));
     }
 
     /// Has the tools read what an earlier version of the page kept.
@@ -191,10 +191,15 @@ impl AppState {
             (Purpose::Save(parcel, name), Ok(text)) => {
                 self.errands.finished.push(Finished { id, parcel, name, text: Rc::clone(text) });
             }
-            (Purpose::Open, Ok(run)) => {
+            (Purpose::Open(text), Ok(run)) => {
                 let run = parse_packed(run).map_err(|_| Problem::OtherTools);
-                match run.and_then(|run| Session::of_run(&run)) {
-                    Ok(session) => self.show_run(session),
+                match run.and_then(|run| Ok((Session::of_run(&run)?, ignored_settings(&text, &run)))) {
+                    Ok((session, warnings)) => {
+                        self.show_run(session);
+                        if !warnings.is_empty() {
+                            self.refuse(warnings.join(" "));
+                        }
+                    }
                     Err(problem) => self.problem = Some(problem),
                 }
             }

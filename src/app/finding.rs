@@ -3,6 +3,7 @@
 use super::{AppState, Finding};
 use crate::check::{Bounds, Goal, Limit, Property, properties};
 use crate::protocol::{Numbering, Setup};
+use crate::scene::{changed_rules, untried_faults};
 use crate::text::{grouped, say, tenths};
 use crate::tools::SearchState;
 
@@ -38,7 +39,10 @@ pub fn goals(setup: &Setup) -> Vec<(String, String)> {
         setup.cluster().values().into_iter().filter(|_| matches!(setup, Setup::Synod(_) | Setup::Attempt(_)))
     {
         let words = say("check-goal-value", &[("value", value.as_str().into())]);
-        goals.push((Goal::Chosen(Some(value.clone())).write(), words));
+        let goal = (Goal::Chosen(Some(value.clone())).write(), words);
+        if !goals.contains(&goal) {
+            goals.push(goal);
+        }
     }
     goals.push((Goal::Stuck.write(), say("check-goal-stuck", &[])));
     let livelock = Goal::Livelock(None);
@@ -79,6 +83,10 @@ impl AppState {
 impl Finding {
     fn view(&self) -> FindingView {
         let (title, note) = self.words();
+        let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
+        let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
+        let parts = [changed_rules(&self.setup), untried, note].into_iter().filter(|part| !part.is_empty());
+        let note = parts.collect::<Vec<_>>().join(" ");
         FindingView {
             is_found: match self.state {
                 SearchState::Searching => None,

@@ -58,9 +58,11 @@ impl LessonPage {
             let answers = question.choices.iter().map(|choice| Inline::plain(&choice.text));
             return Some(asked(&Inline::plain(&question.text), answers));
         }
-        let mut words = vec![outcome(self.answer(item), self.right_answer(item))];
+        let mut words = vec![feedback(self.answer(item), self.right_answer(item), |choice| {
+            Inline::plain(&question.choices[choice].text)
+        })];
         if let Some((supposed, consequence)) = self.consequence(item) {
-            words.extend(supposed.map(|choice| say("quiz-suppose", &[numbered(choice)])));
+            words.extend(supposed.map(|choice| supposing(&question.choices[choice].text)));
             words.push(Inline::plain(&consequence.text));
         }
         words.push(Inline::plain(&question.explanation));
@@ -91,7 +93,11 @@ impl Guess {
         }
         let missed = self.given.map(|given| about.answers[given].missed.clone());
         let why = Some(about.why.clone()).filter(|why| !step.contains(&**why));
-        let words = [Some(outcome(self.given, Some(about.right))), missed, why];
+        let words = [
+            Some(feedback(self.given, Some(about.right), |at| about.answers[at].words.clone())),
+            missed,
+            why,
+        ];
         words.into_iter().flatten().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" ")
     }
 }
@@ -111,17 +117,21 @@ fn asked(question: &str, answers: impl Iterator<Item = String>) -> String {
     words.concat()
 }
 
-/// Whether the answer was right, and which one is if it was not.
-pub fn outcome(given: Option<usize>, right: Option<usize>) -> String {
+/// Says whether the given answer was right, and quotes the right one if it was not.
+pub(crate) fn feedback(given: Option<usize>, right: Option<usize>, text: impl Fn(usize) -> String) -> String {
     if given.is_some() && given == right {
         return say("quiz-right", &[]);
     }
     let wrong = given.map(|_| say("quiz-wrong", &[]));
-    let shown = right.map(|right| say("quiz-shown", &[numbered(right)]));
+    let shown = right.map(|right| say("quiz-shown", &[quoted(&text(right))]));
     wrong.into_iter().chain(shown).collect::<Vec<_>>().join(" ")
 }
 
-/// An answer by its number, as its key counts it.
-pub fn numbered(choice: usize) -> (&'static str, Arg) {
-    ("number", u32::try_from(choice + 1).unwrap_or(u32::MAX).into())
+/// Introduces the consequence of a wrong answer that nobody gave.
+pub(crate) fn supposing(answer: &[Inline]) -> String {
+    say("quiz-suppose", &[quoted(&Inline::plain(answer))])
+}
+
+fn quoted(answer: &str) -> (&'static str, Arg) {
+    ("answer", answer.trim_end_matches('.').into())
 }

@@ -31,6 +31,7 @@ mod sheet;
 mod shelf;
 mod speech;
 mod state;
+mod tab;
 mod time_view;
 mod tour;
 mod undo;
@@ -48,7 +49,10 @@ pub use finding::{FindingView, goals, loopless, unsplit};
 pub use goal::Goal;
 pub use guess::Guess;
 pub use hall::{Hall, HallAction, HallView, Pointer};
-pub use heard::{Heard, numbered, outcome};
+pub use heard::Heard;
+pub(crate) use heard::feedback;
+#[cfg(feature = "ui")]
+pub(crate) use heard::supposing;
 pub use home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
 pub use lesson_page::LessonPage;
 pub use problem::{Problem, warnings_of};
@@ -67,3 +71,5 @@ pub use tour::TourStop;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::quiz::{numbered, outcome};

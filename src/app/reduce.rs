@@ -73,6 +73,7 @@ impl AppState {
             other => self.move_noted(other),
         }
         self.translate_lesson();
+        self.fit_checker();
         self.settle_guess(is_step);
         self.forget_lost_errands();
         self.note_progress();
@@ -149,7 +150,7 @@ impl AppState {
         });
     }
 
-    fn with_session(&mut self, change: impl FnOnce(&mut Session)) {
+    pub(super) fn with_session(&mut self, change: impl FnOnce(&mut Session)) {
         if let Some(session) = self.session_mut() {
             change(session);
         }
@@ -303,7 +304,10 @@ impl AppState {
         if self.question_of_hall().is_some() {
             return;
         }
-        let event = self.session().and_then(|session| session.history.world().progress().get(index).cloned());
+        let event = self.session().and_then(|session| {
+            let world = session.history.world();
+            world.progress().into_iter().nth(index).map(|event| world.with_unused_ballot(event))
+        });
         if let Some(event) = event {
             self.act(&event);
         }

@@ -210,7 +210,7 @@ impl AppState {
         }
         let mut page = self.kept.take(route);
         // Somebody else's run that was only looked at stays that.
-        if page.as_ref().is_none_or(Page::is_own) {
+        if page.as_ref().is_none_or(|page| page.is_own() || matches!(page, Page::Lesson(_))) {
             page = self.gather(route, page);
         }
         if let (Some(Page::Lesson(page)), Route::Lesson { stop, .. }) = (&mut page, route)

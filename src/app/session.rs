@@ -66,7 +66,16 @@ impl Session {
         let after = self.history.line().get(self.history.position() + 1);
         let known =
             after.and_then(|&id| self.history.moment(id).step.as_ref().map(|step| step.event.clone()));
-        known.or_else(|| self.player.next(self.history.world()))
+        known.or_else(|| {
+            let world = self.history.world();
+            let event = self.player.next(world)?;
+            // A seed must always give the same run.
+            Some(if matches!(self.player, Schedule::Random(_)) {
+                event
+            } else {
+                world.with_unused_ballot(event)
+            })
+        })
     }
 
     /// One step forward. False if there is none.

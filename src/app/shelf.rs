@@ -35,7 +35,7 @@ impl Shelf {
     pub(super) fn load(&mut self, slug: &str) -> Option<&Rc<Course>> {
         let entry = Entry::find(slug)?;
         if self.course(slug).is_none_or(|course| course.language != entry.text_language) {
-            let course = Course::play(slug, entry.source()?).expect("the built-in lessons are tested");
+            let (course, _) = Course::play(slug, entry.source()?).expect("the built-in lessons are tested");
             self.put(Rc::new(Course { language: entry.text_language, ..course }));
         }
         self.course(slug)

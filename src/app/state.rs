@@ -180,6 +180,10 @@ impl Kept {
     /// More pages than this are not kept.
     const PAGES_MAX: usize = 8;
 
+    pub(super) fn pages(&self) -> &[Page] {
+        &self.0
+    }
+
     /// Keeps a page that is left. One without a run has nothing to keep, and somebody else's run that was only looked at
     /// does not take the place of one's own.
     pub(super) fn put(&mut self, mut page: Page) {

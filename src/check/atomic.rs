@@ -29,7 +29,7 @@ pub(super) fn unanimous_commit(world: &World) -> Verdict {
     Verdict::Holds
 }
 
-/// Nobody who is up waits for those who are down or cut off: that is so for a node that may not decide by its own rules,
+/// Nobody who is up is blocked. A node is blocked if it may not decide by its own rules,
 /// has asked all whom it reaches and got no decision, when nobody to whom it is connected may decide either and no
 /// message to any of them brings a decision.
 pub(super) fn non_blocking(world: &World) -> Verdict {
@@ -42,7 +42,7 @@ pub(super) fn non_blocking(world: &World) -> Verdict {
         seen = NodeSet(seen.0 | connected.0);
         let waiting = waiting(world, connected);
         let away: NodeSet = world.setup().nodes().filter(|&other| !connected.contains(other)).collect();
-        if !waiting.is_empty() && !away.is_empty() {
+        if !waiting.is_empty() {
             let are_down = away.iter().all(|other| world.is_down(other));
             return if are_down {
                 Verdict::WaitForDown(waiting, away)

@@ -5,7 +5,9 @@ use super::{atomic, linear};
 use crate::protocol::election::Drives;
 use crate::protocol::ladder::Rung;
 use crate::protocol::synod::Layout;
-use crate::protocol::{Ballot, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Sequence, Setup, Value};
+use crate::protocol::{
+    Ballot, FieldKey, FieldValue, NodeId, NodeSet, Numbering, Proposal, Sequence, Setup, Value,
+};
 use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBreach, World};
 
 /// A property that is shown live.
@@ -145,6 +147,30 @@ impl Property {
         Property::ExecutedIsChosen,
     ];
 
+    /// Whether runs of a cluster record what the property is about. Besides [`properties`], that covers the same
+    /// properties under other decks' names.
+    pub fn applies_to(self, setup: &Setup) -> bool {
+        let has_log = matches!(setup, Setup::Ladder(_) | Setup::Pmmc(_) | Setup::Bank(_));
+        let votes = setup.quorums().is_some();
+        let has_ballots = votes && setup.numbering() != Numbering::Unnumbered;
+        match self {
+            Property::Agreement | Property::Consistency | Property::Immutability | Property::Durability => {
+                votes && !has_log
+            }
+            Property::Validity | Property::LearnedIsChosen => votes,
+            Property::ExecutedIsChosen | Property::SlotAgreement => votes && has_log,
+            Property::OneValue | Property::SafeProposals => has_ballots,
+            Property::PromisesKept => has_ballots && !matches!(setup, Setup::Ladder(_)),
+            Property::SameState | Property::ServersAgree | Property::LogsAgree => has_log,
+            Property::OneLeader => setup.cluster().elects() || matches!(setup, Setup::Ladder(_)),
+            Property::SameDecision
+            | Property::UnanimousCommit
+            | Property::NonBlocking
+            | Property::ClientsAgree
+            | Property::Linearizable => properties(setup).contains(&self),
+        }
+    }
+
     /// The property with this key.
     pub fn named(key: &str) -> Option<Property> {
         Property::ALL.into_iter().find(|property| property.key() == key)
@@ -202,7 +228,8 @@ pub enum Verdict {
     Split(Decision, Decision),
     /// A node committed, and this participant had not voted yes.
     CommitWithoutYes(Decision, NodeId),
-    /// These nodes are up and can decide nothing until they hear from one of those, which are down.
+    /// These nodes are up and can decide nothing until they hear from one of those, which are down. If there are
+    /// none, everybody is up and the rules still let nobody decide.
     WaitForDown(NodeSet, NodeSet),
     /// The same, where some of those are up, but cut off.
     WaitForCutOff(NodeSet, NodeSet),
@@ -225,7 +252,8 @@ impl Verdict {
     }
 }
 
-/// Judges one property of the run that led to this world.
+/// Judges one property of the run that led to this world. The verdict means something only if the property
+/// [applies](Property::applies_to) to the cluster.
 pub fn judge(property: Property, world: &World) -> Verdict {
     let ledger = world.ledger();
     match property {

@@ -122,6 +122,33 @@ impl Experiment {
     }
 }
 
+impl Bounds {
+    /// Raises the bounds so that every rule that is switched off in `setup` can make a difference.
+    #[must_use]
+    pub fn exercising(mut self, setup: &Setup) -> Bounds {
+        let family = if matches!(setup, Setup::Synod(_)) { "synod" } else { setup.key() };
+        let usual = Setup::usual(setup.key()).map(|usual| usual.all_settings()).unwrap_or_default();
+        let proposers = u32::try_from(setup.proposers().count()).unwrap_or(u32::MAX).max(1);
+        let raise = |bound: &mut u8, least: u32| *bound = u8::try_from(least).unwrap_or(u8::MAX).max(*bound);
+        for (key, value) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
+            // An experiment's last setting is the rule that it is about.
+            let is_about = |experiment: &&Experiment| {
+                experiment.construction == family && experiment.settings.last() == Some(&(key, &value))
+            };
+            let experiment =
+                EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS).filter(|it| it.breaks.is_some()).find(is_about);
+            let storage = key.starts_with("keep-").then_some(Trouble::crashing(1));
+            if let Some(trouble) = experiment.map(|experiment| experiment.trouble).or(storage) {
+                raise(&mut self.proposals, trouble.proposals.div_ceil(proposers));
+                raise(&mut self.crashes, trouble.crashes);
+                raise(&mut self.restarts, trouble.crashes);
+                raise(&mut self.duplicates, trouble.duplicates);
+            }
+        }
+        self
+    }
+}
+
 const fn synod(
     key: &'static str,
     settings: &'static [(&'static str, &'static str)],

@@ -3,6 +3,7 @@
 
 pub mod app;
 pub mod lesson;
+pub mod quiz;
 pub mod text;
 
 /// Sorts a list, keeping the order of equal items.

@@ -2,9 +2,9 @@
 
 use super::source::{Place, Placed};
 use super::{Command, LessonError, Pattern, pattern, script};
-use crate::check::{Property, judge};
+use crate::check::{Property, judge, properties};
 use crate::protocol::Set;
-use crate::protocol::{Field, FieldKey, NodeId, NodeSet};
+use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Setup};
 use crate::sim::{Step, World};
 use crate::text::{Arg, Notation, in_english, say};
 
@@ -66,8 +66,34 @@ pub(super) struct Evidence<'a> {
 }
 
 impl Expectation {
+    fn applies_to(&self, setup: &Setup) -> bool {
+        match &self.wish {
+            Wish::Property(property, _) => property.applies_to(setup),
+            Wish::Chosen(_) => setup.quorums().is_some(),
+            Wish::Leaders(_) => Property::OneLeader.applies_to(setup),
+            _ => true,
+        }
+    }
+
+    /// Whether a stored lesson may contain this although it fails: format version 1 did not check it, and its recorder ended
+    /// every lesson with a line about what is chosen.
+    pub(super) fn was_unchecked(&self, setup: &Setup) -> bool {
+        !self.applies_to(setup)
+            || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
+    }
+
     /// Holds the expectation against what is there.
     pub(super) fn check(&self, evidence: &Evidence<'_>) -> Result<(), LessonError> {
+        let setup = evidence.notation.setup;
+        if !self.applies_to(setup) {
+            let known: Vec<&str> = properties(setup).iter().map(|property| property.key()).collect();
+            let args = [
+                ("text", self.text.as_str().into()),
+                ("protocol", setup.key().into()),
+                ("properties", known.join(", ").into()),
+            ];
+            return Err(self.place.error("lesson-not-applicable", &args));
+        }
         match evidence.contradicts(self) {
             None => Ok(()),
             Some((place, found)) => {
@@ -95,11 +121,13 @@ impl Evidence<'_> {
                 say("lesson-count-in-flight", &[("count", count.into()), ("list", in_flight().into())])
             }),
             Wish::Present(patterns) => {
-                let are_there = patterns.iter().all(|pattern| pattern.find(world).len() == 1);
+                let are_there =
+                    patterns.iter().all(|pattern| pattern.find_in(&self.notation, world).len() == 1);
                 (!are_there).then(in_flight)
             }
             Wish::Absent(patterns) => {
-                let is_there = patterns.iter().any(|pattern| !pattern.find(world).is_empty());
+                let is_there =
+                    patterns.iter().any(|pattern| !pattern.find_in(&self.notation, world).is_empty());
                 is_there.then(in_flight)
             }
             Wish::Leaders(nodes) => self.leaders(*nodes),
@@ -129,7 +157,7 @@ impl Evidence<'_> {
     }
 
     fn chosen(&self, wanted: &Set<String>) -> Option<String> {
-        let values = self.world.ledger().chosen_values();
+        let values: Set<_> = self.world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
         let chosen: Set<String> = values.iter().map(|value| squeezed(value.as_str())).collect();
         (chosen != *wanted).then(|| {
             let values: Vec<&str> = values.iter().map(|value| value.as_str()).collect();

@@ -1,10 +1,11 @@
 //! How a lesson points at a message in flight: `accept (8,A) A -> mid`.
 
 use super::LessonError;
+use super::expect::squeezed;
 use super::source::Placed;
-use crate::protocol::{Ballot, MessageKind, NodeId, Value};
+use crate::protocol::{Ballot, Message, MessageKind, NodeId, Value};
 use crate::sim::{Packet, World};
-use crate::text::{Notation, in_english};
+use crate::text::{Notation, Terms, in_english};
 use std::rc::Rc;
 
 /// What a lesson says of a message, so that it is found in flight.
@@ -20,7 +21,7 @@ pub struct Pattern {
     pub number: Option<Number>,
     /// Its place in a log, if that is said.
     pub index: Option<u32>,
-    /// The request that it is about, if that is said.
+    /// The request or value that it is about, or its whole label, if that is said.
     pub request: Option<Value>,
     /// The sender.
     pub from: NodeId,
@@ -44,30 +45,50 @@ impl Number {
 }
 
 impl Pattern {
-    /// The messages in flight that the pattern means.
+    /// The messages in flight that the pattern means, in the protocol's usual terms.
     pub fn find<'w>(&self, world: &'w World) -> Vec<&'w Rc<Packet>> {
-        let fits = |packet: &&Rc<Packet>| {
-            (packet.from, packet.to) == (self.from, self.to)
-                && packet.message.kind() == self.kind
-                && packet.copy_of.is_some() == self.is_copy
-                && self
-                    .number
-                    .is_none_or(|number| packet.message.ballot().is_some_and(|ballot| number.fits(ballot)))
-                && (self.index.is_none() || self.index == packet.message.index())
-                && self.request.as_ref().is_none_or(|request| packet.message.request() == Some(request))
-        };
-        let found = world.in_flight().iter().filter(fits);
-        match self.nth {
-            Some(nth) => found.skip(nth.saturating_sub(1)).take(1).collect(),
-            None => found.collect(),
+        self.find_in(&Notation { setup: world.setup(), terms: Terms::usual(world.setup()) }, world)
+    }
+
+    /// The messages that match field by field or, if none does, those whose label reads like the pattern.
+    pub(super) fn find_in<'w>(&self, notation: &Notation<'_>, world: &'w World) -> Vec<&'w Rc<Packet>> {
+        let on_route = world.in_flight().iter().filter(|packet| {
+            (packet.from, packet.to, packet.copy_of.is_some()) == (self.from, self.to, self.is_copy)
+        });
+        let mut found: Vec<_> = on_route.clone().filter(|packet| self.has_fields(&packet.message)).collect();
+        if found.is_empty() {
+            found.extend(on_route.filter(|packet| in_english(|| self.has_label(notation, &packet.message))));
         }
+        match self.nth {
+            Some(nth) => found.into_iter().skip(nth.saturating_sub(1)).take(1).collect(),
+            None => found,
+        }
+    }
+
+    fn has_fields(&self, message: &Message) -> bool {
+        let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
+        message.kind() == self.kind
+            && self.number.is_none_or(|number| message.ballot().is_some_and(|ballot| number.fits(ballot)))
+            && (self.index.is_none() || self.index == message.index())
+            && (self.request.is_none() || self.request.as_ref() == value)
+    }
+
+    fn has_label(&self, notation: &Notation<'_>, message: &Message) -> bool {
+        let number = self.number.map(|Number { round, proposer }| {
+            proposer.map_or_else(|| round.to_string(), |proposer| notation.ballot(Ballot { round, proposer }))
+        });
+        let parts =
+            [self.index.map(|index| index.to_string()), number, self.request.as_ref().map(Value::to_string)];
+        let written = squeezed(&parts.into_iter().flatten().collect::<String>());
+        written == squeezed(&notation.message(message))
+            || (message.kind() == self.kind && written == squeezed(&notation.content(message)))
     }
 }
 
 /// Reads `[2nd] [copy] KIND [NUMBER] [REQUEST] FROM -> TO`, or `learn [INDEX] FROM -> TO`, with a list of nodes on one side: one
 /// pattern per entry, in order.
 pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Pattern>, LessonError> {
-    let arrow = text.split_once("->").or_else(|| text.split_once("→"));
+    let arrow = text.rsplit_once("->").or_else(|| text.rsplit_once("→"));
     let (message, receivers) = arrow.ok_or_else(|| text.complaint("lesson-no-arrow"))?;
     let (word, rest) = message.word();
     let nth = ordinal(word.text);
@@ -76,22 +97,63 @@ pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Pat
         (word, rest) if word.text == "copy" => (true, rest),
         _ => (false, message),
     };
-    let (kind_word, message) = message.word();
-    let kind = kind(notation, kind_word)?;
-    let (index, message) = match kind {
-        MessageKind::Learn => leading_index(message),
-        _ => slot(message)?,
-    };
-    let (number, message) = leading_number(notation, message)?;
-    let (request, senders) = leading_request(notation, message);
-    let (from, to) = (nodes(notation, senders)?, nodes(notation, receivers)?);
+    let (pattern, from) =
+        by_fields(notation, message).or_else(|error| by_label(notation, message).ok_or(error))?;
+    let to = nodes(notation, receivers)?;
     if from.len() > 1 && to.len() > 1 {
         return Err(text.complaint("lesson-two-lists"));
     }
+    let Description { kind, number, index, request } = pattern;
     let pairs = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
-    let pattern =
-        |(from, to)| Pattern { nth, is_copy, kind, number, index, request: request.clone(), from, to };
-    Ok(pairs.map(pattern).collect())
+    Ok(pairs
+        .map(|(from, to)| Pattern { nth, is_copy, kind, number, index, request: request.clone(), from, to })
+        .collect())
+}
+
+/// The part of a [`Pattern`] that describes the message itself.
+struct Description {
+    kind: MessageKind,
+    number: Option<Number>,
+    index: Option<u32>,
+    request: Option<Value>,
+}
+
+/// Reads `KIND [INDEX] [NUMBER] [REQUEST] SENDERS`.
+fn by_fields(notation: &Notation<'_>, text: Placed<'_>) -> Result<(Description, Vec<NodeId>), LessonError> {
+    let (kind_word, text) = text.word();
+    let kind = kind(notation, kind_word)?;
+    let (index, text) = match kind {
+        MessageKind::Learn => leading_index(text),
+        _ => slot(text)?,
+    };
+    let (number, text) = leading_number(notation, text)?;
+    let (request, senders) = leading_request(notation, text);
+    Ok((Description { kind, number, index, request }, nodes(notation, senders)?))
+}
+
+/// Reads a message's label as it is printed, such as `promise 9, (8, foo)` or `⟨Acc, 1, m1⟩`, followed by the senders.
+fn by_label(notation: &Notation<'_>, text: Placed<'_>) -> Option<(Description, Vec<NodeId>)> {
+    let mut gaps = text.text.match_indices(' ').map(|(at, _)| text.text.split_at(at));
+    let (label, senders) = gaps.find_map(|(label, senders)| {
+        let senders = nodes(notation, text.part(senders)).ok().filter(|_| !label.ends_with(','))?;
+        Some((label, senders))
+    })?;
+    let name = label.trim_start_matches('⟨').split([' ', ',', '(', '⟩']).next()?;
+    // Meling's deck writes requests and replies without a name.
+    let kind = in_english(|| notation.terms.kind_named(name))
+        .or(label.starts_with('⟨').then_some(MessageKind::Request))?;
+    // A misspelt ballot keeps its own error.
+    let (_, content) = text.word();
+    let is_dotted = content
+        .word()
+        .0
+        .text
+        .split_once('.')
+        .is_some_and(|(a, b)| a.parse::<u32>().and(b.parse::<u32>()).is_ok());
+    let is_misspelt =
+        (is_dotted || label.starts_with(&format!("{name} ("))) && leading_number(notation, content).is_err();
+    (!is_misspelt)
+        .then(|| (Description { kind, number: None, index: None, request: Some(Value::new(label)) }, senders))
 }
 
 /// Reads `1st`, `2nd`, `3rd`, `4th` and so on.
@@ -127,11 +189,17 @@ pub(super) fn node(notation: &Notation<'_>, name: Placed<'_>) -> Result<NodeId, 
     })
 }
 
-/// A message as an author would point at it.
-pub(super) fn describe(notation: &Notation<'_>, packet: &Packet) -> String {
+/// A message as a script refers to it, with an ordinal if several in flight match.
+pub(super) fn describe(notation: &Notation<'_>, world: &World, packet: &Packet) -> String {
     let copy = if packet.copy_of.is_some() { "copy " } else { "" };
     let (from, to) = (notation.setup.name(packet.from), notation.setup.name(packet.to));
-    format!("{copy}{} {from} -> {to}", in_english(|| notation.message(&packet.message)))
+    let text = format!("{copy}{} {from} -> {to}", in_english(|| notation.message(&packet.message)));
+    let patterns = parse(notation, Placed::within(&text, 0..text.len())).unwrap_or_default();
+    let alike = patterns.first().map(|pattern| pattern.find_in(notation, world)).unwrap_or_default();
+    match alike.iter().position(|other| other.id == packet.id) {
+        Some(index) if alike.len() > 1 => format!("{} {text}", ordinal_words(index + 1)),
+        _ => text,
+    }
 }
 
 /// Reads names of nodes, separated by commas.
@@ -175,7 +243,8 @@ pub(super) fn leading_number<'a>(
     if let Some(rest) = text.strip_prefix("(") {
         let pair = rest.split_once(")").and_then(|(pair, rest)| Some((pair.split_once(",")?, rest)));
         let ((round, proposer), rest) = pair.ok_or_else(|| text.complaint("lesson-bad-pair"))?;
-        let number = Number { round: round.number()?, proposer: Some(node(notation, proposer)?) };
+        let round = if round.text == "0" { 0 } else { round.number()? };
+        let number = Number { round, proposer: Some(node(notation, proposer)?) };
         return Ok((Some(number), rest));
     }
     if text.text.starts_with(|c: char| c.is_ascii_digit()) {
@@ -193,4 +262,36 @@ pub(super) fn leading_number<'a>(
         return Ok((Some(number), rest));
     }
     Ok((None, text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::library;
+    use crate::protocol::Setup;
+    use crate::sim::RandomSchedule;
+
+    #[test]
+    fn every_printed_message_can_be_typed_back() {
+        let usual =
+            Setup::KEYS.into_iter().filter_map(Setup::usual).map(|setup| (Rc::new(setup), Terms::Standard));
+        let mut failures = Vec::new();
+        for (seed, (setup, terms)) in
+            (0..).zip(usual.chain(library().iter().map(|it| (Rc::clone(&it.setup), it.terms))))
+        {
+            let (notation, mut world) = (Notation { setup: &setup, terms }, World::new(Rc::clone(&setup)));
+            for _ in 0..150 {
+                let Some(event) = RandomSchedule::stormy(seed).next(&world) else { break };
+                for packet in &world.apply(&event).expect("it is enabled").sent {
+                    let text = describe(&notation, &world, packet);
+                    let patterns = parse(&notation, Placed::within(&text, 0..text.len())).unwrap_or_default();
+                    let found = patterns.iter().flat_map(|pattern| pattern.find_in(&notation, &world));
+                    if !found.eq(world.packet(packet.id)) {
+                        failures.push(text);
+                    }
+                }
+            }
+        }
+        assert!(failures.is_empty(), "{failures:?}");
+    }
 }

@@ -227,8 +227,7 @@ impl Recorder<'_> {
 
     /// What a lesson says at its end: what was chosen, and what is broken.
     fn at_the_end(&self, world: &World) -> Vec<String> {
-        let mut chosen: Vec<&Value> =
-            world.ledger().chosen.iter().map(|choice| &choice.proposal.value).collect();
+        let mut chosen: Vec<&Value> = world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
         chosen.sort();
         chosen.dedup();
         let chosen: Vec<String> = chosen.iter().map(ToString::to_string).collect();

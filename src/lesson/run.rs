@@ -4,10 +4,15 @@ use super::expect::Evidence;
 use super::script::Order;
 use super::source::Place;
 use super::verdict::{LineId, decided_at, judge};
-use super::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict, trial};
+use super::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict, refusal, trial};
 use crate::sim::{Event, Step, World};
-use crate::text::{Notation, say};
+use crate::text::Notation;
 use std::rc::Rc;
+
+/// The most steps in a lesson.
+const EVENTS_MAX: u32 = 200_000;
+/// The most messages in flight, summed over all steps. The page keeps every state, so this bounds its memory.
+const WEIGHT_MAX: u32 = 16_000_000;
 
 /// A lesson that was played.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,6 +55,20 @@ pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
     if failures.is_empty() { Ok(run) } else { Err(failures.swap_remove(0)) }
 }
 
+/// Like [`run()`], but an expectation that format version 1 did not check is only a warning, so stored lessons still open.
+pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), LessonError> {
+    let items = lesson.parts.iter().flat_map(|part| &part.items);
+    let lines = items.flat_map(|item| if let Item::Run(lines) = item { &lines[..] } else { &[] });
+    let was_unchecked =
+        |line: &&Line| matches!(&line.order, Order::Expect(it) if it.was_unchecked(&lesson.setup));
+    let unchecked: Vec<usize> = lines.filter(was_unchecked).map(|line| line.place.line).collect();
+    let (run, failures) = examine(lesson);
+    match failures.iter().find(|failure| !unchecked.contains(&failure.line)) {
+        Some(error) => Err(error.clone()),
+        None => Ok((run, failures.into_iter().next())),
+    }
+}
+
 /// Plays a lesson and collects all that goes wrong. What does not hold is noted and the run goes on; an event that
 /// can't happen ends it.
 pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
@@ -58,6 +77,7 @@ pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
         world: World::new(Rc::clone(&lesson.setup)),
         steps: Vec::new(),
         run: Run::default(),
+        weight: 0,
         failures: Vec::new(),
     };
     for (index, part) in lesson.parts.iter().enumerate() {
@@ -78,6 +98,8 @@ struct Player<'a> {
     /// What the last command did, event by event.
     steps: Vec<Step>,
     run: Run,
+    /// The messages in flight, summed over all steps.
+    weight: usize,
     failures: Vec<LessonError>,
 }
 
@@ -163,7 +185,15 @@ impl Player<'_> {
         self.steps.clear();
         for event in events {
             let step = self.world.apply(&event);
-            let step = step.map_err(|why| impossible(say(&format!("refused-{}", why.key()), &[])))?;
+            let step =
+                step.map_err(|why| impossible(refusal::explain(&self.notation, &self.world, &event, why)))?;
+            self.weight += self.world.in_flight().len();
+            if self.weight > WEIGHT_MAX as usize || self.run.events.len() >= EVENTS_MAX as usize {
+                return Err(place.error(
+                    "lesson-run-too-large",
+                    &[("events", EVENTS_MAX.into()), ("messages", WEIGHT_MAX.into())],
+                ));
+            }
             self.steps.push(step);
             self.run.events.push(event);
         }

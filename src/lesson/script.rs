@@ -65,6 +65,16 @@ impl About {
         About::VERBS.iter().position(|other| *other == verb).map(|place| about[place])
     }
 
+    /// The message for a node that can take no step of this kind.
+    fn unmet(self) -> &'static str {
+        match self {
+            About::Propose => "unmet-propose",
+            About::Resend => "unmet-resend",
+            About::Execute => "unmet-execute",
+            About::Reply => "unmet-reply",
+        }
+    }
+
     fn fits(self, act: Act) -> bool {
         matches!(
             (self, act),
@@ -125,7 +135,9 @@ impl Command {
     pub(super) fn events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events: Vec<Event> = match self {
             Command::MoveEvery(verb, kind) => {
-                let is_meant = |packet: &&Rc<Packet>| packet.message.kind() == *kind && !packet.is_held;
+                let is_meant = |packet: &&Rc<Packet>| {
+                    packet.message.kind() == *kind && packet.is_held == (*verb == Verb::Release)
+                };
                 world.in_flight().iter().filter(is_meant).map(|packet| verb.event(packet.id)).collect()
             }
             Command::FireEvery(timer) => {
@@ -139,6 +151,11 @@ impl Command {
         match (self, events.is_empty()) {
             (_, false) => Ok(events),
             (Command::FireEvery(_), true) => Err(say("lesson-no-timer-set", &[])),
+            (Command::MoveEvery(verb, kind), true)
+                if world.in_flight().iter().any(|it| it.message.kind() == *kind) =>
+            {
+                Err(say(if *verb == Verb::Release { "refused-is-not-held" } else { "unmet-held" }, &[]))
+            }
             (_, true) => Err(say("lesson-no-such-message", &[("list", in_flight(notation, world).into())])),
         }
     }
@@ -155,14 +172,28 @@ impl Command {
                 Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
             }
             Command::Act(node, about, value) => {
-                let is_meant = |act: &Act| {
-                    about.fits(*act)
-                        && world.node(*node).act_value(world.setup(), *node, *act).as_ref() == Some(value)
-                };
-                let act = world.acts(*node).into_iter().find(is_meant);
-                act.map(|act| Event::Act(*node, act)).ok_or_else(|| say("lesson-no-such-step", &[]))
+                let value_of = |act| world.node(*node).act_value(world.setup(), *node, act);
+                let acts: Vec<Act> = world.acts(*node).into_iter().filter(|act| about.fits(*act)).collect();
+                match acts.iter().find(|act| value_of(**act).as_ref() == Some(value)) {
+                    Some(act) => Ok(Event::Act(*node, *act)),
+                    None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),
+                    None if acts.is_empty() => {
+                        Err(say(about.unmet(), &[("node", notation.setup.name(*node).into())]))
+                    }
+                    None => {
+                        let values: Vec<String> =
+                            acts.into_iter().filter_map(value_of).map(|it| it.to_string()).collect();
+                        Err(say(
+                            "lesson-no-such-step",
+                            &[
+                                ("node", notation.setup.name(*node).into()),
+                                ("values", values.join(", ").into()),
+                            ],
+                        ))
+                    }
+                }
             }
-            Command::Move(verb, pattern) => match pattern.find(world)[..] {
+            Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
                 [packet] => Ok(verb.event(packet.id)),
                 ref found => {
                     let count = u32::try_from(found.len()).unwrap_or(u32::MAX);
@@ -178,7 +209,7 @@ impl Command {
 pub(super) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
     const SHOWN_MAX: usize = 12;
     let shown = world.in_flight().iter().take(SHOWN_MAX);
-    let list: Vec<String> = shown.map(|packet| pattern::describe(notation, packet)).collect();
+    let list: Vec<String> = shown.map(|packet| pattern::describe(notation, world, packet)).collect();
     let list = list.join("; ");
     match world.in_flight().len().saturating_sub(SHOWN_MAX) {
         _ if list.is_empty() => say("lesson-nothing-in-flight", &[]),
@@ -244,7 +275,12 @@ fn deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonErro
         ("asks", "") => Event::Act(node, Act::Ask),
         ("prepares", "") => return Ok(Command::PrepareNext(node)),
         ("prepares", _) => {
-            let round = object.number()?;
+            let round = match pattern::leading_number(notation, object) {
+                Ok((Some(number), rest)) if rest.text.is_empty() && number.proposer == Some(node) => {
+                    number.round
+                }
+                _ => object.number()?,
+            };
             Event::Act(node, Act::Prepare { round })
         }
         ("sends", _) => match pattern::kind(notation, object)? {
@@ -290,7 +326,10 @@ fn timer(name: Placed<'_>) -> Result<Timer, LessonError> {
 }
 
 fn link(notation: &Notation<'_>, text: Placed<'_>) -> Result<Link, LessonError> {
-    let (a, b) = text.split_once("-").ok_or_else(|| text.complaint("lesson-bad-link"))?;
+    let (a, b) = text
+        .split_once("-")
+        .or_else(|| text.split_once("–"))
+        .ok_or_else(|| text.complaint("lesson-bad-link"))?;
     Ok(Link::new(pattern::node(notation, a)?, pattern::node(notation, b)?))
 }
 

@@ -1,13 +1,15 @@
 //! Text as plain `pdflatex` sets it.
 
+use unicode_normalization::UnicodeNormalization;
+
 /// Text as LaTeX, in ASCII but for letters that `pdflatex` knows.
 ///
-/// Indices and exponents become mathematics (`A₂` is `A$_{2}$`), as do arrows, comparisons and Greek letters. Accented Latin
-/// letters that the usual fonts have stay as they are. Anything else becomes its number in brackets, `[U+4E2D]`:
+/// Indices and exponents become mathematics (`A₂` is `A$_{2}$`), as do arrows, comparisons and Greek letters. Accented
+/// letters stay as they are, or are composed from letter and accent. Anything else becomes its number in brackets, `[U+4E2D]`:
 /// nothing is lost, and the document compiles.
 pub fn latex(text: &str) -> String {
     let mut set = String::with_capacity(text.len());
-    let mut rest = text.chars().peekable();
+    let mut rest = text.nfc().peekable();
     while let Some(c) = rest.next() {
         let Some((mark, first)) = shifted(c) else {
             set += &letter(c);
@@ -76,24 +78,85 @@ fn letter(c: char) -> String {
         '⟩' => "$\\rangle$",
         '∞' => "$\\infty$",
         '∅' => "$\\emptyset$",
+        '∈' => "$\\in$",
+        '∉' => "$\\notin$",
+        '∪' => "$\\cup$",
+        '∩' => "$\\cap$",
+        '⊆' => "$\\subseteq$",
+        '∧' => "$\\wedge$",
+        '∨' => "$\\vee$",
+        '¬' => "$\\neg$",
+        '∀' => "$\\forall$",
+        '∃' => "$\\exists$",
+        '±' => "$\\pm$",
+        '≈' => "$\\approx$",
+        '⊤' => "$\\top$",
+        '↔' => "$\\leftrightarrow$",
+        '⇒' => "$\\Rightarrow$",
+        'µ' => "$\\mu$",
+        '✓' => "$\\surd$",
+        '−' => "$-$",
+        '′' => "$'$",
+        '„' => ",{},{}",
+        'ı' => "\\i{}",
         '⊥' => "$\\bot$",
-        'α' => "$\\alpha$",
-        'β' => "$\\beta$",
-        'γ' => "$\\gamma$",
-        'δ' => "$\\delta$",
-        'ε' => "$\\varepsilon$",
-        'λ' => "$\\lambda$",
-        'μ' => "$\\mu$",
-        'π' => "$\\pi$",
-        'σ' => "$\\sigma$",
-        'φ' => "$\\varphi$",
-        'ω' => "$\\omega$",
         '\t' | '\n' | '\r' | '\u{a0}' => " ",
         ' '..='~' => return c.to_string(),
         c if KNOWN.contains(c) => return c.to_string(),
-        c => return format!("[U+{:04X}]", u32::from(c)),
+        c => return greek(c).or_else(|| accented(c)).unwrap_or_else(|| format!("[U+{:04X}]", u32::from(c))),
     };
     name.to_owned()
+}
+
+fn greek(c: char) -> Option<String> {
+    // In the order of Unicode. LaTeX has no names for letters that look Latin.
+    const SMALL: &str = "alpha beta gamma delta varepsilon zeta eta theta iota kappa lambda mu nu xi o pi rho \
+                         varsigma sigma tau upsilon varphi chi psi omega";
+    const CAPITAL: &str =
+        "A B Gamma Delta E Z H Theta I K Lambda M N Xi O Pi P Sigma Sigma T Upsilon Phi X Psi Omega";
+    let name = ('α'..='ω')
+        .zip(SMALL.split(' '))
+        .chain(('Α'..='Ω').zip(CAPITAL.split(' ')))
+        .find(|(letter, _)| *letter == c)?
+        .1;
+    Some(if name.len() == 1 { name.to_owned() } else { format!("$\\{name}$") })
+}
+
+/// Composes a letter from its base and its accents.
+fn accented(c: char) -> Option<String> {
+    let mut parts = c.nfd();
+    let base = parts.next()?;
+    if let Some(base) = greek(base) {
+        // Text accents do not apply to mathematics.
+        return parts
+            .try_fold(base.replace('$', ""), |base, mark| match mark {
+                '\u{301}' => Some(format!("\\acute{{{base}}}")),
+                '\u{308}' => Some(format!("\\ddot{{{base}}}")),
+                _ => None,
+            })
+            .map(|letter| format!("${letter}$"));
+    }
+    let mark = parts.next().filter(|_| base.is_ascii_alphabetic() && parts.next().is_none())?;
+    let accent = match mark {
+        '\u{300}' => "`",
+        '\u{301}' => "'",
+        '\u{302}' => "^",
+        '\u{303}' => "~",
+        '\u{304}' => "=",
+        '\u{306}' => "u",
+        '\u{307}' => ".",
+        '\u{308}' => "\"",
+        '\u{30a}' => "r",
+        '\u{30b}' => "H",
+        '\u{30c}' => "v",
+        '\u{323}' => "d",
+        '\u{326}' => "textcommabelow",
+        '\u{327}' => "c",
+        // The default font encoding has no ogonek, so it is a mirrored cedilla.
+        '\u{328}' => return Some(format!("{base}\\llap{{\\reflectbox{{\\char24}}}}")),
+        _ => return None,
+    };
+    Some(format!("\\{accent}{{{base}}}"))
 }
 
 #[cfg(test)]
@@ -108,7 +171,9 @@ mod tests {
             ("A₁₀ ≤ 3", "A$_{10}$ $\\leq$ 3"),
             ("50% of {a_b}", "50\\% of $\\{$a\\_b$\\}$"),
             ("\\end{x}", "$\\backslash$end$\\{$x$\\}$"),
-            ("Zoë", "Zoë"),
+            ("Zoë Zoe\u{308}", "Zoë Zoë"),
+            ("ΔΩθάΑ", r"$\Delta$$\Omega$$\theta$$\acute{\alpha}$A"),
+            ("İșę", r"\.{I}\textcommabelow{s}e\llap{\reflectbox{\char24}}"),
             ("中\u{7}", "[U+4E2D][U+0007]"),
         ] {
             assert_eq!(latex(text), set);

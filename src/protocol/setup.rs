@@ -155,9 +155,19 @@ impl Setup {
         self.cluster().name(node)
     }
 
-    /// The node with this name.
+    /// The node with this name. Digits may be written as subscripts, as the page shows them.
     pub fn node_named(&self, name: &str) -> Option<NodeId> {
-        self.nodes().find(|&node| self.name(node) == name)
+        let find = |name: &str| self.nodes().find(|&node| self.name(node) == name);
+        let plain = |c: char| char::from_digit(u32::from(c).wrapping_sub('₀'.into()), 10).unwrap_or(c);
+        find(name).or_else(|| find(&name.chars().map(plain).collect::<String>()))
+    }
+
+    /// Every setting and every rule, each once, with its value.
+    pub(crate) fn all_settings(&self) -> Vec<(&'static str, String)> {
+        let (mut settings, rules) = (self.cluster().settings(), self.cluster().rules());
+        settings.retain(|(key, _)| rules.iter().all(|(rule, _)| rule != key));
+        settings.extend(rules);
+        settings
     }
 
     /// What a node is for.

@@ -2,6 +2,7 @@
 
 mod beside;
 mod cards;
+mod caveats;
 mod costs;
 mod diagram;
 mod drawing;
@@ -30,6 +31,7 @@ mod words;
 
 pub use beside::beside;
 pub use cards::{Card, Dots, Line, ValuePill};
+pub use caveats::{changed_rules, untried_faults};
 pub use costs::costs;
 pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,

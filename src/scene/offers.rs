@@ -139,7 +139,7 @@ fn message_offers(view: &View<'_>, id: MsgId) -> Vec<Offer> {
 /// The steps of its own and the timers that a node has, and its crash or restart.
 fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let world = view.world;
-    let mut offers: Vec<Offer> = world.acts(node).into_iter().map(|act| act_offer(view, node, act)).collect();
+    let mut offers: Vec<Offer> = world.offered_acts(node).map(|act| act_offer(view, node, act)).collect();
     let timers = world.timers().iter().filter(|pending| pending.node == node);
     offers.extend(timers.map(|pending| offer(Verb::Fire, "offer-fire", Event::Fire(node, pending.timer))));
     offers.push(if world.is_down(node) {
@@ -186,7 +186,7 @@ pub(super) fn act_key(act: Act) -> &'static str {
 /// The steps that nodes may take by themselves, in the order of [`crate::sim::World::progress`].
 pub fn step_offers(view: &View<'_>) -> Vec<Offer> {
     let acts =
-        view.world.setup().nodes().flat_map(|node| view.world.acts(node).into_iter().map(move |a| (node, a)));
+        view.world.setup().nodes().flat_map(|node| view.world.offered_acts(node).map(move |a| (node, a)));
     let words = |event: &Event| super::event_words(view.world, view.terms, event);
     acts.map(|(node, act)| Event::Act(node, act))
         .map(|event| Offer { verb: Verb::Act, label: words(&event), event })

@@ -3,6 +3,7 @@
 use super::View;
 use crate::protocol::Setup;
 use crate::protocol::bank::Order;
+use crate::protocol::commit::Phases;
 use crate::protocol::election::Drives;
 use crate::text::{code_lines, say, words_of};
 
@@ -50,6 +51,9 @@ pub fn rule_sheet(view: &View<'_>) -> Option<RuleSheet> {
     let name = |key: &str| say(&format!("protocol-{key}"), &[]);
     let title = match view.setup() {
         Setup::Bank(config) if config.order == Order::Arrival => say("rules-bank-arrival", &[]),
+        Setup::Commit(config) if config.phases == Phases::ThreeWithTermination => {
+            say("rules-termination", &[])
+        }
         setup => name(setup.key()),
     };
     Some(RuleSheet { title, before: after.map(name), rows: rows.collect() })
@@ -80,6 +84,9 @@ fn sheet(setup: &Setup) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
             let (mut lines, after) = section(setup.key())?;
             lines.extend(section("attempt-4-continued")?.0);
             Some((lines, after))
+        }
+        Setup::Commit(config) if config.phases == Phases::ThreeWithTermination => {
+            section("three-phase-termination")
         }
         setup => section(setup.key()),
     }
@@ -201,7 +208,11 @@ mod tests {
     /// Whatever happens in a run, some line says it.
     #[test]
     fn every_rule_that_is_applied_stands_in_a_line() {
-        let variants = [("election", [("drives", "paxos")]), ("bank", [("order", "arrival")])];
+        let variants = [
+            ("election", [("drives", "paxos")]),
+            ("bank", [("order", "arrival")]),
+            ("three-phase-commit", [("termination", "yes")]),
+        ];
         let variants = variants.iter().map(|(key, settings)| setup(key, settings));
         for setup in Setup::KEYS.map(|key| setup(key, &[])).into_iter().chain(variants) {
             let cited = cited_rules(&setup).expect("it has rules");

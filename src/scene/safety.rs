@@ -153,9 +153,20 @@ fn leaders_words(view: &View<'_>) -> String {
 }
 
 fn row(view: &View<'_>, property: Property) -> PropertyRow {
-    let notation = view.notation();
     let verdict = judge(property, view.world);
-    let reason = match &verdict {
+    let label = say(&format!("property-{}", property.key()), &[]);
+    PropertyRow {
+        key: property.key(),
+        label,
+        holds: verdict.holds(),
+        reason: reason(view, property, &verdict),
+    }
+}
+
+/// Explains a violation; empty if the property holds.
+fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
+    let notation = view.notation();
+    match verdict {
         Verdict::Holds => String::new(),
         Verdict::TwoChosen(a, b) => {
             let args = [("a", Arg::from(notation.proposal(a))), ("b", notation.proposal(b).into())];
@@ -199,6 +210,9 @@ fn row(view: &View<'_>, property: Property) -> PropertyRow {
             ];
             say("broken-unanimous-commit", &args)
         }
+        Verdict::WaitForDown(waiting, away) if away.is_empty() => {
+            say("blocked-with-all-up", &[("nodes", notation.nodes(waiting.iter()).into())])
+        }
         Verdict::WaitForDown(waiting, away) => {
             say("broken-non-blocking", &wait_args(&notation, *waiting, *away))
         }
@@ -219,9 +233,7 @@ fn row(view: &View<'_>, property: Property) -> PropertyRow {
             let nodes = notation.nodes([*a, *b].into_iter());
             say("broken-same-state", &[("nodes", nodes.into()), ("count", (*after).into())])
         }
-    };
-    let label = say(&format!("property-{}", property.key()), &[]);
-    PropertyRow { key: property.key(), label, holds: verdict.holds(), reason }
+    }
 }
 
 /// That two proposals must not both be.

@@ -13,6 +13,7 @@ mod keys;
 mod lesson;
 mod own_link;
 mod link;
+mod lint;
 mod packed;
 mod qr;
 mod route;
@@ -30,6 +31,7 @@ pub use json::NotJson;
 pub use lesson::OWN;
 pub(crate) use lesson::{linear_run, link_consequences};
 pub use link::{LINK_MAX, LinkError, LinkTooLong, parse_link, write_link};
+pub use lint::ignored_settings;
 pub use own_link::{OWN_LINK, OwnPlace, parse_own_link, write_own_link};
 pub use packed::{parse_packed, write_packed};
 pub use qr::Qr;
@@ -38,7 +40,7 @@ pub use route::{
 };
 pub use run::{Run, RunError};
 pub use sentences::{shortened, too_large_words};
-pub use trace::{write_events, write_shiviz};
+pub use trace::{write_events, write_shiviz, write_shiviz_file};
 pub use words::BadMember;
 
 /// The longest name of a node that is read, in characters.

@@ -57,6 +57,12 @@ pub fn write_shiviz(run: &Run) -> String {
     text
 }
 
+/// Like [`write_shiviz`], with the header that `ShiViz`'s file upload expects: the parser's regular expression, then the
+/// delimiter between executions, which is empty.
+pub fn write_shiviz_file(run: &Run) -> String {
+    [r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)", "", &write_shiviz(run)].join("\n")
+}
+
 /// The nodes' names without spaces, each different.
 fn hosts(setup: &Setup) -> Vec<String> {
     let is_odd = |c: char| c.is_whitespace() || c.is_control() || c == '{';

@@ -2,6 +2,7 @@
 //! of moments that remembers them. It knows no protocol's types beyond the enums of [`crate::protocol`], no clock,
 //! and no chance but a seed.
 
+mod ballots;
 mod branches;
 mod causality;
 mod compare;

@@ -13,7 +13,7 @@ pub enum Terms {
     /// The field's standard terms.
     #[default]
     Standard,
-    /// Thomas Marshall's "Paxos Made Simple": a promise is "ready", fields are "highest proposed" and so on.
+    /// Thomas Marshall's talk: a promise is "ready", fields are "highest proposed" and so on.
     Marshall,
     /// Umar Javed's "Paxos by Example": messages read `ACCEPT(4, 5)`, and nothing is `null`, or 0 for a number.
     Javed,

@@ -3,13 +3,12 @@
 use super::{
     Errand, Job, Picture, Reply, Writing, drafts, heed_speech, parse_request, read_run, write_reply,
 };
-use crate::check::spec::Constants;
 use crate::lesson;
 use crate::picture::{Subject, export};
 use crate::scene::Lanes;
 use crate::share::{
     LinkError, OWN, Qr, Run, RunError, parse_packed, write_events, write_file, write_itf, write_packed,
-    write_shiviz,
+    write_shiviz_file,
 };
 use crate::text::say;
 
@@ -55,9 +54,9 @@ fn perform(errand: &Errand<'_>) -> Result<String, String> {
             Ok(match writing {
                 Writing::File => write_file(&run),
                 Writing::Itf => write_itf(&run),
-                Writing::ShiViz => write_shiviz(&run),
+                Writing::ShiViz => write_shiviz_file(&run),
                 Writing::Events => write_events(&run),
-                Writing::Tlc(file) => file.text(&Constants::of(&run.setup), false),
+                Writing::Tlc(file) => file.text_for(&run.setup),
             })
         }
         Errand::Draw(picture) => draw(picture),

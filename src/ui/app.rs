@@ -20,7 +20,7 @@ use super::problem::{problem_bar, use_last_good};
 use super::remote::{dress, first_look, use_paper, use_remote};
 use super::safety::safety_region;
 use super::sandbox::sandbox_region;
-use super::saving::{use_drop, use_saving};
+use super::saving::{load_tab, save_tab, use_drafts, use_drop, use_saving};
 use super::share::{ShareProps, share_sheet};
 use super::spacetime::spacetime_region;
 use super::stage::{StageProps, stage_region};
@@ -63,6 +63,7 @@ pub fn App() -> Html {
             state.reduce(action);
         }
         arrival(|action| state.reduce(action));
+        state.restore_tab(&load_tab());
         Store(Rc::new(state))
     });
     let dispatch = store.dispatcher();
@@ -94,7 +95,8 @@ pub fn App() -> Html {
         }
     });
     use_work(state.progress.clone(), browser::save_progress);
-    use_work(Rc::clone(&state.author.kept), |drafts| browser::save_drafts(drafts));
+    let draft_warning = use_drafts(state, &dispatch);
+    use_effect_with(state.tab_state(), |tab| save_tab(tab));
     use_work(state.progress.lacks_letters, |lacks| {
         browser::mark_page("data-letters", lacks.then_some("off"));
     });
@@ -112,6 +114,7 @@ pub fn App() -> Html {
                 { banner(&dispatch, &trail(state), page_key(state), theme) }
             }
             { problem_bar(&dispatch, state.problem.as_ref()) }
+            { draft_warning }
             { busy_note(state) }
             { content }
             // It is there before anything is said: in a region that has just come, nobody hears a word.
@@ -231,13 +234,21 @@ fn workbench(dispatch: &Dispatch, state: &Rc<AppState>, session: &Session) -> Ht
     let offers = on_stage.map(|target| scene::offers(&view, target)).unwrap_or_default();
     let on_stage = StageProps {
         stage: picture,
+        changed_rules: scene::changed_rules(view.setup()),
         safety: Rc::clone(&safety),
         marks,
         offers,
         knowledge: knowledge.clone(),
     };
     let network = if state.progress.reads_tables {
-        table_region(dispatch, &scene::table(&view), &safety, marks, knowledge.as_deref())
+        table_region(
+            dispatch,
+            &scene::table(&view),
+            &safety,
+            &on_stage.changed_rules,
+            marks,
+            knowledge.as_deref(),
+        )
     } else {
         stage_region(on_stage)
     };

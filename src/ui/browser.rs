@@ -95,9 +95,9 @@ pub fn load_drafts() -> String {
     load(LESSON_KEY)
 }
 
-/// Keeps the drafts of lessons.
-pub fn save_drafts(drafts: &str) {
-    save(LESSON_KEY, drafts, merge_drafts);
+/// Keeps the drafts of lessons. Returns false if the browser refuses.
+pub fn save_drafts(drafts: &str) -> bool {
+    save(LESSON_KEY, drafts, merge_drafts)
 }
 
 /// Sets the theme, the title and the language of the document.
@@ -229,19 +229,23 @@ pub fn address_without_hash() -> String {
 /// Whether a message is from a page of the same origin. Files have none; what frames or opens a file is another one, on the
 /// same disk.
 pub fn is_near(event: &MessageEvent) -> bool {
-    let place = window().location();
-    place.origin().is_ok_and(|origin| origin == event.origin())
-        || place.protocol().is_ok_and(|protocol| protocol == "file:")
+    window().location().origin().is_ok_and(|origin| origin == event.origin()) || is_file()
 }
 
-/// What stands behind the `?` of the address, if something does.
-pub fn query() -> String {
-    window().location().search().unwrap_or_default()
+/// Whether the page was opened from `file://`.
+pub fn is_file() -> bool {
+    window().location().protocol().is_ok_and(|protocol| protocol == "file:")
+}
+
+/// Whether the URL's query has a parameter with this name.
+pub fn has_parameter(name: &str) -> bool {
+    let query = window().location().search().unwrap_or_default();
+    web_sys::UrlSearchParams::new_with_str(&query).is_ok_and(|query| query.has(name))
 }
 
 /// Whether the page stands in a frame of another one's, as its address says.
 pub fn is_framed() -> bool {
-    query().contains("embed")
+    has_parameter("embed")
 }
 
 /// The page that has this one in a frame, if it stands in one.
@@ -366,5 +370,14 @@ pub fn hand_on(link: &str) {
     {
         // Whoever changes their mind has done nothing wrong.
         let _ = catch.call1(&promise, &Closure::once_into_js(|_: JsValue| {}));
+    }
+}
+
+/// Makes selects show the option that has the `selected` attribute, which they stop doing once the user has chosen one.
+pub fn reset_selects(selector: &str) {
+    for select in all(selector) {
+        let option = select.query_selector("option[selected]").ok().flatten();
+        let value = option.and_then(|option| option.get_attribute("value")).unwrap_or_default();
+        select.unchecked_into::<web_sys::HtmlSelectElement>().set_value(&value);
     }
 }

@@ -40,6 +40,7 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
         <>
             { leaf("p", "quiet", word("check-lead")) }
             { goal_field(dispatch, setup, &checker.goal) }
+            <FollowGoal goal={checker.goal.clone()} />
             if let Some(words) = loopless(setup) {
                 { leaf("p", "quiet", words) }
             }
@@ -57,7 +58,7 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
             // One live region that stays, so that the verdict is heard when it comes.
             <div class="verdict" role="status">
                 if let Some(finding) = state.finding() {
-                    { verdict(dispatch, &finding) }
+                    { verdict(dispatch, state, &finding) }
                 } else if checker.is_searching() {
                     { leaf("p", "", word("verdict-searching")) }
                 }
@@ -139,6 +140,18 @@ fn outcome(experiment: &Experiment) -> String {
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct FollowGoalProps {
+    goal: AttrValue,
+}
+
+/// Keeps the goal's select in step when a challenge or a continued search changes the goal.
+#[component]
+fn FollowGoal(props: &FollowGoalProps) -> Html {
+    use_effect_with(props.goal.clone(), |_| super::browser::reset_selects(".check select"));
+    html! { { "" } }
+}
+
 fn goal_field(dispatch: &Dispatch, setup: &Setup, goal: &str) -> Html {
     let onchange = {
         let dispatch = dispatch.clone();
@@ -192,22 +205,31 @@ fn bound_field(dispatch: &Dispatch, bounds: &Bounds, key: &'static str, most: u3
     }
 }
 
-fn verdict(dispatch: &Dispatch, finding: &FindingView) -> Html {
+fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html {
+    let is_stopped = state.checker.finding.as_ref().is_some_and(|finding| finding.limit().is_some());
+    let continuation = state.search_continuation().map(|actions| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_| actions.iter().for_each(|action| dispatch.dispatch(action.clone())))
+    });
     let tone = match finding.is_found {
         None => "searching",
         Some(true) => "found",
+        Some(false) if is_stopped => "stopped",
         Some(false) => "none",
     };
     html! {
         <>
             <p class="verdict-title" data-tone={tone}>
-                if finding.is_found.is_some() {
+                if finding.is_found.is_some() && !is_stopped {
                     { icon(if tone == "found" { "drop" } else { "check" }) }
                 }
                 <span>{ &finding.title }</span>
             </p>
             if !finding.note.is_empty() {
                 { leaf("p", "", &finding.note) }
+            }
+            if let Some(onclick) = continuation {
+                <p class="actions">{ button("line", word("check-continue"), onclick) }</p>
             }
             <dl class="figures" aria-hidden={(tone == "searching").then_some("true")}>
                 for (number, caption) in &finding.figures {

@@ -1,14 +1,13 @@
-//! The form of a cluster. Nothing runs on it until it is applied; what ran before comes back by undo.
+//! The cluster settings. A valid change starts a new run at once, and undo brings back the previous one.
 
-use super::kept::{Kept, use_kept};
+use super::browser;
 use super::memo::part;
-use super::store::use_dispatch;
+use super::store::{send, use_dispatch};
 use super::words::{flag, leaf, word};
 use crate::app::{Action, ApartDraft, Draft, WordsDraft, warnings_of};
 use crate::check::{QuorumPair, quorum_pairs};
 use crate::protocol::Setup;
 use crate::protocol::synod::{Config, Switch};
-use crate::share::write_cluster;
 use crate::text::{Arg, say};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -26,50 +25,55 @@ pub struct ClusterProps {
 
 /// The form of a cluster.
 pub fn cluster_form(props: ClusterProps) -> Html {
-    let key = write_cluster(&props.setup);
-    part(&key, props, |context, props| use_cluster_form(props).run(context))
+    part("cluster", props, |context, props| use_cluster_form(props).run(context))
 }
 
 #[hook]
 fn use_cluster_form(props: &ClusterProps) -> Html {
     let dispatch = use_dispatch();
-    let draft = use_kept(|| Draft::of(&props.setup));
-    let built = draft.build();
-    let onsubmit = {
-        let built = built.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Ok(setup) = &built {
-                dispatch.dispatch(Action::Rebuild(setup.clone()));
+    // Settings that could not be applied, with the cluster that was running then.
+    let invalid = use_state(|| None::<(Rc<Setup>, Draft)>);
+    let shown = match &*invalid {
+        Some((setup, draft)) if *setup == props.setup => draft.clone(),
+        _ => Draft::of(&props.setup),
+    };
+    let built = shown.build();
+    let restart = send(&dispatch, Action::Rebuild(Setup::clone(&props.setup)));
+    let running = Rc::clone(&props.setup);
+    let draft = Callback::from(move |draft: Draft| match draft.build() {
+        Ok(setup) => {
+            invalid.set(None);
+            if setup != *running {
+                dispatch.dispatch(Action::Rebuild(setup));
             }
-        })
-    };
-    let choose = {
-        let draft = draft.clone();
-        Callback::from(move |key: String| draft.set(Draft::usual(&key)))
-    };
+        }
+        Err(_) => invalid.set(Some((Rc::clone(&running), draft))),
+    });
+    use_effect(|| browser::reset_selects(".cluster select"));
+    let onsubmit = |event: SubmitEvent| event.prevent_default();
+    let choose = draft.reform(|key: String| Draft::usual(&key));
     html! {
         <form class="cluster" {onsubmit}>
             <h3>{ word("cluster-title") }</h3>
-            { choice("protocol", draft.protocol(), &Setup::KEYS, choose) }
-            { match &*draft {
+            { choice("protocol", shown.protocol(), &Setup::KEYS, choose) }
+            { match &shown {
                 Draft::Apart(apart) => apart_fields(&draft, apart),
                 Draft::Words(words) => words_fields(&draft, words),
             } }
             <div role="status">
                 if let Err(words) = &built {
-                    <p class="error">{ words }</p>
+                    <p class="error">{ words }{ " " }{ word("cluster-not-applied") }</p>
                 }
                 for words in built.as_ref().map(warnings_of).unwrap_or_default() {
                     <p class="warning">{ words }</p>
                 }
             </div>
-            <p class="actions"><button type="submit" class="solid" disabled={built.is_err()}>{ word("cluster-apply") }</button></p>
+            <p class="actions"><button type="button" class="line" onclick={restart} disabled={built.is_err()}>{ word("cluster-apply") }</button></p>
         </form>
     }
 }
 
-fn apart_fields(draft: &Kept<Draft>, apart: &ApartDraft) -> Html {
+fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
     let set =
         |name: &'static str| change(draft, apart, move |apart, value| Draft::Apart(apart.with(name, value)));
     let resize = change(draft, apart, |apart, value| {
@@ -95,7 +99,7 @@ fn apart_fields(draft: &Kept<Draft>, apart: &ApartDraft) -> Html {
 }
 
 /// Which sizes of quorums are safe together, for as many acceptors as there are: a press sets them.
-fn quorum_chart(draft: &Kept<Draft>, apart: &ApartDraft) -> Html {
+fn quorum_chart(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
     let most = u32::try_from(Config::ACCEPTORS_MAX).unwrap_or(9);
     let acceptors = apart.get("acceptors").parse().unwrap_or(3).clamp(1, most);
     let size = |name: &str| apart.get(name).parse().unwrap_or(acceptors / 2 + 1);
@@ -106,7 +110,7 @@ fn quorum_chart(draft: &Kept<Draft>, apart: &ApartDraft) -> Html {
         let label = say(if is_safe { "quorums-safe" } else { "quorums-unsafe" }, &args);
         let next = apart.with("promise", promise.to_string()).with("accept", accept.to_string());
         let draft = draft.clone();
-        let onclick = Callback::from(move |_: MouseEvent| draft.set(Draft::Apart(next.clone())));
+        let onclick = Callback::from(move |_: MouseEvent| draft.emit(Draft::Apart(next.clone())));
         html! {
             <td><button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={flag((promise, accept) == now)}
                 data-safe={flag(is_safe)} {onclick}>{ if is_safe { "✓" } else { "✗" } }</button></td>
@@ -128,7 +132,7 @@ fn quorum_chart(draft: &Kept<Draft>, apart: &ApartDraft) -> Html {
 }
 
 /// The fields of a construction whose settings are words: lists of members, choices, and text.
-fn words_fields(draft: &Kept<Draft>, words: &WordsDraft) -> Html {
+fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
     let field = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
         let set = change(draft, words, move |words, value| Draft::Words(words.with(key, &value)));
         if !options.is_empty() {
@@ -224,12 +228,12 @@ fn hint(key: &str) -> String {
 
 /// Changes the draft as it is now, by what is typed or chosen.
 fn change<T: Clone + 'static>(
-    draft: &Kept<Draft>,
+    draft: &Callback<Draft>,
     now: &T,
     to: impl Fn(&T, String) -> Draft + 'static,
 ) -> Callback<String> {
     let (draft, now) = (draft.clone(), now.clone());
-    Callback::from(move |value: String| draft.set(to(&now, value)))
+    Callback::from(move |value: String| draft.emit(to(&now, value)))
 }
 
 /// The settings with a few possible values.
@@ -240,7 +244,7 @@ const CHOICES: [(&str, [&str; 2]); 4] = [
     ("eager", ["no", "yes"]),
 ];
 
-fn proposer(draft: &Kept<Draft>, apart: &ApartDraft, index: usize) -> Html {
+fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, index: usize) -> Html {
     let name = char::from(b'A' + u8::try_from(index).unwrap_or(0)).to_string();
     let (wants, first) = &apart.proposers[index];
     let change = |set: fn(&mut (String, String), String)| {
@@ -277,12 +281,12 @@ fn number(label: &str, value: &str, range: RangeInclusive<usize>, on: &Callback<
 }
 
 fn text(value: &str, placeholder: &str, on: Callback<String>) -> Html {
-    let oninput = Callback::from(move |event: InputEvent| {
+    let onchange = Callback::from(move |event: Event| {
         if let Some(input) = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok()) {
             on.emit(input.value());
         }
     });
-    html! { <input type="text" value={value.to_owned()} placeholder={placeholder.to_owned()} {oninput} autocomplete="off" size="6" /> }
+    html! { <input type="text" value={value.to_owned()} placeholder={placeholder.to_owned()} {onchange} autocomplete="off" size="6" /> }
 }
 
 fn choice(name: &str, value: &str, options: &[&'static str], on: Callback<String>) -> Html {

@@ -15,6 +15,11 @@ pub fn update_note() -> Html {
                 <button type="button" class="solid small" data-do="update">{ word("offline-update-now") }</button>
                 <button type="button" class="line small" data-do="later">{ word("offline-update-later") }</button>
             </div>
+            <div data-when="failed">
+                { leaf("p", "", word("offline-failed")) }
+                <button type="button" class="solid small" data-do="take">{ word("tools-again") }</button>
+                <button type="button" class="line small" data-do="dismiss">{ word("offline-update-later") }</button>
+            </div>
         </div>
     }
 }
@@ -27,7 +32,8 @@ pub fn about() -> Html {
             { version }
             <span data-when="ready update later">{ word("offline-ready") }</span>
             <span data-when="filling">{ word("offline-filling") }</span>
-            <button type="button" class="line small" data-when="offer" data-do="take">{ word("offline-take") }</button>
+            <span data-when="failed">{ word("offline-failed") }</span>
+            <button type="button" class="line small" data-when="offer failed" data-do="take">{ word("offline-take") }</button>
             <button type="button" class="line small" data-when="update later" data-do="update">{ word("offline-update-now") }</button>
         </p>
     }

@@ -95,6 +95,7 @@ fn still(run: &History, page: &LessonPage, at: usize) -> Html {
     let stage = StageProps {
         stage: Rc::new(scene::stage(&view, STILL)),
         safety: Rc::new(scene::safety(&view)),
+        changed_rules: String::new(),
         marks: Marks::default(),
         knowledge: None,
         offers: Vec::new(),

@@ -6,8 +6,8 @@ use super::icons::icon;
 use super::prose;
 use super::store::{Dispatch, send};
 use super::words::{icon_button, leaf, phrase, word};
-use crate::app::{Action, Guess, LessonPage, numbered, outcome};
-use crate::lesson::Question;
+use crate::app::{Action, Guess, LessonPage, feedback, supposing};
+use crate::lesson::{Inline, Question};
 use crate::picture::decimal;
 use crate::scene::invitation;
 use crate::text::{Met, say};
@@ -20,6 +20,7 @@ struct Card {
     answers: Vec<(Html, Callback<MouseEvent>)>,
     given: Option<usize>,
     right: Option<usize>,
+    feedback: String,
     /// Whether everybody knows.
     is_told: bool,
     /// What is said once everybody knows, in paragraphs.
@@ -46,6 +47,9 @@ pub fn of_lesson(
             .collect(),
         given: page.answer(item),
         right: page.right_answer(item),
+        feedback: feedback(page.answer(item), page.right_answer(item), |choice| {
+            Inline::plain(&question.choices[choice].text)
+        }),
         is_told,
         // What nobody sees yet must not be the first mention of a term.
         why: if is_told { why(page, item, question, met) } else { Vec::new() },
@@ -59,7 +63,7 @@ fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<Ht
         html! {
             <>
                 if let Some(choice) = supposed {
-                    { say("quiz-suppose", &[numbered(choice)]) }{ " " }
+                    { supposing(&question.choices[choice].text) }{ " " }
                 }
                 { prose::inlines(&consequence.text, met) }
                 if !consequence.address.is_empty() {
@@ -96,6 +100,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
                 answers: asked.answers.iter().enumerate().map(answer).collect(),
                 given: guess.given,
                 right: Some(asked.right),
+                feedback: feedback(guess.given, Some(asked.right), |at| asked.answers[at].words.clone()),
                 is_told: guess.is_told,
                 why: if guess.is_told { why() } else { Vec::new() },
             }) }
@@ -127,7 +132,7 @@ fn card(card: Card) -> Html {
             for (index, words) in card.why.into_iter().enumerate().filter(|_| is_told) {
                 <p class="explanation">
                     if index == 0 {
-                        <b>{ outcome(given, right) }</b>{ " " }
+                        <b>{ &card.feedback }</b>{ " " }
                     }
                     { words }
                 </p>
@@ -167,7 +172,7 @@ pub fn hands(dispatch: &Dispatch, item: Option<usize>, counts: &[u16]) -> Html {
 }
 
 fn hands_row(dispatch: &Dispatch, (item, choice): (Option<usize>, usize), count: u16, share: f32) -> Html {
-    let args = [numbered(choice)];
+    let args = [("number", (choice + 1).to_string().into())];
     let count_by = |by: i16, key: &str, sign: &'static str| {
         let label = say(key, &args);
         icon_button(label.into(), sign.into(), false, send(dispatch, Action::Hands { item, choice, by }))

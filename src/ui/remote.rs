@@ -4,7 +4,8 @@
 use super::browser;
 use super::store::{Dispatch, Store};
 use super::work::use_work;
-use crate::app::{Action, AppState, HallAction, HallView, Report};
+use crate::app::{Action, AppState, HallAction, HallView, Page, Report};
+use crate::share::OWN;
 use crate::text::{direction, say, spoken};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -26,9 +27,22 @@ struct Onlookers {
     is_announced: bool,
     /// Windows that have asked: the page around us, or a speaker's window where there is no channel.
     windows: Vec<Window>,
+    /// Addresses that another origin knows because it supplied them: the first of this tab, or any of a frame.
+    supplied: Vec<String>,
 }
 
 impl Onlookers {
+    /// Whether other origins may hear of a page. They hear nothing of the visitor's own lessons and files.
+    fn is_public(&self, page: &Page) -> bool {
+        let is_supplied =
+            |code: &str| !code.is_empty() && self.supplied.iter().any(|address| address.contains(code));
+        let is_file = matches!(page, Page::Sandbox(sandbox) if sandbox.brought.is_some());
+        !is_file
+            && page
+                .lesson()
+                .is_none_or(|page| page.course.lesson.slug != OWN || is_supplied(&page.course.code))
+    }
+
     fn is_waiting(&self) -> bool {
         self.has_asked || !self.is_announced || !self.windows.is_empty()
     }
@@ -42,7 +56,7 @@ pub fn first_look() -> Option<Action> {
     let kept = browser::load_of_tab(HALL_KEY);
     let action = if browser::is_framed() {
         HallAction::Frame
-    } else if browser::query().contains("present") || !kept.is_empty() {
+    } else if browser::has_parameter("present") || !kept.is_empty() {
         HallAction::Begin(HallView::of_key(&kept))
     } else {
         return None;
@@ -50,12 +64,24 @@ pub fn first_look() -> Option<Action> {
     Some(Action::Hall(action))
 }
 
+/// The address that this window was opened with. After a reload, the current one may contain the visitor's own lesson.
+fn first_address() -> String {
+    const KEY: &str = "paxoscope.first-address";
+    if browser::page_around().is_some() {
+        return browser::hash();
+    }
+    if browser::load_of_tab(KEY).is_empty() {
+        browser::save_for_tab(KEY, &format!("/{}", browser::hash()));
+    }
+    browser::load_of_tab(KEY)
+}
+
 /// Tells onlookers of the moment that is looked at, and hears what they ask for.
 #[hook]
 pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
     *latest.borrow_mut() = Rc::new((**store).clone());
-    let onlookers = use_mut_ref(Onlookers::default);
+    let onlookers = use_mut_ref(|| Onlookers { supplied: vec![first_address()], ..Onlookers::default() });
     use_work((), {
         let (onlookers, dispatch) = (Rc::clone(&onlookers), dispatch.clone());
         move |()| {
@@ -72,6 +98,12 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
             onlookers.borrow_mut().channel = channel;
             if let Some(around) = browser::page_around() {
                 onlookers.borrow_mut().windows.push(around);
+                listeners.push(EventListener::new_with_options(
+                    &browser::window(),
+                    "hashchange",
+                    EventListenerOptions::run_in_capture_phase(),
+                    move |_| onlookers.borrow_mut().supplied.push(browser::hash()),
+                ));
             }
             move || drop(listeners)
         }
@@ -79,9 +111,10 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     // A report costs as much as drawing a region: without onlookers there is none.
     let is_awaited = onlookers.borrow().is_waiting();
     let report = (is_awaited.then(|| Report::of(&store.0)).flatten(), spoken());
+    let state = Rc::clone(&store.0);
     use_work(report, move |(report, _)| {
         if let Some(report) = report {
-            tell(&mut onlookers.borrow_mut(), report);
+            tell(&mut onlookers.borrow_mut(), report, &state.page);
         }
     });
     let hall = store.0.hall;
@@ -186,7 +219,7 @@ fn hear(
             None => onlookers.has_asked = true,
         }
         if let Some(report) = Report::of(&state.0) {
-            tell(onlookers, &report);
+            tell(onlookers, &report, &state.0.page);
         }
         return;
     }
@@ -202,15 +235,16 @@ fn text_of(object: &JsValue, name: &str) -> Option<String> {
     Reflect::get(object, &name.into()).ok()?.as_string()
 }
 
-fn tell(onlookers: &mut Onlookers, report: &Report) {
+fn tell(onlookers: &mut Onlookers, report: &Report, page: &Page) {
     let report = &written(report, !onlookers.is_announced);
     onlookers.is_announced = true;
     if let Some(channel) = &onlookers.channel {
         let _ = channel.post_message(report);
     }
-    // What is told is on the screen: anybody may know it.
+    // "/" is our own origin. A file has none, but only another file can open it.
+    let audience = if onlookers.is_public(page) || browser::is_file() { "*" } else { "/" };
     for window in &onlookers.windows {
-        let _ = window.post_message(report, "*");
+        let _ = window.post_message(report, audience);
     }
 }
 

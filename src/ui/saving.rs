@@ -2,9 +2,10 @@
 
 use super::browser;
 use super::files::read_file;
-use super::store::{Dispatch, Store};
+use super::store::{Dispatch, Store, send};
+use super::words::{button, word};
 use super::work::use_work;
-use crate::app::{Action, Problem};
+use crate::app::{Action, AppState, AuthorAction, Problem};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -88,4 +89,37 @@ pub fn use_drop(dispatch: &Dispatch) {
         });
         move || drop(listeners)
     });
+}
+
+/// Stores the lesson drafts. Returns a warning for as long as the browser refuses them.
+#[hook]
+pub fn use_drafts(state: &AppState, dispatch: &Dispatch) -> Html {
+    let is_refused = use_state_eq(|| false);
+    let set_refused = is_refused.setter();
+    use_effect_with(Rc::clone(&state.author.kept), move |drafts| {
+        set_refused.set(!browser::save_drafts(drafts) && !drafts.is_empty());
+    });
+    html! {
+        if *is_refused {
+            <div class="update unsaved" role="alert">
+                <div>
+                    <p>{ word("draft-not-stored") }</p>
+                    { button("solid small", word("draft-download"), send(dispatch, Action::Author(AuthorAction::Save))) }
+                </div>
+            </div>
+        }
+    }
+}
+
+const TAB_KEY: &str = "paxoscope.tab.1";
+
+/// What this tab kept before it was reloaded. Frames share a tab's storage, so they keep nothing.
+pub fn load_tab() -> String {
+    if browser::is_framed() { String::new() } else { browser::load_of_tab(TAB_KEY) }
+}
+
+pub fn save_tab(text: &str) {
+    if !browser::is_framed() {
+        browser::save_for_tab(TAB_KEY, text);
+    }
 }

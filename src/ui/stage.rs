@@ -25,6 +25,8 @@ use yew::prelude::*;
 pub struct StageProps {
     /// The stage.
     pub stage: Rc<Stage>,
+    /// The rules that are switched off or changed.
+    pub changed_rules: String,
     /// What is chosen, for the marks in the corner.
     pub safety: Rc<Safety>,
     /// What is selected, and what lights up.
@@ -89,6 +91,9 @@ fn use_stage_region(props: &StageProps) -> Html {
                 }
                 { stage_menu(&dispatch, stage, props.marks, &props.offers) }
             </div>
+            if !props.changed_rules.is_empty() {
+                <p class="changed-rules">{ &props.changed_rules }</p>
+            }
         </section>
     }
 }

@@ -23,13 +23,15 @@ pub fn load(key: &str) -> String {
     storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default()
 }
 
-/// Keeps a text under a key. What is too large for the browser is not kept, and does not count as kept.
-pub fn save(key: &'static str, text: &str, merge: Merge) {
-    let Some(storage) = storage() else { return };
+/// Keeps a text under a key. Returns false if storage is full or disabled.
+pub fn save(key: &'static str, text: &str, merge: Merge) -> bool {
+    let Some(storage) = storage() else { return false };
     let last = LAST.with_borrow(|last| last.get(key).cloned()).unwrap_or_default();
     let kept = load(key);
     let next = merge(text, &last, &kept);
-    if next == kept || storage.set_item(key, &next).is_ok() {
+    let is_stored = next == kept || storage.set_item(key, &next).is_ok();
+    if is_stored {
         LAST.with_borrow_mut(|last| last.insert(key, text.to_owned()));
     }
+    is_stored
 }

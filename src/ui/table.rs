@@ -14,6 +14,7 @@ pub fn table_region(
     dispatch: &Dispatch,
     table: &Table,
     safety: &Safety,
+    changed_rules: &str,
     marks: Marks,
     known: Option<&Knowledge>,
 ) -> Html {
@@ -24,6 +25,9 @@ pub fn table_region(
                 <p>{ &safety.chosen_words }{ " · " }{ &safety.quorum_words }</p>
             </header>
             <div class="tables" tabindex="0" role="group" aria-label={phrase("stage-table")}>
+                if !changed_rules.is_empty() {
+                    <p class="changed-rules">{ changed_rules }</p>
+                }
                 { messages(dispatch, table, known) }
                 for group in &table.groups {
                     { nodes(dispatch, group, marks, known) }

@@ -16,12 +16,12 @@ fn sandbox(key: &str) -> AppState {
     state
 }
 
-fn act(state: &mut AppState, action: CheckAction) {
+pub fn act(state: &mut AppState, action: CheckAction) {
     state.reduce(Action::Check(action));
 }
 
 /// Lets the tools do what is asked of them, in slices of so many worlds; how often they reported on the way.
-fn serve(state: &mut AppState, slice: u32) -> usize {
+pub fn serve(state: &mut AppState, slice: u32) -> usize {
     let (id, request) = state.checker.waiting().expect("a search is wanted");
     let Begun::Job(mut job) = begin(&request) else { panic!("a search takes a while") };
     let mut reports = 0;

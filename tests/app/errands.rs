@@ -77,7 +77,7 @@ fn files_are_prepared_and_given_away_once() {
     let parcels = [
         (Parcel::Run, "two-proposers.json", "{\n  \"paxoscope\": 1,"),
         (Parcel::Itf, "two-proposers.itf.json", "{"),
-        (Parcel::ShiViz, "two-proposers.log", "A {"),
+        (Parcel::ShiViz, "two-proposers.log", "(?<host>"),
         (Parcel::Events, "two-proposers.events.json", "{"),
         (Parcel::Tlc(TlcFile::Specification), "Paxos.tla", "------------------------------- MODULE Paxos"),
         (Parcel::Tlc(TlcFile::Model), "MC.tla", "---- MODULE MC ----\nEXTENDS Paxos, TLC\n"),

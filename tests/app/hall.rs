@@ -8,7 +8,7 @@ use paxoscope::lesson::{index, parse, run};
 use paxoscope::share::parse_route;
 use std::rc::Rc;
 
-fn opened(hash: &str) -> AppState {
+pub fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(parse_route(hash).expect(hash)));
     assert_eq!(state.problem, None, "{hash}");

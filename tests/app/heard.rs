@@ -76,7 +76,10 @@ fn a_question_is_heard_with_its_answers_and_then_what_came_of_it() {
     assert!(asked.contains(" Predict: ") && asked.contains(" 1: ") && asked.contains(" 3: "), "{asked}");
     let told = hear(&mut state, Action::Choose(1));
     assert!(told.contains("mid ignores accept (8,A)"), "what happened: {told}");
-    assert!(told.contains("Not so. It is 2. foo would be chosen"), "and what that means: {told}");
+    assert!(
+        told.contains("Not so. The answer is “ignores it: it promised (9,B)”. foo would be chosen"),
+        "and what that means: {told}"
+    );
     let next = hear(&mut state, Action::Step);
     assert!(!next.contains("Not so."), "{next}");
 }

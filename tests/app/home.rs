@@ -87,7 +87,7 @@ fn what_fails_at_the_end_of_a_lesson_is_marked() {
 fn a_mark_names_the_property_without_its_explanation() {
     let home = home(&Progress::default(), "attempt 1 everybody keeps");
     let fails: Vec<_> = home.entries().flat_map(|entry| entry.fails.clone()).collect();
-    assert_eq!(fails, ["3 Durability"]);
+    assert_eq!(fails, ["3 Durability (liveness)"]);
 }
 
 #[test]

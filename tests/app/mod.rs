@@ -12,3 +12,5 @@ mod reducer;
 mod run_to;
 mod saved;
 mod tour;
+mod tab;
+mod verdicts;

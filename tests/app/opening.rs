@@ -85,7 +85,8 @@ fn every_lesson_plays_to_its_end_with_no_message_missing() {
         }
     }
     assert!(questions > index().count() / 2, "{questions}");
-    let done = home(&state.progress, "").entries().filter(|entry| entry.reading == Reading::Done).count();
+    let done =
+        home(&state.progress, "").entries().filter(|entry| entry.reading == Some(Reading::Done)).count();
     assert_eq!(done, index().count());
 }
 

@@ -35,7 +35,9 @@ fn samples() -> Result<Vec<Sample>> {
 }
 
 /// Values that are syntax somewhere, letters that LaTeX sets, and letters that it can't.
-const VALUES: [&str; 6] = [
+const VALUES: [&str; 8] = [
+    "Wałęsa İșΔάΞζ",
+    "ĉġģạıŭ„∈∧−′",
     "end%3Bend%23%3A%25%25%7B%7D",
     "%5Cinput%7Bx%7D%24%5E_~%25%23%7B%7D%26%22",
     "%3Cscript%3E%22'%60--",

@@ -5,18 +5,18 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
-use paxoscope::check::spec::{
-    Broken, Constants, SPECIFICATION, SpecOptions, SpecReport, TlcFile, explore_spec,
-};
+use paxoscope::check::spec::{Broken, Constants, SpecOptions, SpecReport, TlcFile, explore_spec};
 
 /// Acceptors, values, ballots: every figure of these is compared. 3, 2, 3 would take TLC a minute; that it comes out the
 /// same as well was seen, and `docs/developing.md` says how to see it.
 const MODELS: [[u32; 3]; 4] = [[3, 2, 2], [3, 1, 2], [2, 2, 2], [1, 2, 3]];
 
-/// What is changed in the specification's text, and the same in our search.
-const BROKEN: [(Broken, &str, &str); 2] = [
-    (Broken::VotesBelowPromise, "/\\ m.bal >= maxBal[a]", "/\\ TRUE"),
-    (Broken::FreeChoice, "\\/ Votes(Q, b) = {}", "\\/ TRUE"),
+const BUGS: [Broken; 5] = [
+    Broken::VotesBelowPromise,
+    Broken::FreeChoice,
+    Broken::HalfQuorums,
+    Broken::Quorums { promise: 2, accept: 1 },
+    Broken::Quorums { promise: 3, accept: 1 },
 ];
 
 /// What TLC says of a model.
@@ -36,15 +36,10 @@ fn tlc_agrees_with_our_search() -> Result<()> {
     let jar = PathBuf::from(std::env::var("PAXOSCOPE_TLC")?);
     let folder = super::scratch("tlc")?;
     for [acceptors, values, ballots] in MODELS {
-        compare(&jar, &folder, SPECIFICATION, &options([acceptors, values, ballots], Broken::Nothing))?;
+        compare(&jar, &folder, &options([acceptors, values, ballots], Broken::Nothing))?;
     }
-    for (broken, rule, instead) in BROKEN {
-        ensure!(
-            SPECIFICATION.matches(rule).count() == 1,
-            "`{rule}` does not stand once in the specification"
-        );
-        let text = SPECIFICATION.replace(rule, instead);
-        compare(&jar, &folder, &text, &options([3, 2, 2], broken))?;
+    for broken in BUGS {
+        compare(&jar, &folder, &options([3, 2, 2], broken))?;
     }
     Ok(())
 }
@@ -54,11 +49,11 @@ fn options([acceptors, values, ballots]: [u32; 3], broken: Broken) -> SpecOption
     SpecOptions { constants, symmetry: false, broken, states_max: 1_000_000 }
 }
 
-fn compare(jar: &Path, folder: &Path, specification: &str, options: &SpecOptions) -> Result<()> {
+fn compare(jar: &Path, folder: &Path, options: &SpecOptions) -> Result<()> {
     let Constants { acceptors, values, ballots } = options.constants;
     let name = format!("{acceptors}, {values}, {ballots}, {:?}", options.broken);
     let ours = explore_spec(options).ok().with_context(|| format!("{name}: too large to be searched"))?;
-    let theirs = ask(jar, folder, specification, &options.constants).with_context(|| name.clone())?;
+    let theirs = ask(jar, folder, options).with_context(|| name.clone())?;
     let SpecReport { distinct, generated, depth, trace, .. } = ours;
     let violated = trace.map(|actions| actions.len());
     // Which states a search has seen when it ends early is a matter of its order.
@@ -69,16 +64,12 @@ fn compare(jar: &Path, folder: &Path, specification: &str, options: &SpecOptions
 }
 
 /// Has TLC check a specification.
-fn ask(jar: &Path, folder: &Path, specification: &str, constants: &Constants) -> Result<Verdict> {
+fn ask(jar: &Path, folder: &Path, options: &SpecOptions) -> Result<Verdict> {
     // TLC keeps states beside the model, and would take up those of another one.
     fs::remove_dir_all(folder).ok();
     fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
     for file in TlcFile::ALL {
-        let text = if file == TlcFile::Specification {
-            specification.to_owned()
-        } else {
-            file.text(constants, false)
-        };
+        let text = file.text_with_bugs(&options.constants, false, &[options.broken]);
         fs::write(folder.join(file.name()), text).with_context(|| format!("cannot write {}", file.name()))?;
     }
     let mut tlc = Command::new("java");

@@ -169,10 +169,10 @@ fn what_can_not_happen_is_told_where_and_why() {
     check_line("A prepares\ndeliver copy prepare A -> top", 1, "no such message");
     check_line("A prepares\ndeliver prepare 9 A -> top", 1, "no such message");
     check_line("A prepares\ndeliver prepare (8,B) A -> top", 1, "no such message");
-    check_line("A prepares 8\nA prepares 8", 1, "does not allow this step");
-    check_line("B prepares", 1, "does not allow this step");
-    check_line("top prepares", 1, "does not allow this step");
-    check_line("A sends accept", 1, "does not allow this step");
+    check_line("A prepares 8\nA prepares 8", 1, "higher than its last one");
+    check_line("B prepares", 1, "no value to propose");
+    check_line("top prepares", 1, "does not have the role");
+    check_line("A sends accept", 1, "must prepare first");
     check_line("A wants", 1, "1 to 24 characters");
     check_line("top wants foo", 1, "takes no requests");
     check_line("crash A\nA prepares", 1, "the node is down");
@@ -204,7 +204,7 @@ fn a_wrong_expectation_is_found() {
     check_line("A prepares\nexpect no prepare A -> top", 8, "found prepare (8,A) A -> top;");
     check_line("expect rule prepare at A", 8, "found no rule");
     check_line("A prepares\nexpect rule retry at A", 8, "found rule prepare at A");
-    check_line("expect leaders = A", 8, "found leaders = none");
+    check_line("expect leaders = A", 8, "does not apply");
     check_line("expect agreement broken", 8, "found agreement holds");
     check_line("expect cannot: A prepares", 8, "found that it can happen");
     check_line("expect cannot: deliver prepare A -> top", 8, "no such message");

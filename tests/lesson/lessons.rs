@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 #[test]
 fn the_built_in_lessons_hold() {
     let report = report::check(BUILT_IN);
-    assert_eq!(report.text, "114 lessons, 3382 steps, 2265 expectations: all hold");
+    assert_eq!(report.text, "116 lessons, 3417 steps, 2274 expectations: all hold");
     assert!(report.holds);
 }
 

@@ -7,3 +7,4 @@ mod markdown;
 mod record;
 mod starts;
 mod starts_tried;
+mod verdicts;

@@ -8,3 +8,4 @@ mod ladder;
 mod pmmc;
 mod registry;
 mod synod;
+mod termination;

@@ -327,7 +327,10 @@ fn asking_changes_nothing_in_the_run() {
 fn only_a_rule_that_can_be_switched_off_is_called_one() {
     let name = |setup: &str, key: &str| rule_name(&Setup::usual(setup).expect("a construction"), key);
     assert_eq!(name("synod", "promises").as_deref(), Some("Keep promises"));
-    assert_eq!(name("attempt-4-continued", "adoption").as_deref(), Some("Adopt the highest accepted value"));
+    assert_eq!(
+        name("attempt-4-continued", "adoption").as_deref(),
+        Some("Adopt the value of the highest-numbered proposal")
+    );
     for (setup, key) in [("leader-change", "promises"), ("pmmc", "adoption"), ("synod", "eager")] {
         assert_eq!(name(setup, key), None, "{setup} {key}");
     }

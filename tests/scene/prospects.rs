@@ -177,7 +177,7 @@ fn silence_has_its_reason() {
     for (rule, word, name) in [
         ("promises", "none", "Keep promises"),
         ("waits", "no", "Wait for a quorum"),
-        ("adoption", "first", "Adopt the highest accepted value"),
+        ("adoption", "first", "Adopt the value of the highest-numbered proposal"),
         ("keep-acceptance", "no", "Acceptance on stable storage"),
     ] {
         let history = history(&Run::new(without(rule, word)));

@@ -250,3 +250,29 @@ fn what_led_to_a_state_is_read_from_its_action() {
     let read = parse_itf(&serde_json::to_string(&trace).expect("JSON")).expect("it can have happened");
     assert_eq!(read.events.into_iter().map(|(_, event)| event).collect::<Vec<_>>(), line);
 }
+
+#[test]
+fn every_lesson_trace_reopens_without_its_events() {
+    let mut failures = Vec::new();
+    for (slug, source) in paxoscope::lesson::BUILT_IN {
+        let lesson = paxoscope::lesson::parse(slug, source).expect("valid");
+        let mut history = History::new(Rc::clone(&lesson.setup));
+        for event in &paxoscope::lesson::run(&lesson).expect("valid").events {
+            history.act(event).expect("enabled");
+        }
+        let json = |run: &Run| serde_json::from_str::<serde_json::Value>(&write_itf(run)).expect("JSON");
+        let mut trace = json(&Run::of_line(&history, lesson.terms, None));
+        trace.as_object_mut().expect("an object").remove("events");
+        match parse_itf(&trace.to_string()) {
+            Ok(run) if json(&run)["states"] == trace["states"] => {}
+            other => failures.push((slug, other.err())),
+        }
+    }
+    assert_eq!(failures, []);
+}
+
+#[test]
+fn released_bank_trace_opens_without_its_events() {
+    let run = parse_itf(include_str!("../cases/itf-no-events-bank.itf.json")).expect("a run");
+    assert!(matches!(run.events[2].1, Event::Request(NodeId(1), _)));
+}

@@ -9,7 +9,7 @@ use paxoscope::protocol::{NodeId, Setup};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::{
     LinkError, Qr, Run, default_cluster, parse_packed, write_events, write_file, write_itf, write_link,
-    write_packed, write_shiviz,
+    write_packed, write_shiviz_file,
 };
 use paxoscope::sim::{History, MomentId, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
@@ -145,7 +145,7 @@ fn files_are_those_of_the_functions_byte_for_byte() {
         let packed = write_packed(&line);
         for (writing, write) in [
             (Writing::Itf, write_itf as fn(&Run) -> String),
-            (Writing::ShiViz, write_shiviz),
+            (Writing::ShiViz, write_shiviz_file),
             (Writing::Events, write_events),
         ] {
             assert_eq!(ask(&Errand::Write(writing, &packed)), Ok(write(&line)), "{writing:?}");

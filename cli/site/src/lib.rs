@@ -12,7 +12,7 @@ use flate2::{Compression, write::GzEncoder};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write as _;
+use std::io::{self, Write as _};
 use std::path::Path;
 
 /// The name of the page as a single file.
@@ -111,9 +111,31 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
     encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory cannot fail")
 }
 
+/// Replaces a file in one step, so that a failure leaves its old contents. Keeps its permissions and follows links.
+pub fn write_atomically(file: &Path, bytes: &[u8]) -> io::Result<()> {
+    let existing = fs::metadata(file).ok();
+    // Devices and pipes cannot be replaced, and a read-only file must not be.
+    if existing.as_ref().is_some_and(|it| !it.is_file() || it.permissions().readonly())
+        || file.starts_with("/dev")
+    {
+        return fs::write(file, bytes);
+    }
+    let file = fs::canonicalize(file).or_else(|_| std::path::absolute(file))?;
+    let mut new = tempfile::Builder::new()
+        .make_in(file.parent().unwrap_or(&file), |path| fs::File::create_new(path))?;
+    if let Some(existing) = existing {
+        new.as_file().set_permissions(existing.permissions())?;
+    }
+    new.write_all(bytes)?;
+    new.as_file().sync_all()?;
+    new.persist(file).map(drop).map_err(|error| error.error)
+}
+
 fn write(file: &Path, bytes: &[u8]) -> Result<()> {
     let folder = file.parent().map_or(Ok(()), fs::create_dir_all);
-    folder.and_then(|()| fs::write(file, bytes)).with_context(|| format!("cannot write {}", file.display()))
+    folder
+        .and_then(|()| write_atomically(file, bytes))
+        .with_context(|| format!("cannot write {}", file.display()))
 }
 
 /// An attribute's value in a line of our `index.html`, whose head has one tag per line.

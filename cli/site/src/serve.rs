@@ -7,6 +7,7 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use std::io::{Write as _, stdout};
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::{Arc, Mutex};
 
@@ -47,9 +48,9 @@ impl Server {
     /// Serves until the process ends.
     pub fn run(&self) -> Result<()> {
         let url = format!("http://{}/", self.listener.local_addr()?);
-        println!("Paxoscope is at {url} (press Ctrl+C to stop)");
+        writeln!(stdout(), "Paxoscope is at {url} (press Ctrl+C to stop)").ok();
         if self.opens_browser && open::that_detached(&url).is_err() {
-            println!("Open that address in your browser.");
+            writeln!(stdout(), "Open that address in your browser.").ok();
         }
         let site = Arc::clone(&self.site);
         let handler =

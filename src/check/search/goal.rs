@@ -46,9 +46,14 @@ impl Goal {
         }
     }
 
-    /// Whether it can be looked for in a cluster: a livelock only where there are rivals.
+    /// Whether the goal applies to a cluster. A search for one that does not would pass without checking anything.
     pub fn fits(&self, setup: &Setup) -> bool {
-        !matches!(self, Goal::Livelock(_)) || has_rivals(setup)
+        match self {
+            Goal::Breaks(property) => property.applies_to(setup),
+            Goal::Chosen(_) => setup.quorums().is_some(),
+            Goal::Stuck => true,
+            Goal::Livelock(_) => has_rivals(setup),
+        }
     }
 
     /// Whether it asks for nothing but what has happened: then equal ledgers answer alike, whatever the nodes are like.

@@ -1,7 +1,8 @@
 //! The specification's model for TLC, for whoever wants more than fits here: TLC runs on many machines.
 
-use super::SPECIFICATION;
 use super::shape::Constants;
+use super::{Broken, SPECIFICATION};
+use crate::protocol::{Quorums, Setup};
 use std::fmt::Write as _;
 
 /// A file that TLC wants. It also wants `-deadlock`, since a behaviour may end.
@@ -26,9 +27,53 @@ impl TlcFile {
 
     /// Its text, with the same constants and quorums as our own search.
     pub fn text(self, constants: &Constants, symmetry: bool) -> String {
+        self.text_with_bugs(constants, symmetry, &[])
+    }
+
+    /// Its text for a cluster of single-decree Paxos. A comment lists any changed rule that the specification cannot express.
+    pub(crate) fn text_for(self, setup: &Setup) -> String {
+        let (mut bugs, mut notes) = (Vec::new(), String::new());
+        if let Some(quorums) = setup.quorums().filter(|quorums| *quorums != Quorums::majority(quorums.voters))
+        {
+            bugs.push(Broken::Quorums { promise: quorums.promise, accept: quorums.accept });
+        }
+        for (key, value) in setup.cluster().rules() {
+            match (key, value.as_str()) {
+                ("adoption", "own") => bugs.push(Broken::FreeChoice),
+                ("promises", "prepare-only") => bugs.push(Broken::VotesBelowPromise),
+                _ if setup.cluster().options(key).first().is_none_or(|usual| *usual == value) => {}
+                _ => notes.extend(["\\* Not modelled here: the run's setting ", key, " = ", &value, ".\n"]),
+            }
+        }
+        notes + &self.text_with_bugs(&Constants::of(setup), false, &bugs)
+    }
+
+    /// Its text with the same bugs that our own search can introduce.
+    pub fn text_with_bugs(self, constants: &Constants, symmetry: bool, bugs: &[Broken]) -> String {
+        let mut specification = SPECIFICATION.to_owned();
+        let mut quorum = r"Cardinality(MCAcceptor) \div 2 + 1".to_owned();
+        let mut edit = |rule: &str, instead: &str| specification = specification.replace(rule, instead);
+        for bug in bugs {
+            match bug {
+                Broken::Nothing => {}
+                Broken::FreeChoice => edit(r"\/ Votes(Q, b) = {}", r"\/ TRUE (* bug: free-choice *)"),
+                Broken::VotesBelowPromise => {
+                    edit(r"/\ m.bal >= maxBal[a]", r"/\ TRUE (* bug: votes-below-promise *)");
+                }
+                Broken::HalfQuorums | Broken::Quorums { .. } => {
+                    let (promise, accept) = bug.quorum_sizes(constants);
+                    quorum = promise.to_string();
+                    edit(r"\A P, Q \in Quorum : P \cap Q # {}", "TRUE (* quorums need not intersect *)");
+                    edit(
+                        r"\E Q \in Quorum : \A a \in Q : VotedFor(a, v, b)",
+                        &format!(r"Cardinality({{a \in Acceptor : VotedFor(a, v, b)}}) >= {accept}"),
+                    );
+                }
+            }
+        }
         match self {
-            TlcFile::Specification => SPECIFICATION.to_owned(),
-            TlcFile::Model => model(constants),
+            TlcFile::Specification => specification,
+            TlcFile::Model => model(constants, &quorum),
             TlcFile::Configuration => configuration(constants, symmetry),
         }
     }
@@ -38,13 +83,13 @@ fn names(letter: char, count: u32) -> String {
     (1..=count).map(|number| format!("{letter}{number}")).collect::<Vec<_>>().join(", ")
 }
 
-fn model(constants: &Constants) -> String {
+fn model(constants: &Constants, quorum: &str) -> String {
     let (acceptors, values) = (names('a', constants.acceptors), names('v', constants.values));
     let last = constants.ballots.saturating_sub(1);
     format!(
         "---- MODULE MC ----\nEXTENDS Paxos, TLC\nCONSTANTS {acceptors}, {values}\n\
          MCAcceptor == {{{acceptors}}}\nMCValue == {{{values}}}\n\
-         MCQuorum == {{Q \\in SUBSET MCAcceptor : Cardinality(Q) = Cardinality(MCAcceptor) \\div 2 + 1}}\n\
+         MCQuorum == {{Q \\in SUBSET MCAcceptor : Cardinality(Q) = {quorum}}}\n\
          MCBallot == 0..{last}\nMCSymmetry == Permutations(MCAcceptor) \\cup Permutations(MCValue)\n====\n"
     )
 }

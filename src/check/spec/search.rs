@@ -37,6 +37,12 @@ pub struct SpecReport {
 /// So many states are looked beyond at a time: enough for the processor to wait for many places in memory at once.
 const AT_ONCE: usize = 32;
 
+/// The search lists every quorum. This many acceptors have 2.5 million.
+const SEARCHED_ACCEPTORS_MAX: u32 = 24;
+
+/// A state has a successor for each quorum and value, mostly duplicates. They are merged in batches of this size.
+const BATCH_MAX: usize = 1 << 16;
+
 /// Searches the specification: until two values are chosen, or there is nothing more to look at, or it is full.
 pub fn explore_spec(options: &SpecOptions) -> Result<SpecReport, ConstantsError> {
     explore_spec_with_progress(options, |_| ())
@@ -48,6 +54,9 @@ pub fn explore_spec_with_progress(
     mut progress: impl FnMut(u64),
 ) -> Result<SpecReport, ConstantsError> {
     options.constants.check()?;
+    if options.constants.acceptors > SEARCHED_ACCEPTORS_MAX {
+        return Err(ConstantsError::Crowded("acceptors", SEARCHED_ACCEPTORS_MAX));
+    }
     Ok(match options.constants.bits() {
         ..=32 => explore::<u32>(options, &mut progress),
         33..=64 => explore::<u64>(options, &mut progress),
@@ -75,12 +84,19 @@ fn explore<W: Word>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> Spe
         seen.clear();
         while next < end && bad.is_none() && !report.is_stopped {
             let last = end.min(next + AT_ONCE);
-            for &state in &states[next..last] {
+            for at in next..last {
+                let state = states[at];
                 steps.each(state, |action, after| {
                     report.generated += 1;
                     if after != state {
                         let is_vote = matches!(action, Action::Phase2b { .. });
                         if is_vote { &mut votes } else { &mut others }.push(named(after));
+                        if others.len() == BATCH_MAX {
+                            if states.len() <= options.states_max {
+                                seen.insert_all(&others, &mut states);
+                            }
+                            others.clear();
+                        }
                     }
                 });
             }

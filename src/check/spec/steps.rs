@@ -62,6 +62,15 @@ impl Broken {
         ("half-quorums", Broken::HalfQuorums),
         ("votes-below-promise", Broken::VotesBelowPromise),
     ];
+
+    /// The sizes of a promise quorum and of an accept quorum.
+    pub(super) fn quorum_sizes(self, constants: &Constants) -> (u32, u32) {
+        match self {
+            Broken::HalfQuorums => [(constants.acceptors / 2).max(1); 2].into(),
+            Broken::Quorums { promise, accept } => (promise, accept),
+            _ => [constants.quorum(); 2].into(),
+        }
+    }
 }
 
 /// The specification, for packed states.
@@ -78,11 +87,7 @@ pub struct Steps {
 impl Steps {
     /// The specification with these constants, which have been checked.
     pub fn new(constants: Constants, broken: Broken) -> Self {
-        let (size, votes) = match broken {
-            Broken::HalfQuorums => [(constants.acceptors / 2).max(1); 2].into(),
-            Broken::Quorums { promise, accept } => (promise, accept),
-            _ => [constants.quorum(); 2].into(),
-        };
+        let (size, votes) = broken.quorum_sizes(&constants);
         let sets = 0..1_u32 << constants.acceptors;
         let quorums = sets.filter(|set| set.count_ones() == size).collect();
         Steps { constants, broken, quorums, votes: votes as usize }

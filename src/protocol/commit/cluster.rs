@@ -1,6 +1,7 @@
 //! A cluster of an atomic commitment as everyone else asks about it, and its settings in words.
 
 use super::{Config, Phases};
+use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
     Value,
@@ -53,9 +54,7 @@ impl Config {
 
 impl Cluster for Config {
     fn key(&self) -> &'static str {
-        let (key, _) =
-            PROTOCOLS.into_iter().find(|(_, phases)| *phases == self.phases).expect("it has a key");
-        key
+        PROTOCOLS[usize::from(self.phases != Phases::Two)].0
     }
 
     fn size(&self) -> usize {
@@ -82,7 +81,7 @@ impl Cluster for Config {
         use MessageKind::{Abort, Ack, CanCommit, Commit, Inquire, PreCommit, Prepare, State, Vote};
         let mut kinds = match self.phases {
             Phases::Two => vec![Prepare, Vote],
-            Phases::Three => vec![CanCommit, Vote, PreCommit, Ack],
+            Phases::Three | Phases::ThreeWithTermination => vec![CanCommit, Vote, PreCommit, Ack],
         };
         kinds.extend([Commit, Abort, Inquire, State]);
         kinds
@@ -104,10 +103,23 @@ impl Cluster for Config {
     }
 
     fn settings(&self) -> Vec<(&'static str, String)> {
-        vec![
+        let mut settings = vec![
             ("coordinator", self.coordinator.clone()),
             ("participants", Member::write_list(&self.participants)),
-        ]
+        ];
+        if self.phases == Phases::ThreeWithTermination {
+            settings.extend(self.rules());
+        }
+        settings
+    }
+
+    fn rules(&self) -> Vec<(&'static str, String)> {
+        let termination = NO_YES[usize::from(self.phases == Phases::ThreeWithTermination)];
+        if self.phases == Phases::Two { Vec::new() } else { vec![("termination", termination.to_owned())] }
+    }
+
+    fn options(&self, key: &str) -> &'static [&'static str] {
+        if key == "termination" { &NO_YES } else { &[] }
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
@@ -121,6 +133,9 @@ impl Cluster for Config {
                 if members.iter().all(|member| Config::vote(member.wants.as_ref()).is_some()) =>
             {
                 self.participants = members;
+            }
+            ("termination", _) if self.phases != Phases::Two => {
+                self.phases = [Phases::Three, Phases::ThreeWithTermination][option(&NO_YES, value)?];
             }
             ("coordinator" | "participants", _) => return Err(SettingError::Bad),
             _ => return Err(SettingError::Unknown),

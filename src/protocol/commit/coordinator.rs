@@ -46,7 +46,7 @@ impl Coordinator {
         out.rule(Rule::AskForVotes {});
         let request = match config.phases {
             Phases::Two => Message::Prepare,
-            Phases::Three => Message::CanCommit,
+            Phases::Three | Phases::ThreeWithTermination => Message::CanCommit,
         };
         out.broadcast(config.participant_ids(), &request);
         self.site.wait_in(NodeState::Wait, out);
@@ -57,7 +57,7 @@ impl Coordinator {
             Message::Vote(is_yes) => self.on_vote(ctx.config, from, is_yes, out),
             Message::Ack => self.on_ack(ctx.config, from, out),
             Message::Inquire => self.site.answer(from, out),
-            Message::State(state) => self.site.on_state(ctx, from, state, out),
+            Message::State(state) | Message::Recovering(state) => self.site.on_state(ctx, from, state, out),
             // What only a coordinator sends can't reach it.
             Message::Prepare | Message::CanCommit | Message::PreCommit | Message::Decision(_) => {}
         }
@@ -78,7 +78,7 @@ impl Coordinator {
                         out.rule(Rule::DecideCommit { need });
                         self.site.decide(Outcome::Commit, out);
                     }
-                    Phases::Three => {
+                    Phases::Three | Phases::ThreeWithTermination => {
                         out.rule(Rule::SendPreCommit { need });
                         self.site.wait_logged(NodeState::PreCommit, out);
                         out.broadcast(config.participant_ids(), &Message::PreCommit);
@@ -146,7 +146,7 @@ impl Coordinator {
             Field { key, value: FieldValue::Count(Count { have: nodes.len(), need, of }), stable: false }
         };
         let mut fields = vec![self.site.state_field(), count(FieldKey::YesVotes, self.yes)];
-        if config.phases == Phases::Three {
+        if config.phases != Phases::Two {
             fields.push(count(FieldKey::Acks, self.acks));
             fields.push(self.site.undecided_field(config.count()));
         }

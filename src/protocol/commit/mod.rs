@@ -2,8 +2,8 @@
 //! cooperative termination protocol, and three-phase commit (Skeen, "Nonblocking Commit Protocols", 1981).
 //!
 //! A coordinator asks participants to vote on one transaction, and all are to end in the same way. States are named as in
-//! that literature. In two-phase commit whoever has voted yes must wait for the decision; in three-phase commit it goes by
-//! time-outs, which is right as long as no time-out is wrong.
+//! that literature. In two-phase commit whoever has voted yes must wait for the decision; in our simplified three-phase commit it
+//! decides alone when it times out, which one crash can make unsafe. `termination.rs` has Skeen's full protocol.
 //!
 //! To decide and to tell is two steps here, since a coordinator can crash in between; all else follows at once. A crash
 //! leaves the log: a participant's yes, a pre-commit and the decision.
@@ -13,11 +13,13 @@ mod coordinator;
 mod participant;
 mod rule;
 mod site;
+mod termination;
 
 pub use coordinator::Coordinator;
 pub use participant::Participant;
 pub use rule::Rule;
 pub use site::Site;
+pub use termination::Terminating;
 
 use super::{
     Act, Content, Field, Letter, Member, MessageKind, NodeId, NodeState, Outcome, Replica, Standing, Timer,
@@ -45,6 +47,8 @@ pub enum Phases {
     Two,
     /// Vote, pre-commit, decision (Skeen).
     Three,
+    /// The same, with the termination and recovery protocols.
+    ThreeWithTermination,
 }
 
 /// What the nodes of an atomic commitment tell each other.
@@ -66,6 +70,8 @@ pub enum Message {
     Inquire,
     /// The answer to that.
     State(NodeState),
+    /// The same answer from a node that has restarted without a decision (termination protocol).
+    Recovering(NodeState),
 }
 
 impl Letter for Message {
@@ -79,14 +85,14 @@ impl Letter for Message {
             Message::Decision(Outcome::Commit) => MessageKind::Commit,
             Message::Decision(Outcome::Abort) => MessageKind::Abort,
             Message::Inquire => MessageKind::Inquire,
-            Message::State(_) => MessageKind::State,
+            Message::State(_) | Message::Recovering(_) => MessageKind::State,
         }
     }
 
     fn content(&self) -> Content<'_> {
         match self {
             Message::Vote(is_yes) => Content::Answer(*is_yes),
-            Message::State(state) => Content::State(*state),
+            Message::State(state) | Message::Recovering(state) => Content::State(*state),
             _ => Content::Nothing,
         }
     }
@@ -99,6 +105,8 @@ pub enum Node {
     Coordinator(Coordinator),
     /// Votes, and does what is decided.
     Participant(Participant),
+    /// Either of them, with the termination protocol.
+    Terminating(Box<Terminating>),
 }
 
 impl Node {
@@ -106,7 +114,12 @@ impl Node {
     pub fn start(config: &Config) -> Vec<Node> {
         let participants =
             config.participants.iter().map(|member| Node::Participant(Participant::new(member)));
-        [Node::Coordinator(Coordinator::default())].into_iter().chain(participants).collect()
+        let nodes = [Node::Coordinator(Coordinator::default())].into_iter().chain(participants);
+        if config.phases == Phases::ThreeWithTermination {
+            nodes.map(Terminating::wrap).collect()
+        } else {
+            nodes.collect()
+        }
     }
 
     /// What both roles have.
@@ -114,40 +127,59 @@ impl Node {
         match self {
             Node::Coordinator(coordinator) => &coordinator.site,
             Node::Participant(participant) => &participant.site,
+            Node::Terminating(inner) => inner.node.site(),
+        }
+    }
+
+    fn site_mut(&mut self) -> &mut Site {
+        match self {
+            Node::Coordinator(coordinator) => &mut coordinator.site,
+            Node::Participant(participant) => &mut participant.site,
+            Node::Terminating(inner) => inner.node.site_mut(),
         }
     }
 }
 
+#[expect(clippy::only_used_in_recursion, reason = "the trait fixes the parameters")]
 impl Replica for Node {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;
 
-    fn acts(&self, _: Context<'_>) -> Vec<Act> {
+    fn acts(&self, context: Context<'_>) -> Vec<Act> {
         match self {
             Node::Coordinator(coordinator) => coordinator.act().into_iter().collect(),
             Node::Participant(_) => Vec::new(),
+            Node::Terminating(inner) => inner.node.acts(context),
         }
     }
 
     fn on_act(&mut self, context: Context<'_>, act: Act, out: &mut Out) {
-        if let Node::Coordinator(coordinator) = self {
-            coordinator.on_act(context, act, out);
+        match self {
+            Node::Coordinator(coordinator) => coordinator.on_act(context, act, out),
+            Node::Participant(_) => {}
+            Node::Terminating(inner) => inner.node.on_act(context, act, out),
         }
     }
 
     /// A participant can be made to vote otherwise until it has voted.
     fn takes_requests(&self) -> bool {
-        matches!(self, Node::Participant(participant) if participant.site.state == NodeState::Init)
+        match self {
+            Node::Coordinator(_) => false,
+            Node::Participant(participant) => participant.site.state == NodeState::Init,
+            Node::Terminating(inner) => inner.node.takes_requests(),
+        }
     }
 
     fn understands(&self, value: &Value) -> bool {
         Config::vote(Some(value)).is_some()
     }
 
-    fn on_request(&mut self, _: Context<'_>, value: Value, out: &mut Out) {
-        if let Node::Participant(participant) = self {
-            participant.on_request(value, out);
+    fn on_request(&mut self, context: Context<'_>, value: Value, out: &mut Out) {
+        match self {
+            Node::Coordinator(_) => {}
+            Node::Participant(participant) => participant.on_request(value, out),
+            Node::Terminating(inner) => inner.node.on_request(context, value, out),
         }
     }
 
@@ -155,6 +187,7 @@ impl Replica for Node {
         match self {
             Node::Coordinator(coordinator) => coordinator.on_message(context, from, *message, out),
             Node::Participant(participant) => participant.on_message(context, from, *message, out),
+            Node::Terminating(inner) => inner.on_message(context, from, *message, out),
         }
     }
 
@@ -162,6 +195,7 @@ impl Replica for Node {
         match self {
             Node::Coordinator(coordinator) => coordinator.on_timeout(context, out),
             Node::Participant(participant) => participant.on_timeout(context, out),
+            Node::Terminating(inner) => inner.on_timeout(context, out),
         }
     }
 
@@ -169,6 +203,7 @@ impl Replica for Node {
         match self {
             Node::Coordinator(coordinator) => coordinator.on_start(context, out),
             Node::Participant(participant) => participant.on_start(context, out),
+            Node::Terminating(inner) => inner.node.on_start(context, out),
         }
     }
 
@@ -182,6 +217,7 @@ impl Replica for Node {
                 let site = participant.site.after_crash();
                 *participant = Participant { site, ..Participant::new(context.config.member(context.me)) };
             }
+            Node::Terminating(inner) => inner.on_crash(context),
         }
     }
 
@@ -189,6 +225,7 @@ impl Replica for Node {
         match self {
             Node::Coordinator(coordinator) => coordinator.fields(context.config),
             Node::Participant(participant) => participant.fields(context.config),
+            Node::Terminating(inner) => inner.node.fields(context),
         }
     }
 
@@ -198,6 +235,7 @@ impl Replica for Node {
             Node::Participant(participant) => {
                 participant.site.standing(participant.must_hear(context.config.phases))
             }
+            Node::Terminating(inner) => inner.node.standing(context),
         }
     }
 }

@@ -39,7 +39,7 @@ impl Participant {
             Message::PreCommit => self.on_pre_commit(from, out),
             Message::Decision(outcome) => self.site.hear(outcome, from, out),
             Message::Inquire => self.on_inquire(from, out),
-            Message::State(state) => self.site.on_state(ctx, from, state, out),
+            Message::State(state) | Message::Recovering(state) => self.site.on_state(ctx, from, state, out),
             // What only participants send to the coordinator can't reach them.
             Message::Vote(_) | Message::Ack => {}
         }

@@ -73,4 +73,20 @@ rules! {
     RecoverDecision { state: State(NodeState) } = "recover-decision";
     /// A node restarts in doubt, and asks everybody for the decision.
     RecoverInDoubt { state: State(NodeState) } = "recover-in-doubt";
+    /// A participant in doubt starts the termination protocol.
+    PollStates {} = "poll-states";
+    /// A node leaves the decision to an operational one.
+    AwaitBackup { from: Node(NodeId) } = "await-backup";
+    /// The backup coordinator finds nobody in PRECOMMIT.
+    BackupAborts {} = "backup-aborts";
+    /// The backup coordinator brings everybody to PRECOMMIT.
+    BackupPreCommits {} = "backup-pre-commits";
+    /// The backup coordinator receives an acknowledgement.
+    BackupCountsAck { from: Node(NodeId) } = "backup-counts-ack";
+    /// The backup coordinator commits.
+    BackupCommits {} = "backup-commits";
+    /// A restarted node says that it has restarted.
+    TellRecovering { state: State(NodeState), from: Node(NodeId) } = "tell-recovering";
+    /// Every node has restarted without a decision.
+    CommitAfterTotalFailure {} = "commit-after-total-failure";
 }

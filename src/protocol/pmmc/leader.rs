@@ -256,10 +256,12 @@ impl Leader {
 
     fn on_p2b(&mut self, ctx: Context<'_>, from: NodeId, ballot: Ballot, slot: u32, out: &mut Out) {
         let counts = ballot == self.ballot || (ctx.config.answers == Answers::Any && ballot > self.ballot);
-        let Some(mut commander) = self.commanders.get(&slot).copied().filter(|_| ballot >= self.ballot)
-        else {
+        let Some(mut commander) = self.commanders.get(&slot).copied() else {
             return out.rule(Rule::CommanderGone { from, slot });
         };
+        if ballot < self.ballot {
+            return out.rule(Rule::LowerP2b { from, slot, ballot });
+        }
         if !counts {
             return self.preempt(ctx, ballot, false, out);
         }

@@ -123,4 +123,6 @@ rules! {
     ForgetPvalues { slot: Count(u32) } = "forget-pvalues";
     /// A replica does.
     ForgetDecisions { slot: Count(u32) } = "forget-decisions";
+    /// An acceptor has not adopted the commander's ballot yet, so its answer does not count.
+    LowerP2b { from: Node(NodeId), slot: Count(u32), ballot: Ballot(Ballot) } = "lower-p2b";
 }

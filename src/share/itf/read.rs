@@ -1,13 +1,15 @@
 //! Reading a trace: which events lead from state to state.
 
 use super::{CONTENTS, spelled, tagged, variable, variables};
-use crate::protocol::{Act, Link, NodeId, NodeSet, Role, Setup, Value};
+use crate::protocol::{Act, Link, NodeSet, Setup, Value};
 use crate::share::file::read_setup;
 use crate::share::json::{NotJson, as_list, as_number, parse};
 use crate::share::words::{event_key, read_event, read_terms};
 use crate::share::{FILE_MAX, FileError, Run, RunError};
 use crate::sim::{Event, MomentId, World};
 use serde_json::Value as Json;
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The most states that are read.
@@ -55,18 +57,14 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     let head = canonical(heads.clone().find(|head| head.get("cluster").is_some()).unwrap_or(first));
     let setup = Rc::new(read_setup(&head).map_err(TraceError::Cluster)?);
     let terms = read_terms(&head).map_err(|bad| TraceError::Cluster(bad.into()))?;
-    let mut reader = Explainer { world: World::new(Rc::clone(&setup)), events: Vec::new(), work: 0 };
-    if !shows(reader.world.setup(), &standard(first), 0)?(&reader.world) {
+    let start = World::new(Rc::clone(&setup));
+    if !shows(&setup, &standard(first), 0)?(&start) {
         return Err(TraceError::Unexplained(0));
     }
-    let events = json.get("events").and_then(as_list).unwrap_or_default();
-    for (index, state) in states.iter().enumerate().skip(1) {
-        let told = events.get(index - 1).or_else(|| state.get("action"));
-        let told = told.and_then(|event| read_event(&canonical(event), &setup).ok());
-        reader.explain(index, &standard(state), told)?;
-    }
-    let end = MomentId(u32::try_from(reader.events.len()).unwrap_or(u32::MAX));
-    let events = (0..).map(MomentId).zip(reader.events).collect();
+    let told = json.get("events").and_then(as_list).unwrap_or_default();
+    let events = Explainer { states, told, work: 0, hints: OnceCell::new() }.explain(start)?;
+    let end = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
+    let events = (0..).map(MomentId).zip(events).collect();
     let run = Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end };
     run.history().map_err(TraceError::Run)?;
     Ok(run)
@@ -87,7 +85,7 @@ fn shows<'a>(
     Ok(move |world: &World| known.iter().all(|(name, shown)| standard(&variable(world, name)) == **shown))
 }
 
-/// Whether these are messages as they were written until 2026-12-20, when only those that hold something had a member for it. The
+/// Whether these are messages in the early form, which omits empty members. The
 /// other variables explain such a trace.
 fn is_older(setup: &Setup, shown: &Json) -> bool {
     let messages = shown.get("#set").and_then(as_list).unwrap_or_default();
@@ -97,85 +95,132 @@ fn is_older(setup: &Setup, shown: &Json) -> bool {
     setup.apart().is_none() && messages.iter().any(is_older)
 }
 
-/// Finds the events that lead from state to state.
-struct Explainer {
-    world: World,
-    events: Vec<Event>,
+/// Finds the events that lead from state to state. A state does not show everything, so the search backtracks when a
+/// later state contradicts a guess.
+struct Explainer<'a> {
+    states: &'a [Json],
+    told: &'a [Json],
     work: usize,
+    /// Hints from the whole trace: a requested value may only show many states later.
+    hints: OnceCell<Hints<'a>>,
 }
 
-impl Explainer {
-    fn explain(&mut self, index: usize, state: &Json, told: Option<Event>) -> Result<(), TraceError> {
-        let fits = shows(self.world.setup(), state, index)?;
-        if let Some(event) = told
-            && self.tries(&event, index, &fits)?
-        {
-            return Ok(());
-        }
-        // A state may stand there again: TLA+ allows steps in which nothing happens.
-        if fits(&self.world) {
-            return Ok(());
-        }
-        // Several may lead there: a timer that fires, and the same done by hand. The variable `action` tells them apart.
-        let action = state.get("action").and_then(Json::as_str);
-        let mut candidates = self.candidates(state);
-        candidates.sort_by_key(|event| action != Some(event_key(event)));
-        for event in candidates {
-            if self.tries(&event, index, &fits)? {
-                return Ok(());
+/// A point in the search: the world before the state at `index`, reached by the first `events` events.
+struct Position {
+    index: usize,
+    world: World,
+    events: usize,
+    /// How many candidates have been tried from here.
+    tried: usize,
+}
+
+impl Explainer<'_> {
+    fn explain(&mut self, start: World) -> Result<Vec<Event>, TraceError> {
+        let mut stack = vec![Position { index: 1, world: start, events: 0, tried: 0 }];
+        let (mut events, mut dead_end) = (Vec::new(), 0);
+        while let Some(at) = stack.pop() {
+            events.truncate(at.events);
+            let Some(written) = self.states.get(at.index) else { return Ok(events) };
+            let (index, state, setup) = (at.index, standard(written), Rc::clone(at.world.setup()));
+            let fits = shows(&setup, &state, index)?;
+            let after = |event: &Event| at.world.step(event).ok().map(|(world, _)| world).filter(&fits);
+            let told = self.told.get(index - 1).or_else(|| written.get("action"));
+            let told = told.and_then(|event| read_event(&canonical(event), &setup).ok());
+            let cost = 1 + at.world.in_flight().len();
+            let too_hard = if index <= dead_end {
+                TraceError::Unexplained(dead_end)
+            } else {
+                TraceError::TooHard(index)
+            };
+            self.spend(cost, &too_hard)?;
+            let mut found = told.and_then(|event| Some((after(&event)?, Some(event))));
+            if found.is_none() {
+                for (tried, event) in (1..).zip(self.candidates(&at.world, &state)).skip(at.tried) {
+                    self.spend(cost, &too_hard)?;
+                    if let Some(world) =
+                        event.as_ref().map_or_else(|| Some(at.world.clone()).filter(&fits), after)
+                    {
+                        found = Some((world, event));
+                        stack.push(Position { tried, ..at });
+                        break;
+                    }
+                }
+            }
+            match found {
+                Some((world, event)) => {
+                    events.extend(event);
+                    stack.push(Position { index: index + 1, world, events: events.len(), tried: 0 });
+                }
+                None => dead_end = dead_end.max(index),
             }
         }
-        Err(TraceError::Unexplained(index))
+        Err(TraceError::Unexplained(dead_end))
     }
 
-    /// Lets an event happen if it leads to the state.
-    fn tries(
-        &mut self,
-        event: &Event,
-        index: usize,
-        fits: &impl Fn(&World) -> bool,
-    ) -> Result<bool, TraceError> {
-        self.work += 1 + self.world.in_flight().len();
-        if self.work > WORK_MAX {
-            return Err(TraceError::TooHard(index));
-        }
-        let Ok((next, _)) = self.world.step(event) else { return Ok(false) };
-        let is_it = fits(&next);
-        if is_it {
-            self.world = next;
-            self.events.push(event.clone());
-        }
-        Ok(is_it)
+    fn spend(&mut self, work: usize, error: &TraceError) -> Result<(), TraceError> {
+        self.work += work;
+        if self.work > WORK_MAX { Err(error.clone()) } else { Ok(()) }
     }
 
-    /// What may have happened: what is enabled, and of what there is no end, that which the next state suggests.
-    fn candidates(&self, state: &Json) -> Vec<Event> {
-        let mut events = self.world.enabled();
-        let setup = &**self.world.setup();
-        let field = |node: NodeId, key: &str| {
-            let entries = state.get("proposers")?.get("#map")?.as_array()?;
-            let is_it = |entry: &&[Json]| entry.first().and_then(Json::as_str) == Some(setup.name(node));
-            entries
-                .iter()
-                .filter_map(as_list)
-                .find(is_it)?
-                .get(1)?
-                .get(key)?
-                .get("#set")?
-                .as_array()?
-                .first()
-                .cloned()
-        };
-        for node in setup.with_role(Role::Proposer) {
-            let wants = field(node, "wants");
-            events.extend(
-                wants.as_ref().and_then(Json::as_str).map(|text| Event::Request(node, Value::new(text))),
-            );
-            let round = field(node, "number").and_then(|number| as_number(&number["round"]));
-            events.extend(round.map(|round| Event::Act(node, Act::Prepare { round })));
+    /// The events that may lead to a state, those that its `action` names first. `None` is a stuttering step.
+    fn candidates(&self, world: &World, state: &Json) -> Vec<Option<Event>> {
+        /// Requests that a trace may never spell out: a vote, and a bank command that is still in flight at the end.
+        const UNSEEN: [&str; 3] = ["yes", "no", "Deposit $0"];
+        let setup = &**world.setup();
+        let mut hints = Hints::default();
+        for name in variables(setup) {
+            if state[name] != standard(&variable(world, name)) {
+                hints.collect(&state[name]);
+            }
+        }
+        let later = self.hints.get_or_init(|| {
+            let mut hints = Hints::default();
+            self.states.iter().for_each(|state| hints.collect(state));
+            hints
+        });
+        let mut events = world.enabled();
+        for value in hints
+            .texts
+            .iter()
+            .chain(later.texts.difference(&hints.texts))
+            .copied()
+            .chain(UNSEEN)
+            .map(Value::new)
+        {
+            let takers = setup
+                .nodes()
+                .filter(|&node| world.node(node).takes_requests() && world.node(node).understands(&value));
+            events.extend(takers.map(|node| Event::Request(node, value.clone())));
+        }
+        for round in hints.rounds {
+            events.extend(setup.nodes().map(|node| Event::Act(node, Act::Prepare { round })));
         }
         events.extend(partition(setup, state));
-        events
+        let action = state.get("action").and_then(Json::as_str);
+        let (named, others): (Vec<_>, Vec<_>) =
+            events.into_iter().partition(|event| action == Some(event_key(event)));
+        named.into_iter().map(Some).chain([None]).chain(others.into_iter().map(Some)).collect()
+    }
+}
+
+/// The texts and round numbers that occur in a state.
+#[derive(Default)]
+struct Hints<'a> {
+    texts: BTreeSet<&'a str>,
+    rounds: BTreeSet<u32>,
+}
+
+impl<'a> Hints<'a> {
+    fn collect(&mut self, json: &'a Json) {
+        /// More than this could not be tried within [`WORK_MAX`].
+        const HINTS_MAX: usize = 20_000;
+        if self.texts.len() + self.rounds.len() >= HINTS_MAX {
+            return;
+        }
+        self.texts.extend(json.as_str());
+        self.rounds.extend(as_number::<u32>(&json["round"]));
+        let members = json.as_object().into_iter().flat_map(|members| members.values());
+        json.as_array().into_iter().flatten().chain(members).for_each(|inner| self.collect(inner));
     }
 }
 
@@ -186,11 +231,13 @@ fn partition(setup: &Setup, state: &Json) -> Option<Event> {
         _ => None,
     };
     let cuts: Vec<Link> = state.get("cut")?.get("#set")?.as_array()?.iter().filter_map(cut).collect();
-    let mut groups: Vec<NodeSet> = setup.nodes().map(|node| [node].into_iter().collect()).collect();
+    let mut groups: Vec<NodeSet> = setup.splittable().map(|node| [node].into_iter().collect()).collect();
     for link in setup.links().into_iter().filter(|link| !cuts.contains(link)) {
-        let low = groups.iter().position(|group| group.contains(link.low))?;
-        let high = groups.iter().position(|group| group.contains(link.high))?;
-        if low != high {
+        let group_of = |node| groups.iter().position(|group| group.contains(node));
+        // Clients belong to no group.
+        if let (Some(low), Some(high)) = (group_of(link.low), group_of(link.high))
+            && low != high
+        {
             let joined = groups[low].iter().chain(groups[high].iter()).collect();
             groups[low.min(high)] = joined;
             groups.remove(low.max(high));

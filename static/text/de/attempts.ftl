@@ -3,7 +3,7 @@
 
 property-consistency = 1 Konsistenz: Nur ein Wert kann gewählt werden
 property-immutability = 2 Unveränderlichkeit: Ein gewählter Wert wird nie ersetzt
-property-durability = 3 Dauerhaftigkeit: Solange eine Mehrheit läuft, geht es weiter
+property-durability = 3 Dauerhaftigkeit (Lebendigkeit): Solange eine Mehrheit läuft, geht es weiter
 standstill-short-down = { $have } von { $of } laufen, { $need } nötig
 standstill-short-cut = { $have } von { $of } erreichbar, { $need } nötig
 standstill-nobody = Kein Knoten läuft, der vorschlägt: Bis einer neu startet, kann nur gewählt werden, was schon unterwegs ist

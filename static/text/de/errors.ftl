@@ -82,3 +82,7 @@ problem-file-large = Die Datei hat { $length } MB. Dateien haben höchstens { $m
 panic-title = Paxoscope ist stehen geblieben. Das ist unser Fehler.
 panic-reload = Seite neu laden
 panic-link = Dieser Link führt dorthin, wo du warst, dich und alle, denen du ihn weitergibst:
+warning-unknown-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen.
+warning-misspelt-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen. Ist „{ $nearest }“ gemeint?
+draft-not-stored = Dein Entwurf ist nicht gesichert: Der Speicher des Browsers ist voll oder abgeschaltet.
+draft-download = Entwurf herunterladen

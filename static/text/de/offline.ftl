@@ -6,3 +6,4 @@ offline-take = Für den Gebrauch ohne Netz behalten (1 MB)
 offline-update = Eine neue Version ist da. Dein Lauf bleibt.
 offline-update-now = Aktualisieren
 offline-update-later = Später
+offline-failed = Paxoscope konnte nicht für die Nutzung ohne Netz gespeichert werden. Prüfe Verbindung und freien Speicher.

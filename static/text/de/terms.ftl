@@ -100,7 +100,6 @@ card-wants = will { $value }
 card-wants-nothing = will nichts
 card-number = n =
 card-promised = versprochen
-    .marshall = proposed
     .javed = max n
     .helwer = ID seen
 card-accepted = akzept.

@@ -3,7 +3,7 @@
 
 property-consistency = 1 Consistency: only one value can be chosen
 property-immutability = 2 Immutability: a chosen value is never replaced
-property-durability = 3 Durability: with a majority up, progress is possible
+property-durability = 3 Durability (liveness): with a majority up, progress is possible
 standstill-short-down = { $have } of { $of } up, { $need } needed
 standstill-short-cut = { $have } of { $of } in reach, { $need } needed
 standstill-nobody = No node that proposes is up: only what is in flight can still be chosen until one restarts

@@ -82,3 +82,7 @@ problem-file-large = The file has { $length } MB. Files have at most { $max } MB
 panic-title = Paxoscope has stopped. This is our mistake.
 panic-reload = Load the page anew
 panic-link = This link leads to where you were, for you or for whoever you pass it on to:
+warning-unknown-setting = The unknown setting “{ $key }” was ignored.
+warning-misspelt-setting = The unknown setting “{ $key }” was ignored. Did you mean “{ $nearest }”?
+draft-not-stored = Your draft is not saved: this browser’s storage is full or disabled.
+draft-download = Download the draft

@@ -6,3 +6,4 @@ offline-take = Keep for use without a network (1 MB)
 offline-update = A new version is ready. Your run stays.
 offline-update-now = Update
 offline-update-later = Later
+offline-failed = Paxoscope could not be saved for offline use. Check your connection and free storage.

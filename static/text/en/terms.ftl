@@ -100,7 +100,6 @@ card-wants = wants { $value }
 card-wants-nothing = wants nothing
 card-number = n =
 card-promised = promised
-    .marshall = proposed
     .javed = max n
     .helwer = ID seen
 card-accepted = accepted

@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use paxoscope_browser::Browser;
 
 use crate::share::drop_file;
-use crate::support::{Visit, visit};
+use crate::support::visit;
 
 /// A lesson as somebody has it on their disk.
 pub const TEA: &str = "---
@@ -207,6 +207,18 @@ async fn lesson_file_that_is_dropped_is_run() -> Result<()> {
         page.key("ArrowRight").await?;
         page.says("A prepares 1").await?;
         is_at_own(page, 1).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn draft_that_cannot_be_stored_gets_a_warning() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
+        page.keys(&["ArrowRight", "l"]).await?;
+        page.click("button", "Record as a lesson").await?;
+        page.wait_until("document.body.innerText.includes('Your draft is not saved')").await?;
+        page.by_role("button", "Download the draft").await.map(drop)
     })
     .await
 }

@@ -96,6 +96,8 @@ async fn challenge_is_met_by_hints_alone_and_that_is_kept() -> Result<()> {
         page.wait_until(&says("Two truths")).await?;
         page.evaluate("document.querySelectorAll('.challenges li')[2].querySelector('button').click()")
             .await?;
+        page.wait_until("location.hash.includes('?')").await?;
+        page.client.refresh().await?;
         page.wait_until("document.querySelector('.challenges li[aria-current]')").await?;
         page.settle().await?;
         let left = ["5 steps are left", "4 steps are left", "3 steps are left", "2 steps are left"];

@@ -14,10 +14,6 @@ async fn acceptors(page: &Visit) -> Result<usize> {
         .len())
 }
 
-async fn apply(page: &Visit) -> Result<()> {
-    page.click_in("Lesson", "button", "Start a new run").await
-}
-
 #[tokio::test]
 async fn another_cluster_starts_a_new_run_and_undo_brings_the_old_one_back() -> Result<()> {
     visit(SANDBOX, async |page| {
@@ -25,14 +21,12 @@ async fn another_cluster_starts_a_new_run_and_undo_brings_the_old_one_back() -> 
         let said = page.status().await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
-        assert_eq!(acceptors(page).await?, 3, "nothing runs on it yet");
-        assert_eq!(page.status().await?, said);
-        apply(page).await?;
+        assert_eq!(page.focus().await?, "More acceptors");
         page.says("Nothing has happened yet").await?;
         assert_eq!(acceptors(page).await?, 5);
         page.shows("Network", "quorum 3 of 5").await?;
         page.wait_until("location.hash.includes('acceptors=5')").await?;
-        page.key("Control+z").await?;
+        page.keys(&["Control+z", "Control+z"]).await?;
         page.says(&said).await?;
         assert_eq!(acceptors(page).await?, 3);
         page.shows("In flight", "In flight · 3").await?;
@@ -47,6 +41,7 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
         page.keys(&["1", "ArrowRight"]).await?;
         let said = page.status().await?;
         page.fill("Promise quorum", "9").await?;
+        page.key("Tab").await?;
         page.shows("Lesson", "A quorum of 9 does not fit the number of acceptors.").await?;
         let button = page.by_role("button", "Start a new run").await?;
         ensure!(!button.is_enabled().await?, "a bad cluster can't be started");
@@ -54,9 +49,11 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
         assert_eq!(page.status().await?, said);
         assert_eq!(acceptors(page).await?, 3);
         page.fill("Promise quorum", "").await?;
+        page.key("Tab").await?;
         page.hides("Lesson", "does not fit").await?;
         let wants = page.wait_for(".proposer-row input").await?;
         page.fill_element(&wants, &"x".repeat(25)).await?;
+        page.key("Tab").await?;
         page.shows("Lesson", "A value has 1 to 24 characters that can be seen.").await?;
         assert_eq!(page.status().await?, said);
         Ok(())
@@ -70,9 +67,10 @@ async fn quorums_that_do_not_meet_are_applied_with_a_warning() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.fill("Promise quorum", "2").await?;
+        page.key("Tab").await?;
         page.fill("Accept quorum", "2").await?;
+        page.key("Tab").await?;
         page.shows("Lesson", WARNING).await?;
-        apply(page).await?;
         page.shows("Network", "2 of 4").await?;
         page.shows("Lesson", WARNING).await?;
         let warning = page.wait_for(".warning").await?;
@@ -126,13 +124,33 @@ async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
         page.wait_until(&format!("{cells} === '✗✗✗✓✗✗✓✓✗✓✓✓✓✓✓✓'")).await?;
         page.click("button", "2 promises and 2 acceptances: not safe, two such sets may miss each other")
             .await?;
-        apply(page).await?;
         page.shows("Network", "quorums 2 and 2 of 4 need not meet!").await?;
-        open_chart(page).await?;
         page.click("button", "3 promises and 2 acceptances: safe, every two such sets meet").await?;
-        apply(page).await?;
         page.shows("Network", "quorums 3 and 2 of 4").await?;
         page.hides("Network", "need not meet").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn unticked_rule_applies_at_once_and_reaches_the_verdict() -> Result<()> {
+    const RULE: &str = "Adopt the value of the highest-numbered proposal";
+    let verdict = |words: &str| format!("document.querySelector('.verdict').textContent.includes('{words}')");
+    visit(SANDBOX, async |page| {
+        page.evaluate("document.querySelectorAll('.cluster details').forEach(it => { it.open = true; })")
+            .await?;
+        page.click("checkbox", RULE).await?;
+        page.shows("Network", &format!("Switched off: {RULE}")).await?;
+        page.key("Control+z").await?;
+        page.hides("Network", "Switched off").await?;
+        ensure!(page.by_role("checkbox", RULE).await?.is_selected().await?, "undo ticks it again");
+        page.click("checkbox", RULE).await?;
+        page.key("k").await?;
+        page.click("button", "Check from the start").await?;
+        page.wait_until(&verdict("P2c")).await?;
+        page.wait_until(&verdict(RULE)).await?;
+        page.click("button", "Continue until two values are chosen").await?;
+        page.wait_until(&verdict("Agreement")).await
     })
     .await
 }

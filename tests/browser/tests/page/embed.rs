@@ -6,16 +6,33 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use paxoscope_browser::{Browser, PageServer, Session};
 
+use crate::author::TEA;
+use crate::share::drop_file;
+use crate::support::visit;
+
 /// The page in a frame of a deck of slides, as `examples/reveal` shows it.
 #[tokio::test]
 async fn fragments_of_slides_drive_the_page_in_a_frame() -> Result<()> {
+    drive_deck("/deck/deck.html").await
+}
+
+#[tokio::test]
+async fn lazy_frame_follows_the_fragment_indices() -> Result<()> {
+    drive_deck("/cases/reveal-lazy.html").await
+}
+
+async fn drive_deck(path: &str) -> Result<()> {
     let folder =
         |name: &str| std::env::var_os(name).map(PathBuf::from).context("run with `cargo xtask test`");
     let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/reveal");
-    let others = [("/deck", examples), ("/reveal", folder("PAXOSCOPE_REVEAL")?)];
+    let others = [
+        ("/cases", examples.join("../../tests/cases")),
+        ("/deck", examples),
+        ("/reveal", folder("PAXOSCOPE_REVEAL")?),
+    ];
     let server = PageServer::serve_with(&folder("PAXOSCOPE_DIST")?, &others).await?;
     let session = Session::start().await?;
-    session.client.goto(&server.url("/deck/deck.html")).await?;
+    session.client.goto(&server.url(path)).await?;
     session.wait_for(".reveal.ready").await?;
     let frame = "document.querySelector('iframe').contentDocument";
     let is_at = async |step: &str| {
@@ -40,6 +57,10 @@ async fn fragments_of_slides_drive_the_page_in_a_frame() -> Result<()> {
         }
         is_at(step).await?;
     }
+    // Leaving the slide unloads a lazy frame.
+    session.press("ArrowRight").await?;
+    session.press("ArrowLeft").await?;
+    is_at("18").await.context("after returning to the slide")?;
     session
         .evaluate("void addEventListener('focus', () => { window.hasKeys = true; }, { once: true })")
         .await?;
@@ -138,4 +159,50 @@ async fn driven(frame: &str) -> Result<Session> {
         "who told"
     );
     Ok(session)
+}
+
+#[tokio::test]
+async fn only_a_parameters_name_selects_a_mode() -> Result<()> {
+    visit("#/", async |page| {
+        for (query, is_presenting) in [
+            ("utm_source=embedded_link", false),
+            ("utm_campaign=presentation", false),
+            ("a=b&present", true),
+            ("embed=1", true),
+        ] {
+            page.open(&page.server.url(&format!("/?{query}#/lesson/duel/1"))).await?;
+            page.wait_for(".card").await?;
+            assert_eq!(page.holds("document.querySelector('.hall')").await?, is_presenting, "{query}");
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn opener_of_another_origin_hears_nothing_of_a_dropped_lesson() -> Result<()> {
+    let (ours, theirs) = (PageServer::start().await?, PageServer::start().await?);
+    let session = Session::start().await?;
+    session.open(&theirs.url("/")).await?;
+    let opener = session.client.window().await?;
+    let listen = "const [url] = arguments;
+        window.told = '';
+        addEventListener('message', event => { told += JSON.stringify(event.data); });
+        addEventListener('keydown', () => {
+            const page = open(url);
+            setInterval(() => page.postMessage({ to: 'paxoscope', do: 'state' }, '*'), 100);
+        }, { once: true });";
+    session.client.execute(listen, vec![ours.url("/#/lesson/duel/1").into()]).await?;
+    session.press("0").await?;
+    session.wait_until("told.includes('duel/1')").await?;
+    let page =
+        session.client.windows().await?.into_iter().find(|it| *it != opener).context("no second window")?;
+    session.client.switch_to_window(page).await?;
+    drop_file(&session, "tea.md", TEA).await?;
+    session.wait_until("location.hash.startsWith('#/own/')").await?;
+    session.goto_route("#/lesson/duel/2").await?;
+    session.client.switch_to_window(opener).await?;
+    session.wait_until("told.includes('duel/2')").await?;
+    assert_eq!(session.evaluate("told.includes('#/own') || told.includes('Tea')").await?, false);
+    Ok(())
 }

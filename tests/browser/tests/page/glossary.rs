@@ -41,14 +41,15 @@ async fn pointer_and_focus_show_what_a_term_means_and_it_leads_to_the_glossary_a
     visit("#/lesson/two-proposers/9", async |page| {
         let chosen = term(page, "Safety", "chosen").await?;
         page.hover(&chosen).await?;
-        page.wait_until(&format!("{NOTE}.includes('A quorum has accepted the same proposal')")).await?;
+        page.wait_until(&format!("{NOTE}.includes('A quorum has accepted the same value')")).await?;
         page.key("Escape").await?;
         page.wait_until(&format!("{NOTE} === ''")).await?;
         let accepted = "document.querySelector('[aria-label=Safety] .term[data-term=accepted]')";
         page.evaluate(&format!("void {accepted}.focus()")).await?;
-        page.wait_until(&format!("{NOTE}.includes('One vote decides nothing')")).await?;
+        page.wait_until(&format!("{NOTE}.includes('A value is chosen once a quorum')")).await?;
         ensure!(
-            page.holds(&format!("{accepted}.getAttribute('aria-description').includes('One vote')")).await?,
+            page.holds(&format!("{accepted}.getAttribute('aria-description').includes('A value is chosen')"))
+                .await?,
             "it is heard"
         );
         page.key("Enter").await?;

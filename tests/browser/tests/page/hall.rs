@@ -65,7 +65,7 @@ async fn remote_alone_begins_and_shows_an_answer_before_it_goes_on() -> Result<(
             page.key(key).await?;
             ensure!(place(page).await? == at, "{key}: {}", place(page).await?);
             let told =
-                "document.querySelector('.hall-question .explanation')?.textContent.startsWith('It is 3.')";
+                "document.querySelector('.hall-question .explanation')?.textContent.startsWith('The answer is “no: one acceptor is not a majority”.')";
             ensure!(page.holds(told).await? == is_told, "{key}, {at}");
         }
         page.key("Escape").await?;
@@ -246,11 +246,16 @@ async fn hall_answers_by_hands_and_by_key() -> Result<()> {
         page.click("button", "One hand more for answer 2").await?;
         page.click("button", "One hand more for answer 2").await?;
         page.click("button", "One hand more for answer 1").await?;
+        page.wait_until("location.hash.endsWith('/17')").await?;
+        page.client.refresh().await?;
+        page.wait_for(".quiz").await?;
+        page.key("f").await?;
+        page.wait_for(".hands").await?;
         let hands =
             page.list("[...document.querySelectorAll('.hands output')].map(o => o.textContent)").await?;
         ensure!(hands == ["1", "2", "0"], "{hands:?}");
         page.key("2").await?;
-        page.wait_until("document.querySelector('.explanation')?.textContent.startsWith('Not so. It is 1. That one would have broken its word')").await
+        page.wait_until("document.querySelector('.explanation')?.textContent.startsWith('Not so. The answer is “none”. That one would have broken its word')").await
     })
     .await
 }

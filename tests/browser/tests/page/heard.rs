@@ -86,7 +86,11 @@ async fn an_answer_keeps_the_focus_and_says_whether_it_is_right() -> Result<()> 
         let names =
             page.list("[...document.querySelectorAll('.quiz .sign')].map(sign => sign.textContent)").await?;
         assert_eq!(names, ["wrong", "right"]);
-        ensure!(group.text().await?.contains("Not so. It is 2."), "{}", group.text().await?);
+        ensure!(
+            group.text().await?.contains("Not so. The answer is “ignores it: it promised (9,B)”."),
+            "{}",
+            group.text().await?
+        );
         // What can't be pressed any more leaves its keys to the page.
         page.key("Space").await?;
         page.wait_until("Number(location.hash.split('/').pop()) > 21").await

@@ -130,7 +130,7 @@ async fn wrong_answer_is_explained_and_the_lesson_goes_on() -> Result<()> {
         page.press_on(paxoscope_browser::Pointer::Mouse, &first).await?;
         page.shows(
             "Lesson",
-            "Not so. It is 2. foo would be chosen by top and mid, and a few steps later bar by mid and bot",
+            "Not so. The answer is “ignores it: it promised (9,B)”. foo would be chosen by top and mid, and a few steps later bar by mid and bot",
         )
         .await?;
         page.shows("Lesson", "What A was promised has been overtaken.").await?;

@@ -148,7 +148,7 @@ async fn markup_in_a_typed_value_is_shown_as_text() -> Result<()> {
         page.says(&format!("A is asked to propose {value}")).await?;
         let wants = page.wait_for(".proposer-row input").await?;
         page.fill_element(&wants, value).await?;
-        page.click_in("Lesson", "button", "Start a new run").await?;
+        page.key("Tab").await?;
         page.wait_until(&format!("document.querySelector('.card').textContent.includes({})", json!(value)))
             .await?;
         nothing_is_harmed(page).await

@@ -211,7 +211,8 @@ async fn files_that_do_not_belong_together_are_not_kept() -> Result<()> {
     let session = Session::start().await?;
     open_twice(&session, &server.url("/")).await?;
     becomes(&session, "filling").await?;
-    becomes(&session, "offer").await?;
+    becomes(&session, "failed").await?;
+    session.wait_until("document.body.innerText.includes('could not be saved for offline use')").await?;
     reload(&session).await?;
     session.wait_until("document.querySelector('main')").await?;
     assert_eq!(session.evaluate("navigator.serviceWorker.controller").await?, json!(null));

@@ -5,7 +5,7 @@ use paxoscope::app::{self, Action, AppState, Progress, first_sandbox};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::{
-    FILE_MAX, Run, default_cluster, write_events, write_file, write_itf, write_link, write_shiviz,
+    FILE_MAX, Run, default_cluster, write_events, write_file, write_itf, write_link, write_shiviz_file,
 };
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::{Terms, say};
@@ -267,7 +267,7 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
         let line = Run::of_line(&session.history, session.terms, Some(session.player));
         for (button, end, write) in [
             ("ITF (Apalache, Quint)", "itf.json", write_itf as fn(&Run) -> String),
-            ("ShiViz", "log", write_shiviz),
+            ("ShiViz", "log", write_shiviz_file),
             ("JSON events", "events.json", write_events),
         ] {
             page.click("button", button).await?;

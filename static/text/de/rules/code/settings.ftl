@@ -48,3 +48,4 @@ quorums-corner = Promises ↓ Accepts →
 quorums-safe = { $promise } Promises und { $accept } Accepts: sicher, je zwei solche Mengen treffen sich
 quorums-unsafe = { $promise } Promises und { $accept } Accepts: nicht sicher, zwei solche Mengen können sich verfehlen
 quorums-why = Jede Menge von Promises muss jede Menge treffen, die wählt; zwei Mengen von Promises müssen sich nicht treffen. (Howard, Malkhi und Spiegelman, Flexible Paxos, 2016)
+cluster-not-applied = Deine Änderungen gelten, sobald das korrigiert ist.

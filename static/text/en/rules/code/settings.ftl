@@ -48,3 +48,4 @@ quorums-corner = promises ↓ acceptances →
 quorums-safe = { $promise } promises and { $accept } acceptances: safe, every two such sets meet
 quorums-unsafe = { $promise } promises and { $accept } acceptances: not safe, two such sets may miss each other
 quorums-why = Every set of promises must meet every set that chooses; two sets of promises need not meet. (Howard, Malkhi and Spiegelman, Flexible Paxos, 2016)
+cluster-not-applied = Your changes take effect once this is corrected.

@@ -1,11 +1,9 @@
 //! The command line as other programs use it: what it prints last, and how it exits.
 
 use std::fs;
-use std::process::{Command, Output};
+use std::process::Output;
 
-fn paxoscope(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_paxoscope")).args(arguments).output().expect("it starts")
-}
+use crate::paxoscope;
 
 fn last_line(output: &Output) -> String {
     String::from_utf8_lossy(&output.stdout).lines().last().unwrap_or_default().to_owned()

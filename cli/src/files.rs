@@ -1,0 +1,58 @@
+//! Reading and writing the user's files without losing any.
+
+use anstream::eprintln;
+use anyhow::{Context, Result, ensure};
+use paxoscope::share::FILE_MAX;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Read, Write};
+use std::path::{Path, PathBuf};
+
+/// Reads a text file of at most [`FILE_MAX`] bytes.
+pub fn read(file: &Path) -> Result<String> {
+    let mut bytes = Vec::new();
+    let read = File::open(file).and_then(|file| file.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes));
+    read.with_context(|| format!("cannot read {}", file.display()))?;
+    ensure!(
+        bytes.len() <= FILE_MAX,
+        "{} is larger than the limit of {} MB",
+        file.display(),
+        FILE_MAX / 1_000_000
+    );
+    String::from_utf8(bytes).with_context(|| format!("{} is not UTF-8 text", file.display()))
+}
+
+/// Writes a file atomically; `-` is standard output.
+pub fn write(file: &Path, text: &str) -> Result<()> {
+    let result = if file == "-" {
+        io::stdout().write_all(text.as_bytes())
+    } else {
+        paxoscope_site::write_atomically(file, text.as_bytes())
+    };
+    match result {
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
+        result => result.with_context(|| format!("cannot write {}", file.display())),
+    }
+}
+
+/// Like [`write()`], but first copies a file with other contents to an unused `.bak` name.
+pub fn write_with_backup(file: &Path, text: &str) -> Result<()> {
+    if file.exists() && fs::read(file)? != text.as_bytes() {
+        let extensions =
+            ["bak".to_owned()].into_iter().chain((2..u32::MAX).map(|number| format!("{number}.bak")));
+        let backup = extensions
+            .map(|end| file.with_added_extension(end))
+            .find(|path| !path.exists())
+            .context("too many backups")?;
+        fs::copy(file, &backup).with_context(|| format!("cannot back up {}", file.display()))?;
+        eprintln!("Kept the previous {} as {}", file.display(), backup.display());
+    }
+    write(file, text)
+}
+
+/// Whether writing to one path would replace the file at the other.
+pub fn is_same(a: &Path, b: &Path) -> bool {
+    let resolve = |path: &Path| -> Option<PathBuf> {
+        fs::canonicalize(path).or_else(|_| std::path::absolute(path)).ok()
+    };
+    a != "-" && (a.is_file() || !a.exists()) && resolve(a) == resolve(b)
+}

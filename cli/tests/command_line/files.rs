@@ -1,0 +1,104 @@
+//! The command loses no data, and refuses bad input in plain words.
+
+use crate::paxoscope;
+use anyhow::Result;
+use paxoscope::share::parse_file;
+use std::fs;
+use std::process::Command;
+
+const BRANCHES: &str = include_str!("../../../tests/cases/run-branches.json");
+const MISSPELT: &str = include_str!("../../../tests/cases/run-key-spelling.json");
+
+/// Exports a file over itself. Returns its new contents and the error output.
+fn export_in_place(contents: &str, format: &str) -> Result<(String, String)> {
+    let folder = tempfile::tempdir()?;
+    let file = folder.path().join("run.json").display().to_string();
+    fs::write(&file, contents)?;
+    let output = paxoscope(&["export", &file, format, &file.replace("run.json", "./run.json")]);
+    assert_eq!(fs::read_dir(&folder)?.count(), 1, "no temporary file is left");
+    Ok((fs::read_to_string(file)?, String::from_utf8(output.stderr)?))
+}
+
+#[test]
+fn json_export_keeps_the_whole_tree() -> Result<()> {
+    let (after, errors) = export_in_place(BRANCHES, "--json")?;
+    assert_eq!(errors, "");
+    assert_eq!(parse_file(&after).expect("a run"), parse_file(BRANCHES).expect("a run"));
+    Ok(())
+}
+
+#[test]
+fn lossy_format_never_replaces_the_input() -> Result<()> {
+    for format in ["--svg", "--itf", "--link", "--events", "--shiviz"] {
+        let (after, errors) = export_in_place(BRANCHES, format)?;
+        assert!(after == BRANCHES && errors.contains("would lose data"), "{format}: {errors}");
+    }
+    Ok(())
+}
+
+#[test]
+fn misspelt_settings_are_named_and_kept() -> Result<()> {
+    let (after, errors) = export_in_place(MISSPELT, "--json")?;
+    assert!(errors.contains("mean “keep-promise”") && errors.contains("mean “accept_quorum”"), "{errors}");
+    assert_eq!(after, MISSPELT);
+    Ok(())
+}
+
+#[test]
+fn tlc_export_has_the_bug_and_backs_up_each_edit() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let spec = folder.path().join(paxoscope::check::spec::TlcFile::Specification.name());
+    for edit in ["first", "second"] {
+        fs::write(&spec, edit)?;
+        paxoscope(&["explore", "spec", "--broken", "free-choice", "--tlc", &folder.path().to_string_lossy()]);
+    }
+    assert!(fs::read_to_string(&spec)?.contains("bug: free-choice"));
+    assert_eq!(fs::read_to_string(spec.with_added_extension("bak"))?, "first");
+    assert_eq!(fs::read_to_string(spec.with_added_extension("2.bak"))?, "second");
+    Ok(())
+}
+
+#[test]
+fn shiviz_file_starts_with_its_parser_and_delimiter() -> Result<()> {
+    let export = |format| String::from_utf8(paxoscope(&["export", "lesson:duel", format, "-"]).stdout);
+    let header = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
+    assert_eq!(export("--shiviz-file")?, header.to_owned() + &export("--shiviz")?);
+    Ok(())
+}
+
+#[test]
+fn tikz_sets_greek_and_accented_letters() -> Result<()> {
+    let tikz = String::from_utf8(
+        paxoscope(&["export", "../tests/cases/run-tikz-letters.json", "--tikz", "-"]).stdout,
+    )?;
+    assert!(tikz.contains(r"\Delta") && !tikz.contains("[U+"), "{tikz}");
+    Ok(())
+}
+
+#[test]
+fn closed_pipe_is_not_an_error() -> Result<()> {
+    for line in ["lessons", "export lesson:duel --svg -", "explore spec --ballots 1", "--help"] {
+        let (_, writer) = std::io::pipe()?;
+        let output =
+            Command::new(env!("CARGO_BIN_EXE_paxoscope")).args(line.split(' ')).stdout(writer).output()?;
+        assert!(output.status.success() && output.stderr.is_empty(), "{line}: {output:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn limits_are_stated_in_words() {
+    for (line, cause) in [
+        ("explore spec --acceptors 31 --values 1 --ballots 1 --states 1000", "24"),
+        ("export sandbox:acceptors=11 --svg -", "acceptors"),
+        ("explore synod --set acceptors=11", "acceptors"),
+        ("explore synod --goal linearizable", "does not apply"),
+    ] {
+        let output = paxoscope(&line.split(' ').collect::<Vec<_>>());
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.code() == Some(1) && error.contains(cause) && !error.contains("))"),
+            "{line}: {error}"
+        );
+    }
+}

@@ -1,0 +1,10 @@
+//! Runs the `paxoscope` command as a user would.
+
+mod exit_codes;
+mod files;
+
+use std::process::{Command, Output};
+
+fn paxoscope(arguments: &[&str]) -> Output {
+    Command::new(env!("CARGO_BIN_EXE_paxoscope")).args(arguments).output().expect("it starts")
+}

@@ -1,0 +1,29 @@
+//! What a tab keeps across a reload.
+
+use super::hall::opened;
+use paxoscope::app::{Action, AppState, CHALLENGES, CheckAction, Report};
+
+fn reloaded(state: &AppState) -> AppState {
+    let mut after = opened(&state.address());
+    after.restore_tab(&state.tab_state());
+    after
+}
+
+#[test]
+fn counted_hands_survive_a_reload() {
+    let mut state = opened("#/lesson/duel/17");
+    state.reduce(Action::Hands { item: state.question_of_hall(), choice: 1, by: 7 });
+    let question = Report::of(&reloaded(&state)).and_then(|report| report.question).expect("a question");
+    assert_eq!(question.answers.iter().map(|answer| answer.1).collect::<Vec<_>>(), [0, 7, 0]);
+}
+
+#[test]
+fn every_challenge_survives_a_reload() {
+    for challenge in CHALLENGES {
+        let mut state = opened("#/sandbox");
+        state.reduce(Action::Check(CheckAction::TakeUp(challenge.key)));
+        let after = reloaded(&state);
+        assert!(after.challenges().iter().any(|view| view.is_taken_up), "{}", challenge.key);
+        assert_eq!(after.challenges(), state.challenges());
+    }
+}

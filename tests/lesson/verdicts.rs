@@ -1,0 +1,87 @@
+//! Lesson scripts get true verdicts, and errors that name the cause.
+
+use paxoscope::lesson::{parse, run};
+
+const ALL_RESTART: &str = include_str!("../cases/3pc-all-restart.md");
+const LADDER: &str = include_str!("../cases/ladder-chosen.md");
+const AS_PRINTED: &str = include_str!("../cases/message-as-printed.md");
+
+fn play(source: &str) -> Result<(), String> {
+    parse("case", source).and_then(|lesson| run(&lesson)).map(drop).map_err(|error| error.to_string())
+}
+
+#[track_caller]
+fn assert_fails(source: &str, cause: &str) {
+    let error = play(source).expect_err(cause);
+    assert!(error.contains(cause), "{error}");
+}
+
+/// Replaces the script from the first `line` onwards.
+fn ending(source: &str, line: &str, instead: &str) -> String {
+    format!("{}{instead}\n```\n", source.split_once(line).expect(line).0)
+}
+
+#[test]
+fn chosen_covers_the_slots_of_a_log() {
+    assert_eq!(play(LADDER), Ok(()));
+    assert_fails(&LADDER.replace("chosen = m1", "chosen = none"), "m1");
+}
+
+#[test]
+fn inapplicable_expectations_fail() {
+    for (source, expectation) in [
+        (LADDER, "expect linearizable holds"),
+        (LADDER, "expect agreement holds"),
+        (AS_PRINTED, "expect same-decision holds"),
+        (ALL_RESTART, "expect chosen = none"),
+        (ALL_RESTART, "expect promises-kept holds"),
+    ] {
+        assert_fails(&ending(source, "expect", expectation), "does not apply");
+    }
+}
+
+#[test]
+fn termination_survives_a_crash_during_a_broadcast() {
+    let source = include_str!("../cases/3pc-crash-mid-broadcast.md");
+    assert_eq!(play(source), Ok(()));
+    assert_eq!(
+        play(&source.replace("termination: yes", "").replace("decision holds", "decision broken")),
+        Ok(())
+    );
+}
+
+#[test]
+fn total_failure_blocks_only_the_simplified_protocol() {
+    assert_eq!(play(&ending(ALL_RESTART, "expect", "expect non-blocking broken")), Ok(()));
+    let source = ALL_RESTART.replace("protocol:", "termination: yes\nprotocol:");
+    let decided = "expect C: state = COMMIT\nexpect P1: state = COMMIT\nexpect P2: state = COMMIT";
+    assert_eq!(play(&ending(&source, "fire every", decided)), Ok(()));
+}
+
+#[test]
+fn commander_outlives_a_lower_p2b() {
+    assert_eq!(play(include_str!("../cases/pmmc-lower-p2b.md")), Ok(()));
+}
+
+#[test]
+fn printed_messages_and_names_can_be_typed() {
+    assert_eq!(play(AS_PRINTED), Ok(()));
+    assert_eq!(play(&AS_PRINTED.replace("P -> A3", "P → A₃").replace("expect A1", "expect A₁")), Ok(()));
+}
+
+#[test]
+fn refused_step_names_the_failed_condition() {
+    for (script, cause) in [
+        ("P sends accept", "0 of the 2 promises"),
+        ("Q sends accept", "must prepare first"),
+        ("P prepares 9", "higher than its last one, 10"),
+        ("A1 prepares 11", "does not have the role"),
+    ] {
+        assert_fails(&ending(AS_PRINTED, "deliver", script), cause);
+    }
+}
+
+#[test]
+fn exploding_script_is_refused() {
+    assert_fails(include_str!("../cases/limit-duplicate-every.md"), "too large");
+}
