@@ -167,7 +167,7 @@ async fn catalogue_has_the_decks_their_chapters_and_the_starts() -> Result<()> {
         page.shows("What if …", "Nine acceptors, split 3–3–3").await?;
         let fails =
             page.list("[...document.querySelectorAll('.fails')].map(mark => mark.textContent)").await?;
-        ensure!(fails.contains(&"fails: 3 Durability".to_owned()), "{fails:?}");
+        ensure!(fails.contains(&"fails: 3 Durability (liveness)".to_owned()), "{fails:?}");
         Ok(())
     })
     .await

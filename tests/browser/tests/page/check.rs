@@ -94,9 +94,11 @@ async fn challenge_is_met_by_hints_alone_and_that_is_kept() -> Result<()> {
     visit("#/", async |page| {
         page.key("k").await?;
         page.wait_until(&says("Two truths")).await?;
+        page.wait_until("location.hash.includes('?')").await?;
+        let before = page.evaluate("location.hash").await?;
         page.evaluate("document.querySelectorAll('.challenges li')[2].querySelector('button').click()")
             .await?;
-        page.wait_until("location.hash.includes('?')").await?;
+        page.wait_until(&format!("location.hash !== {before}")).await?;
         page.client.refresh().await?;
         page.wait_until("document.querySelector('.challenges li[aria-current]')").await?;
         page.settle().await?;

@@ -135,16 +135,17 @@ async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
 #[tokio::test]
 async fn unticked_rule_applies_at_once_and_reaches_the_verdict() -> Result<()> {
     const RULE: &str = "Adopt the value of the highest-numbered proposal";
+    let switch = format!("{RULE} a proposer takes over what its quorum reports");
     let verdict = |words: &str| format!("document.querySelector('.verdict').textContent.includes('{words}')");
     visit(SANDBOX, async |page| {
         page.evaluate("document.querySelectorAll('.cluster details').forEach(it => { it.open = true; })")
             .await?;
-        page.click("checkbox", RULE).await?;
+        page.click("switch", &switch).await?;
         page.shows("Network", &format!("Switched off: {RULE}")).await?;
         page.key("Control+z").await?;
         page.hides("Network", "Switched off").await?;
-        ensure!(page.by_role("checkbox", RULE).await?.is_selected().await?, "undo ticks it again");
-        page.click("checkbox", RULE).await?;
+        ensure!(page.by_role("switch", &switch).await?.is_selected().await?, "undo ticks it again");
+        page.click("switch", &switch).await?;
         page.key("k").await?;
         page.click("button", "Check from the start").await?;
         page.wait_until(&verdict("P2c")).await?;

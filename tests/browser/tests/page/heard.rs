@@ -52,7 +52,10 @@ async fn a_step_is_one_announcement_here_before_a_hall_and_in_a_frame() -> Resul
             page.key("q").await?;
             let told = hear(page, "1").await?;
             ensure!(told.len() == 1 && told[0].starts_with("mid receives prepare (8,A)"), "{way}: {told:?}");
-            ensure!(told[0].contains("Right.") || told[0].contains("Not so. It is "), "{way}: {told:?}");
+            ensure!(
+                told[0].contains("Right.") || told[0].contains("Not so. The answer is "),
+                "{way}: {told:?}"
+            );
         }
         Ok(())
     })
