@@ -92,6 +92,9 @@ pub struct Export {
     /// Draw the network
     #[arg(long, group = "view")]
     pub stage: bool,
+    /// Draw the log grid or the ballot table
+    #[arg(long, group = "view", conflicts_with = "mermaid")]
+    pub grid: bool,
     /// Draw the space–time diagram (default)
     #[arg(long, group = "view")]
     pub diagram: bool,

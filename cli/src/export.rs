@@ -6,7 +6,7 @@ use std::rc::Rc;
 use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::lesson::{self, Entry, library, start_library};
-use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
+use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_grid};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::{
@@ -47,7 +47,13 @@ pub fn run(options: &Export) -> Result<()> {
     let lanes = lanes_of(options, run.history.world().setup())?;
     let subject = Subject { history: &run.history, terms: run.terms, lanes: &lanes, title: &run.title };
     let tikz = if options.is_document { Form::TikzDocument } else { Form::Tikz };
-    let picture = |form| Ok(export(subject, wanted_of(options, &run, form)));
+    let picture = |form| match wanted_of(options, &run, form) {
+        Wanted { motif: Motif::Stage(at), theme, .. } if options.grid => {
+            export_grid(subject, at, form, theme)
+                .context("--grid needs a protocol with a log or with ballots")
+        }
+        wanted => Ok(export(subject, wanted)),
+    };
     let line = Run::of_line(&run.history, run.terms, None);
     let formats: [(_, &dyn Fn() -> Result<String>); 9] = [
         (&options.svg, &|| picture(Form::Svg)),
@@ -118,7 +124,7 @@ fn title_of(setup: &Setup) -> String {
 fn wanted_of(options: &Export, run: &LoadedRun, form: Form) -> Wanted {
     let whole = Stretch::all(&run.history);
     let stretch = Stretch { from: options.from.unwrap_or(whole.from), to: options.to.unwrap_or(whole.to) };
-    let motif = if options.stage {
+    let motif = if options.stage || options.grid {
         Motif::Stage(options.at.unwrap_or_else(|| run.history.position()))
     } else {
         Motif::Diagram(stretch)

@@ -1,6 +1,9 @@
 //! The one command table: toolbar, keys, help sheet and a lecturer's remote all read it, so they can't disagree.
 
-use super::{Action, AppState, CheckAction, Goal, HallAction, Page, Pointer, Sheet, TimeChange};
+use super::{
+    Action, AppState, CheckAction, Fate, Goal, HallAction, Intent, LayoutChange, Page, Pointer, Sheet,
+    TimeChange,
+};
 use crate::scene::{Target, Verb};
 use crate::share::Route;
 use crate::text::say;
@@ -17,7 +20,7 @@ pub struct Command {
     /// Whether it makes sense now.
     enabled: fn(&AppState) -> bool,
     /// What it does, to what is focused.
-    action: fn(Option<Target>, &KeyPress) -> Action,
+    action: fn(Option<Target>, &KeyPress) -> Intent,
 }
 
 /// A key that was pressed.
@@ -50,7 +53,7 @@ const fn command(
     keys: &'static [&'static str],
     shown: &'static str,
     enabled: fn(&AppState) -> bool,
-    action: fn(Option<Target>, &KeyPress) -> Action,
+    action: fn(Option<Target>, &KeyPress) -> Intent,
 ) -> Command {
     Command { id, keys, shown, enabled, action }
 }
@@ -59,44 +62,53 @@ const DIGITS: &[&str] = &["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// All commands, in the order of the help sheet.
 static COMMANDS: &[Command] = &[
-    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", runs, |_, _| Action::Step),
-    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", runs, |_, _| Action::Back),
-    command("first", &["Home"], "Home", runs, |_, _| Action::First),
-    command("last", &["End"], "End", runs, |_, _| Action::Last),
-    command("play", &[" "], "Space", runs, |_, _| Action::Play),
-    command("decide", &["Shift+ArrowRight"], "Shift →", runs, |_, _| Action::RunTo(Goal::Decision)),
-    command("previous-part", &["["], "[", is_lesson, |_, _| Action::PreviousPart),
-    command("next-part", &["]"], "]", is_lesson, |_, _| Action::NextPart),
-    command("faster", &["+", "="], "+", runs, |_, _| Action::Faster),
-    command("slower", &["-"], "−", runs, |_, _| Action::Slower),
-    command("choose", DIGITS, "1 – 9", runs, |_, press| Action::Choose(press.key.parse().unwrap_or(0))),
-    command("deliver", &["d"], "D", runs, |target, _| Action::Act(Verb::Deliver, target)),
-    command("drop", &["x"], "X", runs, |target, _| Action::Act(Verb::Drop, target)),
-    command("duplicate", &["u"], "U", runs, |target, _| Action::Act(Verb::Duplicate, target)),
-    command("hold", &["h"], "H", runs, |target, _| Action::Act(Verb::Hold, target)),
-    command("crash", &["c"], "C", runs, |target, _| Action::Act(Verb::Crash, target)),
-    command("fire", &["t"], "T", runs, |target, _| Action::Act(Verb::Fire, target)),
-    command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Action::Undo),
-    command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Action::Redo),
-    command("explore", &["e"], "E", is_lesson, |_, _| Action::Explore),
-    command("return", &["r"], "R", can_return, |_, _| Action::Return),
-    command("lessons", &["o"], "O", always, |_, _| Action::Go(Route::Home)),
-    command("search", &["/"], "/", is_home, |_, _| Action::AskToSearch),
-    command("time", &["g"], "G", runs, |_, _| Action::Time(TimeChange::Toggle)),
-    command("table", &["a"], "A", runs, |_, _| Action::Table),
-    command("check", &["k"], "K", always, |_, _| Action::Check(CheckAction::Open)),
-    command("share", &["l"], "L", runs, |_, _| Action::Toggle(Sheet::Share)),
-    command("guess", &["q"], "Q", runs, |_, _| Action::Guess),
-    command("present", &["f"], "F", runs, |_, _| Action::Hall(HallAction::Present)),
-    command("speaker", &["s"], "S", runs, |_, _| Action::Hall(HallAction::Speaker)),
-    command("view", &["v"], "V", is_in_hall, |_, _| Action::Hall(HallAction::NextView)),
-    command("blank", &["b", "."], "B  .", is_in_hall, |_, _| Action::Hall(HallAction::Blank)),
-    command("spotlight", &["w"], "W", is_in_hall, |_, _| Action::Hall(HallAction::Point(Pointer::Spotlight))),
-    command("pen", &["i"], "I", is_in_hall, |_, _| Action::Hall(HallAction::Point(Pointer::Pen))),
+    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", runs, |_, _| Action::Step.into()),
+    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", runs, |_, _| Action::Back.into()),
+    command("first", &["Home"], "Home", runs, |_, _| Action::First.into()),
+    command("last", &["End"], "End", runs, |_, _| Action::Last.into()),
+    command("play", &[" "], "Space", runs, |_, _| Action::Play.into()),
+    command("decide", &["Shift+ArrowRight"], "Shift →", runs, |_, _| Action::RunTo(Goal::Decision).into()),
+    command("previous-part", &["["], "[", is_lesson, |_, _| Action::PreviousPart.into()),
+    command("next-part", &["]"], "]", is_lesson, |_, _| Action::NextPart.into()),
+    command("faster", &["+", "="], "+", runs, |_, _| Action::Faster.into()),
+    command("slower", &["-"], "−", runs, |_, _| Action::Slower.into()),
+    command("choose", DIGITS, "1 – 9", runs, |_, press| {
+        Action::Choose(press.key.parse().unwrap_or(0)).into()
+    }),
+    command("deliver-round", &["Shift+d"], "Shift D", runs, |target, _| Intent::Round(Fate::Deliver, target)),
+    command("drop-round", &["Shift+x"], "Shift X", runs, |target, _| Intent::Round(Fate::Drop, target)),
+    command("step-size", &["m"], "M", runs, |_, _| LayoutChange::ToggleStepSize.into()),
+    command("deliver", &["d"], "D", runs, |target, _| Action::Act(Verb::Deliver, target).into()),
+    command("drop", &["x"], "X", runs, |target, _| Action::Act(Verb::Drop, target).into()),
+    command("duplicate", &["u"], "U", runs, |target, _| Action::Act(Verb::Duplicate, target).into()),
+    command("hold", &["h"], "H", runs, |target, _| Action::Act(Verb::Hold, target).into()),
+    command("crash", &["c"], "C", runs, |target, _| Action::Act(Verb::Crash, target).into()),
+    command("fire", &["t"], "T", runs, |target, _| Action::Act(Verb::Fire, target).into()),
+    command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Action::Undo.into()),
+    command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Action::Redo.into()),
+    command("explore", &["e"], "E", is_lesson, |_, _| Action::Explore.into()),
+    command("return", &["r"], "R", can_return, |_, _| Action::Return.into()),
+    command("lessons", &["o"], "O", always, |_, _| Action::Go(Route::Home).into()),
+    command("search", &["/"], "/", is_home, |_, _| Action::AskToSearch.into()),
+    command("time", &["g"], "G", runs, |_, _| Action::Time(TimeChange::Toggle).into()),
+    command("grid", &["j"], "J", runs, |_, _| LayoutChange::ToggleGrid.into()),
+    command("details", &["z"], "Z", runs, |_, _| LayoutChange::ToggleDetails.into()),
+    command("table", &["a"], "A", runs, |_, _| Action::Table.into()),
+    command("check", &["k"], "K", always, |_, _| Action::Check(CheckAction::Open).into()),
+    command("share", &["l"], "L", runs, |_, _| Action::Toggle(Sheet::Share).into()),
+    command("guess", &["q"], "Q", runs, |_, _| Action::Guess.into()),
+    command("present", &["f"], "F", runs, |_, _| Action::Hall(HallAction::Present).into()),
+    command("speaker", &["s"], "S", runs, |_, _| Action::Hall(HallAction::Speaker).into()),
+    command("view", &["v"], "V", is_in_hall, |_, _| Action::Hall(HallAction::NextView).into()),
+    command("blank", &["b", "."], "B  .", is_in_hall, |_, _| Action::Hall(HallAction::Blank).into()),
+    command("spotlight", &["w"], "W", is_in_hall, |_, _| {
+        Action::Hall(HallAction::Point(Pointer::Spotlight)).into()
+    }),
+    command("pen", &["i"], "I", is_in_hall, |_, _| Action::Hall(HallAction::Point(Pointer::Pen)).into()),
     // The button of a remote that begins a slide show sends F5, which would load the page anew before the hall's eyes.
-    command("stay", &["F5", "Shift+F5"], "F5", is_presented, |_, _| Action::Hall(HallAction::Stay)),
-    command("help", &["?"], "?", always, |_, _| Action::Toggle(Sheet::Help)),
-    command("close", &["Escape"], "Esc", always, |_, _| Action::Close),
+    command("stay", &["F5", "Shift+F5"], "F5", is_presented, |_, _| Action::Hall(HallAction::Stay).into()),
+    command("help", &["?"], "?", always, |_, _| Action::Toggle(Sheet::Help).into()),
+    command("close", &["Escape"], "Esc", always, |_, _| Action::Close.into()),
 ];
 
 fn always(_: &AppState) -> bool {
@@ -153,6 +165,14 @@ pub fn is_enabled(state: &AppState, id: &str) -> bool {
 
 /// What a key does now, to what is focused; nothing if it does nothing.
 pub fn command_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Action> {
+    match intent_for(state, press, focused)? {
+        Intent::Action(action) => Some(action),
+        _ => None,
+    }
+}
+
+/// Like [`command_for`], including the commands that are not actions.
+pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Intent> {
     if state.progress.lacks_letters && press.types_a_sign() {
         return None;
     }
@@ -173,7 +193,7 @@ fn matches_key(pattern: &str, press: &KeyPress) -> bool {
     let (shift, key) = rest.strip_prefix("Shift+").map_or((false, rest), |rest| (true, rest));
     // A single character says by itself whether Shift was needed for it: `?` is `?` on every keyboard.
     let is_character = key.chars().count() == 1;
-    let shift_fits = press.shift == shift || (is_character && !ctrl);
+    let shift_fits = press.shift == shift || (is_character && !ctrl && !shift);
     ctrl == press.ctrl && shift_fits && key.eq_ignore_ascii_case(&press.key)
 }
 

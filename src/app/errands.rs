@@ -2,6 +2,7 @@
 //! worker, and brings the answer, or the news that the worker is lost.
 
 use super::{AppState, Page, Parcel, Problem, Sandbox, Session};
+use crate::picture::{Form, Subject, export_grid};
 use crate::share::{Qr, ignored_settings, parse_packed};
 use crate::text::say;
 use crate::tools::{Errand, write_request};
@@ -142,6 +143,25 @@ impl Errands {
 }
 
 impl AppState {
+    /// A grid is small enough to draw without a worker.
+    pub(super) fn export_grid(&mut self, parcel: Parcel, title: &str) {
+        let (Some(session), Parcel::Picture(wanted) | Parcel::Png(wanted)) = (self.session(), parcel) else {
+            return;
+        };
+        let form = if matches!(parcel, Parcel::Png(_)) { Form::Drawn } else { wanted.form };
+        let subject =
+            Subject { history: &session.history, terms: session.terms, lanes: &session.lanes, title };
+        if let Some(text) = export_grid(subject, session.history.position(), form, wanted.theme) {
+            let id = self.errands.next_id();
+            self.errands.finished.push(Finished {
+                id,
+                parcel,
+                name: parcel.file_name(title),
+                text: text.into(),
+            });
+        }
+    }
+
     /// Does what has to do with the tools.
     pub(super) fn use_tools(&mut self, action: &ToolsAction) {
         match action {

@@ -1,6 +1,6 @@
 //! The one function that changes the application's state.
 
-use super::{Action, AppState, Page, Problem, Sandbox, Session, TimeTab};
+use super::{Action, AppState, Page, Problem, Sandbox, Session};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::scene::{Target, Verb, offers};
@@ -72,6 +72,11 @@ impl AppState {
             Action::Runs(change) => self.change_runs(&change),
             other => self.move_noted(other),
         }
+        self.after_change(is_step, is_of_search);
+    }
+
+    /// Updates everything that follows the run.
+    pub(super) fn after_change(&mut self, is_step: bool, is_of_search: bool) {
         self.translate_lesson();
         self.fit_checker();
         self.settle_guess(is_step);
@@ -103,12 +108,19 @@ impl AppState {
                 session.history.remember();
                 session.seek(place);
             }),
+            Action::Back => {
+                self.travel_line(&action);
+                while self.is_inside_round() {
+                    self.travel_line(&action);
+                }
+            }
             other => self.travel_line(&other),
         }
     }
 
     fn select(&mut self, target: Option<Target>, is_in_diagram: bool) {
         self.time.has_menu = is_in_diagram;
+        self.time.layout.is_menu_closed = false;
         self.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
     }
 
@@ -207,20 +219,6 @@ impl AppState {
         }
     }
 
-    /// Opens what a lesson wants to be seen beside the stage, and closes what only the lesson before wanted.
-    fn open_beside(&mut self, left: &Page) {
-        let wanted = |page: &Page| match page {
-            Page::Lesson(page) => page.course.lesson.beside.as_deref().and_then(TimeTab::named),
-            _ => None,
-        };
-        if let Some(tab) = wanted(&self.page) {
-            self.time.is_open = true;
-            self.time.tab = tab;
-        } else if wanted(left) == Some(self.time.tab) {
-            self.time.tab = TimeTab::Diagram;
-        }
-    }
-
     fn close(&mut self) {
         if self.sheet.is_some() {
             self.sheet = None;
@@ -230,9 +228,11 @@ impl AppState {
             self.problem = None;
         } else if self.guess.is_some() {
             self.guess = None;
-        } else if self.session().is_some_and(|session| session.selection.is_some()) || !self.close_in_hall() {
-            self.wanted.clear();
+        } else if self.session().is_some_and(|session| session.selection.is_some()) {
             self.with_session(|session| session.selection = None);
+        } else if !self.close_in_hall() {
+            self.wanted.clear();
+            self.close_panel();
         }
     }
 
@@ -251,6 +251,7 @@ impl AppState {
         // A question that is open when playing waits for the hall.
         let waits = matches!(&self.page, Page::Lesson(page) if is_tick && page.waits_for_answer());
         let has_stepped = !waits && self.page.step();
+        while has_stepped && self.is_inside_round() && self.page.step() {}
         // What decides a question is looked at before the lesson plays on.
         let has_decided = matches!(&self.page, Page::Lesson(page) if is_tick && page.has_just_decided());
         if !has_stepped || has_decided || is_tick && self.is_at_finding() {
@@ -279,6 +280,7 @@ impl AppState {
             Page::Lesson(page) => page.act(event),
             page => page.session_mut().map_or(Ok(()), |session| session.act(event)),
         };
+        self.time.layout.is_menu_closed = matches!(event, Event::Act(..) | Event::Fire(..));
         self.problem = result.err().map(Problem::NotEnabled);
     }
 

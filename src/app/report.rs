@@ -128,6 +128,9 @@ impl AppState {
 
     /// What the next step will do.
     pub fn next_words(&self) -> String {
+        if let Some(words) = self.next_round_words() {
+            return words;
+        }
         let nothing = || say("next-nothing", &[]);
         let Some(session) = self.session() else { return nothing() };
         let event_words = |event| scene::event_words(session.history.world(), session.terms, event);

@@ -1,6 +1,6 @@
 //! How the region Space–time is set: what it shows, how wide a step is, which steps are in sight.
 
-use super::AppState;
+use super::{AppState, Layout};
 use crate::protocol::{NodeId, Role};
 use crate::scene::{Metrics, Size, Stretch};
 use std::rc::Rc;
@@ -27,6 +27,7 @@ pub struct TimeView {
     pub is_large: bool,
     /// Whether the schedule is tried on the rung above, or on the one below.
     pub looks_up: bool,
+    pub(super) layout: Layout,
 }
 
 /// A page of the region Space–time.
@@ -83,6 +84,7 @@ impl Default for TimeView {
             has_menu: false,
             is_large: false,
             looks_up: true,
+            layout: Layout::default(),
         }
     }
 }
@@ -197,7 +199,7 @@ impl AppState {
     pub(super) fn change_time(&mut self, change: TimeChange) {
         match change {
             TimeChange::Toggle => self.time.is_open = !self.time.is_open,
-            TimeChange::Show(tab) => self.time.tab = tab,
+            TimeChange::Show(tab) => (self.time.tab, self.time.layout.wants_grid) = (tab, Some(false)),
             TimeChange::LookUp(looks_up) => self.time.looks_up = looks_up,
             TimeChange::Zoom { is_in } => self.time.zoom(is_in),
             TimeChange::Follow => self.time.follows = !self.time.follows,

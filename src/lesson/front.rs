@@ -2,12 +2,10 @@
 
 use super::source::Placed;
 use super::{Deck, LessonError, decks};
-use crate::protocol::Map;
 use crate::protocol::synod::{
     Adoption, Config, Layout, Learning, ProposerConfig, Rejections, Switch, Switches,
 };
-use crate::protocol::{ConfigError, Numbering, Setup, Value};
-use crate::protocol::{is_letter, is_letter_or_digit};
+use crate::protocol::{ConfigError, Map, Numbering, Setup, Value, is_letter, is_letter_or_digit};
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -41,8 +39,16 @@ const APART: [&str; 9] = [
 ];
 
 /// The pages of the region Space–time that a lesson can open, each with its key.
-const BESIDE: [(&str, Option<&str>); 4] =
-    [("diagram", None), ("log", Some("log")), ("rules", Some("rules")), ("specification", Some("spec"))];
+const BESIDE: [(&str, Option<&str>); 8] = [
+    ("auto", None),
+    ("costs", Some("costs")),
+    ("diagram", Some("diagram")),
+    ("ballots", Some("grid")),
+    ("grid", Some("grid")),
+    ("log", Some("log")),
+    ("rules", Some("rules")),
+    ("specification", Some("spec")),
+];
 
 /// Which value a proposer proposes.
 const ADOPTION: [(&str, Adoption); 4] = [

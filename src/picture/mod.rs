@@ -20,8 +20,8 @@ pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
 use crate::scene::{
-    Anchor, Drawing, Ink, Lanes, Part, Point, Shape, Size, Stretch, View, diagram, figure, safety, stage,
-    stage_sketch,
+    Anchor, Drawing, GridWindow, Ink, Lanes, Part, Point, Shape, Size, Stretch, View, diagram, figure, grid,
+    safety, stage, stage_sketch,
 };
 use crate::sim::History;
 use crate::text::{Arg, Terms, say};
@@ -103,13 +103,30 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         }
         (Motif::Diagram(stretch), _) => figure(&whole(stretch)),
     };
+    render(&drawing, wanted, &title(subject, wanted.motif))
+}
+
+/// The log grid or ballot table after `at` steps, with up to 12 slots or ballots. `None` if the protocol has neither, and
+/// for Mermaid.
+pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) -> Option<String> {
+    let mut history = subject.history.clone();
+    history.seek(at);
+    let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
+    let of_length =
+        |length| grid(&history, &view, GridWindow { length: Some(length), ..GridWindow::default() });
+    let whole = (4..12).filter_map(of_length).find(|grid| grid.earlier.or(grid.later).is_none());
+    let grid = whole.or_else(|| of_length(12)).filter(|_| form != Form::Mermaid)?;
+    let title = format!("{}: {}", grid.kind.title(), subject.title);
+    Some(render(&grid.sketch(), Wanted { motif: Motif::Stage(at), form, theme }, &title))
+}
+
+fn render(drawing: &Drawing, wanted: Wanted, title: &str) -> String {
+    let palette = Palette::new(wanted.theme);
     match wanted.form {
-        Form::Svg => svg(&drawing, Palette::new(wanted.theme), &title(subject, wanted.motif)),
-        Form::Drawn => {
-            svg(&drawing, Palette::new(wanted.theme), &title(subject, wanted.motif)).replacen(FONTS, "", 1)
-        }
-        Form::Tikz | Form::Mermaid => tikz(&drawing, Palette::new(wanted.theme), Fit::Inline),
-        Form::TikzDocument => tikz(&drawing, Palette::new(wanted.theme), Fit::Document),
+        Form::Svg => svg(drawing, palette, title),
+        Form::Drawn => svg(drawing, palette, title).replacen(FONTS, "", 1),
+        Form::Tikz | Form::Mermaid => tikz(drawing, palette, Fit::Inline),
+        Form::TikzDocument => tikz(drawing, palette, Fit::Document),
     }
 }
 

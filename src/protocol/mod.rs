@@ -17,6 +17,7 @@ mod fields;
 mod ids;
 pub mod ladder;
 mod letters;
+pub(crate) mod log_entry;
 mod message;
 mod node;
 pub mod pmmc;

@@ -1,62 +1,83 @@
-//! What there is room for on a card.
+//! Shortens what a card says until it fits. Lengths are pixels at unit 1, and match `stage.css`.
 
-use super::View;
 use super::cards::{Card, Line};
 use super::frame::Frame;
-use crate::protocol::Setup;
+use super::measure::{count, text_width};
+use super::{PlacedCard, Stage};
+use crate::protocol::Role;
 
-/// The width of a letter on a card before a hall, where it is largest; 1 is a pixel at unit 1.
-const LETTER: f32 = 7.4;
-/// The width of a dot with the gap behind it, and what a value's ground adds to its letters.
-const DOT: f32 = 11.5;
-const GROUND: f32 = 18.0;
-/// The gaps between a line's parts, and what a card keeps free at its sides; less on a narrow stage.
-const GAPS: f32 = 6.0;
-const SIDES: (f32, f32) = (25.0, 16.0);
+pub(super) const LINE_HEIGHT: f32 = 18.0;
+pub(super) const PADDING_Y: f32 = 12.0;
+pub(super) const PADDING_X: f32 = 19.0;
+const GAP: f32 = 4.0;
+const DOT: f32 = 10.0;
+const VALUE_PADDING: f32 = 10.0;
+const BOLD: f32 = 1.08;
 
-/// A card with as many lines as there is room for; the first ones say most. Where a line has no room for all that stands
-/// in it, its value is written in short, and its name is left out before nothing but its first letters would remain.
-pub(super) fn fitted(mut card: Card, view: &View<'_>, frame: &Frame) -> Card {
-    let rect = frame.rects[card.node.index()];
-    let room = rect.width / frame.unit - GAPS - if frame.is_narrow { SIDES.1 } else { SIDES.0 };
+/// Abbreviates values first, and then drops labels.
+pub(super) fn fitted(mut card: Card, frame: &Frame) -> Card {
+    let room = frame.rects[card.node.index()].width / frame.unit - PADDING_X;
+    let is_flat = frame.is_flat && card.role == Role::Acceptor;
     for line in &mut card.lines {
-        let name = letters(&line.label);
-        if name + content(line) > room {
-            shorten(line);
+        if (is_flat || line_width(line) > room)
+            && let Some(value) = &mut line.value
+        {
+            value.text = abbreviated(&value.text);
         }
-        // Beside dots that say as much, half a name says nothing.
-        let least = if line.dots.is_some() { name } else { name.min(4.0 * LETTER) };
-        if room - content(line) < least {
+        if is_flat || line_width(line) > room {
             line.label.clear();
         }
+        if line_width(line) > room
+            && let Some(dots) = line.dots.take()
+        {
+            line.label = format!("{}/{}", dots.have, dots.of);
+        }
+        if let Some(dots) = line.dots.filter(|_| line.text.is_empty()) {
+            line.text = format!("{}/{}", dots.have, dots.of);
+            if line_width(line) > room {
+                line.text.clear();
+            }
+        }
     }
-    if matches!(view.setup(), Setup::Pmmc(_)) && !frame.is_flat {
-        let room = (rect.height / frame.unit - 34.0) / 18.0;
-        let lines = [1.0, 2.0, 3.0].iter().filter(|&&lines| lines <= room).count();
-        card.lines.truncate(lines.max(1));
+    if head_width(&card) > room
+        && let Some((verb, value)) = card.headline.clone().split_once(' ')
+    {
+        card.headline = format!("{verb} {}", abbreviated(value));
+        if head_width(&card) > room {
+            card.headline = abbreviated(value);
+        }
     }
     card
 }
 
-/// How wide a line is without its name.
-fn content(line: &Line) -> f32 {
-    let value = line.value.as_ref().map_or(0.0, |value| letters(&value.text) + GROUND);
-    // Behind them stands how many they are.
-    let dots = line
-        .dots
-        .map_or(0.0, |dots| f32::from(u8::try_from(dots.of).unwrap_or(u8::MAX)) * DOT + 2.8 * LETTER);
-    letters(&line.text) + value + dots
+impl Stage {
+    /// Whether a card has room for all its text, going by estimated text widths.
+    pub fn has_room_for(&self, PlacedCard { card, rect }: &PlacedCard) -> bool {
+        let room = rect.width / self.unit - PADDING_X + 0.5;
+        let mut widths = card.lines.iter().map(line_width).chain([head_width(card)]);
+        if self.is_flat && card.role == Role::Acceptor {
+            return widths.sum::<f32>() + GAP * count(card.lines.len()) <= room;
+        }
+        widths.all(|width| width <= room)
+            && count(card.lines.len() + 1) * LINE_HEIGHT < rect.height / self.unit
+    }
 }
 
-fn letters(words: &str) -> f32 {
-    f32::from(u16::try_from(words.chars().count()).unwrap_or(u16::MAX)) * LETTER
+fn head_width(card: &Card) -> f32 {
+    BOLD * text_width(&card.name) + GAP + text_width(&card.headline)
 }
 
-/// Writes a value of several words as the decks do in a log: `Withdraw $20` as `W $20`.
-fn shorten(line: &mut Line) {
-    let Some(value) = &mut line.value else { return };
-    if let Some((words, last)) = value.text.rsplit_once(' ') {
-        let initials: String = words.split(' ').filter_map(|word| word.chars().next()).collect();
-        value.text = [&initials, " ", last].concat();
+fn line_width(line: &Line) -> f32 {
+    let value = line.value.as_ref().map_or(0.0, |value| BOLD * text_width(&value.text) + VALUE_PADDING);
+    let dots = line.dots.map_or(0.0, |dots| count(dots.of as usize) * DOT);
+    let parts = [text_width(&line.label), text_width(&line.text), value, dots];
+    parts.into_iter().filter(|width| *width > 0.0).map(|width| width + GAP).sum::<f32>() - GAP
+}
+
+/// Writes `Withdraw $20` as `W $20`, as the decks do.
+pub(super) fn abbreviated(value: &str) -> String {
+    match value.split_once(' ') {
+        Some((first, rest)) => first.chars().take(1).chain([' ']).chain(rest.chars()).collect(),
+        None => value.to_owned(),
     }
 }

@@ -1,6 +1,8 @@
 //! The view-model: what is to be seen, heard and read at a moment, as plain data. `ui/` draws it and decides nothing.
 
 mod beside;
+mod arrange;
+mod captions;
 mod cards;
 mod caveats;
 mod costs;
@@ -8,17 +10,22 @@ mod diagram;
 mod drawing;
 mod fit;
 mod frame;
+mod grid;
 mod illustration;
 mod journal;
 mod knowledge;
 mod ladder;
+mod measure;
 mod neighbour;
 mod offers;
 mod office_chart;
 mod panels;
+mod partitions;
 mod place;
 mod prediction;
 mod prospects;
+mod refusals;
+mod rounds;
 mod rules;
 mod runs;
 mod safety;
@@ -30,6 +37,7 @@ mod timeline;
 mod words;
 
 pub use beside::beside;
+pub use captions::Caption;
 pub use cards::{Card, Dots, Line, ValuePill};
 pub use caveats::{changed_rules, untried_faults};
 pub use costs::costs;
@@ -38,20 +46,25 @@ pub use diagram::{
     diagram, figure, paired, pieces, sketch,
 };
 pub use drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
+pub use grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
 pub use illustration::{Illustration, failures, majorities, roles};
 pub use journal::{JournalRow, journal};
 pub use knowledge::Knowledge;
 pub use ladder::{CodeChange, RungRow, rungs};
 pub use neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neighbour_setup};
-pub use offers::{Marks, Offer, Target, Verb, offers, step_offers};
+pub use offers::{Marks, Offer, Target, Verb, next_action, offers, step_offers};
 pub use office_chart::{OFFICE_BOUNDS, OFFICE_COUNTS, office_chart};
 pub use panels::{
     FieldRow, InFlight, MessagePanel, MessageRow, NodePanel, Reason, StepPanel, TimerRow, in_flight,
     message_panel, node_panel, step_panel,
 };
+pub use partitions::Region;
 pub use place::{Point, Rect, bounded};
 pub use prediction::{PredictedAnswer, Prediction, consequence, prediction};
 pub use prospects::{ProspectRow, no_prospects, prospects};
+pub use refusals::last_refusal;
+pub(crate) use rounds::round_with;
+pub use rounds::{Round, rounds};
 pub use rules::{RuleRow, RuleSheet, rule_sheet};
 use runs::run_title;
 pub use runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, runs, side_by_side};
@@ -139,7 +152,10 @@ pub fn value_slot(world: &World, value: &Value) -> usize {
             values.push(known);
         }
     }
-    values.iter().position(|&known| known == value).unwrap_or(values.len())
+    values.iter().position(|&known| known == value).unwrap_or_else(|| {
+        // The commands of a log follow, in the order in which they were asked for.
+        values.len() + world.ledger().slots.asked.iter().position(|asked| asked == value).unwrap_or(0)
+    })
 }
 
 /// The place of a decision on a transaction in the palette.

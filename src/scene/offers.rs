@@ -150,6 +150,27 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     offers
 }
 
+/// The step for the button on a node's card: the one it would take by itself, or else any that it can take.
+pub fn next_action(view: &View<'_>, node: NodeId) -> Option<Offer> {
+    if view.is_secret {
+        return None;
+    }
+    if view.world.is_down(node) {
+        return Some(offer(Verb::Crash, "offer-restart", Event::Restart(node)));
+    }
+    let wish = view.world.node(node).wish(view.setup(), node);
+    let act = view
+        .world
+        .offered_acts(node)
+        .min_by_key(|&act| (Some(act) != wish, matches!(act, Act::Prepare { .. })))?;
+    let mut offer = act_offer(view, node, act);
+    if let Act::Prepare { round } = act {
+        let ballot = view.notation().ballot(crate::protocol::Ballot { round, proposer: node });
+        offer.label = view.terms.say("offer-prepare", &[("n", ballot.into())]);
+    }
+    Some(offer)
+}
+
 fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
     let notation = view.notation();
     let label = match act {

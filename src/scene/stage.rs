@@ -92,7 +92,7 @@ pub struct Arrow {
     pub to: Point,
 }
 
-/// A message's label.
+/// A message's token.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pill {
     /// The message.
@@ -117,13 +117,6 @@ pub struct Pill {
     pub owner: usize,
 }
 
-impl Pill {
-    /// Says less, where there is little room.
-    fn shorten(&mut self) {
-        self.label.clone_from(&self.short);
-    }
-}
-
 /// What has become of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PillState {
@@ -143,7 +136,7 @@ impl Stage {
         let (x, top, bottom) = match target {
             Target::Message(id) => {
                 let pill = self.pills.iter().find(|pill| pill.id == id)?;
-                let half = 11.0 * self.unit;
+                let half = TOKEN / 2.0 * self.unit;
                 (pill.at.x, pill.at.y - half, pill.at.y + half)
             }
             Target::Node(node) => {
@@ -161,68 +154,33 @@ impl Stage {
     }
 }
 
+/// The width and height of a message's token at unit 1.
+pub(super) const TOKEN: f32 = 24.0;
+
 /// More messages than this are not drawn, only listed: nobody could read them.
 const PILLS_MAX: usize = 60;
 /// More copies of one message than this would only hide each other.
 const COPIES_MAX: usize = 2;
-/// More messages than this get short labels.
-const LONG_LABELS_MAX: usize = 14;
-/// More than this do if their labels would hide each other or what stands on cards.
-const FREE_LABELS_MAX: usize = 6;
 
 /// Longer names of kinds are left out of short labels, whose colour tells the kind as well.
 const SHORT_KIND_MAX: usize = 4;
-
-/// The labels that hide a card or an older label: those are to be shorter. A few may lie on each other.
-fn covering(pills: &[Pill], frame: &Frame) -> Vec<usize> {
-    let may_touch = !frame.is_narrow && pills.len() <= FREE_LABELS_MAX;
-    let rect = |pill: &Pill| Rect::around(pill.at, frame.label_width(&pill.label), 18.0 * frame.unit);
-    let labels: Vec<Rect> = pills.iter().map(rect).collect();
-    let covers = |&index: &usize| {
-        let older = if may_touch { &[][..] } else { &labels[..index] };
-        older.iter().chain(&frame.rects).any(|other| labels[index].overlap(other) > 0.0)
-    };
-    (0..labels.len()).filter(covers).collect()
-}
 
 /// The stage of a view, laid out for a size.
 pub fn stage(view: &View<'_>, size: Size) -> Stage {
     let frame = Frame::new(view, size);
     let cards: Vec<PlacedCard> = view
         .shown()
-        .map(|node| PlacedCard {
-            card: fitted(card(view, node), view, &frame),
-            rect: frame.rects[node.index()],
-        })
+        .map(|node| PlacedCard { card: fitted(card(view, node), &frame), rect: frame.rects[node.index()] })
         .collect();
     let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
     let wires = links.map(|link| frame.wire(view, link)).collect();
     let mut shown = drawn(view);
     let is_wanted = |packet: &&Rc<Packet>| view.shows(packet.from, packet.to);
     let wanted = view.world.in_flight().iter().filter(is_wanted).count();
-    let mut drafts: Vec<Pill> = shown.iter().map(|packet| draft(view, &frame, packet)).collect();
-    let is_short = shown.len() > LONG_LABELS_MAX;
-    if is_short {
-        drafts.iter_mut().for_each(Pill::shorten);
-    }
-    let mut pills = resting(view, &frame, size, &shown, &drafts);
-    let covering = covering(&pills, &frame);
-    let is_crowded = is_short || !covering.is_empty();
-    if !is_short && is_crowded {
-        for index in covering {
-            drafts[index].shorten();
-        }
-        pills = resting(view, &frame, size, &shown, &drafts);
-    }
-    if is_short {
-        keep_legible(&mut pills, &frame);
-        shown.retain(|packet| pills.iter().any(|pill| pill.id == packet.id));
-    }
-    let mut gone = gone(view, &frame);
-    if is_crowded {
-        gone.iter_mut().for_each(Pill::shorten);
-    }
-    pills.extend(gone);
+    let mut pills = resting(view, &frame, size, &shown);
+    keep_legible(&mut pills, &frame);
+    shown.retain(|packet| pills.iter().any(|pill| pill.id == packet.id));
+    pills.extend(gone(view, &frame));
     if view.is_back {
         for pill in &mut pills {
             pill.start = None;
@@ -231,7 +189,7 @@ pub fn stage(view: &View<'_>, size: Size) -> Stage {
     Stage {
         size,
         unit: frame.unit,
-        is_narrow: is_short,
+        is_narrow: frame.is_narrow,
         is_flat: frame.is_flat,
         columns: titled(view, &frame, &cards),
         cards,
@@ -246,28 +204,26 @@ pub fn stage(view: &View<'_>, size: Size) -> Stage {
 fn titled(view: &View<'_>, frame: &Frame, cards: &[PlacedCard]) -> Vec<Column> {
     let mut columns = frame.columns.clone();
     if (frame.is_narrow || frame.is_flat) && matches!(view.setup(), Setup::Synod(_)) {
-        // Where cards are flat there is room for one line.
-        let between = if frame.is_narrow { "\n" } else { ": " };
         for column in &mut columns {
             let is_below = |placed: &&PlacedCard| (placed.rect.centre().x - column.x).abs() < 1.0;
             if cards.iter().find(is_below).is_some_and(|placed| placed.card.role == Role::Acceptor) {
                 let [promised, accepted] =
                     ["card-promised", "card-accepted"].map(|key| view.terms.say(key, &[]));
-                column.title = [&column.title, between, &promised, ", ", &accepted].concat();
+                column.title = [&promised, ", ", &accepted].concat();
             }
         }
     }
     columns
 }
 
-/// Leaves out the messages whose labels lie more than a fifth below older ones: they are listed, and come to sight when the
+/// Leaves out the messages whose tokens lie more than a sixth below older ones: they are listed, and come to sight when the
 /// others have arrived.
 fn keep_legible(pills: &mut Vec<Pill>, frame: &Frame) {
     let mut kept: Vec<Rect> = Vec::new();
     pills.retain(|pill| {
-        let label = Rect::around(pill.at, frame.label_width(&pill.short), 22.0 * frame.unit);
+        let label = Rect::around(pill.at, TOKEN * frame.unit, TOKEN * frame.unit);
         let covered: f32 = kept.iter().map(|other| label.overlap(other)).sum();
-        let is_legible = covered <= 0.2 * label.width * label.height;
+        let is_legible = covered <= 0.17 * label.width * label.height;
         if is_legible {
             kept.push(label);
         }
@@ -289,25 +245,16 @@ fn drawn<'a>(view: &View<'a>) -> Vec<&'a Rc<Packet>> {
     shown
 }
 
-fn resting(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>], drafts: &[Pill]) -> Vec<Pill> {
-    let wishes: Vec<Wish> = shown
-        .iter()
-        .zip(drafts)
-        .map(|(packet, pill)| {
-            let (mut from, mut to) = frame.ends(packet.from, packet.to);
-            // What a node sends itself may stand beside it, where several do not find room above each other.
-            if packet.from == packet.to {
-                (from, to) = (to.towards(from, 2.0), from.towards(to, 2.0));
-            }
-            let mark = if pill.is_copy { 28.0 * frame.unit } else { 0.0 };
-            // Before a hall letters are larger. Those two are the only ones that stand end to end.
-            let mark = if packet.from == packet.to { mark + 30.0 * frame.unit } else { mark };
-            Wish { from, to, width: frame.label_width(&pill.label) + mark, height: 22.0 * frame.unit }
-        })
-        .collect();
-    let places = place(&wishes, &[&frame.rects[..], &edges(size)].concat(), OR_BESIDE);
+fn resting(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>]) -> Vec<Pill> {
+    let wish = |packet: &&Rc<Packet>| {
+        let (from, to) = frame.ends(packet.from, packet.to);
+        Wish { from, to, width: TOKEN * frame.unit, height: TOKEN * frame.unit }
+    };
+    let wishes: Vec<Wish> = shown.iter().map(wish).collect();
+    let obstacles: Vec<Rect> = view.shown().map(|node| frame.with_button(node)).chain(edges(size)).collect();
+    let places = place(&wishes, &obstacles, OR_BESIDE);
     let sent = view.step.map(|step| &step.sent[..]).unwrap_or_default();
-    let mut pills = drafts.to_vec();
+    let mut pills: Vec<Pill> = shown.iter().map(|packet| draft(view, frame, packet)).collect();
     for (index, at) in places.iter().enumerate() {
         let packet = shown[index];
         pills[index].at = *at;
@@ -319,18 +266,16 @@ fn resting(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>], dr
     pills
 }
 
-/// Where no label may stand: what is beyond the stage, and its upper corners with the region's name and what is chosen.
-fn edges(size: Size) -> [Rect; 6] {
+/// Where no label may stand: what is beyond the stage, and its header.
+pub(super) fn edges(size: Size) -> [Rect; 4] {
     const FAR: f32 = 1000.0;
     let Size { width, height } = size;
     let rect = |x, y, width, height| Rect { x, y, width, height };
     [
-        rect(-FAR, -FAR, width + 2.0 * FAR, FAR),
+        rect(-FAR, -FAR, width + 2.0 * FAR, FAR + 36.0),
         rect(-FAR, height, width + 2.0 * FAR, FAR),
         rect(-FAR, 0.0, FAR, height),
         rect(width, 0.0, FAR, height),
-        rect(0.0, 0.0, 140.0, 36.0),
-        rect(width - 280.0, 0.0, 280.0, 36.0),
     ]
 }
 

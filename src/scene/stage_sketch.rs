@@ -2,47 +2,44 @@
 
 use super::cards::{Card, Line};
 use super::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, distance};
-use super::place::{OR_BESIDE, Point, Rect, Wish, place};
+use super::place::{Point, Rect};
 use super::stage::{Pill, PillState, PlacedCard, Stage, Wire};
 use super::{Dots, Target};
 use crate::protocol::Role;
 use crate::text::say;
 
-/// The width of a letter of a card's fields, of a message's words, and of a card's name; 1 is a pixel at unit 1.
+/// The width of a letter of a card's fields, and of a card's name; 1 is a pixel at unit 1.
 const FIELD: f32 = 6.95;
-const WORDS: f32 = 6.7;
 const NAME: f32 = 7.4;
 /// The height of a card's line, and of its head.
 const LINE: f32 = 18.6;
-const HEAD: (f32, f32) = (19.0, 28.0);
-/// Longer words of a message are cut.
-const LETTERS_MAX: f32 = 26.0;
-/// The room for the mark of a duplicate.
-const COPY_MARK: f32 = 24.0;
-/// How much of a message's words may be covered.
-const COVERED_MAX: f32 = 0.1;
-/// Longer names of nodes are cut, those of proposers in their circles too.
+const HEAD: f32 = 19.0;
+/// Longer names of nodes are cut.
 const NAME_LETTERS: f32 = 16.0;
-const BADGE_LETTERS: f32 = 3.0;
 /// Cards that are lower have their lines side by side.
-const TALL_MIN: f32 = 52.0;
+const TALL_MIN: f32 = 40.0;
 /// The gap between the parts of a line.
 const GAP: f32 = 5.5;
 
 /// The stage as a drawing.
 pub fn stage_sketch(stage: &Stage) -> Drawing {
     let mut pen = Pen { unit: stage.unit, parts: Vec::new() };
+    for (from, to) in stage.regions().into_iter().flat_map(|region| region.borders) {
+        pen.add(Shape::Line(from, to), Ink::Lost);
+    }
     stage.wires.iter().for_each(|wire| pen.wire(wire));
     for pill in stage.pills.iter().filter(|pill| is_there(pill)) {
         pen.arrow(stage, pill);
     }
     for column in &stage.columns {
-        let at = Point { x: column.x, y: (46.0 * stage.unit).max(52.0) };
+        let at = Point { x: column.x, y: 40.0 + 13.0 * stage.unit };
         pen.text(at, Anchor::Middle, &column.title, Ink::Quiet);
     }
     stage.cards.iter().for_each(|placed| pen.card(placed));
-    for label in labels(stage) {
-        pen.label(&label);
+    stage.pills.iter().filter(|pill| is_there(pill)).for_each(|pill| pen.token(pill));
+    for caption in stage.captions() {
+        let at = Point { y: caption.rect.centre().y + 4.0 * stage.unit, ..caption.rect.centre() };
+        pen.text(at, Anchor::Middle, &caption.text, Ink::Label);
     }
     if stage.hidden > 0 {
         let count = u32::try_from(stage.hidden).unwrap_or(u32::MAX);
@@ -50,62 +47,6 @@ pub fn stage_sketch(stage: &Stage) -> Drawing {
         pen.text(at, Anchor::Middle, &say("stage-hidden", &[("count", count.into())]), Ink::Quiet);
     }
     Drawing { size: stage.size, unit: stage.unit, window: None, parts: pen.parts }
-}
-
-/// A message's words and where they stand.
-struct Label<'a> {
-    pill: &'a Pill,
-    words: String,
-    rect: Rect,
-}
-
-impl<'a> Label<'a> {
-    fn new(pill: &'a Pill, words: String, at: Point, unit: f32) -> Self {
-        let mark = if pill.is_copy { COPY_MARK } else { 0.0 };
-        let width = (letters(&words) * WORDS + 18.0 + mark) * unit;
-        Label { pill, words, rect: Rect::around(at, width, 21.0 * unit) }
-    }
-}
-
-/// The messages' words: where the stage has them if they can be read there, or else fewer of them, placed anew.
-fn labels(stage: &Stage) -> Vec<Label<'_>> {
-    let pills: Vec<&Pill> = stage.pills.iter().filter(|pill| is_there(pill)).collect();
-    let cards: Vec<Rect> = stage.cards.iter().map(|placed| placed.rect).collect();
-    let words = |pill: &Pill, is_short: bool| {
-        if is_short { pill.short.clone() } else { fitted(&pill.label, LETTERS_MAX) }
-    };
-    let as_laid_out: Vec<Label<'_>> = pills
-        .iter()
-        .map(|pill| Label::new(pill, words(pill, stage.is_narrow), pill.at, stage.unit))
-        .collect();
-    if stage.is_narrow || !is_crowded(&as_laid_out, &cards) {
-        return as_laid_out;
-    }
-    let short: Vec<Label<'_>> =
-        pills.iter().map(|pill| Label::new(pill, words(pill, true), pill.at, stage.unit)).collect();
-    let wishes: Vec<Wish> = short
-        .iter()
-        .map(|Label { pill, rect, .. }| {
-            let arrow = stage.arrows.iter().find(|arrow| arrow.id == pill.id);
-            let (from, to) = arrow.map_or((pill.at, pill.at), |arrow| (arrow.from, arrow.to));
-            Wish { from, to, width: rect.width, height: rect.height }
-        })
-        .collect();
-    let places = place(&wishes, &cards, OR_BESIDE);
-    let mut labels = short;
-    for (label, at) in labels.iter_mut().zip(places) {
-        label.rect = Rect::around(at, label.rect.width, label.rect.height);
-    }
-    labels
-}
-
-/// Whether words cover each other or cards so much that they can't be read.
-fn is_crowded(labels: &[Label<'_>], cards: &[Rect]) -> bool {
-    labels.iter().enumerate().any(|(index, Label { rect, .. })| {
-        let others = labels[..index].iter().map(|other| &other.rect);
-        let covered: f32 = others.chain(cards).map(|other| rect.overlap(other)).sum();
-        covered > COVERED_MAX * rect.width * rect.height
-    })
 }
 
 /// What the last step delivered or lost is on the page only to be seen going.
@@ -204,14 +145,14 @@ impl Pen {
             };
             self.add(Shape::Rect(bar, 1.5 * unit), Ink::Bar(owner));
         }
-        let inner = Rect { x: rect.x + 15.0 * unit, width: rect.width - 24.0 * unit, ..rect };
+        let inner = Rect { x: rect.x + 9.0 * unit, width: rect.width - 13.0 * unit, ..rect };
         if rect.height < TALL_MIN * unit { self.flat(card, inner) } else { self.tall(card, inner) }
     }
 
     /// The head above, the lines below it.
     fn tall(&mut self, card: &Card, inner: Rect) {
         let unit = self.unit;
-        let head = if card.role == Role::Proposer { HEAD.1 } else { HEAD.0 } * unit;
+        let head = HEAD * unit;
         #[expect(clippy::cast_precision_loss, reason = "a few lines")]
         let lines = card.lines.len() as f32 * LINE * unit;
         let mut y = inner.centre().y - (head + lines) * 0.5;
@@ -225,7 +166,7 @@ impl Pen {
 
     /// All on one line: there is no room for more.
     fn flat(&mut self, card: &Card, inner: Rect) {
-        let name = if card.role == Role::Proposer { 26.0 } else { letters(&card.name) * NAME };
+        let name = letters(&card.name) * NAME;
         let name = (name + 8.0) * self.unit;
         self.head(card, Rect { width: if card.is_down { inner.width } else { name }, ..inner }, true);
         if card.is_down {
@@ -246,18 +187,9 @@ impl Pen {
         let unit = self.unit;
         let base = rect.centre().y + 4.6 * unit;
         let mut x = rect.x;
-        if let Some(owner) = card.owner.filter(|_| card.role == Role::Proposer) {
-            let radius = (13.0 * unit).min(rect.height / 2.0);
-            let centre = Point { x: x + radius, y: rect.centre().y };
-            self.add(Shape::Circle(centre, radius), Ink::Badge(owner));
-            let name = fitted(&card.name, BADGE_LETTERS);
-            self.text(Point { y: base, ..centre }, Anchor::Middle, &name, Ink::BadgeText);
-            x += radius * 2.0;
-        } else {
-            let name = fitted(&card.name, NAME_LETTERS);
-            self.text(Point { x, y: base }, Anchor::Start, &name, Ink::CardName);
-            x += letters(&name) * NAME * unit;
-        }
+        let name = fitted(&card.name, NAME_LETTERS);
+        self.text(Point { x, y: base }, Anchor::Start, &name, Ink::CardName);
+        x += letters(&name) * NAME * unit;
         let mut end = rect.x + rect.width;
         if card.is_down {
             self.text(Point { x: end, y: base }, Anchor::End, &say("card-down", &[]), Ink::DownText);
@@ -287,24 +219,22 @@ impl Pen {
         }
         let (mut x, mut end) = (rect.x, rect.x + rect.width);
         if let Some(value) = &line.value {
-            let room = if is_brief { rect.width * 0.5 } else { rect.width * 0.55 };
+            let room = if line.text.is_empty() { rect.width } else { rect.width * 0.55 };
             let words = fitted(&value.text, (room - 10.0 * unit) / each);
-            let width = (letters(&words) * each + 10.0 * unit).max(37.0 * unit);
+            let width = letters(&words) * each + 10.0 * unit;
             let pill = Rect { x: end - width, width, y: rect.centre().y - 8.0 * unit, height: 16.0 * unit };
             self.add(Shape::Rect(pill, 8.0 * unit), Ink::Value(value.slot)).title.clone_from(&value.text);
             let at = Point { x: pill.centre().x, y: base };
             self.text(at, Anchor::Middle, &words, Ink::ValueText);
             end = pill.x - GAP * unit;
         }
-        let count = line.dots.map(|dots| format!("{}/{}", dots.have, dots.of)).unwrap_or_default();
         if let Some(dots) = line.dots {
             x = self.dots(card, dots, Point { x, y: rect.centre().y });
         }
-        let holds = if line.text.is_empty() { &count } else { &line.text };
+        let holds = &line.text;
         let behind = if holds.is_empty() { 0.0 } else { letters(holds) * each + GAP * unit };
         let room = (end - x - behind) / each;
-        // A name that has no room at all says nothing in two letters.
-        let least = if is_brief { letters(&line.label) } else { letters(&line.label).min(4.0) };
+        let least = letters(&line.label);
         if !line.label.is_empty() && room >= least && !(is_brief && line.dots.is_some()) {
             let words = fitted(&line.label, room);
             self.text(Point { x, y: base }, Anchor::Start, &words, Ink::CardLabel);
@@ -329,18 +259,15 @@ impl Pen {
         x - radius - 3.0 * unit + GAP * unit
     }
 
-    fn label(&mut self, Label { pill, words, rect }: &Label<'_>) {
-        let unit = self.unit;
+    fn token(&mut self, pill: &Pill) {
+        let radius = 10.0 * self.unit;
         let ink = if pill.state == PillState::Held { Ink::PillHeld(pill.kind) } else { Ink::Pill(pill.kind) };
-        let part = self.add(Shape::Rect(*rect, 5.0 * unit), ink);
+        let part = self.add(Shape::Circle(pill.at, radius), ink);
         part.target = Some(Target::Message(pill.id));
         part.title.clone_from(&pill.spoken);
-        let (centre, base) = (rect.centre(), rect.centre().y + 3.9 * unit);
-        let mark = if pill.is_copy { COPY_MARK * unit } else { 0.0 };
-        self.text(Point { x: centre.x - mark / 2.0, y: base }, Anchor::Middle, words, Ink::PillText);
+        self.add(Shape::Circle(pill.at, 0.65 * radius), Ink::Badge(pill.owner));
         if pill.is_copy {
-            let x = rect.x + rect.width - 6.0 * unit;
-            self.text(Point { x, y: base }, Anchor::End, "×2", Ink::Copy);
+            self.text(Point { x: pill.at.x + radius, y: pill.at.y + radius }, Anchor::Start, "×2", Ink::Copy);
         }
     }
 }

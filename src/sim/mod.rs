@@ -16,6 +16,7 @@ mod issued;
 mod ledger;
 mod moments;
 mod random;
+mod rounds;
 mod schedule;
 mod slots;
 mod step;

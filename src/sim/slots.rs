@@ -10,7 +10,7 @@ pub struct SlotBook {
     /// The first acceptance that differs from what was chosen on a lower ballot.
     pub breach: Option<SlotBreach>,
     /// The commands that somebody asked for.
-    pub(super) asked: Chunks<Value, 16>,
+    pub(crate) asked: Chunks<Value, 16>,
     /// The first command that was accepted although nobody had asked for it.
     pub stray: Option<Value>,
     /// The first command that a node took for chosen although it was not, and the node.

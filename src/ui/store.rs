@@ -1,37 +1,74 @@
 //! The application's state as Yew keeps it, and the way for components to act on it.
 
-use crate::app::{Action, AppState};
+use crate::app::{AppState, Intent};
 use crate::scene::Target;
+use std::ops::Deref;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The application's state, changed by actions. Listeners keep the one that was drawn last, which costs them nothing.
+/// A snapshot of the application state. Snapshots compare by identity, so they are cheap as props.
 #[derive(Clone)]
 pub struct Store(pub Rc<AppState>);
 
-impl Reducible for Store {
-    type Action = Action;
+impl PartialEq for Store {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
 
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+impl Deref for Store {
+    type Target = AppState;
+
+    fn deref(&self) -> &AppState {
+        &self.0
+    }
+}
+
+impl Reducible for Store {
+    type Action = Intent;
+
+    fn reduce(self: Rc<Self>, intent: Intent) -> Rc<Self> {
         let mut next = AppState::clone(&self.0);
-        next.reduce(action);
+        next.apply(intent);
         Rc::new(Self(Rc::new(next)))
     }
 }
 
-/// What components send actions with.
-pub type Dispatch = UseReducerDispatcher<Store>;
+/// The props of a component that renders again whenever the state changes.
+#[derive(PartialEq, Properties)]
+pub struct StateProps {
+    pub state: Store,
+}
 
-/// The dispatcher of the page.
+/// Sends requests to the store.
+#[derive(Clone, PartialEq)]
+pub struct Dispatch(pub UseReducerDispatcher<Store>);
+
+impl Dispatch {
+    pub fn dispatch(&self, intent: impl Into<Intent>) {
+        self.0.dispatch(intent.into());
+    }
+}
+
 #[hook]
 pub fn use_dispatch() -> Dispatch {
     use_context::<Dispatch>().expect("the page provides the dispatcher")
 }
 
-/// A callback that sends this action.
-pub fn send<E>(dispatch: &Dispatch, action: Action) -> Callback<E> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| dispatch.dispatch(action.clone()))
+/// The tag of the page's language, as a context.
+#[derive(Clone, PartialEq)]
+pub struct Language(pub &'static str);
+
+/// Renders the component again when the language changes, even if its props do not.
+#[hook]
+pub fn use_language() {
+    use_context::<Language>();
+}
+
+/// A callback that sends this request.
+pub fn send<E>(dispatch: &Dispatch, intent: impl Into<Intent>) -> Callback<E> {
+    let (dispatch, intent) = (dispatch.clone(), intent.into());
+    Callback::from(move |_| dispatch.dispatch(intent.clone()))
 }
 
 /// A target as an attribute: `m12`, `n3`, `l0-4`.

@@ -14,3 +14,5 @@ mod saved;
 mod tour;
 mod tab;
 mod verdicts;
+mod layout;
+mod rounds;

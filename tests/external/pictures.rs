@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use anyhow::{Context, Result, bail, ensure};
 use paxoscope::lesson::{self, library};
-use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
+use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_grid};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::parse_cluster;
 use paxoscope::sim::{History, RandomSchedule};
@@ -82,6 +82,15 @@ fn latex_compiles_every_picture() -> Result<()> {
     let mut all = String::from("\\documentclass{article}\n\\usepackage{tikz}\n\\begin{document}\n");
     for (index, sample) in samples.iter().enumerate() {
         let end = Stretch::all(&sample.history).to;
+        if is_hostile(samples, index) || index % 8 == 0 {
+            let subject = Subject {
+                history: &sample.history,
+                terms: sample.terms,
+                lanes: &Lanes::default(),
+                title: "",
+            };
+            all.extend(export_grid(subject, end, Form::Tikz, Theme::Light));
+        }
         let part = Stretch { from: end / 3, to: end / 2 };
         let looks = [
             (Motif::Diagram(Stretch::all(&sample.history)), Theme::Light),

@@ -10,3 +10,5 @@ mod specification;
 mod stability;
 mod stage;
 mod table;
+mod geometry;
+mod grid;

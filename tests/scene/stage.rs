@@ -72,7 +72,7 @@ fn present(state: &mut AppState, slug: &str, at: usize) -> usize {
 /// everywhere, also above a question. In three lessons whose cards have most to say they have 19 there.
 #[test]
 fn the_back_row_can_read_every_step_of_every_lesson() {
-    const WORDS: f32 = 12.3;
+    const WORDS: f32 = 13.0;
     const FULL: [&str; 3] = ["quorums", "pmmc-reconfigure", "leaders-and-paxos"];
     let mut state = AppState::new(Progress::default());
     let (mut small, mut asked) = (Vec::new(), 0);

@@ -74,6 +74,17 @@ impl Server {
         (later.round == held.round).then(|| held.clone())
     }
 
+    /// The entry of a slot that this server has learned to be chosen.
+    pub(crate) fn learned_entry(&self, ctx: Context<'_>, slot: u32) -> Option<Accepted> {
+        let is_confirmed = |entry: &&Accepted| {
+            entry.by == ctx.me
+                && ctx.config.waits_for_learn
+                && ctx.config.executes != Executes::OnLearns
+                && self.learned(ctx, slot, entry.round) + 1 >= ctx.config.majority()
+        };
+        self.chosen_at(ctx, slot).or_else(|| self.accepted.get(slot).filter(is_confirmed).cloned())
+    }
+
     /// What learns or a commit say about a sequence number.
     fn chosen_at(&self, ctx: Context<'_>, slot: u32) -> Option<Accepted> {
         match ctx.config.executes {

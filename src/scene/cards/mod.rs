@@ -1,16 +1,16 @@
 //! What a node's card on the stage says: its deck's words, shortened, with the marks that a hall can read.
 
 use super::{View, node_slot, outcome_slot, owner_slot, value_slot};
-use crate::protocol::bank::Command;
-use crate::protocol::pmmc::Office;
-use crate::protocol::store::Application;
-use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Phase, Role, Setup, Value};
+use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Phase, Role, Value};
 use crate::sim::Event;
 use crate::text::{Arg, say};
 
 mod commit;
 mod ladder;
 mod pmmc;
+mod size;
+
+pub(super) use size::card_size;
 
 /// A node's card.
 #[derive(Clone, Debug, PartialEq)]
@@ -81,16 +81,20 @@ pub(super) fn card(view: &View<'_>, node: NodeId) -> Card {
     let draft = Draft { view, fields: &fields, before: &before };
     let (headline, lines) = match role {
         Role::Proposer => (draft.wants(), draft.proposer_lines()),
-        Role::Acceptor if draft.field(FieldKey::Pvalues).is_some() => (draft.adopted(), draft.pvalue_lines()),
+        Role::Acceptor if draft.field(FieldKey::Pvalues).is_some() => {
+            (String::new(), draft.labelled(FieldKey::Promised, "grid-ballot").into_iter().collect())
+        }
         Role::Acceptor => (String::new(), draft.acceptor_lines()),
         Role::Learner => (String::new(), draft.learner_lines()),
         Role::Server if draft.field(FieldKey::Sigma).is_some() => (draft.duty(), draft.ladder_lines()),
-        Role::Client => (draft.waiting(), draft.client_lines()),
+        Role::Client => (String::new(), draft.client_lines()),
         Role::Server => (draft.wish(), draft.server_lines()),
         Role::Coordinator => (String::new(), draft.coordinator_lines()),
         Role::Participant => (String::new(), draft.participant_lines()),
-        Role::Replica if draft.field(FieldKey::SlotOut).is_some() => (draft.slots(), draft.log_lines()),
-        Role::Replica => (String::new(), draft.replica_lines()),
+        Role::Replica if draft.field(FieldKey::SlotOut).is_some() => (String::new(), draft.log_lines()),
+        Role::Replica => {
+            (String::new(), draft.labelled(FieldKey::Balance, "card-balance").into_iter().collect())
+        }
         Role::Leader => (draft.office(), draft.leader_lines()),
     };
     let chose =
@@ -136,29 +140,6 @@ pub(super) fn role_key(role: Role) -> &'static str {
     }
 }
 
-/// The most lines that a card of this role has below its name.
-pub(super) fn lines_max(setup: &Setup, role: Role) -> u16 {
-    if let Setup::Ladder(config) = setup {
-        return match role {
-            Role::Client => 1,
-            _ => 2 + u16::from(config.has_leader) + u16::from(config.has_learns),
-        };
-    }
-    if let Setup::Pmmc(config) = setup {
-        return match role {
-            Role::Client => 1,
-            Role::Replica => 2 + u16::from(config.application != Application::Nothing),
-            Role::Leader => 2 + u16::from(config.office == Office::Ping),
-            _ => 2 + u16::from(config.collects),
-        };
-    }
-    match (role, setup.cluster().elects(), setup.quorums()) {
-        (Role::Server, true, Some(_)) => 4,
-        (Role::Server, false, _) => 3,
-        _ => 2,
-    }
-}
-
 fn is_active(view: &View<'_>, node: NodeId) -> bool {
     view.step.is_some_and(|step| match &step.event {
         Event::Deliver(_) => step.consumed.as_ref().is_some_and(|packet| packet.to == node),
@@ -186,6 +167,10 @@ impl Draft<'_> {
         Line { label, text: String::new(), value: None, dots: None, is_changed: self.is_changed(key) }
     }
 
+    fn labelled(&self, key: FieldKey, label: &str) -> Option<Line> {
+        Some(self.plain_line(key, self.label(label), self.field(key)?))
+    }
+
     fn pill(&self, value: &Value) -> ValuePill {
         ValuePill { text: value.to_string(), slot: value_slot(self.view.world, value) }
     }
@@ -199,16 +184,12 @@ impl Draft<'_> {
         }
     }
 
-    /// The same of a server, most of which want nothing: then nothing is said. One that leads says that first.
+    /// What a server wants, if anything, or else that it leads.
     fn wish(&self) -> String {
-        let wants = match self.field(FieldKey::Wants) {
+        match self.field(FieldKey::Wants) {
             Some(FieldValue::Value(Some(_))) => self.wants(),
+            _ if self.leads() => self.label("card-leads"),
             _ => String::new(),
-        };
-        match (self.leads(), wants.is_empty()) {
-            (false, _) => wants,
-            (true, true) => self.label("card-leads"),
-            (true, false) => format!("{} · {wants}", self.label("card-leads")),
         }
     }
 
@@ -216,34 +197,19 @@ impl Draft<'_> {
         self.field(FieldKey::Leads) == Some(&FieldValue::Flag(true))
     }
 
-    /// For how long a process that elects has heard nothing from above. That it leads stands beside its name.
+    /// For how long a process that elects has heard nothing from above.
     fn silence_line(&self) -> Option<Line> {
         let dots = self.dots(FieldKey::Silence)?;
-        let line = self.line(FieldKey::Silence, self.label("card-silence"));
+        let has_wish = matches!(self.field(FieldKey::Wants), Some(FieldValue::Value(Some(_))));
+        let line = self.line(
+            FieldKey::Silence,
+            self.label(if has_wish && self.leads() { "card-leads" } else { "card-silence" }),
+        );
         Some(Line {
             dots: Some(dots),
             is_changed: line.is_changed || self.is_changed(FieldKey::Leads),
             ..line
         })
-    }
-
-    /// What is on the account, and the log that made it so, in the deck's short form: W $20, D $50.
-    fn replica_lines(&self) -> Vec<Line> {
-        let mut lines = Vec::new();
-        if let Some(balance) = self.field(FieldKey::Balance) {
-            lines.push(self.plain_line(FieldKey::Balance, self.label("card-balance"), balance));
-        }
-        if let Some(FieldValue::Log(entries)) = self.field(FieldKey::Log) {
-            let short = |entry: &Option<Value>| match entry.as_ref().and_then(Command::parse) {
-                Some(Command::Withdraw(amount)) => say("card-withdraw", &[("amount", amount.into())]),
-                Some(Command::Deposit(amount)) => say("card-deposit", &[("amount", amount.into())]),
-                None => "–".to_owned(),
-            };
-            let text = entries.iter().map(short).collect::<Vec<_>>().join(", ");
-            let text = if text.is_empty() { self.view.terms.nothing() } else { text };
-            lines.push(Line { text, ..self.line(FieldKey::Log, self.label("card-log")) });
-        }
-        lines
     }
 
     /// What a server proposes, if it does, and what it keeps as an acceptor.

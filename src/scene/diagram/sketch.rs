@@ -272,8 +272,17 @@ impl<'a> Pen<'a> {
         }
         let ink = Ink::Sign(sign.sign);
         let mut title = sign.label.clone();
-        if let Some(leaves) = &sign.leaves {
-            title.extend([". ", leaves]);
+        match &sign.leaves {
+            Some(reason) if sign.sign == Sign::Act && self.metrics.column >= WORDS_COLUMN_MIN => {
+                self.text(
+                    point(at.x, at.y + 6.0 + 11.0 * self.metrics.unit),
+                    Anchor::Middle,
+                    reason,
+                    Ink::BandText,
+                );
+            }
+            Some(leaves) if sign.sign == Sign::Crash => title.extend([". ", leaves]),
+            _ => {}
         }
         match sign.sign {
             Sign::Crash => {

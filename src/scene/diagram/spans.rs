@@ -3,6 +3,7 @@
 use super::{Lane, Scope, lane_of};
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};
 use crate::scene::drawing::Sign;
+use crate::scene::refusals::refusal;
 use crate::scene::words::choice_words;
 use crate::scene::{event_words, owner_slot, value_slot};
 use crate::sim::{Event, Step, World};
@@ -59,7 +60,7 @@ pub struct Happening {
     pub sign: Sign,
     /// The same in words.
     pub label: String,
-    /// What a crash left of the node, and what it took; nothing for all else.
+    /// What a crash left of the node, or why the node refused a message.
     pub leaves: Option<String>,
     /// The palette slot and text of the value that was chosen or learned.
     pub value: Option<(usize, String)>,
@@ -177,6 +178,18 @@ impl Scope<'_> {
                     let leaves = (sign == Sign::Crash).then(|| self.left_by_crash(at, node));
                     Happening { at, lane, sign, label, leaves, value, is_choice: false }
                 }));
+                if let Some(reason) = refusal(&self.notation(), step).filter(|_| sign.is_none()) {
+                    let label = say("refusal-label", &[("reason", reason.as_str().into())]);
+                    found.push(Happening {
+                        at,
+                        lane,
+                        sign: Sign::Act,
+                        label,
+                        leaves: Some(reason),
+                        value: None,
+                        is_choice: false,
+                    });
+                }
             }
             self.outcomes(lanes, at, step, &mut found);
         }

@@ -49,8 +49,8 @@ region-transport = Steuerung
 
 
 lesson-by = nach { $by }
-lesson-place = Schritt { $part } von { $parts }
-lesson-steps = Schritte
+lesson-place = Teil { $part } von { $parts }
+lesson-steps = Teile
 lesson-print = Drucken
 lesson-off-path = Du hast den Weg der Lektion verlassen. Mach weiter, wie du magst; die Lektion wartet.
 # Figuren der Lektionen.

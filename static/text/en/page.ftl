@@ -28,8 +28,8 @@ region-transport = Transport
 
 
 lesson-by = after { $by }
-lesson-place = step { $part } of { $parts }
-lesson-steps = Steps
+lesson-place = part { $part } of { $parts }
+lesson-steps = Parts
 lesson-print = Print
 lesson-off-path = You have left the lesson’s path. Go on as you like; the lesson waits.
 # Figures of lessons.

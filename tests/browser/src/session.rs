@@ -107,6 +107,14 @@ impl Session {
         self.settle().await
     }
 
+    /// Makes the server's page open with the full workbench.
+    pub async fn prefer_details(&self, server: &crate::PageServer) -> Result<()> {
+        self.client.goto(&server.url("/speaker.html")).await?;
+        self.evaluate(r#"localStorage.setItem('paxoscope.layout.1', '{"details":true}')"#).await?;
+        server.take_paths();
+        Ok(())
+    }
+
     /// Goes to another route of the page that is open, such as `#/lessons`.
     pub async fn goto_route(&self, route: &str) -> Result<()> {
         self.client.execute("location.hash = arguments[0]", vec![json!(route)]).await?;

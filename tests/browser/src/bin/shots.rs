@@ -262,6 +262,10 @@ async fn take(
     session.resize(viewport).await?;
     session.open(&server.url("/")).await?;
     session.client.execute("localStorage.clear(); sessionStorage.clear()", Vec::new()).await?;
+    // The steps use controls of the full workbench.
+    if !screen.steps.is_empty() {
+        session.prefer_details(server).await?;
+    }
     session.open(&server.url(&format!("/{}", screen.route))).await?;
     session.perform(screen.steps).await?;
     session.screenshot().await

@@ -178,7 +178,7 @@ fn longest_stories() -> Vec<String> {
     all.into_iter().map(|(_, address)| address).collect()
 }
 
-/// What of the words below the picture nobody can read: what is cut off, and cannot be scrolled to either.
+/// What of the slide nobody can read: what is cut off, and cannot be scrolled to either.
 const CUT: &str = "(words => {
     words.scrollTop = words.scrollHeight;
     const last = words.lastElementChild.getBoundingClientRect().bottom;
@@ -186,7 +186,7 @@ const CUT: &str = "(words => {
     const first = words.firstElementChild.getBoundingClientRect().top;
     const { top, bottom } = words.getBoundingClientRect();
     return Math.max(top - first, last - bottom, words.scrollWidth - words.clientWidth);
-})(document.querySelector('.hall-words'))";
+})(document.querySelector('.hall-slide'))";
 
 /// A hall can't scroll. The longest stories are there, and the back row can read them.
 #[tokio::test]
@@ -205,7 +205,7 @@ async fn whole_story_is_before_the_hall_however_long_it_is() -> Result<()> {
                     page.wait_until(&format!("{CUT} <= 1")).await.context(route.clone())?;
                     let fits = "(words => words.scrollHeight <= words.clientHeight \
                         && parseFloat(getComputedStyle(words.firstElementChild).fontSize) >= 0.017 * innerHeight)\
-                        (document.querySelector('.hall-words'))";
+                        (document.querySelector('.hall-slide'))";
                     page.wait_until(fits).await.with_context(|| format!("{route}, {width} px wide"))?;
                 }
             }
@@ -354,9 +354,9 @@ async fn buttons_of_the_hall_say_truly_what_is_on() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
         page.key("f").await?;
         let pressed = "[...document.querySelectorAll('.hall-tools button')].map(button => button.ariaPressed ?? '-').join(' ')";
-        assert_eq!(page.words(pressed).await?, "- - - - - false false false -");
+        assert_eq!(page.words(pressed).await?, "- - false false - - - false false false -");
         page.keys(&["i", "b"]).await?;
-        assert_eq!(page.words(pressed).await?, "- - - - - false true true -");
+        assert_eq!(page.words(pressed).await?, "- - false false - - - false true true -");
         Ok(())
     })
     .await

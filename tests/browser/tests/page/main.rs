@@ -25,6 +25,7 @@ mod modes;
 mod motion;
 mod nodes;
 mod offline;
+mod overview;
 mod places;
 mod playing;
 mod questions;

@@ -50,6 +50,7 @@ async fn listen(page: &Visit, player: &str, seed: &str) -> Result<Vec<String>> {
     page.open(&page.server.url("/#/")).await?;
     page.evaluate("localStorage.clear()").await?;
     page.open(&page.server.url("/#/sandbox?eager=yes")).await?;
+    page.click("button", "Details").await?;
     let select = page.by_role("combobox", "Who chooses").await?;
     select.select_by_label(player).await?;
     page.settle().await?;

@@ -371,3 +371,23 @@ async fn nothing_outside_a_nodes_past_is_shown_as_known() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn ballot_table_is_saved_as_svg_tikz_and_png() -> Result<()> {
+    visit("#/lesson/duel/20", async |page| {
+        page.client.execute(CATCH, Vec::new()).await?;
+        page.key("l").await?;
+        page.client.execute(SELECT, vec![json!("What"), json!("Ballots")]).await?;
+        for (count, (form, part)) in
+            (1..).zip([("SVG", ">closed<"), ("TikZ, to include", "closed}"), ("PNG", "IHDR")])
+        {
+            page.settle().await?;
+            page.client.execute(SELECT, vec![json!("As"), json!(form)]).await?;
+            page.settle().await?;
+            page.click("button", "Download").await?;
+            ensure!(saved(page, count).await?.1.contains(part), "{form}");
+        }
+        Ok(())
+    })
+    .await
+}

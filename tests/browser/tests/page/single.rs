@@ -67,7 +67,9 @@ async fn single_file_speaks_german_and_saves_and_opens_runs() -> Result<()> {
     let session = &page.session;
     page.at("#/lesson/duel/2?lang=de").await?;
     session
-        .wait_until("document.querySelector('.lesson h2')?.textContent === 'A eröffnet mit (8,A)'")
+        .wait_until(
+            "document.querySelector(':is(.lesson, .story) h2')?.textContent === 'A eröffnet mit (8,A)'",
+        )
         .await?;
     page.at("#/sandbox?lang=en").await?;
     session.client.execute(CATCH, Vec::new()).await?;
@@ -92,6 +94,7 @@ async fn single_file_takes_in_files_and_specifies_writes_and_prints() -> Result<
     session.wait_until(&format!("{is_heard}.includes('A₂ receives prepare (1,A) from A.')")).await?;
     // With another run the regions are drawn anew.
     session.settle().await?;
+    session.wait_for(".tabs summary").await?.click().await?;
     session.click("button", "Specification").await?;
     session
         .wait_until("document.querySelector('.spec-line[data-lit=true]')?.textContent.includes('Phase1b(a)')")
@@ -102,12 +105,14 @@ async fn single_file_takes_in_files_and_specifies_writes_and_prints() -> Result<
         .wait_until("document.querySelector('.own-mistake')?.textContent.includes('It plays from beginning')")
         .await?;
     drop_file(session, "tea.md", TEA).await?;
-    session.wait_until("document.querySelector('.lesson h2')?.textContent === 'Is there tea?'").await?;
+    session
+        .wait_until("document.querySelector(':is(.lesson, .story) h2')?.textContent === 'Is there tea?'")
+        .await?;
     page.at("#/lesson/duel/2").await?;
     // On a busy machine the lesson before it stands there for a moment longer.
     session
         .wait_until(
-            "(title => title && title.textContent !== 'Is there tea?')(document.querySelector('.lesson h2'))",
+            "(title => title && title.textContent !== 'Is there tea?')(document.querySelector(':is(.lesson, .story) h2'))",
         )
         .await?;
     let sheets = session.print_lesson().await?;

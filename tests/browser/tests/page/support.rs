@@ -36,11 +36,25 @@ impl Deref for Visit {
     }
 }
 
+/// Like [`first_visit`], with the full workbench open.
+pub async fn visit(route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
+    let (server, session) = (PageServer::start().await?, Session::start().await?);
+    session.prefer_details(&server).await?;
+    run_visit(server, session, route, act).await
+}
+
 /// Opens the page at a route, does something there, and checks what must hold after anything at all: nothing went
 /// wrong unseen, and nothing was asked of anybody else.
-pub async fn visit(route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
-    let server = PageServer::start().await?;
-    let session = Session::start().await?;
+pub async fn first_visit(route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
+    run_visit(PageServer::start().await?, Session::start().await?, route, act).await
+}
+
+async fn run_visit(
+    server: PageServer,
+    session: Session,
+    route: &str,
+    act: impl AsyncFnOnce(&Visit) -> Result<()>,
+) -> Result<()> {
     session.resize(DESK).await?;
     session.open(&server.url(&format!("/{route}"))).await?;
     let page = Visit { server, session };

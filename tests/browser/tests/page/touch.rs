@@ -110,7 +110,7 @@ async fn letters_of_keys_are_shown_only_where_there_are_keys_in_chromium() -> Re
 }
 
 /// What a finger presses instead of a command's keys, where no button is called as the command is.
-const BY_HAND: [(&str, &str); 14] = [
+const BY_HAND: [(&str, &str); 17] = [
     ("previous-part", "A prepares (8,A)"),
     ("next-part", "All acceptors are ready"),
     ("choose", "A prepares (1,A)"),
@@ -118,6 +118,9 @@ const BY_HAND: [(&str, &str); 14] = [
     ("drop", "Drop"),
     ("duplicate", "Duplicate"),
     ("hold", "Hold"),
+    ("deliver-round", "Deliver all"),
+    ("drop-round", "Drop all"),
+    ("details", "Details"),
     ("crash", "Crash"),
     ("fire", "Fire"),
     ("time", "Fold the diagram away"),

@@ -23,9 +23,6 @@ source-refuse-withdrawal = Nicht im Foliensatz, der nur abhebt, was da ist; jede
 field-balance = Kontostand
 field-executed = ausgeführt
 card-balance = Stand
-card-log = Log
-card-withdraw = W ${ $amount }
-card-deposit = D ${ $amount }
 broken-same-state = { $nodes } unterscheiden sich { $count ->
     [one] in ihrem ersten Befehl
    *[other] in ihren ersten { $count } Befehlen

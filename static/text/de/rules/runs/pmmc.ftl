@@ -141,9 +141,7 @@ field-results = ergab
 diagram-executed = { $node } hat { $commands } ausgeführt
 card-slots = in { $in } · out { $out }
 card-scout = Scout
-card-commanders = Cmdr
-card-active = aktiv · { $ballot }
-card-passive = { $ballot }
+card-active = aktiv
 chosen-slots = { $count ->
     [0] noch kein Slot entschieden
     [one] ein Slot entschieden

@@ -23,9 +23,6 @@ source-refuse-withdrawal = Not in the deck, which withdraws only what is there; 
 field-balance = balance
 field-executed = executed
 card-balance = balance
-card-log = log
-card-withdraw = W ${ $amount }
-card-deposit = D ${ $amount }
 broken-same-state = { $nodes } differ in their first { $count ->
     [one] command
    *[other] { $count } commands

@@ -141,9 +141,7 @@ field-results = results
 diagram-executed = { $node } has executed { $commands }
 card-slots = in { $in } · out { $out }
 card-scout = scout
-card-commanders = cmdrs
-card-active = active · { $ballot }
-card-passive = { $ballot }
+card-active = active
 chosen-slots = { $count ->
     [0] no slot decided yet
     [one] one slot decided

@@ -1,0 +1,69 @@
+//! Everything that the page can ask of the state. [`Action`] is a closed set, so other requests are listed here.
+
+use super::{Action, AppState, LayoutChange, Parcel};
+use crate::scene::Target;
+use crate::sim::{Event, MsgId};
+use std::rc::Rc;
+
+/// A request to the application state.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Intent {
+    /// An action.
+    Action(Action),
+    /// Changes what the page shows.
+    Layout(LayoutChange),
+    /// Delivers or drops these messages, as one step of undo.
+    Messages(Fate, Vec<MsgId>),
+    /// The same for the round of this message, or else of the selected or newest one.
+    Round(Fate, Option<Target>),
+    /// Downloads the log grid or ballot table in this picture's format, under this title.
+    ExportGrid(Parcel, Rc<str>),
+}
+
+/// What happens to messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fate {
+    /// They arrive.
+    Deliver,
+    /// They are lost.
+    Drop,
+}
+
+impl Fate {
+    pub(super) fn event(self, id: MsgId) -> Event {
+        match self {
+            Fate::Deliver => Event::Deliver(id),
+            Fate::Drop => Event::Drop(id),
+        }
+    }
+}
+
+impl From<Action> for Intent {
+    fn from(action: Action) -> Self {
+        Intent::Action(action)
+    }
+}
+
+impl From<LayoutChange> for Intent {
+    fn from(change: LayoutChange) -> Self {
+        Intent::Layout(change)
+    }
+}
+
+impl AppState {
+    /// Carries out a request.
+    pub fn apply(&mut self, intent: impl Into<Intent>) {
+        match intent.into() {
+            Intent::Action(action) => return self.reduce(action),
+            Intent::Layout(change) => self.change_layout(change),
+            Intent::Messages(fate, messages) => self.settle_messages(fate, &messages),
+            Intent::Round(fate, target) => {
+                self.settle_messages(fate, &self.round_at(target).unwrap_or_default());
+            }
+            Intent::ExportGrid(parcel, title) => self.export_grid(parcel, &title),
+        }
+        self.after_change(false, false);
+    }
+}

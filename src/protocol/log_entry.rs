@@ -1,0 +1,126 @@
+//! A node's log, slot by slot, in one form for every protocol that has one.
+
+use super::{Ballot, Context, Node, NodeId, Sequence, Setup, Value, bank, ladder, pmmc};
+
+/// How far a command has come at one node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Status {
+    Proposed,
+    Accepted,
+    Learned,
+    Executed,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Entry {
+    pub status: Status,
+    pub command: Value,
+    pub ballot: Option<Ballot>,
+}
+
+impl Entry {
+    fn new(status: Status, command: &Value) -> Self {
+        Entry { status, command: command.clone(), ballot: None }
+    }
+
+    fn at(self, ballot: Ballot) -> Self {
+        Entry { ballot: Some(ballot), ..self }
+    }
+}
+
+impl Setup {
+    /// The number of the log's first slot, if the protocol has a log.
+    pub(crate) fn first_slot(&self) -> Option<u32> {
+        match self {
+            Setup::Ladder(_) => Some(1),
+            Setup::Pmmc(config) => Some(config.first_slot),
+            Setup::Bank(config) => Some((config.order == bank::Order::Arrival).into()),
+            _ => None,
+        }
+    }
+
+    /// Whether nodes ignore slot numbers, so that a log is just the order in which one node executes.
+    pub(crate) fn executes_on_arrival(&self) -> bool {
+        match self {
+            Setup::Ladder(config) => !config.keeps_slots(),
+            Setup::Bank(config) => config.order == bank::Order::Arrival,
+            _ => false,
+        }
+    }
+}
+
+impl Node {
+    /// The highest slot that the node uses; 0 if it uses none.
+    pub(crate) fn last_slot(&self) -> u32 {
+        let count = |length: usize| u32::try_from(length).unwrap_or(u32::MAX);
+        match self {
+            Node::Ladder(ladder::Node::Server(it)) => {
+                it.accepted.highest().max(it.executed.len() + count(it.queue.len()))
+            }
+            Node::Pmmc(pmmc::Node::Replica(it)) => it.decisions.end().max(it.slot_in).saturating_sub(1),
+            Node::Pmmc(pmmc::Node::Leader(it)) => it.proposals.end().saturating_sub(1),
+            Node::Pmmc(pmmc::Node::Acceptor(it)) => {
+                it.accepted.iter().next_back().map_or(0, |(slot, _)| slot)
+            }
+            Node::Bank(it) => count(it.entries.len()).saturating_sub(1),
+            _ => 0,
+        }
+    }
+
+    /// Whether the node is done with a slot and may have discarded it.
+    pub(crate) fn has_passed(&self, slot: u32) -> bool {
+        match self {
+            Node::Pmmc(pmmc::Node::Replica(replica)) => slot < replica.slot_out,
+            Node::Pmmc(pmmc::Node::Acceptor(acceptor)) => slot < acceptor.collected,
+            _ => false,
+        }
+    }
+
+    pub(crate) fn log_entry(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<Entry> {
+        let decided = |is_executed, command| {
+            Entry::new(if is_executed { Status::Executed } else { Status::Learned }, command)
+        };
+        let accepted =
+            || self.accepted_in(slot).map(|vote| Entry::new(Status::Accepted, &vote.value).at(vote.ballot));
+        match (self, setup) {
+            _ if setup.executes_on_arrival() => executed(self.executed()?, slot).or_else(|| {
+                let server = self.server()?;
+                let queued = server.queue.get(slot.checked_sub(server.executed.len() + 1)? as usize)?;
+                Some(Entry::new(Status::Accepted, &queued.value))
+            }),
+            (Node::Ladder(ladder::Node::Server(server)), _) if slot <= server.done => {
+                // An unsafe rung may overwrite a slot after executing it. Skipped duplicates shift the sequence.
+                let actual =
+                    executed(&server.executed, slot).filter(|_| server.executed.len() == server.done);
+                let held =
+                    accepted().filter(|held| actual.as_ref().is_none_or(|it| it.command == held.command));
+                held.map(|held| Entry { status: Status::Executed, ..held }).or(actual)
+            }
+            (Node::Ladder(ladder::Node::Server(server)), Setup::Ladder(config)) => {
+                let learned = server.learned_entry(Context { config, me }, slot);
+                learned
+                    .map(|it| Entry::new(Status::Learned, &it.request.value).at(it.round))
+                    .or_else(accepted)
+            }
+            (Node::Pmmc(pmmc::Node::Replica(replica)), _) => match replica.decisions.get(slot) {
+                Some(command) => Some(decided(slot < replica.slot_out, &command.value)),
+                None => Some(Entry::new(Status::Proposed, &replica.proposals.get(&slot)?.value)),
+            },
+            (Node::Pmmc(pmmc::Node::Leader(leader)), _) => {
+                Some(Entry::new(Status::Proposed, &leader.proposals.get(slot)?.command.value))
+            }
+            (Node::Bank(replica), _) => {
+                Some(decided(slot < replica.executed.len(), replica.entries.get(slot as usize)?.as_ref()?))
+            }
+            _ => accepted(),
+        }
+    }
+}
+
+/// The `nth` executed command, counted from 1.
+fn executed(sequence: &Sequence, nth: u32) -> Option<Entry> {
+    Some(Entry::new(
+        Status::Executed,
+        sequence.latest_first().nth(sequence.len().checked_sub(nth)? as usize)?,
+    ))
+}

@@ -1,0 +1,90 @@
+//! What happened in each ballot of a single-decree run.
+
+use crate::protocol::{Ballot, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
+use crate::sim::{History, Packet, World};
+
+/// One ballot. A ballot that was wrongly used for two values has two records.
+#[derive(Clone)]
+pub(super) struct Record {
+    /// Counts the records in the order in which they appeared.
+    pub id: usize,
+    pub ballot: Ballot,
+    pub value: Option<Value>,
+    /// The step at which each acceptor promised.
+    pub promises: Map<NodeId, usize>,
+    /// The promises that the proposer had received when it picked the value, each with the vote that it reported.
+    pub reports: Map<NodeId, Option<Proposal>>,
+}
+
+impl Record {
+    /// Who has ever voted for it.
+    pub fn voters(&self, world: &World) -> NodeSet {
+        let ballot = world.setup().numbering().canonical(self.ballot);
+        let votes =
+            self.value.clone().and_then(|value| world.ledger().acceptances.get(&Proposal { ballot, value }));
+        votes.copied().unwrap_or_default()
+    }
+
+    pub fn is_chosen(&self, world: &World) -> bool {
+        world.setup().chooses(self.voters(world))
+    }
+}
+
+/// The ballots up to the cursor, lowest first.
+pub(super) fn records(history: &History) -> Vec<Record> {
+    let mut records: Vec<Record> = Vec::new();
+    for (at, &id) in history.line()[..=history.position()].iter().enumerate() {
+        let moment = history.moment(id);
+        let Some(step) = &moment.step else { continue };
+        if let Some(promise) = step
+            .consumed
+            .as_ref()
+            .filter(|it| it.message.kind() == MessageKind::Promise && step.place().is_some())
+            && let Some(record) = record_of(&mut records, promise).filter(|record| record.value.is_none())
+        {
+            record.reports.get_or_insert(promise.from, promise.message.proposal().cloned());
+        }
+        for packet in step.sent.iter().chain(&step.lost).filter(|packet| packet.copy_of.is_none()) {
+            note_sent(&mut records, packet, at, &moment.world);
+        }
+    }
+    records.sort_by(|a, b| history.world().setup().numbering().compare(a.ballot, b.ballot));
+    records
+}
+
+fn record_of<'a>(records: &'a mut [Record], packet: &Packet) -> Option<&'a mut Record> {
+    records.iter_mut().rfind(|record| Some(record.ballot) == packet.message.ballot())
+}
+
+fn note_sent(records: &mut Vec<Record>, packet: &Packet, at: usize, world: &World) -> Option<()> {
+    let (kind, ballot) = (packet.message.kind(), packet.message.ballot()?);
+    let value = packet.message.proposal().map(|proposal| &proposal.value);
+    let is_new = match (kind, record_of(records, packet)) {
+        (MessageKind::Prepare, known) => known.is_none_or(|it| it.value.is_some()),
+        (MessageKind::Accept, known) => {
+            known.is_none_or(|it| it.value.is_some() && it.value.as_ref() != value)
+        }
+        _ => false,
+    };
+    if is_new {
+        records.push(Record {
+            id: records.len(),
+            ballot,
+            value: None,
+            promises: Map::default(),
+            reports: Map::default(),
+        });
+    }
+    let record = record_of(records, packet)?;
+    if kind == MessageKind::Promise {
+        record.promises.get_or_insert(packet.from, at);
+    } else if kind == MessageKind::Accept && record.value.is_none() {
+        record.value = value.cloned();
+        if let Some(counted) = world.ledger().led.get(&ballot) {
+            for node in world.setup().nodes().filter(|&node| !counted.contains(node)) {
+                record.reports.remove(&node);
+            }
+        }
+    }
+    Some(())
+}

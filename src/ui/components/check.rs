@@ -1,0 +1,247 @@
+//! The panel that checks every schedule: what is looked for, within which bounds, and what has come of it.
+
+use super::icons::icon;
+use super::words::{button, leaf, nothing, word};
+use crate::app::{Action, AppState, CheckAction, FindingView, goals, loopless, unsplit};
+use crate::check::{Bounds, EXPERIMENTS, Experiment, LOG_EXPERIMENTS};
+use crate::protocol::Setup;
+use crate::text::say;
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+fn act<E>(dispatch: &Dispatch, action: CheckAction) -> Callback<E> {
+    send(dispatch, Action::Check(action))
+}
+
+/// The panel, or the button that opens it.
+pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
+    let checker = &state.checker;
+    if !checker.is_open {
+        return html! {
+            <p class="actions">{ button("line", word("check-title"), act(dispatch, CheckAction::Open)) }</p>
+        };
+    }
+    html! {
+        <section class="check" aria-labelledby="check-title">
+            <h2 id="check-title" tabindex="-1">{ word("check-title") }</h2>
+            { search(dispatch, state, setup) }
+            <p class="actions">{ button("line small", word("check-close"), act(dispatch, CheckAction::Close)) }</p>
+        </section>
+    }
+}
+
+/// What is searched for, and what has come of it; then what to try by hand.
+fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
+    let checker = &state.checker;
+    let begin = |is_from_now| act(dispatch, CheckAction::Begin { is_from_now });
+    html! {
+        <>
+            { leaf("p", "quiet", word("check-lead")) }
+            { goal_field(dispatch, setup, &checker.goal) }
+            <FollowGoal goal={checker.goal.clone()} />
+            if let Some(words) = loopless(setup) {
+                { leaf("p", "quiet", words) }
+            }
+            <p class="actions">
+                if checker.is_searching() {
+                    { button("line", word("check-cancel"), act(dispatch, CheckAction::Cancel)) }
+                } else {
+                    { button("solid", word("check-from-start"), begin(false)) }
+                    { button("line", word("check-from-now"), begin(true)) }
+                }
+            </p>
+            if checker.is_here() {
+                { leaf("p", "quiet", word("verdict-here")) }
+            }
+            // One live region that stays, so that the verdict is heard when it comes.
+            <div class="verdict" role="status">
+                if let Some(finding) = state.finding() {
+                    { verdict(dispatch, state, &finding) }
+                } else if checker.is_searching() {
+                    { leaf("p", "", word("verdict-searching")) }
+                }
+            </div>
+            <details open={true}>
+                <summary>{ word("check-bounds") }</summary>
+                <BoundFields bounds={checker.bounds} />
+                if let Some(words) = unsplit(&checker.bounds, setup) {
+                    { leaf("p", "", words) }
+                }
+            </details>
+            { challenges(dispatch, state) }
+            { experiments(dispatch) }
+        </>
+    }
+}
+
+/// "Break it": goals to be reached by hand.
+fn challenges(dispatch: &Dispatch, state: &AppState) -> Html {
+    html! {
+        <>
+            { leaf("h3", "", word("challenges-title")) }
+            { leaf("p", "quiet", word("challenges-lead")) }
+            <ul class="challenges">
+                for challenge in state.challenges() {
+                    <li key={challenge.key} aria-current={challenge.is_taken_up.then_some("true")}>
+                        <p class="challenge-title">{ leaf("b", "", challenge.title) }{ leaf("span", "quiet", challenge.par) }</p>
+                        { leaf("p", "", challenge.lead) }
+                        if !challenge.allowed.is_empty() {
+                            { leaf("p", "quiet", challenge.allowed) }
+                        }
+                        if !challenge.status.is_empty() {
+                            { leaf("p", "quiet", challenge.status) }
+                        }
+                        if let Some(hint) = challenge.hint {
+                            <p class="hint" role="status">{ hint }</p>
+                        }
+                        <p class="actions">
+                            { button("line small", word("challenge-start"), act(dispatch, CheckAction::TakeUp(challenge.key))) }
+                            if challenge.is_taken_up {
+                                { button("line small", word("challenge-hint"), act(dispatch, CheckAction::Hint)) }
+                            }
+                        </p>
+                    </li>
+                }
+            </ul>
+        </>
+    }
+}
+
+/// Rules to be switched off, each with what comes of it and why.
+fn experiments(dispatch: &Dispatch) -> Html {
+    html! {
+        <>
+            { leaf("h3", "", word("experiments-title")) }
+            { leaf("p", "quiet", word("experiments-lead")) }
+            <ul class="challenges">
+                for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
+                    <li key={experiment.key}>
+                        <p class="challenge-title">
+                            { leaf("b", "", word(&experiment.name_key())) }
+                            { leaf("span", "quiet", outcome(experiment)) }
+                        </p>
+                        { leaf("p", "", word(&experiment.why_key())) }
+                        { leaf("p", "quiet", word(&experiment.source_key())) }
+                        <p class="actions">{ button("line small", word("experiment-try"), act(dispatch, CheckAction::Try(experiment.key))) }</p>
+                    </li>
+                }
+            </ul>
+        </>
+    }
+}
+
+/// What comes of an experiment, in a few words.
+fn outcome(experiment: &Experiment) -> String {
+    match experiment.breaks {
+        Some(damage) => say("experiment-breaks", &[("steps", damage.steps.into())]),
+        None => say("experiment-harmless", &[]),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FollowGoalProps {
+    goal: AttrValue,
+}
+
+/// Keeps the goal's select in step when a challenge or a continued search changes the goal.
+#[component]
+fn FollowGoal(props: &FollowGoalProps) -> Html {
+    use_effect_with(props.goal.clone(), |_| crate::ui::platform::browser::reset_selects(".check select"));
+    nothing()
+}
+
+fn goal_field(dispatch: &Dispatch, setup: &Setup, goal: &str) -> Html {
+    let onchange = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: Event| {
+            let select: HtmlSelectElement = event.target_unchecked_into();
+            dispatch.dispatch(Action::Check(CheckAction::Look(select.value())));
+        })
+    };
+    html! {
+        <label class="field">{ leaf("span", "", word("check-goal")) }
+            <select {onchange}>
+                for (key, words) in &goals(setup) {
+                    <option selected={*key == *goal} value={key.clone()}>{ words }</option>
+                }
+            </select>
+        </label>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct BoundsProps {
+    pub bounds: Bounds,
+}
+
+/// Renders only when the bounds change, so that progress reports do not reset what is being typed.
+#[component]
+fn BoundFields(BoundsProps { bounds }: &BoundsProps) -> Html {
+    use_language();
+    let dispatch = &use_dispatch();
+
+    Bounds::KEYS.into_iter().map(|(key, most)| bound_field(dispatch, bounds, key, most)).collect()
+}
+
+fn bound_field(dispatch: &Dispatch, bounds: &Bounds, key: &'static str, most: u32) -> Html {
+    let shown = bounds.get(key).unwrap_or(0).to_string();
+    let onchange = {
+        let (dispatch, shown) = (dispatch.clone(), shown.clone());
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let typed = input.value();
+            if typed.trim().parse::<u32>().is_ok_and(|number| number <= most) {
+                input.set_value(typed.trim());
+            } else {
+                // The field says again what holds.
+                input.set_value(&shown);
+            }
+            dispatch.dispatch(Action::Check(CheckAction::Bound(key, typed)));
+        })
+    };
+    html! {
+        <label class="field">{ leaf("span", "", say(&format!("bound-{key}"), &[])) }
+            <input type="text" inputmode="numeric" value={shown} {onchange} />
+        </label>
+    }
+}
+
+fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html {
+    let is_stopped = state.checker.finding.as_ref().is_some_and(|finding| finding.limit().is_some());
+    let continuation = state.search_continuation().map(|actions| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_| actions.iter().for_each(|action| dispatch.dispatch(action.clone())))
+    });
+    let tone = match finding.is_found {
+        None => "searching",
+        Some(true) => "found",
+        Some(false) if is_stopped => "stopped",
+        Some(false) => "none",
+    };
+    html! {
+        <>
+            <p class="verdict-title" data-tone={tone}>
+                if finding.is_found.is_some() && !is_stopped {
+                    { icon(if tone == "found" { "drop" } else { "check" }) }
+                }
+                <span>{ &finding.title }</span>
+            </p>
+            if !finding.note.is_empty() {
+                { leaf("p", "", &finding.note) }
+            }
+            if let Some(onclick) = continuation {
+                <p class="actions">{ button("line", word("check-continue"), onclick) }</p>
+            }
+            <dl class="figures" aria-hidden={(tone == "searching").then_some("true")}>
+                for (number, caption) in &finding.figures {
+                    <div>{ leaf("dt", "", caption) }{ leaf("dd", "", number) }</div>
+                }
+            </dl>
+            { leaf("p", "quiet", &finding.within) }
+            if finding.can_play {
+                <p class="actions">{ button("solid", word("check-play"), act(dispatch, CheckAction::Play)) }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,157 @@
+//! The region Lesson: narration, the open question, the list of parts.
+
+use super::author::{author_bar, author_field};
+use super::words::{button, leaf, phrase, tongue, word};
+use super::{drawing, prose, quiz};
+use crate::app::{Action, AppState, Author, LessonPage, Page};
+use crate::lesson::{Figure, Item, Part};
+use crate::scene;
+use crate::text::{Arg, Met, Notation, say};
+use crate::ui::hooks::remote::print_lesson;
+use crate::ui::platform::browser;
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use yew::prelude::*;
+
+/// What the region shows.
+#[derive(Clone, Properties)]
+pub struct LessonProps {
+    /// The lesson.
+    pub page: LessonPage,
+    /// What its author does, if it is the lesson that somebody writes here.
+    pub author: Option<Author>,
+}
+
+impl PartialEq for LessonProps {
+    /// The region depends on the stop, the answers and the path, not on the whole history.
+    fn eq(&self, other: &Self) -> bool {
+        let (a, b) = (&self.page, &other.page);
+        self.author == other.author
+            && std::rc::Rc::ptr_eq(&a.course, &b.course)
+            && (a.stop, a.is_told, a.is_on_path(), &a.answers)
+                == (b.stop, b.is_told, b.is_on_path(), &b.answers)
+    }
+}
+
+/// The region Lesson.
+#[component]
+pub fn LessonPanel(props: &LessonProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let page = &props.page;
+    // What is new may lie out of sight: below, in a long part and on a phone; above, where a part begins.
+    let is_start = page.stop == page.first_stop(page.at().part);
+    let told = (page.is_told, page.answers.len());
+    use_effect_with((page.at().part, page.visible().len(), told, is_start), |(.., is_start)| {
+        browser::reveal(if *is_start { ".lesson .eyebrow" } else { ".told > :last-child" });
+        browser::reveal(".told > :last-child .explanation:last-child");
+    });
+    let lesson = &page.course.lesson;
+    let at = [
+        ("part", Arg::from((page.at().part + 1).to_string())),
+        ("parts", Arg::from(lesson.parts.len().to_string())),
+    ];
+    let tongue = tongue(page.course.language);
+    let by = lesson
+        .deck
+        .map_or_else(|| page.course.title().to_owned(), |deck| say("lesson-by", &[("by", deck.by.into())]));
+    let met = Met::default();
+    // Where the lecture is about the duel.
+    let can_duel = page.part().scenes.iter().any(|scene| scene == "R-duel");
+    let print = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| print_lesson(&dispatch))
+    };
+    html! {
+        <section class="panel lesson" aria-label={phrase("region-lesson")}>
+            <p class="eyebrow">{ by }{ " · " }{ say("lesson-place", &at) }</p>
+            <h2 lang={tongue}>{ &page.part().title }</h2>
+            if let Some(author) = &props.author {
+                { author_bar(&dispatch, author) }
+            }
+            if let Some(author) = props.author.as_ref().filter(|author| author.is_open) {
+                { author_field(&dispatch, author) }
+            }
+            if tongue.is_some() {
+                { leaf("p", "quiet", word("lesson-untranslated")) }
+            }
+            <div class="told" lang={tongue}>
+                if page.at().part == 0 {
+                    { prose::blocks(&lesson.intro, &met) }
+                }
+                // By their keys they stay what they are when others come: an answer keeps the focus.
+                for (index, item) in page.visible().iter().enumerate() {
+                    <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, index, item, &met) }</>
+                }
+            </div>
+            if !page.is_on_path() {
+                <div class="aside-note">
+                    { leaf("p", "", word("lesson-off-path")) }
+                    <button type="button" class="line" onclick={send(&dispatch, Action::Return)}>
+                        { word("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
+                    </button>
+                </div>
+            }
+            <p class="actions">
+                <button type="button" class="line" onclick={send(&dispatch, Action::Explore)}>
+                    { word("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
+                </button>
+                if can_duel {
+                    { button("line", word("keep-duelling"), send(&dispatch, Action::KeepDuelling)) }
+                }
+                { button("line", word("lesson-print"), print) }
+            </p>
+            { leaf("h3", "", word("lesson-steps")) }
+            <div lang={tongue}>{ parts(&dispatch, &lesson.parts, page.at().part) }</div>
+        </section>
+    }
+}
+
+pub fn item_html(dispatch: &Dispatch, page: &LessonPage, index: usize, item: &Item, met: &Met) -> Html {
+    match item {
+        Item::Prose(block) => prose::block(block, met),
+        Item::Run(_) => Html::default(),
+        Item::Figure(figure) => figure_html(page, *figure),
+        Item::Ask(question) => quiz::of_lesson(dispatch, page, index, question, met),
+    }
+}
+
+pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
+    let lesson = &page.course.lesson;
+    let notation = Notation { setup: &lesson.setup, terms: lesson.terms };
+    let figure = match figure {
+        Figure::Majorities(nodes) => scene::majorities(nodes),
+        Figure::Failures(nodes) => scene::failures(nodes),
+        Figure::Roles => scene::roles(&notation),
+        Figure::Office => scene::office_chart(),
+    };
+    drawing::illustration(&figure)
+}
+
+/// The list of parts.
+fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
+    html! {
+        <ol class="steps">
+            for (index, part) in parts.iter().enumerate() {
+                <li data-state={match index.cmp(&at) {
+                    std::cmp::Ordering::Less => "done",
+                    std::cmp::Ordering::Equal => "now",
+                    std::cmp::Ordering::Greater => "next",
+                }}>
+                    <button type="button" aria-current={(index == at).then_some("step")}
+                        onclick={send(dispatch, Action::Part(index))}>{ &part.title }</button>
+                </li>
+            }
+        </ol>
+    }
+}
+
+/// The figure that the lesson has just shown: until the next step it stands in place of the stage.
+pub fn figure(state: &AppState) -> Option<Html> {
+    let Page::Lesson(page) = &state.page else { return None };
+    let is_shown = |(index, item): (usize, &Item)| match item {
+        Item::Figure(figure) if page.is_news(index) => Some(*figure),
+        _ => None,
+    };
+    let figure = page.visible().iter().enumerate().find_map(is_shown)?;
+    page.is_on_path().then(|| html! { <div class="hall-figure">{ figure_html(page, figure) }</div> })
+}

@@ -1,0 +1,62 @@
+//! The page Specification of the region Space–time: the TLA+ text, lit where the last step was, with what its conjuncts came
+//! to; and the actions that can be taken.
+
+use super::words::{button, flag, leaf, phrase, word};
+use crate::app::{Action, CheckAction, Parcel, ToolsAction};
+use crate::check::spec::TlcFile;
+use crate::scene::{SpecLine, SpecSheet};
+use crate::ui::store::{Dispatch, send};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The specification beside the run.
+pub fn spec_page(dispatch: &Dispatch, sheet: &SpecSheet) -> Html {
+    html! {
+        <div class="spec-page">
+            <div class="spec-side">
+                <p role="status" data-allowed={flag(sheet.is_allowed)}>{ &sheet.taken }</p>
+                { leaf("h3", "", word("spec-enabled")) }
+                <ul>
+                    for (action, event) in &sheet.enabled {
+                        <li><button type="button" class="line small" onclick={send(dispatch, Action::Do(event.clone()))}>{ action }</button></li>
+                    }
+                </ul>
+                if !sheet.idle.is_empty() {
+                    { leaf("h3", "", word("spec-idle")) }
+                    <ul class="spec-idle">
+                        for (action, why) in &sheet.idle {
+                            <li>{ leaf("code", "", action) }{ " " }{ leaf("span", "quiet", why) }</li>
+                        }
+                    </ul>
+                }
+                { button("line small", word("spec-refute"), send(dispatch, Action::Check(CheckAction::Refute))) }
+                { leaf("p", "quiet", word("spec-tlc")) }
+                <p class="actions">{ for TlcFile::ALL.into_iter().map(|file| tlc_button(dispatch, file)) }</p>
+                <dl>
+                    for (name, value) in &sheet.variables {
+                        { leaf("dt", "", *name) }
+                        { leaf("dd", "", value) }
+                    }
+                </dl>
+            </div>
+            <pre tabindex="0" role="group" aria-label={phrase("time-spec")}>{ for sheet.lines.iter().map(line) }</pre>
+        </div>
+    }
+}
+
+fn tlc_button(dispatch: &Dispatch, file: TlcFile) -> Html {
+    let take = ToolsAction::Take(Parcel::Tlc(file), Rc::from(""));
+    button("line small", file.name(), send(dispatch, Action::Tools(take)))
+}
+
+fn line(line: &SpecLine) -> Html {
+    html! {
+        <span class="spec-line" data-lit={flag(line.is_lit)} data-broken={flag(line.is_broken)} aria-current={line.is_lit.then_some("step")}>
+            { line.text }
+            if !line.note.is_empty() {
+                { leaf("b", "", format!("  {}", line.note)) }
+            }
+            { "\n" }
+        </span>
+    }
+}

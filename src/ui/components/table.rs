@@ -1,0 +1,156 @@
+//! The region Network as a table, for screen readers and for everybody who would rather read: nodes with their state,
+//! messages with what can be done with them. Every element says its role: on a phone rows are laid out as lines, and some
+//! browsers take them for no table then.
+
+use super::words::{flag, heard_by, leaf, phrase, unknown, word};
+use crate::app::Action;
+use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
+use crate::text::say;
+use crate::ui::store::{Dispatch, send, target_attribute};
+use yew::prelude::*;
+
+/// The region Network as a table; what the node that is asked can't know of is grey.
+pub fn table_region(
+    dispatch: &Dispatch,
+    table: &Table,
+    safety: &Safety,
+    changed_rules: &str,
+    marks: Marks,
+    known: Option<&Knowledge>,
+) -> Html {
+    html! {
+        <section class="network table" aria-label={phrase("region-network")} key="table">
+            <header>
+                { table_switch(dispatch, true) }
+                <p>{ &safety.chosen_words }{ " · " }{ &safety.quorum_words }</p>
+            </header>
+            <div class="tables" tabindex="0" role="group" aria-label={phrase("stage-table")}>
+                if !changed_rules.is_empty() {
+                    <p class="changed-rules">{ changed_rules }</p>
+                }
+                { messages(dispatch, table, known) }
+                for group in &table.groups {
+                    { nodes(dispatch, group, marks, known) }
+                }
+            </div>
+        </section>
+    }
+}
+
+/// The switch between the picture and the table.
+pub fn table_switch(dispatch: &Dispatch, is_table: bool) -> Html {
+    html! {
+        <button type="button" class="line small table-switch" aria-pressed={flag(is_table)} title={format!("{} (A)", say("command-table", &[]))}
+            onclick={send(dispatch, Action::Table)}>{ word("stage-table") }</button>
+    }
+}
+
+fn messages(dispatch: &Dispatch, table: &Table, known: Option<&Knowledge>) -> Html {
+    if table.messages.is_empty() {
+        return leaf("p", "quiet", word("in-flight-none"));
+    }
+    html! {
+        <table class="messages" role="table">
+            { leaf("caption", "", word("stage-messages")) }
+            <thead role="rowgroup">
+                <tr role="row">
+                    for key in ["table-message", "message-from", "message-to", "table-acts"] {
+                        <th scope="col" role="columnheader">{ word(key) }</th>
+                    }
+                </tr>
+            </thead>
+            <tbody role="rowgroup">
+                for message in &table.messages {
+                    { message_line(dispatch, message, known) }
+                }
+            </tbody>
+            if table.hidden > 0 {
+                <tfoot><tr role="row"><td role="cell" colspan="4">{ say("stage-hidden", &[("count", u32::try_from(table.hidden).unwrap_or(u32::MAX).into())]) }</td></tr></tfoot>
+            }
+        </table>
+    }
+}
+
+fn message_line(dispatch: &Dispatch, line: &MessageLine, known: Option<&Knowledge>) -> Html {
+    html! {
+        <tr role="row" data-unknown={unknown(known, |_| true)}
+            data-target={target_attribute(Target::Message(line.id))} key={line.id.0}>
+            <th scope="row" role="rowheader">
+                <span class="swatch" data-kind={line.kind.key()} aria-hidden="true"></span>{ " " }{ &line.label }
+                if line.is_copy {
+                    { leaf("span", "held", word("message-copy")) }
+                }
+                if line.is_held {
+                    { leaf("span", "held", word("row-held")) }
+                }
+            </th>
+            <td role="cell" data-label={phrase("message-from")}>{ &line.from }</td>
+            <td role="cell" data-label={phrase("message-to")}>{ &line.to }</td>
+            { acts(dispatch, &line.offers, &line.spoken) }
+        </tr>
+    }
+}
+
+fn nodes(dispatch: &Dispatch, group: &NodeGroup, marks: Marks, known: Option<&Knowledge>) -> Html {
+    html! {
+        <table role="table" key={group.nodes.first().map_or(0, |line| line.node.0)}>
+            { leaf("caption", "", &group.title) }
+            <thead role="rowgroup">
+                <tr role="row">
+                    <th scope="col" role="columnheader">{ word("table-name") }</th>
+                    for field in &group.fields {
+                        <th scope="col" role="columnheader">{ field }</th>
+                    }
+                    <th scope="col" role="columnheader">{ word("table-acts") }</th>
+                </tr>
+            </thead>
+            <tbody role="rowgroup">
+                for node in &group.nodes {
+                    { node_line(dispatch, &group.fields, node, marks, known) }
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn node_line(
+    dispatch: &Dispatch,
+    fields: &[String],
+    line: &NodeLine,
+    marks: Marks,
+    known: Option<&Knowledge>,
+) -> Html {
+    let target = Target::Node(line.node);
+    let is_selected = marks.selects(target);
+    let heard = heard_by(known, line.node);
+    html! {
+        <tr role="row" data-unknown={heard.is_some().then_some("true")} data-target={target_attribute(target)} key={line.node.0}>
+            <th scope="row" role="rowheader">
+                <button type="button" class="small" aria-pressed={flag(is_selected)} title={phrase("table-inspect")}
+                    onclick={send(dispatch, Action::Select((!is_selected).then_some(target)))}>{ &line.name }</button>
+                if let Some(heard) = &heard {
+                    { leaf("span", "held", heard) }
+                } else if line.is_down {
+                    { leaf("span", "held", word("card-down")) }
+                }
+            </th>
+            for (field, (value, is_changed)) in fields.iter().zip(&line.cells) {
+                <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span aria-hidden={heard.is_some().then_some("true")}>{ value }</span></td>
+            }
+            { acts(dispatch, &line.offers, &line.name) }
+        </tr>
+    }
+}
+
+/// What can be done, as buttons that say with what.
+fn acts(dispatch: &Dispatch, offers: &[Offer], with: &str) -> Html {
+    html! {
+        <td role="cell" class="acts">
+            for offer in offers {
+                <button type="button" class="line small" data-verb={offer.verb.name()}
+                    aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", with.into())])}
+                    onclick={send(dispatch, Action::Do(offer.event.clone()))}>{ &offer.label }</button>
+            }
+        </td>
+    }
+}

@@ -1,0 +1,184 @@
+//! The space–time diagram in its scrolling window.
+
+use super::drawing::{drawing, words_above};
+use super::offers::menu;
+use super::words::{flag, phrase};
+use crate::app::{Action, TimeChange};
+use crate::picture::{decimal, number as px};
+use crate::scene::{self, Drawing, Ink, Lane, Marks, Metrics, Offer, Piece, Point, Shape, Size, Target};
+use crate::text::say;
+use crate::ui::platform::browser::{self, SizeWatch};
+use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+pub fn in_pieces(drawing: Drawing) -> Vec<Rc<Piece>> {
+    scene::pieces(drawing.parts).into_iter().map(Rc::new).collect()
+}
+
+/// What the diagram shows.
+#[derive(PartialEq, Properties)]
+pub struct TimelineProps {
+    pub lanes: Vec<Lane>,
+    pub size: Size,
+    pub pieces: Vec<Rc<Piece>>,
+    pub metrics: Metrics,
+    pub now: usize,
+    pub length: usize,
+    /// The first step in sight.
+    pub first: usize,
+    /// Whether nothing has moved: somebody came back, or a run begins.
+    pub is_still: bool,
+    pub marks: Marks,
+    /// What can be done with what was selected here.
+    pub offers: Vec<Offer>,
+}
+
+/// The diagram in its window, which scrolls.
+#[component]
+pub fn Timeline(props: &TimelineProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let window = use_node_ref();
+    let metrics = props.metrics;
+    use_effect_with(window.clone(), {
+        let dispatch = dispatch.clone();
+        move |window| {
+            let watch = window.cast::<Element>().and_then(|element| {
+                let resize = move |size: Size| dispatch.dispatch(Action::Time(TimeChange::Resize(size)));
+                resize(browser::size_of(&element));
+                SizeWatch::new(&element, resize)
+            });
+            move || drop(watch)
+        }
+    });
+    // How far it is scrolled, by the program or by a person: asking the browser would make it lay out the page.
+    let scrolled = use_mut_ref(|| 0);
+    // The first step in sight for which the program has scrolled.
+    let placed = use_mut_ref(|| 0);
+    use_effect_with((props.first, metrics.column.to_bits()), {
+        let (window, scrolled, first) = (window.clone(), scrolled.clone(), props.first);
+        let placed = placed.clone();
+        move |_| {
+            placed.replace(first);
+            let mut scrolled = scrolled.borrow_mut();
+            // Whoever pans stays where they are, between two steps as well.
+            if metrics.first_at(*scrolled) != first
+                && let Some(window) = window.cast::<Element>()
+            {
+                *scrolled = metrics.scrolled_to(first);
+                window.set_scroll_left(*scrolled);
+            }
+        }
+    });
+    let onscroll = {
+        let (dispatch, first) = (dispatch.clone(), props.first);
+        Callback::from(move |event: Event| {
+            let Some(window) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
+                return;
+            };
+            let left = window.scroll_left();
+            // Where the program has scrolled to: anywhere else it was a person. Or the sheet has become shorter, and the program is
+            // about to scroll: on a busy machine the browser draws before that.
+            if (left - *scrolled.borrow()).abs() <= 1 || *placed.borrow() != first {
+                return;
+            }
+            *scrolled.borrow_mut() = left;
+            let step = metrics.first_at(left);
+            if step != first {
+                dispatch.dispatch(Action::Time(TimeChange::Look(step)));
+            }
+        })
+    };
+    let size = props.size;
+    let now = shifted(metrics.x(props.now));
+    // What is still on its way ends a little behind the moment that is looked at, and is not veiled.
+    let edge = metrics.x(props.now) + metrics.column.min(26.0) * 0.8 + 4.0;
+    let veil = shifted(edge);
+    let travel = travel(&dispatch, metrics, props.length);
+    let label = say(
+        "time-diagram-label",
+        &[("at", props.now.to_string().into()), ("last", props.length.to_string().into())],
+    );
+    // There is room to turn to the last page, too: what comes next has its place in sight.
+    let width = format!("max({}px,100% + {}px)", px(size.width + 64.0), metrics.scrolled_to(props.first));
+    html! {
+        <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
+            <div class="time-sheet" style={format!("--u:{};width:{width};height:{}px", decimal(metrics.unit, 3), px(size.height))}>
+                <ul class="lane-names" aria-label={phrase("time-lanes")}>
+                    for (index, lane) in props.lanes.iter().enumerate() {
+                        { lane_name(&dispatch, lane, metrics.y(index), props.marks) }
+                    }
+                </ul>
+                <div class="time-plot" data-still={props.is_still.then_some("true")} onclick={travel}>
+                    { drawing(&dispatch, &props.pieces, props.marks) }
+                    <div class="veil" style={veil}></div>
+                    { above_veil(props, edge) }
+                    <div class="now" style={now}></div>
+                    { pending_menu(&dispatch, props) }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// The words of what has been sent, where they reach under the veil over what is still to come: again above it, to be read whole.
+fn above_veil(props: &TimelineProps, edge: f32) -> Html {
+    let metrics = props.metrics;
+    let parts = props.pieces.iter().flat_map(|piece| &piece.parts);
+    let covered = parts.filter(|part| {
+        part.ink == Ink::Label
+            && !part.is_unknown
+            && matches!(&part.shape, Shape::Text(at, _, words)
+                if metrics.step_at(at.x) <= props.now && at.x + metrics.width_of(words) > edge)
+    });
+    covered.map(words_above).collect()
+}
+
+/// The menu of the selected message, at the open end of its line.
+fn pending_menu(dispatch: &Dispatch, props: &TimelineProps) -> Html {
+    let Some(target) = props.marks.selected else { return Html::default() };
+    let tip = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
+        Shape::Line(_, tip) if part.target == Some(target) => Some(tip),
+        _ => None,
+    });
+    let Some(tip) = tip else { return Html::default() };
+    let x = tip.x.max(props.metrics.x(props.first) + 170.0);
+    let y = if tip.y + 56.0 < props.size.height { tip.y + 10.0 } else { tip.y - 50.0 };
+    menu(dispatch, Point { x, y }, 0.5, target, &props.offers)
+}
+
+/// The style of what is moved to the right.
+pub fn shifted(by: f32) -> String {
+    format!("transform:translateX({}px)", px(by))
+}
+
+/// A click goes to the moment at which it is.
+fn travel(dispatch: &Dispatch, metrics: Metrics, length: usize) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let plot = target.and_then(|element| element.closest(".time-plot").ok().flatten());
+        let Some(plot) = plot else { return };
+        let place = plot.get_bounding_client_rect();
+        // On a very large screen style sheets magnify the diagram.
+        let scale = f64::from(plot.client_width()) / place.width();
+        #[expect(clippy::cast_possible_truncation, reason = "a place on the screen")]
+        let x = ((f64::from(event.client_x()) - place.left()) * scale) as f32;
+        dispatch.dispatch(Action::TravelTo(metrics.step_at(x).min(length)));
+    })
+}
+
+fn lane_name(dispatch: &Dispatch, lane: &Lane, y: f32, marks: Marks) -> Html {
+    let target = Target::Node(lane.node);
+    html! {
+        <li key={lane.node.0}>
+            <button type="button" class="lane-name" style={format!("top:{}px", px(y))} data-target={target_attribute(target)}
+                data-lit={flag(marks.lights(target))} data-owner={lane.owner.map(slot_attribute)}
+                aria-pressed={flag(marks.selects(target))}
+                onclick={send(dispatch, Action::Select(Some(target)))}>{ &lane.name }</button>
+        </li>
+    }
+}

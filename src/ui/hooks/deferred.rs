@@ -1,0 +1,46 @@
+//! Draws the stage first: after a step, the other regions follow one frame later.
+
+use super::focus::rescue;
+use crate::app::AppState;
+use crate::ui::components::companion::reveal_step;
+use crate::ui::platform::browser;
+use crate::ui::store::Store;
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use yew::prelude::*;
+
+/// The props of a page that shows a run.
+#[derive(PartialEq, Properties)]
+pub struct RunProps {
+    pub state: Store,
+    pub deferred: Store,
+}
+
+/// The state, except right after a step: then it is the previous state until the next frame has been painted.
+#[hook]
+pub fn use_deferred(state: &Store) -> Store {
+    let painted = use_state_eq(|| state.clone());
+    let shown = if is_step(&painted, state) { Store::clone(&painted) } else { state.clone() };
+    use_effect_with(state.clone(), move |state| {
+        let state = state.clone();
+        let after_frame = Closure::once_into_js(move || {
+            Timeout::new(0, move || painted.set(state)).forget();
+        });
+        let _ = browser::window().request_animation_frame(after_frame.unchecked_ref());
+    });
+    use_effect_with((shown.session().map(|session| session.history.cursor()), shown.time.tab), |(_, tab)| {
+        rescue();
+        reveal_step(*tab);
+    });
+    shown
+}
+
+/// Another run is shown at once, because the old one's controls would not apply to it.
+fn is_step(before: &AppState, after: &AppState) -> bool {
+    before.session().zip(after.session()).is_some_and(|(a, b)| {
+        Rc::ptr_eq(a.history.world().setup(), b.history.world().setup())
+            && a.history.cursor() != b.history.cursor()
+    })
+}

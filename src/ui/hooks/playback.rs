@@ -1,0 +1,37 @@
+//! The clock that plays a run.
+
+use crate::app::{Action, AppState, Page};
+use crate::ui::store::Dispatch;
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+/// Playing: one tick after each step. Paused, there is no timer at all.
+#[hook]
+pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
+    let session = state.session();
+    let is_playing = session.is_some_and(|session| session.is_playing);
+    let place = match &state.page {
+        Page::Lesson(page) => page.stop,
+        _ => 0,
+    };
+    let cursor = session.map(|session| session.history.cursor());
+    let dispatch = dispatch.clone();
+    use_effect_with((is_playing, cursor, place, state.step_ms()), move |(is_playing, _, _, step_ms)| {
+        let timeout = is_playing.then(|| Timeout::new(*step_ms, move || dispatch.dispatch(Action::Tick)));
+        move || drop(timeout)
+    });
+}
+
+/// Whether this step has come so soon after the one before it that nobody could see a message fly: with a key held
+/// down, or playing at speed. Motion that is cut short by the next step is only a blur, and costs frames.
+#[hook]
+pub fn use_rush(cursor: Option<crate::sim::MomentId>) -> bool {
+    const SOON_MS: f64 = 150.0;
+    let last = use_mut_ref(|| (cursor, f64::NEG_INFINITY, false));
+    let mut last = last.borrow_mut();
+    if last.0 != cursor {
+        let now = js_sys::Date::now();
+        *last = (cursor, now, now - last.1 < SOON_MS);
+    }
+    last.2
+}

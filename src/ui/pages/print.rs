@@ -1,0 +1,111 @@
+//! A lesson on paper: every part with its text, its questions, the diagram of its steps, and the stage after each of them.
+
+use crate::app::LessonPage;
+use crate::lesson::Item;
+use crate::scene::{self, Marks, Metrics, Size, Stretch, View};
+use crate::sim::History;
+use crate::text::Met;
+use crate::ui::components::lesson::item_html;
+use crate::ui::components::paired::framed;
+use crate::ui::components::prose;
+use crate::ui::components::stage::{Scene, contents};
+use crate::ui::components::words::{flag, leaf, tongue};
+use crate::ui::store::Dispatch;
+use yew::prelude::*;
+
+/// How wide a diagram is on paper, in CSS pixels: an A4 page between its margins, on its side.
+const WIDTH: f32 = 960.0;
+
+/// The lesson on paper. Answers are those that were given; the questions are there for those who were not.
+pub fn lesson_on_paper(dispatch: &Dispatch, page: &LessonPage) -> Html {
+    let lesson = &page.course.lesson;
+    let part = |(index, part): (usize, &crate::lesson::Part)| {
+        // Where a part begins its questions are open, unless somebody has answered them.
+        let mut page = page.clone();
+        page.go(page.first_stop(index));
+        let page = &page;
+        html! {
+            <section>
+                { leaf("h2", "", format!("{}. {}", index + 1, part.title)) }
+                for (place, item) in part.items.iter().enumerate().filter(|(_, item)| !matches!(item, Item::Run(_))) {
+                    { item_html(dispatch, page, place, item, &Met::all()) }
+                }
+                { steps(dispatch, page, index) }
+            </section>
+        }
+    };
+    html! {
+        <div class="paper" lang={tongue(page.course.language)}>
+            { leaf("h1", "", page.course.title()) }
+            if let Some(deck) = lesson.deck {
+                { leaf("p", "quiet", format!("{} · {}", deck.title, deck.by)) }
+            }
+            { prose::blocks(&lesson.intro, &Met::all()) }
+            { for lesson.parts.iter().enumerate().map(part) }
+        </div>
+    }
+}
+
+/// How many steps a diagram on paper has at most, so that none is wider than the page.
+const STEPS_MAX: usize = 28;
+
+/// The diagram of a part's steps, or several for many; nothing if nothing happens in it.
+fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
+    let stops = || page.course.run.stops.iter().enumerate().filter(|(_, stop)| stop.part == part);
+    let before = page.first_stop(part).checked_sub(1).map_or(0, |stop| page.course.run.stops[stop].events);
+    let Some((last, stop)) = stops().next_back() else { return Html::default() };
+    if stop.events == before {
+        return Html::default();
+    }
+    let mut run = page.course.history.clone();
+    run.travel(page.course.moment(last));
+    run.leave_line();
+    let count = stop.events - before;
+    let each = count.div_ceil(count.div_ceil(STEPS_MAX));
+    // Few steps have more room each.
+    #[expect(clippy::cast_precision_loss, reason = "at most 29 columns")]
+    let column = ((WIDTH - 170.0) / (each + 1) as f32).clamp(26.0, 72.0);
+    let drawn = |from: usize| {
+        let stretch = Stretch { from, to: stop.events.min(from + each) };
+        let diagram = scene::diagram(&run, page.course.lesson.terms, &page.session.lanes, stretch);
+        #[expect(clippy::cast_precision_loss, reason = "at most 17 lanes")]
+        let size = Size { width: WIDTH, height: 50.0 + 34.0 * diagram.lanes.len() as f32 };
+        let metrics = Metrics::fitting(column, size, diagram.lanes.len());
+        framed(dispatch, metrics, &diagram, "", None)
+    };
+    html! {
+        <>
+            { for (before..stop.events).step_by(each).map(drawn) }
+            <ol class="strip" data-many={flag(page.course.history.line().len() > MANY)}>
+                { for (before + 1..=stop.events).map(|at| still(&run, page, at)) }
+            </ol>
+        </>
+    }
+}
+
+/// The stages of a lesson with more steps are smaller: nine on a page instead of four.
+const MANY: usize = 100;
+/// How large the stage of a single step is.
+const STILL: Size = Size { width: 720.0, height: 400.0 };
+
+/// What a step has led to, as the stage shows it, and the step in words.
+fn still(run: &History, page: &LessonPage, at: usize) -> Html {
+    let view = View::at(run, run.line()[at], page.course.lesson.terms);
+    let (stage, safety, mut history) = (&scene::stage(&view, STILL), &scene::safety(&view), run.clone());
+    history.seek(at);
+    let scene = Scene {
+        history: &history,
+        view: &view,
+        stage,
+        safety,
+        marks: Marks::default(),
+        knowledge: None,
+        has_actions: false,
+    };
+    html! {
+        <li>
+            <div class="canvas" style={format!("--u:{}", stage.unit)} data-flat={flag(stage.is_flat)}>{ contents(&scene) }</div>
+            { format!("{at}. {}", scene::spoken(&view)) }
+        </li>
+    }
+}

@@ -1,0 +1,108 @@
+//! The page of a lesson or the sandbox. It shows the stage, one companion view and the narration, or the full workbench.
+
+use crate::app::{Action, Page};
+use crate::scene::{self, Target};
+use crate::share::OWN;
+use crate::text::Met;
+use crate::ui::components::companion::Companion;
+use crate::ui::components::icons::icon;
+use crate::ui::components::in_flight::in_flight_region;
+use crate::ui::components::inspector::Inspector;
+use crate::ui::components::lesson::{LessonPanel, figure};
+use crate::ui::components::narration::Narration;
+use crate::ui::components::network::Network;
+use crate::ui::components::quiz;
+use crate::ui::components::safety::{SafetyBadge, SafetyPanel};
+use crate::ui::components::sandbox::SandboxPanel;
+use crate::ui::components::transport::Transport;
+use crate::ui::components::words::{flag, icon_button, nothing, phrase};
+use crate::ui::hooks::deferred::RunProps;
+use crate::ui::store::{StateProps, send, use_dispatch};
+use crate::ui::titles::heading;
+use yew::prelude::*;
+
+#[component]
+pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
+    let dispatch = use_dispatch();
+    let has_details = state.layout().preferences.details;
+    let is_asked = state.session().is_some_and(|session| session.knower.is_some());
+    html! {
+        <>
+            <main class={if has_details { "workbench" } else { "overview" }} data-asked={is_asked.then_some("true")}
+                data-secret={state.keeps_secret().then_some("true")}>
+                <h1 class="visually-hidden">{ heading(state) }</h1>
+                <Panel state={deferred.clone()} />
+                if has_details {
+                    <div class="middle" data-time={flag(state.time.is_open)}>
+                        <Network state={state.clone()} />
+                        <Companion state={deferred.clone()} />
+                    </div>
+                    <Lists state={deferred.clone()} />
+                } else {
+                    <Network state={state.clone()} />
+                    <Narration state={deferred.clone()} />
+                    <Beside state={deferred.clone()} />
+                }
+            </main>
+            if let Some(guess) = &state.guess {
+                <section class="guess" aria-label={phrase("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
+            }
+            <Transport state={deferred.clone()} />
+        </>
+    }
+}
+
+/// The panel on the left. Outside the workbench it opens only for the settings, the checker, a start's notes and the editor.
+#[component]
+fn Panel(StateProps { state }: &StateProps) -> Html {
+    let layout = state.layout();
+    let has_details = layout.preferences.details;
+    match &state.page {
+        Page::Lesson(page) if has_details || page.course.lesson.slug == OWN && state.author.is_open => {
+            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())} /> }
+        }
+        Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {
+            html! { <SandboxPanel state={state.clone()} /> }
+        }
+        _ => nothing(),
+    }
+}
+
+/// The safety badge, above the selected node's inspector, the lesson's figure or the companion view.
+#[component]
+fn Beside(StateProps { state }: &StateProps) -> Html {
+    let dispatch = use_dispatch();
+    html! {
+        <div class="beside">
+            <SafetyBadge state={state.clone()} />
+            if let Some(Target::Node(_)) = state.marks().selected {
+                <div class="inspector">
+                    { icon_button(phrase("inspector-close"), icon("close"), false, send(&dispatch, Action::Select(None))) }
+                    <Inspector state={state.clone()} />
+                </div>
+            } else if let Some(figure) = figure(state) {
+                { figure }
+            } else {
+                <Companion state={state.clone()} />
+            }
+        </div>
+    }
+}
+
+/// The workbench's lists.
+#[component]
+fn Lists(StateProps { state }: &StateProps) -> Html {
+    let dispatch = use_dispatch();
+    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    // While a question is shown, the digit keys answer it.
+    let has_question =
+        state.guess.as_ref().is_some_and(|guess| !guess.is_told) || state.question_of_hall().is_some();
+    let marks = state.marks();
+    html! {
+        <aside class="side">
+            { in_flight_region(&dispatch, &scene::in_flight(&view, marks), marks, session.knowledge().as_ref(), !has_question) }
+            <Inspector state={state.clone()} />
+            <SafetyPanel state={state.clone()} />
+        </aside>
+    }
+}

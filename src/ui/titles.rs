@@ -1,0 +1,65 @@
+//! The names of the current page.
+
+use crate::app::{AppState, Page, Sandbox};
+use crate::text::say;
+
+pub fn page_key(state: &AppState) -> &'static str {
+    match state.page {
+        Page::Home => "home",
+        Page::Ladder => "ladder",
+        Page::Glossary(_) => "glossary",
+        Page::Lesson(_) => "lesson",
+        Page::Sandbox(_) => "sandbox",
+    }
+}
+
+/// What is looked at, as far as it is another page to whoever hears it.
+pub fn place(state: &AppState) -> String {
+    let term = if let Page::Glossary(term) = &state.page { term } else { "" };
+    [page_key(state), &slug(state), term, if is_in_hall(state) { " " } else { "" }].concat()
+}
+
+/// Where we are, for the banner: the deck or the sandbox, then the lesson.
+pub fn trail(state: &AppState) -> Vec<String> {
+    match &state.page {
+        Page::Home => Vec::new(),
+        Page::Ladder => vec![say("ladder-title", &[])],
+        Page::Glossary(_) => vec![say("glossary-title", &[])],
+        Page::Lesson(page) => {
+            let lesson = &page.course.lesson;
+            let deck = lesson.deck.map(|deck| deck.title.to_owned());
+            deck.into_iter().chain([page.course.title().to_owned()]).collect()
+        }
+        Page::Sandbox(Sandbox { start: Some(start), .. }) => {
+            vec![say("nav-sandbox", &[]), start.title().to_owned()]
+        }
+        Page::Sandbox(sandbox) => {
+            let protocol = say(&format!("protocol-{}", sandbox.session.history.world().setup().key()), &[]);
+            vec![say("nav-sandbox", &[]), protocol]
+        }
+    }
+}
+
+/// The heading above all others of a run. The panel has the name of a start, which must not be heard twice.
+pub fn heading(state: &AppState) -> String {
+    if matches!(&state.page, Page::Sandbox(sandbox) if sandbox.start.is_some()) {
+        return say("nav-sandbox", &[]);
+    }
+    trail(state).pop().unwrap_or_default()
+}
+
+pub fn title(state: &AppState) -> String {
+    match trail(state).last() {
+        Some(last) => format!("{last} · Paxoscope"),
+        None => "Paxoscope".to_owned(),
+    }
+}
+
+/// Whether a run is shown to a hall.
+pub fn is_in_hall(state: &AppState) -> bool {
+    state.hall.is_seen() && state.session().is_some()
+}
+
+pub fn slug(state: &AppState) -> String {
+    state.route().text().unwrap_or_default().to_owned()
+}

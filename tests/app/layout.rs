@@ -1,0 +1,30 @@
+//! Which parts of the page are shown.
+
+use super::hall::opened;
+use paxoscope::app::{Action, CheckAction, HallAction};
+
+#[test]
+fn escape_closes_the_checker() {
+    let mut state = opened("#/sandbox");
+    state.apply(Action::Check(CheckAction::Open));
+    state.apply(Action::Close);
+    assert!(!state.checker.is_open);
+}
+
+#[test]
+fn lesson_picks_its_companion_view() {
+    let mut state = opened("#/");
+    for (slug, on_page, presented) in [
+        ("specification", false, false),
+        ("multi-paxos", true, true),
+        ("phase-two", true, true),
+        ("duel", true, false),
+        ("three-phase-commit", false, false),
+    ] {
+        state.apply(Action::Arrive(format!("#/lesson/{slug}/0")));
+        for expected in [on_page, presented] {
+            assert_eq!(state.shows_grid(), expected, "{slug}");
+            state.apply(Action::Hall(HallAction::Present));
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! The default layout, the grids, and moving by rounds.
+
+use anyhow::{Result, ensure};
+use paxoscope_browser::{Pointer, Viewport};
+
+use crate::support::{PHONE, Visit, first_visit};
+
+const LAPTOP: Viewport = Viewport { width: 1366, height: 768 };
+
+async fn press(page: &Visit, selector: &str) -> Result<()> {
+    page.press_on(Pointer::Mouse, &page.wait_for(selector).await?).await?;
+    page.settle().await
+}
+
+async fn has_text(page: &Visit, selector: &str, text: &str) -> Result<()> {
+    page.wait_until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')")).await
+}
+
+#[tokio::test]
+async fn three_ballots_of_a_duel_take_thirteen_clicks() -> Result<()> {
+    const ALL: &str = "Deliver all";
+    first_visit("#/sandbox?numbers=plain", async |page| {
+        let clicks: [&str; 13] = [
+            "A: Prepare 1",
+            ALL,
+            ALL,
+            "B: Prepare 2",
+            ALL,
+            ALL,
+            "A: Send accept",
+            ALL,
+            "A: Prepare 3",
+            ALL,
+            ALL,
+            "B: Send accept",
+            ALL,
+        ];
+        for button in clicks {
+            page.click_in("Network", "button", button).await?;
+        }
+        has_text(page, ".refusal", "2 < 3").await?;
+        has_text(page, ".grid-notes", "Ballot 2 can no longer").await?;
+        page.key("Control+z").await?;
+        assert_eq!(page.messages().await?.len(), 3);
+        page.has_no_fault_in_light_and_dark("a duel").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn keys_deliver_to_chosen_nodes_and_drop_a_round() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        page.key("1").await?;
+        page.evaluate("document.querySelector('.round button').focus()").await?;
+        page.keys(&["Tab", "Enter", "Tab", "Space", "Tab", "Tab", "Space", "Tab", "Enter"]).await?;
+        page.wait_until("document.activeElement.matches('.round button')").await?;
+        page.key("Shift+x").await?;
+        assert_eq!(page.messages().await?, ["prepare (1,A), A to A₂"]);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn ballot_explains_its_value_and_a_cell_leads_to_its_step() -> Result<()> {
+    first_visit("#/lesson/two-proposers/45", async |page| {
+        press(page, ".grid tbody tr:last-child th button").await?;
+        has_text(page, ".grid-notes", "So A proposed bar.").await?;
+        page.has_no_fault_in_light_and_dark("a selected ballot").await?;
+        press(page, ".grid td[data-state=accepted] button").await?;
+        has_text(page, ".last-step", "top accepts").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn details_and_step_size_are_remembered() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        page.click("button", "Step by: message").await?;
+        page.click("button", "Details").await?;
+        page.client.refresh().await?;
+        page.wait_for(".workbench").await?;
+        page.keys(&["ArrowRight", "ArrowRight"]).await?;
+        has_text(page, ".place", "4 / 4").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn badge_opens_on_a_violation_and_a_card_opens_the_inspector() -> Result<()> {
+    first_visit("#/lesson/split-brain/16", async |page| {
+        has_text(page, ".badge > p", "neither is a prefix").await?;
+        page.has_no_fault_in_light_and_dark("a split brain").await?;
+        press(page, ".card[data-role=server]").await?;
+        page.shows("Inspector", "{1:").await?;
+        page.key("Escape").await?;
+        has_text(page, ".grid", "conflict").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn cards_show_all_their_text() -> Result<()> {
+    const CUT: &str = "[...document.querySelectorAll('.card :is(.card-head, .card-line, .card-text, .card-label, .card-headline, .value)')]
+        .filter(it => it.scrollWidth > it.clientWidth + 1).map(it => it.textContent)";
+    first_visit("#/", async |page| {
+        for viewport in [LAPTOP, PHONE] {
+            page.resize(viewport).await?;
+            for step in
+                ["two-proposers/45", "all-to-all/19", "attempt-4/30", "pmmc-phases/9", "three-phase-commit/9"]
+            {
+                page.goto_route(&format!("#/lesson/{step}")).await?;
+                page.wait_for(".card").await?;
+                assert_eq!(page.list(CUT).await?, [""; 0], "{step} at {} px", viewport.width);
+                ensure!(
+                    page.holds("document.documentElement.scrollWidth <= innerWidth").await?,
+                    "{step} scrolls sideways"
+                );
+            }
+        }
+        Ok(())
+    })
+    .await
+}
