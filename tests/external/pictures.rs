@@ -89,7 +89,10 @@ fn latex_compiles_every_picture() -> Result<()> {
                 lanes: &Lanes::default(),
                 title: "",
             };
-            all.extend(export_grid(subject, end, Form::Tikz, Theme::Light));
+            all.extend(
+                export_grid(subject, end, Form::Tikz, Theme::Light)
+                    .map(|grid| format!("\\noindent\n{grid}\\newpage\n")),
+            );
         }
         let part = Stretch { from: end / 3, to: end / 2 };
         let looks = [

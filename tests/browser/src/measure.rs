@@ -187,8 +187,6 @@ pub async fn latency(
 }
 
 async fn go(session: &Session, server: &PageServer, start: Start) -> Result<()> {
-    // The full workbench is the more expensive layout.
-    session.prefer_details(server).await?;
     session.open(&server.url(&format!("/{}", start.route))).await?;
     session.perform(start.steps).await
 }

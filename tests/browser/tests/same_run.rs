@@ -37,6 +37,7 @@ fn set(selector: &str, value: &str) -> String {
 async fn a_seed_gives_the_same_run_on_this_machine_and_in_the_browser() -> Result<()> {
     let server = PageServer::start().await?;
     let session = Session::start().await?;
+    session.prefer_details(&server).await?;
     session.open(&server.url("/#/sandbox")).await?;
     session.evaluate(&set(".schedule select", "stormy")).await?;
     session.wait_for(".schedule input[inputmode=numeric]").await?;

@@ -225,7 +225,7 @@ async fn main() -> Result<()> {
             Kind::FirstPaint(visits) => first_paint(&server, title, start.route, visits).await?,
             Kind::Usable(visits) => usable(title, start.route, visits).await?,
             Kind::Activity(time) => {
-                let session = measure::measured(false).await?;
+                let session = with_workbench(&server, false).await?;
                 let found = measure::activity(&session, &server, *start, time).await?;
                 println!(
                     "{title}: main thread {:.1} ms/s, {:.1} frames requested/s, {:.1} layouts/s, \
@@ -238,12 +238,13 @@ async fn main() -> Result<()> {
                 );
             }
             Kind::Frames(time) => {
-                let found = measure::frames(&measure::measured(false).await?, &server, *start, time).await?;
+                let found =
+                    measure::frames(&with_workbench(&server, false).await?, &server, *start, time).await?;
                 let Frames { per_second, longest_ms } = found;
                 println!("{title}: {per_second:.1} frames/s, the longest {longest_ms:.0} ms");
             }
             Kind::Latency(keys, presses, pause) => {
-                let session = measure::measured(true).await?;
+                let session = with_workbench(&server, true).await?;
                 let found = measure::latency(&session, &server, *start, keys, (presses, pause)).await?;
                 let Latency { first, second } = found;
                 println!(
@@ -304,4 +305,11 @@ async fn usable(title: &str, route: &str, visits: usize) -> Result<()> {
         println!("{title}: usable after median {median_ms:.0} ms, max {max_ms:.0} ms ({visits} visits)");
     }
     Ok(())
+}
+
+/// A browser that opens the full workbench, which is the more expensive layout.
+async fn with_workbench(server: &PageServer, is_timed: bool) -> Result<Session> {
+    let session = measure::measured(is_timed).await?;
+    session.prefer_details(server).await?;
+    Ok(session)
 }

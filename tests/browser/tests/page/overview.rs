@@ -78,6 +78,8 @@ async fn details_and_step_size_are_remembered() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.click("button", "Step by: message").await?;
         page.click("button", "Details").await?;
+        page.wait_for(".workbench").await?;
+        page.settle().await?;
         page.client.refresh().await?;
         page.wait_for(".workbench").await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
