@@ -193,7 +193,7 @@ async fn opener_of_another_origin_hears_nothing_of_a_dropped_lesson() -> Result<
             setInterval(() => page.postMessage({ to: 'paxoscope', do: 'state' }, '*'), 100);
         }, { once: true });";
     session.client.execute(listen, vec![ours.url("/#/lesson/duel/1").into()]).await?;
-    session.press("0").await?;
+    session.press("Enter").await?;
     session.wait_until("told.includes('duel/1')").await?;
     let page =
         session.client.windows().await?.into_iter().find(|it| *it != opener).context("no second window")?;

@@ -249,6 +249,7 @@ async fn hall_answers_by_hands_and_by_key() -> Result<()> {
         page.wait_until("location.hash.endsWith('/17')").await?;
         page.client.refresh().await?;
         page.wait_for(".quiz").await?;
+        page.settle().await?;
         page.key("f").await?;
         page.wait_for(".hands").await?;
         let hands =

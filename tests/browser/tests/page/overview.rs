@@ -82,6 +82,7 @@ async fn details_and_step_size_are_remembered() -> Result<()> {
         page.settle().await?;
         page.client.refresh().await?;
         page.wait_for(".workbench").await?;
+        page.settle().await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
         has_text(page, ".place", "4 / 4").await
     })
