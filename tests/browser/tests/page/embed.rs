@@ -181,19 +181,25 @@ async fn only_a_parameters_name_selects_a_mode() -> Result<()> {
 
 #[tokio::test]
 async fn opener_of_another_origin_hears_nothing_of_a_dropped_lesson() -> Result<()> {
-    let (ours, theirs) = (PageServer::start().await?, PageServer::start().await?);
-    let session = Session::start().await?;
-    session.open(&theirs.url("/")).await?;
-    let opener = session.client.window().await?;
-    let listen = "const [url] = arguments;
+    const OPENER: &str = "<!doctype html><title>A course</title><button>Open</button><script>
         window.told = '';
         addEventListener('message', event => { told += JSON.stringify(event.data); });
-        addEventListener('keydown', () => {
-            const page = open(url);
+        addEventListener('click', () => {
+            const page = open('PAGE');
             setInterval(() => page.postMessage({ to: 'paxoscope', do: 'state' }, '*'), 100);
-        }, { once: true });";
-    session.client.execute(listen, vec![ours.url("/#/lesson/duel/1").into()]).await?;
-    session.press("Enter").await?;
+        });
+        </script>";
+    let (ours, folder) = (PageServer::start().await?, tempfile::tempdir()?);
+    fs::write(folder.path().join("index.html"), OPENER.replace("PAGE", &ours.url("/#/lesson/duel/1")))?;
+    let theirs = PageServer::serve_with(
+        &PathBuf::from(std::env::var("PAXOSCOPE_DIST")?),
+        &[("/course", folder.path().into())],
+    )
+    .await?;
+    let session = Session::start().await?;
+    session.client.goto(&theirs.url("/course/index.html")).await?;
+    let opener = session.client.window().await?;
+    session.wait_for("button").await?.click().await?;
     session.wait_until("told.includes('duel/1')").await?;
     let page =
         session.client.windows().await?.into_iter().find(|it| *it != opener).context("no second window")?;
