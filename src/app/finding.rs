@@ -85,7 +85,11 @@ impl Finding {
         let (title, note) = self.words();
         let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
         let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
-        let parts = [changed_rules(&self.setup), untried, note].into_iter().filter(|part| !part.is_empty());
+        let changed = changed_rules(&self.setup);
+        // A property's name is not a sentence.
+        let note =
+            if note.is_empty() || note.ends_with('.') || changed.is_empty() { note } else { note + "." };
+        let parts = [untried, note, changed].into_iter().filter(|part| !part.is_empty());
         let note = parts.collect::<Vec<_>>().join(" ");
         FindingView {
             is_found: match self.state {
