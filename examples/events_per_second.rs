@@ -12,17 +12,17 @@ use std::time::Instant;
 
 fn main() {
     let mut args = std::env::args().skip(1);
-    let is_calm = args.next().is_some_and(|weather| weather == "calm");
+    let is_calm = args.next().is_some_and(|fault_profile| fault_profile == "calm");
     let events: u32 = args.next().and_then(|count| count.parse().ok()).unwrap_or(5_000_000);
     let setup = Rc::new(Setup::Synod(cluster()));
     let (mut seed, mut runs) = (0, 0_u32);
-    let mut schedule = weather(is_calm, seed);
+    let mut schedule = fault_profile(is_calm, seed);
     let mut world = World::new(Rc::clone(&setup));
     let start = Instant::now();
     for _ in 0..events {
         let event = schedule.next(&world).unwrap_or_else(|| {
             (seed, runs) = (seed + 1, runs + 1);
-            schedule = weather(is_calm, seed);
+            schedule = fault_profile(is_calm, seed);
             world = World::new(Rc::clone(&setup));
             schedule.next(&world).expect("something can happen at the start")
         });
@@ -33,7 +33,7 @@ fn main() {
     println!("{events} events in {runs} runs: {seconds:.2} s, {rate:.0} events/s");
 }
 
-fn weather(is_calm: bool, seed: u64) -> RandomSchedule {
+fn fault_profile(is_calm: bool, seed: u64) -> RandomSchedule {
     if is_calm { RandomSchedule::calm(seed) } else { RandomSchedule::stormy(seed) }
 }
 

@@ -159,7 +159,7 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     }
     let terms = Terms::usual(&setup);
     let world = World::new(Rc::new(setup));
-    if options.symmetry && !Finder::is_brief(&world, &bounds, &goals) {
+    if options.symmetry && !Finder::is_reduced(&world, &bounds, &goals) {
         bail!(
             "`--symmetry` is for what is chosen, learned, promised or proposed in `synod`, with roles apart; and for \
              `slot-agreement` in `pmmc`, without clients, faults, `collect`, `ballots=every` and `phase-1=every-slot`, \

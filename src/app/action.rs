@@ -1,8 +1,8 @@
 //! Everything that a person, the clock or the address bar can do to the application.
 
 use super::{
-    AuthorAction, CheckAction, Goal, HallAction, Problem, Progress, RunsAction, Sheet, TimeChange,
-    ToolsAction, Wisher,
+    AuthorAction, CheckAction, DialogKind, Goal, LocaleSource, PresentationAction, Problem, Progress,
+    RunsAction, TimeChange, ToolsAction,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
@@ -90,7 +90,7 @@ pub enum Action {
     /// Ask what the next step will do, or put that question away.
     Guess,
     /// Do something with what the hall sees.
-    Hall(HallAction),
+    Hall(PresentationAction),
     /// Take the last action back.
     Undo,
     /// Take the last undo back.
@@ -115,7 +115,7 @@ pub enum Action {
     /// Have letters, digits and signs be keys, or not.
     Letters,
     /// Open this sheet, or close it.
-    Toggle(Sheet),
+    Toggle(DialogKind),
     /// Open the run in a text that somebody brought.
     OpenText(Rc<str>),
     /// Do something with the tools, or hear from them.
@@ -142,7 +142,7 @@ pub enum Action {
     #[allow(deprecated, reason = "its type is deprecated too")]
     ReceiveRules(crate::text::Chapter, Option<String>),
     /// Speak the language with this tag, for somebody.
-    Speak(String, Wisher),
+    Speak(String, LocaleSource),
     /// Ignored.
     #[deprecated(note = "nothing is loaded on demand")]
     ReceiveLanguage(Option<String>),

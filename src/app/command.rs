@@ -1,8 +1,8 @@
 //! The one command table: toolbar, keys, help sheet and a lecturer's remote all read it, so they can't disagree.
 
 use super::{
-    Action, AppState, CheckAction, Fate, Goal, HallAction, Intent, LayoutChange, Page, Pointer, Sheet,
-    TimeChange,
+    Action, AppState, CheckAction, DialogKind, Fate, Goal, Intent, LayoutChange, Page, Pointer,
+    PresentationAction, TimeChange,
 };
 use crate::scene::{Target, Verb};
 use crate::share::Route;
@@ -95,19 +95,23 @@ static COMMANDS: &[Command] = &[
     command("details", &["z"], "Z", runs, |_, _| LayoutChange::ToggleDetails.into()),
     command("table", &["a"], "A", runs, |_, _| Action::Table.into()),
     command("check", &["k"], "K", always, |_, _| Action::Check(CheckAction::Open).into()),
-    command("share", &["l"], "L", runs, |_, _| Action::Toggle(Sheet::Share).into()),
+    command("share", &["l"], "L", runs, |_, _| Action::Toggle(DialogKind::Share).into()),
     command("guess", &["q"], "Q", runs, |_, _| Action::Guess.into()),
-    command("present", &["f"], "F", runs, |_, _| Action::Hall(HallAction::Present).into()),
-    command("speaker", &["s"], "S", runs, |_, _| Action::Hall(HallAction::Speaker).into()),
-    command("view", &["v"], "V", is_in_hall, |_, _| Action::Hall(HallAction::NextView).into()),
-    command("blank", &["b", "."], "B  .", is_in_hall, |_, _| Action::Hall(HallAction::Blank).into()),
+    command("present", &["f"], "F", runs, |_, _| Action::Hall(PresentationAction::Present).into()),
+    command("speaker", &["s"], "S", runs, |_, _| Action::Hall(PresentationAction::Speaker).into()),
+    command("view", &["v"], "V", is_in_hall, |_, _| Action::Hall(PresentationAction::NextView).into()),
+    command("blank", &["b", "."], "B  .", is_in_hall, |_, _| Action::Hall(PresentationAction::Blank).into()),
     command("spotlight", &["w"], "W", is_in_hall, |_, _| {
-        Action::Hall(HallAction::Point(Pointer::Spotlight)).into()
+        Action::Hall(PresentationAction::Point(Pointer::Spotlight)).into()
     }),
-    command("pen", &["i"], "I", is_in_hall, |_, _| Action::Hall(HallAction::Point(Pointer::Pen)).into()),
+    command("pen", &["i"], "I", is_in_hall, |_, _| {
+        Action::Hall(PresentationAction::Point(Pointer::Pen)).into()
+    }),
     // The button of a remote that begins a slide show sends F5, which would load the page anew before the hall's eyes.
-    command("stay", &["F5", "Shift+F5"], "F5", is_presented, |_, _| Action::Hall(HallAction::Stay).into()),
-    command("help", &["?"], "?", always, |_, _| Action::Toggle(Sheet::Help).into()),
+    command("stay", &["F5", "Shift+F5"], "F5", is_presented, |_, _| {
+        Action::Hall(PresentationAction::Stay).into()
+    }),
+    command("help", &["?"], "?", always, |_, _| Action::Toggle(DialogKind::Help).into()),
     command("close", &["Escape"], "Esc", always, |_, _| Action::Close.into()),
 ];
 
@@ -177,9 +181,9 @@ pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -
         return None;
     }
     // Behind a sheet the page stands still; its own key and Escape close it.
-    let closes = |sheet: Sheet| match sheet {
-        Sheet::Help => "?",
-        Sheet::Share => "l",
+    let closes = |sheet: DialogKind| match sheet {
+        DialogKind::Help => "?",
+        DialogKind::Share => "l",
     };
     if state.sheet.is_some_and(|sheet| !["Escape", closes(sheet)].contains(&press.key.as_str())) {
         return None;

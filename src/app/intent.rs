@@ -1,6 +1,6 @@
 //! Everything that the page can ask of the state. [`Action`] is a closed set, so other requests are listed here.
 
-use super::{Action, AppState, LayoutChange, Parcel};
+use super::{Action, AppState, ExportFormat, LayoutChange};
 use crate::scene::Target;
 use crate::sim::{Event, MsgId};
 use std::rc::Rc;
@@ -18,7 +18,7 @@ pub enum Intent {
     /// The same for the round of this message, or else of the selected or newest one.
     Round(Fate, Option<Target>),
     /// Downloads the log grid or ballot table in this picture's format, under this title.
-    ExportGrid(Parcel, Rc<str>),
+    ExportGrid(ExportFormat, Rc<str>),
 }
 
 /// What happens to messages.

@@ -2,79 +2,61 @@
 //! that toolbar, keys, help sheet and a lecturer's remote share. No Yew, no browser.
 
 mod action;
-mod author;
-mod challenges;
-mod checking;
+mod catalogue;
+mod checker;
 mod command;
-mod draft;
-mod course;
-mod errands;
-mod finding;
-mod goal;
-mod guess;
-mod hall;
-mod heard;
-mod home;
 mod intent;
-mod ladder;
-mod layout;
-mod lesson_page;
-mod onward;
+mod lesson;
+mod playback;
+mod presentation;
 mod problem;
-mod progress;
 mod reduce;
-mod report;
-mod rounds;
-mod run_to;
-mod runs;
-mod saved;
-mod search;
-mod session;
-mod sheet;
-mod shelf;
-mod speech;
+mod sandbox;
 mod state;
-mod tab;
-mod time_view;
-mod tour;
-mod undo;
+mod storage;
+mod view;
 mod worker;
 
 pub use action::Action;
-pub use author::{Author, AuthorAction, merge_drafts};
-pub use challenges::{CHALLENGES, Challenge, ChallengeView, TakenUp};
-pub use checking::{CheckAction, Checker, Finding};
+pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
+pub use checker::challenges::{CHALLENGES, Challenge, ChallengeView, TakenUp};
+pub use checker::finding::{FindingView, goals, loopless, unsplit};
+pub use checker::{CheckAction, Checker, Finding};
 pub use command::{Command, KeyPress, command_for, commands, intent_for, is_enabled};
-pub use course::Course;
-pub use draft::{ApartDraft, Draft, WordsDraft};
-pub use errands::{Errands, Finished, ToolsAction, Waiting};
-pub use finding::{FindingView, goals, loopless, unsplit};
-pub use goal::Goal;
-pub use guess::Guess;
-pub use hall::{Hall, HallAction, HallView, Pointer};
-pub use heard::Heard;
-pub(crate) use heard::feedback;
-#[cfg(feature = "ui")]
-pub(crate) use heard::supposing;
-pub use home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
 pub use intent::{Fate, Intent};
-pub use layout::{Layout, LayoutChange, Preferences};
-pub use lesson_page::LessonPage;
+pub use lesson::cache::LessonCache;
+pub use lesson::course::Course;
+pub use lesson::editor::{Author, AuthorAction, merge_drafts};
+pub use lesson::page::LessonPage;
+pub use lesson::tour::TourStop;
+pub use playback::branches::RunsAction;
+pub use playback::goal::Goal;
+pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
+pub use playback::session::Session;
+pub use presentation::report::{AudienceQuestion, Report};
+pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
 pub use problem::{Problem, warnings_of};
-pub use progress::{Progress, Theme, merge_progress};
-pub use report::{AskedOfHall, Report};
-pub use run_to::{GOAL_STEPS_MAX, Leap};
-pub use runs::RunsAction;
-pub use saved::{Saved, merge_changed, merge_runs};
-pub use session::Session;
-pub use sheet::{Parcel, Sheet};
-pub use shelf::Shelf;
-pub use speech::{Speech, Wisher};
+pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
+pub use sandbox::prediction::Guess;
 pub use state::{AppState, Kept, Page, Sandbox, first_sandbox};
-pub use time_view::{LaneChange, TimeChange, TimeTab, TimeView};
-pub use tour::TourStop;
+pub use storage::progress::{Progress, Theme, merge_progress};
+pub use storage::runs::{Saved, merge_changed, merge_runs};
+pub use view::announcement::Announcement;
+pub(crate) use view::announcement::feedback;
+#[cfg(feature = "ui")]
+pub(crate) use view::announcement::supposing;
+pub use view::dialog::{DialogKind, ExportFormat};
+pub use view::layout::{Layout, LayoutChange, Preferences};
+pub use view::locale::{Locale, LocaleSource};
+pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
+pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::quiz::{numbered, outcome};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::{
+    AskedOfHall, Errands, Hall, HallAction, HallView, Heard, Parcel, Sheet, Shelf, Speech, Wisher,
+};

@@ -1,14 +1,14 @@
 //! What can go wrong, said so that a person can put it right.
 
-use crate::protocol::ConfigWarning;
-use crate::protocol::Setup;
+use crate::protocol::{ConfigWarning, Setup};
 use crate::share::{LinkError, LinkTooLong, RouteError, RunError, shortened, too_large_words};
 use crate::sim::NotEnabled;
 use crate::text::{Arg, say};
 use std::rc::Rc;
 
 /// Something that went wrong. The running state is as it was.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[error("{}", self.words())]
 pub enum Problem {
     /// An address leads nowhere.
     Route(RouteError),

@@ -80,7 +80,7 @@ impl AppState {
         self.translate_lesson();
         self.fit_checker();
         self.settle_guess(is_step);
-        self.forget_lost_errands();
+        self.forget_lost_requests();
         self.note_progress();
         self.follow_tour();
         self.note_challenge(is_of_search);
@@ -230,7 +230,7 @@ impl AppState {
             self.guess = None;
         } else if self.session().is_some_and(|session| session.selection.is_some()) {
             self.with_session(|session| session.selection = None);
-        } else if !self.close_in_hall() {
+        } else if !self.close_in_presentation() {
             self.wanted.clear();
             self.close_panel();
         }
@@ -303,7 +303,7 @@ impl AppState {
             return self.answer(item, index);
         }
         // Who presses a digit too often, before a hall as well, still has the answered question before him.
-        if self.question_of_hall().is_some() {
+        if self.current_question().is_some() {
             return;
         }
         let event = self.session().and_then(|session| {

@@ -1,8 +1,8 @@
 //! The state of the whole application.
 
 use super::{
-    Author, Checker, Course, Errands, Guess, Hall, LessonPage, Problem, Progress, Saved, Session, Sheet,
-    Shelf, Speech, TimeView,
+    Author, Checker, Course, DialogKind, Guess, LessonCache, LessonPage, Locale, PresentationState, Problem,
+    Progress, RequestQueue, Saved, Session, TimeView,
 };
 use crate::scene::{Marks, Size, Target, View};
 use crate::share::{Route, Run, default_cluster};
@@ -20,7 +20,7 @@ pub struct AppState {
     /// How fast it plays: each step doubles or halves; 0 is normal.
     pub speed: i8,
     /// The sheet that is open, if one is.
-    pub sheet: Option<Sheet>,
+    pub sheet: Option<DialogKind>,
     /// What is looked for in the catalogue; empty for nothing.
     pub wanted: String,
     /// How often somebody has asked to type that: the field takes the focus each time.
@@ -38,7 +38,7 @@ pub struct AppState {
     /// What the browser keeps of runs.
     pub saved: Saved,
     /// The lessons that have been opened.
-    pub shelf: Shelf,
+    pub shelf: LessonCache,
     /// Unused.
     #[deprecated(note = "nothing is loaded on demand")]
     #[allow(deprecated, reason = "its type is deprecated too")]
@@ -51,7 +51,7 @@ pub struct AppState {
     #[deprecated(note = "nothing is loaded on demand")]
     pub has_contents: bool,
     /// What the tools are asked for.
-    pub errands: Errands,
+    pub errands: RequestQueue,
     /// Checking every schedule.
     pub checker: Checker,
     /// The lesson that somebody writes.
@@ -59,11 +59,11 @@ pub struct AppState {
     /// The question about a step that somebody has before them.
     pub guess: Option<Guess>,
     /// What a hall sees.
-    pub hall: Hall,
+    pub hall: PresentationState,
     /// Whether somebody is on the tour.
     pub is_touring: bool,
     /// The language that somebody wants.
-    pub speech: Speech,
+    pub speech: Locale,
 }
 
 /// What is shown.
@@ -256,17 +256,17 @@ impl AppState {
             time,
             kept: Kept::default(),
             saved: Saved::default(),
-            shelf: Shelf::default(),
+            shelf: LessonCache::default(),
             rest: super::Rest::default(),
             rules: super::RulesTexts::default(),
             has_contents: true,
-            errands: Errands::default(),
+            errands: RequestQueue::default(),
             checker: Checker::default(),
             author: Author::default(),
             guess: None,
-            hall: Hall::default(),
+            hall: PresentationState::default(),
             is_touring: false,
-            speech: Speech::default(),
+            speech: Locale::default(),
         }
     }
 

@@ -1,28 +1,29 @@
 //! Properties: what must hold in every run, judged live from what has happened so far; and the search over all schedules
 //! that proves them, within bounds, or finds the shortest run that breaks one.
 
-mod atomic;
-mod bids;
-mod choosable;
-mod idle;
-mod linear;
-mod property;
-mod quorums;
-mod refinement;
+mod experiments;
+mod properties;
+mod protocols;
 mod search;
 pub mod spec;
-mod standstill;
-mod switches;
 
-pub use choosable::{Choosable, Prospect, choosable, missing_rule};
-pub use idle::{Idle, idle_actions};
-pub use property::{Property, Verdict, judge, properties};
-pub use quorums::{QuorumPair, quorum_pairs};
-pub use refinement::{
+pub use experiments::{Damage, Experiment, Trouble};
+pub use properties::quorums::{QuorumPair, quorum_pairs};
+pub use properties::standstill::{Lack, lack};
+pub use properties::{Property, Verdict, judge, properties};
+pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
+pub use protocols::synod::choosable::{Choosable, Prospect, choosable, missing_rule};
+pub use protocols::synod::experiments::EXPERIMENTS;
+pub use protocols::synod::idle::{Idle, idle_actions};
+pub use protocols::synod::refinement::{
     Breach, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, natural,
 };
+pub(crate) use protocols::{NoLivelock, checks};
+pub(crate) use search::canonical::Contention;
 pub use search::{
-    Bounds, BoundsError, BriefSearch, Finder, Goal, Limit, Outcome, Progress, Search, Spent, renumbered_print,
+    Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, ReducedSearch, Search, Spent,
+    canonical_fingerprint,
 };
-pub use standstill::{Lack, lack};
-pub use switches::{Damage, EXPERIMENTS, Experiment, LOG_EXPERIMENTS, Trouble};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::{BriefSearch, renumbered_print};

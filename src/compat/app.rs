@@ -1,7 +1,7 @@
 //! Loading parts of the page on demand. The page is one module, so nothing is ever missing.
 
 use super::text::Chapter;
-use crate::app::{AppState, Shelf};
+use crate::app::{AppState, LessonCache};
 use crate::lesson::Entry;
 use crate::share::Route;
 use crate::text::Language;
@@ -92,7 +92,7 @@ impl AppState {
     }
 }
 
-impl Shelf {
+impl LessonCache {
     /// Always `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn awaited(&self) -> Option<&Route> {

@@ -4,6 +4,7 @@
 pub mod app;
 pub mod lesson;
 pub mod quiz;
+pub mod renamed;
 pub mod text;
 
 /// Sorts a list, keeping the order of equal items.

@@ -3,8 +3,7 @@
 use super::source::{Place, Placed};
 use super::{Command, LessonError, Pattern, pattern, script};
 use crate::check::{Property, judge, properties};
-use crate::protocol::Set;
-use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Setup};
+use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Set, Setup};
 use crate::sim::{Step, World};
 use crate::text::{Arg, Notation, in_english, say};
 

@@ -113,25 +113,34 @@ impl Link {
 }
 
 /// Why a cluster can't be built.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum ConfigError {
     /// Not 1 to 5 proposers.
+    #[error("a cluster has 1 to 5 proposers, not {0}")]
     Proposers(usize),
     /// Not 1 to 9 acceptors.
+    #[error("a cluster has 1 to 9 acceptors, not {0}")]
     Acceptors(usize),
     /// More than 3 learners.
+    #[error("a cluster has at most 3 learners, not {0}")]
     Learners(usize),
     /// Not 2 to 9 servers, or whatever the construction calls its nodes.
+    #[error("this protocol cannot run with {0} nodes")]
     Members(usize),
     /// A quorum of no acceptor, or of more than there are.
+    #[error("a quorum of {0} is empty or larger than the cluster")]
     Quorum(u32),
     /// Two nodes have the same name, or one has none that can be seen as it is.
+    #[error("node names must be distinct and printable")]
     Names,
     /// A first proposal number that is 0 or too high.
+    #[error("a first ballot is 0 or too high")]
     FirstNumber,
     /// A value that is not sound ([`Value::is_sound`]).
+    #[error("a value is too long or not printable")]
     Value,
     /// This setting makes no sense as long as the others are as they are.
+    #[error("the setting {0:?} conflicts with the others")]
     Switches(&'static str),
 }
 

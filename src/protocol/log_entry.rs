@@ -35,7 +35,7 @@ impl Setup {
             Setup::Ladder(_) => Some(1),
             Setup::Pmmc(config) => Some(config.first_slot),
             Setup::Bank(config) => Some((config.order == bank::Order::Arrival).into()),
-            _ => None,
+            Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) => None,
         }
     }
 
@@ -44,7 +44,9 @@ impl Setup {
         match self {
             Setup::Ladder(config) => !config.keeps_slots(),
             Setup::Bank(config) => config.order == bank::Order::Arrival,
-            _ => false,
+            Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Pmmc(_) => {
+                false
+            }
         }
     }
 }
@@ -63,7 +65,12 @@ impl Node {
                 it.accepted.iter().next_back().map_or(0, |(slot, _)| slot)
             }
             Node::Bank(it) => count(it.entries.len()).saturating_sub(1),
-            _ => 0,
+            Node::Synod(_)
+            | Node::Attempt(_)
+            | Node::Commit(_)
+            | Node::Election(_)
+            | Node::Ladder(_)
+            | Node::Pmmc(_) => 0,
         }
     }
 
@@ -72,7 +79,13 @@ impl Node {
         match self {
             Node::Pmmc(pmmc::Node::Replica(replica)) => slot < replica.slot_out,
             Node::Pmmc(pmmc::Node::Acceptor(acceptor)) => slot < acceptor.collected,
-            _ => false,
+            Node::Synod(_)
+            | Node::Attempt(_)
+            | Node::Commit(_)
+            | Node::Election(_)
+            | Node::Bank(_)
+            | Node::Ladder(_)
+            | Node::Pmmc(_) => false,
         }
     }
 
@@ -112,7 +125,15 @@ impl Node {
             (Node::Bank(replica), _) => {
                 Some(decided(slot < replica.executed.len(), replica.entries.get(slot as usize)?.as_ref()?))
             }
-            _ => accepted(),
+            (
+                Node::Synod(_)
+                | Node::Attempt(_)
+                | Node::Commit(_)
+                | Node::Election(_)
+                | Node::Ladder(_)
+                | Node::Pmmc(_),
+                _,
+            ) => accepted(),
         }
     }
 }

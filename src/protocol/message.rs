@@ -1,12 +1,11 @@
 //! Messages and rules of whichever construction, as everyone outside it sees them.
 
 use super::{
-    Ballot, Cited, Fact, MessageKind, NodeId, NodeState, Outcome, Proposal, Sequence, Value, attempts, bank,
-    commit, election, ladder, pmmc, synod,
+    Ballot, Fact, Message, MessageKind, NodeId, NodeState, Outcome, Proposal, Rule, Sequence, Value,
 };
 
 /// What everyone outside a construction asks of one of its messages.
-pub trait Letter {
+pub trait ProtocolMessage {
     /// The kind of the message.
     fn kind(&self) -> MessageKind;
     /// What it says besides its kind.
@@ -50,91 +49,15 @@ pub enum Content<'a> {
     Slot(u32),
 }
 
-/// Declares the enum of what every construction has one of, with the ways in and out.
-macro_rules! of_each {
-    ($(#[$doc:meta])* $name:ident $(($derive:ident))*: $($(#[$one:meta])* $variant:ident($type:ty),)*) => {
-        $(#[$doc])*
-        #[derive(Clone, Debug, PartialEq, Eq, Hash, $($derive),*)]
-        pub enum $name { $($(#[$one])* $variant($type),)* }
-
-        $(
-            impl From<$type> for $name {
-                fn from(inner: $type) -> Self {
-                    $name::$variant(inner)
-                }
-            }
-
-            impl<'a> TryFrom<&'a $name> for &'a $type {
-                type Error = ();
-                fn try_from(outer: &'a $name) -> Result<Self, ()> {
-                    // Where there is but one construction the pattern can't fail.
-                    #[allow(irrefutable_let_patterns, reason = "the list of constructions may have one entry")]
-                    if let $name::$variant(inner) = outer { Ok(inner) } else { Err(()) }
-                }
-            }
-        )*
-    };
-}
-
-of_each! {
-    /// A message of whichever construction.
-    Message (PartialOrd) (Ord):
-    /// A message of single-decree Paxos.
-    Synod(synod::Message),
-    /// A message of an attempt before Paxos.
-    Attempt(attempts::Message),
-    /// A message of an atomic commitment.
-    Commit(commit::Message),
-    /// A message of an election.
-    Election(election::Message),
-    /// A message of a replicated bank account.
-    Bank(bank::Message),
-    /// A message of the ladder to Multi-Paxos.
-    Ladder(ladder::Message),
-    /// A message of Paxos Made Moderately Complex.
-    Pmmc(pmmc::Message),
-}
-
-of_each! {
-    /// A rule that a handler applied.
-    Rule:
-    /// A rule of single-decree Paxos.
-    Synod(synod::Rule),
-    /// A rule of an attempt before Paxos.
-    Attempt(attempts::Rule),
-    /// A rule of an atomic commitment.
-    Commit(commit::Rule),
-    /// A rule of an election.
-    Election(election::Rule),
-    /// A rule of a replicated bank account.
-    Bank(bank::Rule),
-    /// A rule of the ladder to Multi-Paxos.
-    Ladder(ladder::Rule),
-    /// A rule of Paxos Made Moderately Complex.
-    Pmmc(pmmc::Rule),
-}
-
 impl Message {
-    fn letter(&self) -> &dyn Letter {
-        match self {
-            Message::Synod(message) => message,
-            Message::Attempt(message) => message,
-            Message::Commit(message) => message,
-            Message::Election(message) => message,
-            Message::Bank(message) => message,
-            Message::Ladder(message) => message,
-            Message::Pmmc(message) => message,
-        }
-    }
-
     /// The kind of the message.
     pub fn kind(&self) -> MessageKind {
-        self.letter().kind()
+        self.inner().kind()
     }
 
     /// What it says besides its kind.
     pub fn content(&self) -> Content<'_> {
-        self.letter().content()
+        self.inner().content()
     }
 
     /// The proposal number that the message is about, if it is about one.
@@ -202,39 +125,13 @@ impl Message {
 }
 
 impl Rule {
-    fn cited(&self) -> &dyn Cited {
-        match self {
-            Rule::Synod(rule) => rule,
-            Rule::Attempt(rule) => rule,
-            Rule::Commit(rule) => rule,
-            Rule::Election(rule) => rule,
-            Rule::Bank(rule) => rule,
-            Rule::Ladder(rule) => rule,
-            Rule::Pmmc(rule) => rule,
-        }
-    }
-
     /// The rule's key in the text catalogue.
     pub fn key(&self) -> &'static str {
-        self.cited().key()
+        self.inner().key()
     }
 
     /// What the rule's sentence mentions.
     pub fn facts(&self) -> Vec<(&'static str, Fact)> {
-        self.cited().facts()
-    }
-
-    /// The keys of all rules of all constructions.
-    pub fn keys() -> impl Iterator<Item = &'static str> {
-        let keys = [
-            synod::Rule::KEYS,
-            attempts::Rule::KEYS,
-            commit::Rule::KEYS,
-            election::Rule::KEYS,
-            bank::Rule::KEYS,
-            ladder::Rule::KEYS,
-            pmmc::Rule::KEYS,
-        ];
-        keys.into_iter().flatten().copied()
+        self.inner().facts()
     }
 }

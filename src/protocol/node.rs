@@ -1,29 +1,9 @@
 //! A node of whichever construction: what it is asked, and what happens to it.
 
 use super::{
-    Act, Ballot, Context, Field, Message, NodeId, NodeSet, Observation, Out, Phase, Proposal, Replica, Rule,
-    Sequence, Setup, Standing, Timer, TimerChange, Value, attempts, bank, commit, election, ladder, pmmc,
-    synod,
+    Act, Actor, Ballot, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase, Proposal,
+    Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
 };
-
-/// A node of whichever construction.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Node {
-    /// A node of single-decree Paxos.
-    Synod(synod::Node),
-    /// A server of an attempt before Paxos.
-    Attempt(attempts::Server),
-    /// A node of an atomic commitment.
-    Commit(commit::Node),
-    /// A process that takes part in an election.
-    Election(election::Process),
-    /// A replica of a bank account.
-    Bank(bank::Replica),
-    /// A server or a client on the ladder to Multi-Paxos.
-    Ladder(ladder::Node),
-    /// A replica, a leader, an acceptor or a client of Paxos Made Moderately Complex.
-    Pmmc(pmmc::Node),
-}
 
 /// What happens to one node.
 #[derive(Clone, Debug)]
@@ -55,78 +35,26 @@ pub struct Effects {
     pub writes: u32,
 }
 
-/// Does the same with a node of every construction, given its context.
-macro_rules! with {
-    ($node:expr, $setup:expr, $me:expr, |$inner:ident, $context:ident| $body:expr) => {
-        match ($node, $setup) {
-            (Node::Synod($inner), Setup::Synod(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            (Node::Attempt($inner), Setup::Attempt(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            (Node::Commit($inner), Setup::Commit(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            (Node::Election($inner), Setup::Election(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            (Node::Bank($inner), Setup::Bank(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            (Node::Ladder($inner), Setup::Ladder(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            (Node::Pmmc($inner), Setup::Pmmc(config)) => {
-                let $context = Context { config, me: $me };
-                $body
-            }
-            _ => unreachable!("a node runs in a cluster of its own construction"),
-        }
-    };
-}
-
-/// Does the same with a node of every construction.
-macro_rules! each {
-    ($node:expr, |$inner:ident| $body:expr) => {
-        match $node {
-            Node::Synod($inner) => $body,
-            Node::Attempt($inner) => $body,
-            Node::Commit($inner) => $body,
-            Node::Election($inner) => $body,
-            Node::Bank($inner) => $body,
-            Node::Ladder($inner) => $body,
-            Node::Pmmc($inner) => $body,
-        }
-    };
-}
-
 impl Node {
     /// What the node may do by itself now.
     pub fn acts(&self, setup: &Setup, me: NodeId) -> Vec<Act> {
-        with!(self, setup, me, |node, context| node.acts(context))
+        with_context!(self, setup, me, |node, context| node.acts(context))
     }
 
     /// Whether the node's state allows this step of its own.
     pub fn allows(&self, setup: &Setup, me: NodeId, act: Act) -> bool {
-        with!(self, setup, me, |node, context| node.allows(context, act))
+        with_context!(self, setup, me, |node, context| node.allows(context, act))
     }
 
     /// The step that eager mode takes at once, if there is one.
     pub fn eager_act(&self, setup: &Setup, me: NodeId) -> Option<Act> {
-        with!(self, setup, me, |node, context| node.eager_act(context))
+        with_context!(self, setup, me, |node, context| node.eager_act(context))
     }
 
     /// The step that the node takes of its own accord, if there is one: what its state calls for, or a first prepare.
     pub fn wish(&self, setup: &Setup, me: NodeId) -> Option<Act> {
         // Asked for every event of a run, so it does not list what a node may do when only one step is in question.
-        with!(self, setup, me, |node, context| match node.phase() {
+        with_context!(self, setup, me, |node, context| match node.phase() {
             Phase::Idle => node.acts(context).first().copied(),
             _ => node.eager_act(context),
         })
@@ -134,47 +62,47 @@ impl Node {
 
     /// Whether a failure detector of the node would be right to speak, if it hears from these nodes and those lead.
     pub fn suspects(&self, setup: &Setup, me: NodeId, hears: NodeSet, leaders: NodeSet) -> bool {
-        with!(self, setup, me, |node, context| node.suspects(context, hears, leaders))
+        with_context!(self, setup, me, |node, context| node.suspects(context, hears, leaders))
     }
 
     /// Whether the node may be asked to propose a value.
     pub fn takes_requests(&self) -> bool {
-        each!(self, |node| node.takes_requests())
+        with_node!(self, |node| node.takes_requests())
     }
 
     /// How far the node is with a proposal; idle if it makes none.
     pub fn phase(&self) -> Phase {
-        each!(self, |node| node.phase())
+        with_node!(self, |node| node.phase())
     }
 
     /// The last number that the node prepared with, if it ever did.
     pub fn last_ballot(&self, me: NodeId) -> Option<Ballot> {
-        each!(self, |node| node.last_round()).map(|round| Ballot { round, proposer: me })
+        with_node!(self, |node| node.last_round()).map(|round| Ballot { round, proposer: me })
     }
 
     /// The highest number that the node promised, if it promises at all.
     pub fn promised(&self) -> Option<Ballot> {
-        each!(self, |node| node.promised())
+        with_node!(self, |node| node.promised())
     }
 
     /// The proposal that the node accepted last, if it accepts at all.
     pub fn accepted(&self) -> Option<&Proposal> {
-        each!(self, |node| node.accepted())
+        with_node!(self, |node| node.accepted())
     }
 
     /// The proposal that the node accepted last for a slot of a log, if it still knows.
     pub fn accepted_in(&self, slot: u32) -> Option<Proposal> {
-        each!(self, |node| node.accepted_in(slot))
+        with_node!(self, |node| node.accepted_in(slot))
     }
 
     /// Whether the node considers itself leader.
     pub fn leads(&self) -> bool {
-        each!(self, |node| node.leads())
+        with_node!(self, |node| node.leads())
     }
 
     /// The commands that the node has executed, in the order in which it did, if it executes any.
     pub fn executed(&self) -> Option<&Sequence> {
-        each!(self, |node| node.executed())
+        with_node!(self, |node| node.executed())
     }
 
     /// The request that a step of its own is about, if it is about one of several.
@@ -182,32 +110,38 @@ impl Node {
         match (self, setup) {
             (Node::Ladder(node), Setup::Ladder(config)) => node.act_value(Context { config, me }, act),
             (Node::Pmmc(node), Setup::Pmmc(config)) => node.act_value(Context { config, me }, act),
-            _ => None,
+            (
+                Node::Synod(_)
+                | Node::Attempt(_)
+                | Node::Commit(_)
+                | Node::Election(_)
+                | Node::Bank(_)
+                | Node::Ladder(_)
+                | Node::Pmmc(_),
+                _,
+            ) => None,
         }
     }
 
     /// The node as a server on the ladder, if it is one.
     pub fn server(&self) -> Option<&ladder::Server> {
-        match self {
-            Node::Ladder(node) => node.server(),
-            _ => None,
-        }
+        if let Node::Ladder(node) = self { node.server() } else { None }
     }
 
     /// Whether the node can take part in a decision by itself, or must hear of it; none if it has decided, or there is
     /// no such decision.
     pub fn standing(&self, setup: &Setup, me: NodeId) -> Option<Standing> {
-        with!(self, setup, me, |node, context| node.standing(context))
+        with_context!(self, setup, me, |node, context| node.standing(context))
     }
 
     /// Whether the node understands being asked for this value.
     pub fn understands(&self, value: &Value) -> bool {
-        each!(self, |node| node.understands(value))
+        with_node!(self, |node| node.understands(value))
     }
 
     /// The node's state as named fields.
     pub fn fields(&self, setup: &Setup, me: NodeId) -> Vec<Field> {
-        with!(self, setup, me, |node, context| node.fields(context))
+        with_context!(self, setup, me, |node, context| node.fields(context))
     }
 
     /// Runs one input of the node, adds the rules that it applied, in order, and returns what else it did.
@@ -218,12 +152,12 @@ impl Node {
         input: Input<'_>,
         rules: &mut Vec<(NodeId, Rule)>,
     ) -> Effects {
-        with!(self, setup, me, |node, context| drive(node, context, input, rules))
+        with_context!(self, setup, me, |node, context| drive(node, context, input, rules))
     }
 }
 
 /// Runs one input of a node and puts what it did into the words of all constructions.
-fn drive<R: Replica>(
+fn drive<R: Actor>(
     node: &mut R,
     context: Context<'_, R::Config>,
     input: Input<'_>,

@@ -3,11 +3,13 @@
 use super::{ConfigError, Set, Value, is_letter, is_letter_or_digit, is_plain};
 
 /// Why a setting can't be set.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum SettingError {
     /// The construction has no such setting.
+    #[error("unknown setting")]
     Unknown,
     /// It can't be read.
+    #[error("invalid value for this setting")]
     Bad,
 }
 

@@ -1,119 +1,8 @@
 //! The list of constructions, and what is asked of whichever one runs.
 
-use super::{
-    Cluster, Link, Node, NodeId, NodeSet, Numbering, Quorums, Role, attempts, bank, commit, election, ladder,
-    pmmc, synod,
-};
-
-/// A cluster: which construction runs, with which nodes and options.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Setup {
-    /// Single-decree Paxos, with roles apart or with servers that play all of them.
-    Synod(synod::Config),
-    /// The attempts before Paxos that have no numbers.
-    Attempt(attempts::Config),
-    /// Two-phase or three-phase commit.
-    Commit(commit::Config),
-    /// Leader election by heartbeats.
-    Election(election::Config),
-    /// A replicated bank account.
-    Bank(bank::Config),
-    /// A rung of the ladder from one server to Multi-Paxos.
-    Ladder(ladder::Config),
-    /// Paxos Made Moderately Complex: replicas, leaders, acceptors.
-    Pmmc(pmmc::Config),
-}
+use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, synod};
 
 impl Setup {
-    /// The keys of all constructions, as lessons and links name them.
-    pub const KEYS: [&'static str; 30] = [
-        "synod",
-        "attempt-1",
-        "attempt-2",
-        "attempt-3",
-        "attempt-4",
-        "attempt-4-continued",
-        "two-phase-commit",
-        "three-phase-commit",
-        "election",
-        "bank",
-        "single-server",
-        "two-servers",
-        "send-accept",
-        "sequence-numbers",
-        "discard",
-        "buffer",
-        "retransmit",
-        "retrans-accept",
-        "single-server-rule",
-        "wait-for-learn",
-        "wait-for-learn-3",
-        "leader-names",
-        "round-numbers",
-        "leader-change",
-        "five-servers",
-        "all-to-all-learn",
-        "await-commit",
-        "multi-paxos",
-        "paxos",
-        "pmmc",
-    ];
-
-    /// The cluster of a construction that stands for it where nobody says otherwise.
-    pub fn usual(key: &str) -> Option<Setup> {
-        attempts::Config::usual(key)
-            .map(Setup::Attempt)
-            .or_else(|| synod::Config::usual(key).map(Setup::Synod))
-            .or_else(|| commit::Config::usual(key).map(Setup::Commit))
-            .or_else(|| election::Config::usual(key).map(Setup::Election))
-            .or_else(|| bank::Config::usual(key).map(Setup::Bank))
-            .or_else(|| ladder::Config::usual(key).map(Setup::Ladder))
-            .or_else(|| pmmc::Config::usual(key).map(Setup::Pmmc))
-    }
-
-    /// What everyone may ask about the cluster.
-    pub fn cluster(&self) -> &dyn Cluster {
-        match self {
-            Setup::Synod(config) => config,
-            Setup::Attempt(config) => config,
-            Setup::Commit(config) => config,
-            Setup::Election(config) => config,
-            Setup::Bank(config) => config,
-            Setup::Ladder(config) => config,
-            Setup::Pmmc(config) => config,
-        }
-    }
-
-    /// The cluster, to be changed.
-    pub fn cluster_mut(&mut self) -> &mut dyn Cluster {
-        match self {
-            Setup::Synod(config) => config,
-            Setup::Attempt(config) => config,
-            Setup::Commit(config) => config,
-            Setup::Election(config) => config,
-            Setup::Bank(config) => config,
-            Setup::Ladder(config) => config,
-            Setup::Pmmc(config) => config,
-        }
-    }
-
-    /// The nodes at the start of a run, by id.
-    pub fn start(&self) -> Vec<Node> {
-        match self {
-            Setup::Synod(config) => synod::Node::start(config).into_iter().map(Node::Synod).collect(),
-            Setup::Attempt(config) => {
-                attempts::Server::start(config).into_iter().map(Node::Attempt).collect()
-            }
-            Setup::Commit(config) => commit::Node::start(config).into_iter().map(Node::Commit).collect(),
-            Setup::Election(config) => {
-                election::Process::start(config).into_iter().map(Node::Election).collect()
-            }
-            Setup::Bank(config) => bank::Replica::start(config).into_iter().map(Node::Bank).collect(),
-            Setup::Ladder(config) => ladder::Node::start(config).into_iter().map(Node::Ladder).collect(),
-            Setup::Pmmc(config) => pmmc::Node::start(config).into_iter().map(Node::Pmmc).collect(),
-        }
-    }
-
     /// The settings of single-decree Paxos with roles apart, if that is what runs. Its addresses, links and files are
     /// older than the settings in words that all others have, and shorter.
     pub fn apart(&self) -> Option<&synod::Config> {
@@ -128,7 +17,7 @@ impl Setup {
         self.cluster().key()
     }
 
-    /// The settings that have to be told, so that [`Cluster::set`] makes the same cluster of the usual one. What is as it was
+    /// The settings that have to be told, so that [`super::Cluster::set`] makes the same cluster of the usual one. What is as it was
     /// when the construction was opened says nothing, so addresses and links stay short.
     pub fn telling_settings(&self) -> Vec<(&'static str, String)> {
         let usual = Setup::usual(self.key()).map(|usual| usual.cluster().settings()).unwrap_or_default();

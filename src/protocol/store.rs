@@ -1,17 +1,16 @@
 //! What replicas run: a key–value store, and the bank account of the other deck; and how commands get their names.
 
-use super::Value;
-use super::bank;
+use super::{Value, bank};
 
 /// What the replicas of a cluster run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Application {
     /// Nothing: commands are only executed in order.
-    Nothing,
+    Nothing = 0,
     /// A key–value store.
-    Store,
+    Store = 1,
     /// A bank account.
-    Bank,
+    Bank = 2,
 }
 
 impl Application {

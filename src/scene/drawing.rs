@@ -1,7 +1,7 @@
 //! A drawing as plain shapes, each with what it means and not how it looks: the page styles them by its sheets,
 //! pictures for slides by tables of their own, and all of them show the same.
 
-use super::place::{Point, Rect};
+use super::stage::place::{Point, Rect};
 use super::{Size, Target};
 use crate::protocol::MessageKind;
 

@@ -1,7 +1,7 @@
 //! Figures of lessons that show no moment of a run: how majorities meet, what survives failures, who sends what.
 
 use super::drawing::{Anchor, Course, Drawing, Ink, Part, Shape};
-use super::place::{Point, Rect};
+use super::stage::place::{Point, Rect};
 use super::{Size, node_slot};
 use crate::protocol::{MessageKind, NodeId, Role, synod::Learning};
 use crate::text::{Arg, Notation, say};

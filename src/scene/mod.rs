@@ -1,80 +1,57 @@
 //! The view-model: what is to be seen, heard and read at a moment, as plain data. `ui/` draws it and decides nothing.
 
-mod beside;
-mod arrange;
-mod captions;
-mod cards;
-mod caveats;
-mod costs;
+mod controls;
 mod diagram;
 mod drawing;
-mod fit;
-mod frame;
-mod grid;
 mod illustration;
-mod journal;
-mod knowledge;
-mod ladder;
-mod measure;
-mod neighbour;
-mod offers;
-mod office_chart;
+mod narration;
 mod panels;
-mod partitions;
-mod place;
-mod prediction;
-mod prospects;
-mod refusals;
-mod rounds;
-mod rules;
-mod runs;
-mod safety;
-mod specification;
+pub(crate) mod protocols;
 mod stage;
-mod stage_sketch;
-mod table;
-mod timeline;
-mod words;
+mod tables;
 
-pub use beside::beside;
-pub use captions::Caption;
-pub use cards::{Card, Dots, Line, ValuePill};
-pub use caveats::{changed_rules, untried_faults};
-pub use costs::costs;
+pub use controls::offers::{Marks, Offer, Target, Verb, next_action, offers, step_offers};
+pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
+pub(crate) use controls::rounds::round_with;
+pub use controls::rounds::{Round, rounds};
+pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
 pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,
     diagram, figure, paired, pieces, sketch,
 };
 pub use drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
-pub use grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
 pub use illustration::{Illustration, failures, majorities, roles};
-pub use journal::{JournalRow, journal};
-pub use knowledge::Knowledge;
-pub use ladder::{CodeChange, RungRow, rungs};
-pub use neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neighbour_setup};
-pub use offers::{Marks, Offer, Target, Verb, next_action, offers, step_offers};
-pub use office_chart::{OFFICE_BOUNDS, OFFICE_COUNTS, office_chart};
+pub use narration::{event_words, invitation, rule_name, spoken};
+pub use panels::caveats::{changed_rules, untried_faults};
+pub use panels::costs::costs;
+pub use panels::knowledge::Knowledge;
+pub use panels::rules::{RuleRow, RuleSheet, rule_sheet};
+pub use panels::safety::{Choosing, Meeting, PropertyRow, Safety, Standstill, safety};
 pub use panels::{
     FieldRow, InFlight, MessagePanel, MessageRow, NodePanel, Reason, StepPanel, TimerRow, in_flight,
     message_panel, node_panel, step_panel,
 };
-pub use partitions::Region;
-pub use place::{Point, Rect, bounded};
-pub use prediction::{PredictedAnswer, Prediction, consequence, prediction};
-pub use prospects::{ProspectRow, no_prospects, prospects};
-pub use refusals::last_refusal;
-pub(crate) use rounds::round_with;
-pub use rounds::{Round, rounds};
-pub use rules::{RuleRow, RuleSheet, rule_sheet};
-use runs::run_title;
-pub use runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, runs, side_by_side};
-pub use safety::{Choosing, Meeting, PropertyRow, Safety, Standstill, safety};
-pub use specification::{SpecLine, SpecSheet, spec_sheet};
+pub use protocols::ladder::neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neighbour_setup};
+pub use protocols::ladder::rungs::{CodeChange, RungRow, rungs};
+pub use protocols::pmmc::election_chart::{ELECTION_BOUNDS, ELECTION_COUNTS, election_chart};
+pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
+pub use protocols::synod::specification::{SpecLine, SpecSheet, spec_sheet};
+pub use stage::captions::Caption;
+pub use stage::card::{Card, Dots, Line, ValuePill};
+pub use stage::partitions::Region;
+pub use stage::place::{Point, Rect, bounded};
+pub use stage::popover::beside;
+pub use stage::refusals::last_refusal;
+pub use stage::sketch::stage_sketch;
 pub use stage::{Arrow, Column, Pill, PillState, PlacedCard, Size, Stage, Wire, stage};
-pub use stage_sketch::stage_sketch;
-pub use table::{MessageLine, NodeGroup, NodeLine, Table, table};
-pub use timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
-pub use words::{event_words, invitation, rule_name, spoken};
+pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
+pub use tables::journal::{JournalRow, journal};
+use tables::runs::run_title;
+pub use tables::runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, runs, side_by_side};
+pub use tables::stage::{MessageLine, NodeGroup, NodeLine, Table, table};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::{OFFICE_BOUNDS, OFFICE_COUNTS, office_chart};
 
 use crate::protocol::{Ballot, NodeId, NodeSet, Outcome, Setup, Value};
 use crate::sim::{Packet, World};

@@ -27,7 +27,8 @@ pub struct Run {
 }
 
 /// Why a run can't have happened, or can't be opened.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.words())]
 pub enum RunError {
     /// The event that leads to this moment is not enabled after the moment before it.
     NotEnabled {

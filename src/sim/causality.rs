@@ -5,8 +5,7 @@
 //! event like another: what a node forgot in it is still in its past.
 
 use super::{History, MsgId, Step};
-use crate::protocol::Map;
-use crate::protocol::{NodeId, Setup};
+use crate::protocol::{Map, NodeId, Setup};
 use std::rc::Rc;
 
 /// For each node, how many of its events are in the past of something, itself included.

@@ -67,39 +67,55 @@ impl Event {
 }
 
 /// Why an event can't happen now.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotEnabled {
     /// The cluster has no such node.
+    #[error("no such node")]
     NoSuchNode,
     /// No such message is in flight.
+    #[error("no such message is in flight")]
     NoSuchMessage,
     /// The node is down.
+    #[error("the node is down")]
     NodeIsDown,
     /// The node is up.
+    #[error("the node is already up")]
     NodeIsUp,
     /// The node's state does not allow this step.
+    #[error("the node's state does not allow this step")]
     ActNotAllowed,
     /// The node takes no requests.
+    #[error("the node takes no requests")]
     TakesNoRequests,
     /// The value is empty or too long.
+    #[error("the value is empty or too long")]
     BadValue,
     /// The node is asked for a vote, and this is none.
+    #[error("the value is not a vote")]
     NoVote,
     /// The timer is not set.
+    #[error("the timer is not set")]
     TimerNotSet,
     /// These nodes exchange no messages.
+    #[error("these nodes have no link")]
     NoSuchLink,
     /// The link is cut already.
+    #[error("the link is already cut")]
     LinkIsCut,
     /// The link is not cut.
+    #[error("the link is not cut")]
     LinkIsWhole,
     /// No link is cut.
+    #[error("no link is cut")]
     NothingIsCut,
     /// The message is held already.
+    #[error("the message is already held")]
     IsHeld,
     /// The message is not held.
+    #[error("the message is not held")]
     IsNotHeld,
     /// The groups don't split the nodes: each node belongs to exactly one of at least two.
+    #[error("each node must be in exactly one of at least two groups")]
     BadGroups,
 }
 

@@ -12,48 +12,48 @@ use foldhash::quality::FixedState;
 use std::hash::{BuildHasher, Hash};
 
 /// A world's fingerprint.
-pub fn print_of_world(world: &World) -> u64 {
+pub fn world_fingerprint(world: &World) -> u64 {
     let nodes = world.setup().nodes().map(|id| {
         let timers = world.timers_of(id);
-        print_of_node(id, world.node(id), &timers, world.is_down(id))
+        node_fingerprint(id, world.node(id), &timers, world.is_down(id))
     });
-    let in_flight = world.in_flight().iter().map(|packet| print_of_packet(packet));
-    let rest = [print_of_ledger(world.ledger()), print_of_cuts(world.cuts())];
+    let in_flight = world.in_flight().iter().map(|packet| packet_fingerprint(packet));
+    let rest = [ledger_fingerprint(world.ledger()), cuts_fingerprint(world.cuts())];
     nodes.chain(in_flight).chain(rest).fold(0, u64::wrapping_add)
 }
 
 /// That of a node, with the timers that it has running, in order.
-pub fn print_of_node(id: NodeId, node: &Node, timers: &[Timer], is_down: bool) -> u64 {
-    print_of(&(id, node, timers, is_down))
+pub fn node_fingerprint(id: NodeId, node: &Node, timers: &[Timer], is_down: bool) -> u64 {
+    fingerprint_of(&(id, node, timers, is_down))
 }
 
 /// That of a message in flight.
-pub fn print_of_packet(packet: &Packet) -> u64 {
-    print_of(&(packet.from, packet.to, &packet.message))
+pub fn packet_fingerprint(packet: &Packet) -> u64 {
+    fingerprint_of(&(packet.from, packet.to, &packet.message))
 }
 
 /// That of the links that are cut.
-pub fn print_of_cuts(cuts: &Set<Link>) -> u64 {
-    print_of(&(cuts, "cuts"))
+pub fn cuts_fingerprint(cuts: &Set<Link>) -> u64 {
+    fingerprint_of(&(cuts, "cuts"))
 }
 
 /// That of anything: the same in every run.
-pub fn print_of(what: &impl Hash) -> u64 {
+pub fn fingerprint_of(what: &impl Hash) -> u64 {
     // Any seed will do, as long as it stays the same.
     FixedState::with_seed(0).hash_one(what)
 }
 
 /// That of what has happened so far.
-pub fn print_of_ledger(ledger: &Ledger) -> u64 {
+pub fn ledger_fingerprint(ledger: &Ledger) -> u64 {
     let sum = |parts: &mut dyn Iterator<Item = u64>| parts.fold(0, u64::wrapping_add);
-    let votes = ledger.votes.iter().map(|vote| print_of(&(vote.node, vote.is_yes)));
+    let votes = ledger.votes.iter().map(|vote| fingerprint_of(&(vote.node, vote.is_yes)));
     let learned = ledger.learned.iter().filter(|learning| !learning.was_chosen);
     let slots = ledger.slots.pages().map(|page| {
-        let votes = sum(&mut page.votes.iter().map(print_of));
-        print_of(&(
+        let votes = sum(&mut page.votes.iter().map(fingerprint_of));
+        fingerprint_of(&(
             votes,
-            sum(&mut page.chosen.iter().map(print_of)),
-            sum(&mut page.issued.iter().map(print_of)),
+            sum(&mut page.chosen.iter().map(fingerprint_of)),
+            sum(&mut page.issued.iter().map(fingerprint_of)),
         ))
     });
     let of_logs = (
@@ -62,17 +62,20 @@ pub fn print_of_ledger(ledger: &Ledger) -> u64 {
         of_calls(ledger),
         ledger.seen.as_ref().map(|sight| &sight.state),
         ledger.contradiction.is_some(),
-        (sum(&mut ledger.slots.asked.iter().map(print_of)), ledger.slots.stray.is_some()),
+        (sum(&mut ledger.slots.asked.iter().map(fingerprint_of)), ledger.slots.stray.is_some()),
         ledger.slots.premature.is_some(),
     );
     let issued = &ledger.issued;
-    let of_numbers =
-        (sum(&mut issued.proposals.iter().map(print_of)), issued.twins.is_some(), issued.reckless.is_some());
-    print_of(&(
-        sum(&mut ledger.proposed.iter().map(print_of)),
+    let of_numbers = (
+        sum(&mut issued.proposals.iter().map(fingerprint_of)),
+        issued.twins.is_some(),
+        issued.reckless.is_some(),
+    );
+    fingerprint_of(&(
+        sum(&mut ledger.proposed.iter().map(fingerprint_of)),
         &ledger.acceptances,
-        sum(&mut ledger.chosen.iter().map(|choice| print_of(&(choice.slot, &choice.proposal)))),
-        sum(&mut learned.map(|learning| print_of(&(learning.node, &learning.value)))),
+        sum(&mut ledger.chosen.iter().map(|choice| fingerprint_of(&(choice.slot, &choice.proposal)))),
+        sum(&mut learned.map(|learning| fingerprint_of(&(learning.node, &learning.value)))),
         &ledger.promised,
         ledger.broken_promises.is_empty(),
         sum(&mut votes.collect::<Vec<_>>().into_iter()),
@@ -87,7 +90,7 @@ fn of_calls(ledger: &Ledger) -> u64 {
     let asked_by = |step: u32| ledger.calls.iter().filter(|call| call.asked <= step).count();
     let call = |call: &super::Call| {
         let answer = call.answer.as_ref().map(|(result, step)| (result.clone(), asked_by(*step)));
-        print_of(&(call.client, &call.command, answer))
+        fingerprint_of(&(call.client, &call.command, answer))
     };
-    print_of(&ledger.calls.iter().map(call).collect::<Vec<_>>())
+    fingerprint_of(&ledger.calls.iter().map(call).collect::<Vec<_>>())
 }

@@ -31,7 +31,8 @@ pub use compare::{Comparison, Difference, compare};
 pub use costs::Costs;
 pub use event::{Event, MsgId, NotEnabled};
 pub use fingerprint::{
-    print_of, print_of_cuts, print_of_ledger, print_of_node, print_of_packet, print_of_world,
+    cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
+    world_fingerprint,
 };
 pub use history::{History, Moment, MomentId};
 pub use issued::{Issued, NumberBreach};
@@ -43,3 +44,8 @@ pub use slots::{SlotBook, SlotBreach, SlotPage};
 pub use step::{Notice, Step};
 pub use transpose::{Transposed, transpose};
 pub use world::{Packet, Parts, PendingTimer, World};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::{
+    print_of, print_of_cuts, print_of_ledger, print_of_node, print_of_packet, print_of_world,
+};

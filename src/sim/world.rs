@@ -7,9 +7,9 @@ pub use parts::Parts;
 use super::step::{Notice, Step};
 use super::turn::Turn;
 use super::{Costs, Event, Ledger, MsgId, NotEnabled};
-use crate::protocol::Set;
 use crate::protocol::{
-    Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Setup, Timer, TimerChange,
+    Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
+    TimerChange,
 };
 use std::rc::Rc;
 

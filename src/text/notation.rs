@@ -43,7 +43,9 @@ impl Terms {
         match setup {
             Setup::Ladder(_) => Terms::Meling,
             Setup::Pmmc(_) => Terms::Krishnamurthy,
-            _ => Terms::Standard,
+            Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Bank(_) => {
+                Terms::Standard
+            }
         }
     }
 

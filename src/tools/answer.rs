@@ -1,7 +1,7 @@
 //! What the tools do.
 
 use super::{
-    Errand, Job, Picture, Reply, Writing, drafts, heed_speech, parse_request, read_run, write_reply,
+    Job, Picture, Reply, WorkerRequest, Writing, apply_locale, drafts, parse_request, read_run, write_reply,
 };
 use crate::lesson;
 use crate::picture::{Subject, export};
@@ -22,10 +22,10 @@ pub enum Begun {
 
 /// Begins to do what is requested.
 pub fn begin(request: &str) -> Begun {
-    if heed_speech(request) {
+    if apply_locale(request) {
         return Begun::Answered(None);
     }
-    let Some((id, Some(Errand::Check(check)))) = parse_request(request) else {
+    let Some((id, Some(WorkerRequest::Check(check)))) = parse_request(request) else {
         return Begun::Answered(answer(request));
     };
     match Job::begin(id, &check) {
@@ -36,8 +36,8 @@ pub fn begin(request: &str) -> Begun {
 
 /// Answers a request that takes no time. One that can't be understood has no number to answer to, or comes from another build.
 pub fn answer(request: &str) -> Option<String> {
-    let (id, errand) = parse_request(request)?;
-    let done = errand.ok_or_else(|| say("problem-tools-other", &[])).and_then(|errand| perform(&errand));
+    let (id, request) = parse_request(request)?;
+    let done = request.ok_or_else(|| say("problem-tools-other", &[])).and_then(|request| perform(&request));
     Some(match done {
         Ok(text) => write_reply(Reply::Done(id, &text)),
         Err(words) => write_reply(Reply::Failed(id, &words)),
@@ -45,11 +45,11 @@ pub fn answer(request: &str) -> Option<String> {
 }
 
 /// The text that was asked for, or why it can't be had.
-fn perform(errand: &Errand<'_>) -> Result<String, String> {
-    match errand {
+fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
+    match request {
         // A text that is too long for a code has none.
-        Errand::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
-        Errand::Write(writing, run) => {
+        WorkerRequest::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
+        WorkerRequest::Write(writing, run) => {
             let run = unpack(run)?;
             Ok(match writing {
                 Writing::File => write_file(&run),
@@ -59,18 +59,18 @@ fn perform(errand: &Errand<'_>) -> Result<String, String> {
                 Writing::Tlc(file) => file.text_for(&run.setup),
             })
         }
-        Errand::Draw(picture) => draw(picture),
-        Errand::Record(title, run) => {
+        WorkerRequest::Draw(picture) => draw(picture),
+        WorkerRequest::Record(title, run) => {
             let run = unpack(run)?;
             drafts::record(title, &run.history().map_err(RunError::words)?, run.terms)
         }
-        Errand::Lesson(source) => played(source),
-        Errand::Sound(source) => played(&drafts::without_errors(source)),
-        Errand::OwnLink(source) => drafts::link(source),
-        Errand::OwnSource(code) => drafts::source(code),
+        WorkerRequest::Lesson(source) => played(source),
+        WorkerRequest::Sound(source) => played(&drafts::without_errors(source)),
+        WorkerRequest::OwnLink(source) => drafts::link(source),
+        WorkerRequest::OwnSource(code) => drafts::source(code),
         // It takes a while: `begin` begins it.
-        Errand::Check(_) => Err(say("problem-tools-other", &[])),
-        Errand::Open(text) => match read_run(text) {
+        WorkerRequest::Check(_) => Err(say("problem-tools-other", &[])),
+        WorkerRequest::Open(text) => match read_run(text) {
             Ok(run) => Ok(write_packed(&run)),
             Err(error) => Err(error.words()),
         },

@@ -11,7 +11,7 @@ pub const BUILD: &str = env!("CARGO_PKG_VERSION");
 
 /// Something that the tools are asked for.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Errand<'a> {
+pub enum WorkerRequest<'a> {
     /// The QR code of a text.
     Code(&'a str),
     /// A packed run as a file.
@@ -118,20 +118,20 @@ struct SetLanguage {
 }
 
 /// Encodes a request. The reply repeats its `id`.
-pub fn write_request(id: u32, errand: &Errand<'_>) -> String {
-    let (kind, texts): (_, &[&str]) = match *errand {
-        Errand::Code(text) => (RequestKind::Code, &[text]),
-        Errand::Open(text) => (RequestKind::Open, &[text]),
-        Errand::Lesson(text) => (RequestKind::Lesson, &[text]),
-        Errand::Sound(text) => (RequestKind::Sound, &[text]),
-        Errand::OwnLink(text) => (RequestKind::OwnLink, &[text]),
-        Errand::OwnSource(text) => (RequestKind::OwnSource, &[text]),
-        Errand::Record(title, run) => (RequestKind::Record, &[title, run]),
-        Errand::Write(writing, run) => (RequestKind::Write(writing), &[run]),
-        Errand::Draw(Picture { wanted, lanes, title, run }) => {
+pub fn write_request(id: u32, request: &WorkerRequest<'_>) -> String {
+    let (kind, texts): (_, &[&str]) = match *request {
+        WorkerRequest::Code(text) => (RequestKind::Code, &[text]),
+        WorkerRequest::Open(text) => (RequestKind::Open, &[text]),
+        WorkerRequest::Lesson(text) => (RequestKind::Lesson, &[text]),
+        WorkerRequest::Sound(text) => (RequestKind::Sound, &[text]),
+        WorkerRequest::OwnLink(text) => (RequestKind::OwnLink, &[text]),
+        WorkerRequest::OwnSource(text) => (RequestKind::OwnSource, &[text]),
+        WorkerRequest::Record(title, run) => (RequestKind::Record, &[title, run]),
+        WorkerRequest::Write(writing, run) => (RequestKind::Write(writing), &[run]),
+        WorkerRequest::Draw(Picture { wanted, lanes, title, run }) => {
             (RequestKind::Draw(wanted), &[lanes, title.lines().next().unwrap_or_default(), run])
         }
-        Errand::Check(Check { at, is_hint, bounds, goals, run }) => {
+        WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }) => {
             (RequestKind::Check { at, is_hint }, &[bounds, goals, run])
         }
     };
@@ -139,35 +139,35 @@ pub fn write_request(id: u32, errand: &Errand<'_>) -> String {
 }
 
 /// Decodes a request: its id, and the errand if that is well formed.
-pub fn parse_request(request: &str) -> Option<(u32, Option<Errand<'_>>)> {
+pub fn parse_request(request: &str) -> Option<(u32, Option<WorkerRequest<'_>>)> {
     let ((id, kind), texts) = frame::parse(request)?;
-    let errand = match (kind, &texts[..]) {
-        (RequestKind::Code, [text]) => Errand::Code(text),
-        (RequestKind::Open, [text]) => Errand::Open(text),
-        (RequestKind::Lesson, [text]) => Errand::Lesson(text),
-        (RequestKind::Sound, [text]) => Errand::Sound(text),
-        (RequestKind::OwnLink, [text]) => Errand::OwnLink(text),
-        (RequestKind::OwnSource, [text]) => Errand::OwnSource(text),
-        (RequestKind::Record, [title, run]) => Errand::Record(title, run),
-        (RequestKind::Write(writing), [run]) => Errand::Write(writing, run),
+    let request = match (kind, &texts[..]) {
+        (RequestKind::Code, [text]) => WorkerRequest::Code(text),
+        (RequestKind::Open, [text]) => WorkerRequest::Open(text),
+        (RequestKind::Lesson, [text]) => WorkerRequest::Lesson(text),
+        (RequestKind::Sound, [text]) => WorkerRequest::Sound(text),
+        (RequestKind::OwnLink, [text]) => WorkerRequest::OwnLink(text),
+        (RequestKind::OwnSource, [text]) => WorkerRequest::OwnSource(text),
+        (RequestKind::Record, [title, run]) => WorkerRequest::Record(title, run),
+        (RequestKind::Write(writing), [run]) => WorkerRequest::Write(writing, run),
         (RequestKind::Draw(wanted), [lanes, title, run]) => {
-            Errand::Draw(Picture { wanted, lanes, title, run })
+            WorkerRequest::Draw(Picture { wanted, lanes, title, run })
         }
         (RequestKind::Check { at, is_hint }, [bounds, goals, run]) => {
-            Errand::Check(Check { at, is_hint, bounds, goals, run })
+            WorkerRequest::Check(Check { at, is_hint, bounds, goals, run })
         }
         _ => return Some((id, None)),
     };
-    Some((id, Some(errand)))
+    Some((id, Some(request)))
 }
 
 /// Encodes a request to switch to the current language.
-pub fn write_speech() -> String {
+pub fn write_locale() -> String {
     frame::write(&SetLanguage { tag: spoken().to_owned() }, &[])
 }
 
-/// Switches the language if the request came from [`write_speech`].
-pub fn heed_speech(request: &str) -> bool {
+/// Switches the language if the request came from [`write_locale`].
+pub fn apply_locale(request: &str) -> bool {
     frame::parse(request).is_some_and(|(SetLanguage { tag }, _)| speak(&tag))
 }
 

@@ -1,6 +1,6 @@
 //! Work that may take long, and so runs in a Web Worker: searching, exporting and reading files.
 //!
-//! The page sends an [`Errand`] and [`begin`] handles it. Both sides are pure, so host tests can play either.
+//! The page sends an [`WorkerRequest`] and [`begin`] handles it. Both sides are pure, so host tests can play either.
 
 mod answer;
 mod check;
@@ -13,11 +13,14 @@ mod report;
 pub use answer::{Begun, answer, begin};
 pub use check::{Job, words as words_of_bounds};
 pub use message::{
-    BUILD, Check, Errand, Picture, Reply, Writing, heed_speech, parse_reply, parse_request, write_reply,
-    write_request, write_speech,
+    BUILD, Check, Picture, Reply, WorkerRequest, Writing, apply_locale, parse_reply, parse_request,
+    write_locale, write_reply, write_request,
 };
 pub use reading::{Unreadable, read_run};
 pub use report::{Report, SearchState, parse_report, write_report};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::STOP;
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::{Errand, heed_speech, write_speech};

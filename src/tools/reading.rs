@@ -3,7 +3,8 @@
 use crate::share::{FileError, Route, RouteError, Run, TraceError, parse_file, parse_itf, parse_route};
 
 /// Why there is no run in a text.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[error("{}", self.words())]
 pub enum Unreadable {
     /// It is a link that leads nowhere.
     Route(RouteError),

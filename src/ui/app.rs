@@ -2,14 +2,14 @@
 
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{is_in_hall, page_key, place, slug, title, trail};
-use crate::app::{Action, AppState, LayoutChange, Page, Sheet, Wisher};
+use crate::app::{Action, AppState, DialogKind, LayoutChange, LocaleSource, Page};
 use crate::text::spoken;
+use crate::ui::components::announcement::LiveRegion;
 use crate::ui::components::banner::Banner;
-use crate::ui::components::heard::LiveRegion;
-use crate::ui::components::help::HelpSheet;
+use crate::ui::components::help::HelpDialog;
 use crate::ui::components::offline::update_note;
 use crate::ui::components::problem::problem_bar;
-use crate::ui::components::share::ShareSheet;
+use crate::ui::components::share::ShareDialog;
 use crate::ui::components::tour::TourHint;
 use crate::ui::hooks::address::{arrival, use_address};
 use crate::ui::hooks::deferred::use_deferred;
@@ -59,7 +59,7 @@ pub fn App() -> Html {
     let theme = state.progress.theme;
     use_effect_with((theme, title(state), spoken()), |(theme, title, _)| browser::dress(*theme, title));
     use_effect_with(state.speech, |speech| {
-        if speech.by == Wisher::Person {
+        if speech.by == LocaleSource::Person {
             browser::save_language(speech.wanted);
         }
     });
@@ -112,11 +112,11 @@ fn initial_state() -> Store {
         state.take_up(&saved);
     }
     match browser::load_language() {
-        Some(tag) => state.reduce(Action::Speak(tag, Wisher::Person)),
+        Some(tag) => state.reduce(Action::Speak(tag, LocaleSource::Person)),
         // What is dearest comes last, and stays.
         None => {
             for tag in browser::languages().into_iter().rev() {
-                state.reduce(Action::Speak(tag, Wisher::Browser));
+                state.reduce(Action::Speak(tag, LocaleSource::Browser));
             }
         }
     }
@@ -150,8 +150,8 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
 /// The sheet that is open.
 fn sheet_html(state: &Store) -> Html {
     match (state.sheet, state.session()) {
-        (Some(Sheet::Help), _) => html! { <HelpSheet state={state.clone()} /> },
-        (Some(Sheet::Share), Some(session)) => {
+        (Some(DialogKind::Help), _) => html! { <HelpDialog state={state.clone()} /> },
+        (Some(DialogKind::Share), Some(session)) => {
             let title = trail(state).pop().unwrap_or_default();
             // Who shares a lesson hands on its story, too; but of one that is only here, the run.
             let address = state.address();
@@ -162,7 +162,7 @@ fn sheet_html(state: &Store) -> Html {
                     .map(|hash| [browser::address_without_hash(), hash].concat());
             let code = link.as_ref().ok().and_then(|link| state.errands.code(link).cloned());
             let (preparing, problem) = (state.errands.words(), state.problem.clone());
-            html! { <ShareSheet session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
+            html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
         }
         _ => Html::default(),
     }

@@ -6,7 +6,7 @@ use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::share::{Route, default_cluster, parse_packed, write_packed};
 use paxoscope::tools::{
-    Begun, Errand, Reply, Report, SearchState, begin, parse_reply, parse_request, write_report,
+    Begun, Reply, Report, SearchState, WorkerRequest, begin, parse_reply, parse_request, write_report,
 };
 
 fn sandbox(key: &str) -> AppState {
@@ -291,7 +291,9 @@ fn a_rule_that_is_switched_off_is_off_in_the_search() {
         act(&mut state, CheckAction::Try(experiment.key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         let (_, request) = state.checker.waiting().expect("a search is wanted");
-        let Some((_, Some(Errand::Check(check)))) = parse_request(&request) else { panic!("{request}") };
+        let Some((_, Some(WorkerRequest::Check(check)))) = parse_request(&request) else {
+            panic!("{request}")
+        };
         let searched = parse_packed(check.run).expect("a run").setup;
         assert_eq!(Ok(&*searched), experiment.setup().as_ref(), "{}", experiment.key);
     }

@@ -1,7 +1,7 @@
 //! Which parts of the page are shown.
 
-use super::hall::opened;
-use paxoscope::app::{Action, CheckAction, HallAction};
+use super::presentation::opened;
+use paxoscope::app::{Action, CheckAction, PresentationAction};
 
 #[test]
 fn escape_closes_the_checker() {
@@ -24,7 +24,7 @@ fn lesson_picks_its_companion_view() {
         state.apply(Action::Arrive(format!("#/lesson/{slug}/0")));
         for expected in [on_page, presented] {
             assert_eq!(state.shows_grid(), expected, "{slug}");
-            state.apply(Action::Hall(HallAction::Present));
+            state.apply(Action::Hall(PresentationAction::Present));
         }
     }
 }

@@ -3,9 +3,9 @@
 mod author;
 mod challenges;
 mod checking;
-mod errands;
-mod hall;
-mod heard;
+mod requests;
+mod presentation;
+mod announcements;
 mod home;
 mod opening;
 mod reducer;

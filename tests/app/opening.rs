@@ -1,6 +1,6 @@
 //! Opening built-in lessons.
 
-use paxoscope::app::{Action, AppState, Page, Problem, Progress, Reading, Report, Shelf, home};
+use paxoscope::app::{Action, AppState, LessonCache, Page, Problem, Progress, Reading, Report, home};
 use paxoscope::lesson::{Entry, index};
 use paxoscope::scene;
 use paxoscope::share::Route;
@@ -20,7 +20,7 @@ fn visit(route: Route) -> AppState {
 /// A side way of a lesson, and a run that began in one, as the browser kept them.
 fn saved() -> [(Route, String); 2] {
     let at = lesson("two-proposers", 3);
-    let shelf = Shelf::full();
+    let shelf = LessonCache::full();
     let mut side_way = AppState { shelf: shelf.clone(), ..AppState::new(Progress::default()) };
     side_way.reduce(Action::Go(at.clone()));
     side_way.reduce(Action::Do(Event::Drop(MsgId(2))));

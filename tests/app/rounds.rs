@@ -1,6 +1,6 @@
 //! Moving a round at a time.
 
-use super::hall::opened;
+use super::presentation::opened;
 use paxoscope::app::{Action, AppState, Fate, Intent, LayoutChange};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::{Round, next_action, rounds};

@@ -1,6 +1,6 @@
 //! What a tab keeps across a reload.
 
-use super::hall::opened;
+use super::presentation::opened;
 use paxoscope::app::{Action, AppState, CHALLENGES, CheckAction, Report};
 
 fn reloaded(state: &AppState) -> AppState {
@@ -12,7 +12,7 @@ fn reloaded(state: &AppState) -> AppState {
 #[test]
 fn counted_hands_survive_a_reload() {
     let mut state = opened("#/lesson/duel/17");
-    state.reduce(Action::Hands { item: state.question_of_hall(), choice: 1, by: 7 });
+    state.reduce(Action::Hands { item: state.current_question(), choice: 1, by: 7 });
     let question = Report::of(&reloaded(&state)).and_then(|report| report.question).expect("a question");
     assert_eq!(question.answers.iter().map(|answer| answer.1).collect::<Vec<_>>(), [0, 7, 0]);
 }

@@ -1,6 +1,6 @@
 //! The tour of a first visit: whoever does what its hints are at gets through it, and nobody is led twice.
 
-use paxoscope::app::{Action, AppState, LessonPage, Page, Progress, Sheet, TourStop};
+use paxoscope::app::{Action, AppState, DialogKind, LessonPage, Page, Progress, TourStop};
 use paxoscope::scene::{Target, Verb};
 use paxoscope::share::parse_route;
 use paxoscope::sim::Event;
@@ -94,7 +94,7 @@ fn escape_ends_it_for_good_and_help_starts_it_again() {
     let mut next = opened("#/lesson/first-minute/0", kept);
     assert_eq!(next.tour(), None, "on the next visit neither");
     next.reduce(Action::Go(parse_route("#/sandbox").expect("an address")));
-    next.reduce(Action::Toggle(Sheet::Help));
+    next.reduce(Action::Toggle(DialogKind::Help));
     next.reduce(Action::Tour(true));
     assert_eq!((next.tour(), next.sheet), (Some(TourStop::Begin), None));
 }

@@ -1,7 +1,7 @@
 //! A verdict is about the cluster on the stage, and says what it leaves out.
 
 use super::checking::{act, serve};
-use super::hall::opened;
+use super::presentation::opened;
 use crate::common::Run;
 use paxoscope::app::{Action, AppState, CheckAction, goals};
 use paxoscope::check::{Bounds, EXPERIMENTS, Goal, LOG_EXPERIMENTS, Property, properties};

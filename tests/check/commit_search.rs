@@ -206,7 +206,7 @@ fn play(protocol: &str, seed: u64, steps: usize) -> World {
 
 /// Plays these seeds, and counts in how many somebody commits, somebody aborts, and somebody is blocked at the end. A
 /// decision is in the log for good, so it is enough to look at the end of each run.
-fn weather(seeds: Range<u64>) -> (usize, usize, usize) {
+fn fault_profile(seeds: Range<u64>) -> (usize, usize, usize) {
     let (mut commits, mut aborts, mut blocked) = (0, 0, 0);
     for seed in seeds {
         let world = play("two-phase-commit", seed, 30);
@@ -221,12 +221,12 @@ fn weather(seeds: Range<u64>) -> (usize, usize, usize) {
 
 #[test]
 fn two_phase_commit_is_never_split_by_chance() {
-    assert_eq!(weather(0..50_000), (20_575, 29_269, 113));
+    assert_eq!(fault_profile(0..50_000), (20_575, 29_269, 113));
 }
 
 #[test]
 fn two_phase_commit_is_never_split_by_more_chance() {
-    assert_eq!(weather(50_000..100_000), (20_603, 29_270, 134));
+    assert_eq!(fault_profile(50_000..100_000), (20_603, 29_270, 134));
 }
 
 #[test]

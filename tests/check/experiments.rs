@@ -19,7 +19,7 @@ fn every_switch_has_its_shortest_counterexample_or_none() {
             // What is harmless breaks no property at all.
             None => properties(root.setup()).iter().copied().map(Goal::Breaks).collect(),
         };
-        assert!(Finder::is_brief(&root, &experiment.bounds(), &goals), "{key} would take long");
+        assert!(Finder::is_reduced(&root, &experiment.bounds(), &goals), "{key} would take long");
         match Finder::new(root, experiment.bounds(), goals).run().0 {
             Outcome::Found(_, events) => {
                 let damage = experiment.breaks.unwrap_or_else(|| panic!("{key} is harmless: {events:?}"));

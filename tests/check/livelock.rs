@@ -1,8 +1,8 @@
 //! Livelock: the search finds the duel as the shortest fair loop, and none where there is one proposer.
 
-use crate::common::weather::Dice;
+use crate::common::fault_profile::Dice;
 use paxoscope::app::loopless;
-use paxoscope::check::{Bounds, Goal, Limit, Outcome, Progress, Search, renumbered_print};
+use paxoscope::check::{Bounds, Goal, Limit, Outcome, Progress, Search, canonical_fingerprint};
 use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Act, Link, Role, Setup};
 use paxoscope::sim::{Event, World};
@@ -42,7 +42,7 @@ fn worlds(start: &World, events: &[Event]) -> Vec<World> {
 }
 
 fn print(world: &World) -> u64 {
-    renumbered_print(world).expect("it is single-decree Paxos")
+    canonical_fingerprint(world).expect("it is single-decree Paxos")
 }
 
 /// Nothing is chosen, every message that is sent in the loop arrives in it, and at its end all is as it was but for numbers.
@@ -171,7 +171,7 @@ fn it_is_a_goal_where_somebody_competes_without_clocks() {
     for key in Setup::KEYS {
         let start = cluster(key, "");
         let fits = Goal::Livelock(None).fits(start.setup());
-        assert_eq!(renumbered_print(&start).is_some(), fits, "{key}");
+        assert_eq!(canonical_fingerprint(&start).is_some(), fits, "{key}");
         assert_eq!(loopless(start.setup()).is_none(), fits, "{key}");
         without.extend((!fits).then_some(key));
     }

@@ -4,7 +4,7 @@ use paxoscope::check::{
     Bounds, BoundsError, Goal, Limit, Outcome, Progress, Property, Search, judge, properties,
 };
 use paxoscope::protocol::Setup;
-use paxoscope::sim::{Event, World, print_of_world};
+use paxoscope::sim::{Event, World, world_fingerprint};
 use std::rc::Rc;
 
 fn start(key: &str, settings: &[(&str, &str)]) -> World {
@@ -208,11 +208,11 @@ fn fingerprints_know_what_counts() {
     // Both proposers prepare, one after the other; the first message to arrive is another one then.
     let (one, other) = (after(&[0, 1]), after(&[1, 0]));
     assert_ne!(one, other);
-    assert_eq!(print_of_world(&one), print_of_world(&other));
-    assert_ne!(print_of_world(&one), print_of_world(&start));
+    assert_eq!(world_fingerprint(&one), world_fingerprint(&other));
+    assert_ne!(world_fingerprint(&one), world_fingerprint(&start));
     let arrived = |world: &World| {
         let packet = world.in_flight().iter().min_by_key(|packet| (packet.from, packet.to)).expect("one");
         world.step(&Event::Deliver(packet.id)).expect("it can arrive").0
     };
-    assert_eq!(print_of_world(&arrived(&one)), print_of_world(&arrived(&other)));
+    assert_eq!(world_fingerprint(&arrived(&one)), world_fingerprint(&arrived(&other)));
 }

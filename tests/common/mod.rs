@@ -13,7 +13,7 @@ pub mod seeds;
 pub mod source;
 pub mod rungs;
 pub mod search;
-pub mod weather;
+pub mod fault_profile;
 
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::synod::{

@@ -53,3 +53,9 @@ fn a_program_that_loads_parts_finds_none_missing() {
     assert!(state.problem.is_none() && state.session().expect("a run").is_playing);
     assert!(learn_language(LANGUAGE_TEXTS[0].1) && !learn_language("<!doctype html>"));
 }
+
+#[test]
+fn variants_can_be_imported_through_a_released_enum_name() {
+    use paxoscope::protocol::pmmc::Office::Ping;
+    assert_eq!(Ping, paxoscope::protocol::pmmc::ElectionPolicy::Ping);
+}

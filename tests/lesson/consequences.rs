@@ -64,7 +64,7 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
 /// The page gets the address of a run, in a cluster with another rule, that ends where the claim holds.
 #[test]
 fn a_trial_is_a_run_that_the_page_can_open() {
-    let (shelf, mut trials) = (paxoscope::app::Shelf::full(), 0);
+    let (shelf, mut trials) = (paxoscope::app::LessonCache::full(), 0);
     for lesson in library().iter() {
         let fetched = &shelf.course(&lesson.slug).expect("it is built in").lesson;
         for (old, new) in questions(lesson).zip(questions(fetched)) {

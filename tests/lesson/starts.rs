@@ -3,9 +3,8 @@
 use paxoscope::app::{Action, AppState, Page, Problem, Progress};
 use paxoscope::check::{judge, properties};
 use paxoscope::lesson::{BUILT_IN_STARTS, Entry, report, start_library, starts};
-use paxoscope::scene;
 use paxoscope::share::{Route, parse_route, write_route};
-use paxoscope::text;
+use paxoscope::{scene, text};
 
 fn start(slug: &str) -> Route {
     Route::Start { slug: slug.to_owned() }

@@ -1,9 +1,9 @@
-//! The rooms of the crate, and who may import whom. ARCHITECTURE.md explains the table.
+//! The layers of the crate, and who may import whom. ARCHITECTURE.md explains the table.
 
 use crate::common::source::{File, code, code_and_literals, files, has_word};
 
-/// The rooms in their order, each with those it may import.
-const ROOMS: [(&str, &[&str]); 13] = [
+/// The layers in their order, each with those it may import.
+const LAYERS: [(&str, &[&str]); 13] = [
     ("protocol", &[]),
     ("sim", &["protocol"]),
     ("check", &["protocol", "sim"]),
@@ -25,13 +25,13 @@ const ROOMS: [(&str, &[&str]); 13] = [
     ("compat", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),
 ];
 
-/// The files that are in no room: they only declare the rooms, or start one.
+/// The files that are in no layer: they only declare the layers, or start one.
 const OUTSIDE: [&str; 2] = ["lib.rs", "main.rs"];
 
 /// What only the interface and the worker may name: the browser.
 const BROWSER: [&str; 7] = ["yew", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
 
-/// What no room below the interface may name: clocks, chance, the machine, the console.
+/// What no layer below the interface may name: clocks, chance, the machine, the console.
 const IMPURE: [&str; 13] = [
     "std::time",
     "Instant",
@@ -52,10 +52,10 @@ const IMPURE: [&str; 13] = [
 fn complaints(file: &File) -> Vec<String> {
     let mut complaints = Vec::new();
     let inside = file.path.strip_prefix("src/").expect("a file of the crate");
-    let room = inside.split_once('/').map_or("", |(room, _)| room);
-    let known = ROOMS.iter().find(|(name, _)| *name == room);
+    let layer = inside.split_once('/').map_or("", |(layer, _)| layer);
+    let known = LAYERS.iter().find(|(name, _)| *name == layer);
     if known.is_none() && !OUTSIDE.contains(&inside) {
-        complaints.push(format!("{}: in no room of the table", file.path));
+        complaints.push(format!("{}: in no layer of the table", file.path));
     }
     let mut depth = depth(inside);
     for (number, line) in (1..).zip(code(&file.text).lines()) {
@@ -63,8 +63,8 @@ fn complaints(file: &File) -> Vec<String> {
         if let Some((_, allowed)) = known {
             for name in after_each(line, "crate::") {
                 let is_reexport = line.starts_with("pub use crate::compat::");
-                if name != room && !is_reexport && !allowed.contains(&name) {
-                    complain(&format!("{room} may not import {name:?}"));
+                if name != layer && !is_reexport && !allowed.contains(&name) {
+                    complain(&format!("{layer} may not import {name:?}"));
                 }
             }
             // An inline module, as unit tests are, is one level deeper.
@@ -73,7 +73,7 @@ fn complaints(file: &File) -> Vec<String> {
                 complain("reaches the crate's root by super: say crate::");
             }
         }
-        if ["ui", "worker"].contains(&room) || OUTSIDE.contains(&inside) && inside != "lib.rs" {
+        if ["ui", "worker"].contains(&layer) || OUTSIDE.contains(&inside) && inside != "lib.rs" {
             continue;
         }
         for word in BROWSER.iter().filter(|word| has_word(line, word)) {
@@ -120,14 +120,14 @@ fn after_each<'a>(line: &'a str, prefix: &str) -> Vec<&'a str> {
 }
 
 #[test]
-fn every_file_keeps_to_its_room() {
+fn every_file_keeps_to_its_layer() {
     let complaints: Vec<String> = files(&["src"], &[".rs"]).iter().flat_map(complaints).collect();
     assert!(complaints.is_empty(), "{complaints:#?}");
 }
 
 /// `cargo xtask test` builds the tests without them.
 #[test]
-fn the_browsers_rooms_are_tested_in_browsers() {
+fn the_browsers_layers_are_tested_in_browsers() {
     let is_tested = |file: &File| file.text.contains(concat!("#[te", "st]"));
     let strays: Vec<String> = files(&["src/ui", "src/worker"], &[".rs"])
         .into_iter()
@@ -138,18 +138,18 @@ fn the_browsers_rooms_are_tested_in_browsers() {
 }
 
 #[test]
-fn every_room_comes_after_those_it_imports() {
-    for (at, (room, allowed)) in ROOMS.iter().enumerate() {
-        let before: Vec<&str> = ROOMS[..at].iter().map(|(name, _)| *name).collect();
-        assert!(allowed.iter().all(|name| before.contains(name)), "{room}");
+fn every_layer_comes_after_those_it_imports() {
+    for (at, (layer, allowed)) in LAYERS.iter().enumerate() {
+        let before: Vec<&str> = LAYERS[..at].iter().map(|(name, _)| *name).collect();
+        assert!(allowed.iter().all(|name| before.contains(name)), "{layer}");
     }
 }
 
 #[test]
-fn the_rooms_stand_in_lib_in_their_order() {
+fn the_layers_stand_in_lib_in_their_order() {
     let lib = files(&["src/lib.rs"], &[".rs"]).remove(0);
     let declared = after_each(&lib.text, "mod ").join(" ");
-    assert_eq!(declared, ROOMS.map(|(room, _)| room).join(" "));
+    assert_eq!(declared, LAYERS.map(|(layer, _)| layer).join(" "));
 }
 
 #[test]
@@ -160,6 +160,33 @@ fn nothing_reads_the_folder_that_is_not_part_of_the_repository() {
         ["src", "tests", "cli", "xtask", "benches", "static", "examples", "docs", "Cargo.toml", "Trunk.toml"];
     for file in files(&places, &endings) {
         assert!(!file.text.contains(outside), "{} names {outside}", file.path);
+    }
+}
+
+#[test]
+fn the_checker_and_the_scene_match_on_protocols_only_in_their_protocol_folders() {
+    for file in
+        files(&["src/check", "src/scene"], &[".rs"]).iter().filter(|it| !it.path.contains("/protocols/"))
+    {
+        let code = code(file.text.split("mod tests {").next().unwrap());
+        let is_variant = |name: &&str| name.starts_with(char::is_uppercase) && *name != "KEYS";
+        assert_eq!(after_each(&code, "Setup::").into_iter().find(is_variant), None, "{}", file.path);
+    }
+}
+
+#[test]
+fn nothing_imports_a_deprecated_reexport() {
+    let renamed = files(&["src/compat/renamed.rs"], &[".rs"]).remove(0);
+    // `Replica` is also the current name of two node types.
+    let names: Vec<_> =
+        after_each(&renamed.text, " as ").into_iter().filter(|name| *name != "Replica").collect();
+    assert!(names.contains(&"Errand"));
+    for file in files(&["src", "cli", "xtask", "benches"], &[".rs"]) {
+        let code = code(&file.text);
+        assert!(!code.contains("Replica for"), "{}", file.path);
+        for import in code.split(';').filter(|item| item.trim_start().starts_with("use ")) {
+            assert!(!names.iter().any(|name| has_word(import, name)), "{}: {import}", file.path);
+        }
     }
 }
 

@@ -168,3 +168,17 @@ fn the_kinds_of_messages_of_a_cluster_are_those_that_it_sends() {
         assert!(unseen.is_empty(), "{}: never {unseen:?}", setup.key());
     }
 }
+
+#[test]
+fn errors_name_their_cause_as_standard_errors() {
+    use paxoscope::{check, protocol, share, sim};
+    let errors: [(Box<dyn std::error::Error>, &str); 4] = [
+        (sim::NotEnabled::NodeIsDown.into(), "down"),
+        (protocol::ConfigError::Acceptors(12).into(), "12"),
+        (check::Bounds::parse("crashes=many").unwrap_err().into(), "many"),
+        (share::parse_route("#/nowhere").unwrap_err().into(), "nowhere"),
+    ];
+    for (error, cause) in errors {
+        assert!(error.to_string().contains(cause), "{error}");
+    }
+}

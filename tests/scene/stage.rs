@@ -1,6 +1,6 @@
 //! The stage of every construction, at the sizes of a desk, a hall, half of a hall and a phone.
 
-use paxoscope::app::{Action, AppState, HallAction, Page, Progress};
+use paxoscope::app::{Action, AppState, Page, PresentationAction, Progress};
 use paxoscope::lesson::index;
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Rect, Size, View, stage};
@@ -62,7 +62,7 @@ fn every_arrow_ends_where_its_head_can_be_seen() {
 fn present(state: &mut AppState, slug: &str, at: usize) -> usize {
     state.reduce(Action::Go(parse_route(&format!("#/lesson/{slug}/{at}")).expect("a lesson")));
     if !state.hall.is_seen() {
-        state.reduce(Action::Hall(HallAction::Present));
+        state.reduce(Action::Hall(PresentationAction::Present));
     }
     let Page::Lesson(page) = &state.page else { panic!("{slug} is no lesson") };
     page.course.last_stop()
@@ -79,7 +79,7 @@ fn the_back_row_can_read_every_step_of_every_lesson() {
     for slug in index().map(|entry| entry.slug) {
         for at in 0..=present(&mut state, slug, 0) {
             present(&mut state, slug, at);
-            let has_question = state.question_of_hall().is_some();
+            let has_question = state.current_question().is_some();
             asked += usize::from(has_question);
             let height = if has_question { 680.0 } else { 875.0 };
             let view = state.session().expect("a run").view();

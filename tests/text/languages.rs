@@ -1,7 +1,7 @@
 //! All languages are complete, their lessons are the same lessons, and a run goes on when somebody chooses another one.
 
 use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
-use paxoscope::app::{Action, AppState, Page, Progress, Report, Wisher};
+use paxoscope::app::{Action, AppState, LocaleSource, Page, Progress, Report};
 use paxoscope::lesson::{
     Choice, Entry, Item, Lesson, TRANSLATIONS, index, library, parse, run, start_library, starts,
 };
@@ -10,7 +10,7 @@ use paxoscope::text::{
     ENGLISH, Language, Met, Piece as Words, Term, code_lines, grouped, languages, mentions, say, speak,
     spoken, tenths, terms, words_of,
 };
-use paxoscope::tools::{Errand, Reply, begin, parse_reply, write_request, write_speech};
+use paxoscope::tools::{Reply, WorkerRequest, begin, parse_reply, write_locale, write_request};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -206,7 +206,7 @@ fn duel_at(stop: usize) -> AppState {
 }
 
 fn choose(state: &mut AppState, tag: &str) {
-    state.reduce(Action::Speak(tag.to_owned(), Wisher::Person));
+    state.reduce(Action::Speak(tag.to_owned(), LocaleSource::Person));
 }
 
 fn title(state: &AppState) -> String {
@@ -250,11 +250,11 @@ fn what_is_kept_in_words_is_said_anew() {
 #[test]
 fn a_language_is_in_the_address_if_somebody_wants_it() {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Speak("de-AT".to_owned(), Wisher::Browser));
+    state.reduce(Action::Speak("de-AT".to_owned(), LocaleSource::Browser));
     assert_eq!((spoken(), state.address()), ("de", "#/".to_owned()));
-    state.reduce(Action::Speak("tlh".to_owned(), Wisher::Link));
+    state.reduce(Action::Speak("tlh".to_owned(), LocaleSource::Link));
     assert_eq!(spoken(), "de", "a language that is not here is not missed");
-    state.reduce(Action::Speak("de".to_owned(), Wisher::Link));
+    state.reduce(Action::Speak("de".to_owned(), LocaleSource::Link));
     assert_eq!(state.address(), "#/?lang=de");
     choose(&mut state, ENGLISH);
     assert_eq!(state.address(), "#/?lang=en");
@@ -262,7 +262,7 @@ fn a_language_is_in_the_address_if_somebody_wants_it() {
 
 #[test]
 fn the_tools_answer_in_the_language_of_the_page() {
-    let refusal = || match begin(&write_request(1, &Errand::OwnSource("?"))) {
+    let refusal = || match begin(&write_request(1, &WorkerRequest::OwnSource("?"))) {
         paxoscope::tools::Begun::Answered(Some(reply)) => match parse_reply(&reply) {
             Some(Reply::Failed(1, words)) => words.to_owned(),
             other => panic!("{other:?}"),
@@ -271,7 +271,7 @@ fn the_tools_answer_in_the_language_of_the_page() {
     };
     let english = refusal();
     speak("de");
-    let speech = write_speech();
+    let speech = write_locale();
     speak(ENGLISH);
     begin(&speech);
     let german = refusal();

@@ -14,13 +14,13 @@ use paxoscope::share::{
 use paxoscope::sim::{History, MomentId, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
 use paxoscope::tools::{
-    Errand, Picture, Reply, Writing, answer, parse_reply, parse_request, write_reply, write_request,
+    Picture, Reply, WorkerRequest, Writing, answer, parse_reply, parse_request, write_reply, write_request,
 };
 use std::rc::Rc;
 
 /// What the tools say to an errand.
-fn ask(errand: &Errand<'_>) -> Result<String, String> {
-    let reply = answer(&write_request(7, errand)).expect("an answer");
+fn ask(request: &WorkerRequest<'_>) -> Result<String, String> {
+    let reply = answer(&write_request(7, request)).expect("an answer");
     match parse_reply(&reply) {
         Some(Reply::Done(7, text)) => Ok(text.to_owned()),
         Some(Reply::Failed(7, words)) => Err(words.to_owned()),
@@ -37,21 +37,26 @@ fn stormy_tree(seed: u64) -> Run {
 #[test]
 fn what_is_written_is_read() {
     let wanted = |motif, form, theme| Wanted { motif, form, theme };
-    let mut errands = vec![Errand::Code("a\nb"), Errand::Open("{\n}"), Errand::Open("")];
+    let mut errands = vec![WorkerRequest::Code("a\nb"), WorkerRequest::Open("{\n}"), WorkerRequest::Open("")];
     let writings = [Writing::File, Writing::Itf, Writing::ShiViz, Writing::Events];
     for writing in writings.into_iter().chain(TlcFile::ALL.map(Writing::Tlc)) {
-        errands.push(Errand::Write(writing, "run"));
+        errands.push(WorkerRequest::Write(writing, "run"));
     }
     for form in [Form::Svg, Form::Tikz, Form::TikzDocument, Form::Mermaid] {
         for motif in [Motif::Stage(3), Motif::Diagram(Stretch { from: 2, to: 11 })] {
             for theme in [Theme::Light, Theme::Dark] {
                 let wanted = wanted(motif, form, theme);
-                errands.push(Errand::Draw(Picture { wanted, lanes: "1,-0,2", title: "a title", run: "run" }));
+                errands.push(WorkerRequest::Draw(Picture {
+                    wanted,
+                    lanes: "1,-0,2",
+                    title: "a title",
+                    run: "run",
+                }));
             }
         }
     }
-    for errand in errands {
-        assert_eq!(parse_request(&write_request(41, &errand)), Some((41, Some(errand))));
+    for request in errands {
+        assert_eq!(parse_request(&write_request(41, &request)), Some((41, Some(request))));
     }
     for reply in [Reply::Ready("0a1b"), Reply::Done(0, ""), Reply::Done(9, "a\nb"), Reply::Failed(1, "No.")] {
         assert_eq!(parse_reply(&write_reply(reply)), Some(reply));
@@ -63,7 +68,7 @@ fn what_is_not_understood_is_refused_and_breaks_nothing() {
     for request in ["", "7", "x code\ny", "code\ny", "-1 code\ny"] {
         assert_eq!(answer(request), None, "{request:?}");
     }
-    let request = write_request(7, &Errand::Code("é"));
+    let request = write_request(7, &WorkerRequest::Code("é"));
     for (end, _) in request.char_indices() {
         assert_eq!(answer(&request[..end]), None);
     }
@@ -73,7 +78,7 @@ fn what_is_not_understood_is_refused_and_breaks_nothing() {
         assert_eq!(parse_reply(reply), None, "{reply:?}");
     }
     for run in ["", "1", "1AAAA", "{}"] {
-        let lost = ask(&Errand::Write(Writing::File, run)).expect_err("no run");
+        let lost = ask(&WorkerRequest::Write(Writing::File, run)).expect_err("no run");
         assert!(lost.ends_with('.') && !lost.contains("[problem"), "{lost}");
     }
 }
@@ -139,7 +144,7 @@ fn files_are_those_of_the_functions_byte_for_byte() {
     for seed in 0..6 {
         let run = stormy_tree(seed);
         let packed = write_packed(&run);
-        assert_eq!(ask(&Errand::Write(Writing::File, &packed)), Ok(write_file(&run)));
+        assert_eq!(ask(&WorkerRequest::Write(Writing::File, &packed)), Ok(write_file(&run)));
         let history = run.history().expect("it has happened");
         let line = Run::of_line(&history, run.terms, run.schedule.clone());
         let packed = write_packed(&line);
@@ -148,7 +153,7 @@ fn files_are_those_of_the_functions_byte_for_byte() {
             (Writing::ShiViz, write_shiviz_file),
             (Writing::Events, write_events),
         ] {
-            assert_eq!(ask(&Errand::Write(writing, &packed)), Ok(write(&line)), "{writing:?}");
+            assert_eq!(ask(&WorkerRequest::Write(writing, &packed)), Ok(write(&line)), "{writing:?}");
         }
     }
 }
@@ -179,7 +184,11 @@ fn pictures_are_those_of_the_functions_byte_for_byte() {
                         Subject { history: &history, terms: Terms::Marshall, lanes, title: "A & B" };
                     let words = lanes.write(&setup);
                     let picture = Picture { wanted, lanes: &words, title: "A & B", run: &line };
-                    assert_eq!(ask(&Errand::Draw(picture)), Ok(export(subject, wanted)), "{seed} {wanted:?}");
+                    assert_eq!(
+                        ask(&WorkerRequest::Draw(picture)),
+                        Ok(export(subject, wanted)),
+                        "{seed} {wanted:?}"
+                    );
                 }
             }
         }
@@ -193,7 +202,7 @@ fn the_specification_for_tlc_is_that_of_the_runs_cluster() {
     let run = write_packed(&Run::of(&History::new(Rc::new(setup)), Terms::Standard, None));
     let constants = Constants { acceptors: 5, values: 3, ballots: 3 };
     for file in TlcFile::ALL {
-        let text = ask(&Errand::Write(Writing::Tlc(file), &run)).expect("a text");
+        let text = ask(&WorkerRequest::Write(Writing::Tlc(file), &run)).expect("a text");
         assert_eq!(text, file.text(&constants, false));
     }
     assert!(TlcFile::Model.text(&constants, false).contains("MCBallot == 0..2"));
@@ -202,10 +211,10 @@ fn the_specification_for_tlc_is_that_of_the_runs_cluster() {
 #[test]
 fn a_code_is_that_of_its_text_and_there_is_none_for_a_text_too_long() {
     let text = "https://paxoscope.example/#/run/1Hmee6YOAAA";
-    let code = ask(&Errand::Code(text)).expect("a code");
+    let code = ask(&WorkerRequest::Code(text)).expect("a code");
     assert!(Qr::of(text).is_some());
     assert_eq!(Qr::parse(&code), Qr::of(text));
-    assert_eq!(ask(&Errand::Code(&"x".repeat(3000))), Ok(String::new()));
+    assert_eq!(ask(&WorkerRequest::Code(&"x".repeat(3000))), Ok(String::new()));
     assert_eq!(Qr::parse(""), None);
 }
 
@@ -215,7 +224,7 @@ fn whatever_holds_a_run_is_opened() {
     let run = line_of(config, Terms::Standard, &line(&Schedule::InOrder, 14));
     let link = write_link(&run).expect("short");
     for text in [write_file(&run), write_itf(&run), link.clone(), format!("  https://x.example/y{link}\n")] {
-        let packed = ask(&Errand::Open(&text)).expect("a run");
+        let packed = ask(&WorkerRequest::Open(&text)).expect("a run");
         assert_eq!(parse_packed(&packed).as_ref(), Ok(&run));
     }
     for (text, words) in [
@@ -225,7 +234,7 @@ fn whatever_holds_a_run_is_opened() {
         ("#/run/1AAAAAAAA", "incomplete or was altered"),
         ("{\"states\": [{}]}", "cluster"),
     ] {
-        let found = ask(&Errand::Open(text)).expect_err("no run");
+        let found = ask(&WorkerRequest::Open(text)).expect_err("no run");
         assert!(found.contains(words), "{text}: {found}");
     }
 }

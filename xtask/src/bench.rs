@@ -50,11 +50,11 @@ fn page_size(_: &Workspace, page: &Path) -> Result<()> {
 
 /// Three runs of each weather: a machine that does something else for a moment shows as an outlier.
 fn simulator(workspace: &Workspace, _: &Path) -> Result<()> {
-    for weather in ["stormy", "calm"] {
+    for fault_profile in ["stormy", "calm"] {
         for _ in 0..3 {
             let mut command = example(workspace, "events_per_second");
-            command.arg(weather);
-            print!("{weather}: ");
+            command.arg(fault_profile);
+            print!("{fault_profile}: ");
             std::io::stdout().flush()?;
             process::run(&mut command)?;
         }

@@ -30,11 +30,13 @@ pub struct Bounds {
 }
 
 /// A bound that can't be used.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BoundsError {
     /// There is no such bound.
+    #[error("unknown bound {0:?}")]
     Unknown(String),
     /// It is no number, or too large: the bound, what was written, and the largest that is taken.
+    #[error("{0} must be a number from 0 to {2}, not {1:?}")]
     Bad(&'static str, String, u32),
 }
 
@@ -145,11 +147,11 @@ impl Bounds {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Spent {
     proposals: [u8; 32],
-    pub(super) crashes: u8,
+    pub(crate) crashes: u8,
     restarts: u8,
     drops: u8,
     duplicates: u8,
-    pub(super) timers: u8,
+    pub(crate) timers: u8,
     partitions: u8,
 }
 
@@ -187,7 +189,7 @@ impl Spent {
     }
 
     /// How often a node has opened something.
-    pub(super) fn proposals(&self, node: NodeId) -> u8 {
+    pub(crate) fn proposals(&self, node: NodeId) -> u8 {
         self.proposals[node.index()]
     }
 

@@ -1,10 +1,10 @@
 //! Worlds as lists of numbers, and those that a search has still to look beyond.
 
-/// A world in numbers, under which [`Stock`](super::stock::Stock) knows what it is made of.
+/// A world in numbers, under which [`Interner`](super::interner::Interner) knows what it is made of.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Code {
     /// The sum of the fingerprints of all its parts.
-    pub(super) print: u64,
+    pub(super) fingerprint: u64,
     /// What has happened so far.
     pub(super) ledger: u32,
     /// The links that are cut.
@@ -14,7 +14,7 @@ pub(super) struct Code {
     /// The state of each node.
     pub(super) nodes: Vec<u32>,
     /// The messages in flight, oldest first.
-    pub(super) letters: Vec<u32>,
+    pub(super) messages: Vec<u32>,
 }
 
 /// The worlds that a search has found and not yet looked beyond, level by level, each about a hundred bytes in one list.
@@ -32,11 +32,11 @@ pub(super) struct Frontier {
 impl Frontier {
     /// Adds a world to the next level, with its place among all.
     pub(super) fn push(&mut self, index: u32, code: &Code) {
-        let letters = u32::try_from(code.letters.len()).unwrap_or(u32::MAX);
-        let [low, high] = halves(code.print);
-        self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, letters]);
+        let messages = u32::try_from(code.messages.len()).unwrap_or(u32::MAX);
+        let [low, high] = halves(code.fingerprint);
+        self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, messages]);
         self.next.extend_from_slice(&code.nodes);
-        self.next.extend_from_slice(&code.letters);
+        self.next.extend_from_slice(&code.messages);
         self.len += 1;
     }
 
@@ -48,15 +48,15 @@ impl Frontier {
             self.at = 0;
             self.depth += 1;
         }
-        let [index, low, high, ledger, cuts, spent, letters] = *self.now[self.at..].first_chunk()?;
+        let [index, low, high, ledger, cuts, spent, messages] = *self.now[self.at..].first_chunk()?;
         (code.ledger, code.cuts, code.spent) = (ledger, cuts, spent);
-        code.print = u64::from(high) << 32 | u64::from(low);
+        code.fingerprint = u64::from(high) << 32 | u64::from(low);
         let nodes = self.at + 7;
         let first = nodes + code.nodes.len();
-        self.at = first + letters as usize;
+        self.at = first + messages as usize;
         code.nodes.copy_from_slice(&self.now[nodes..first]);
-        code.letters.clear();
-        code.letters.extend_from_slice(&self.now[first..self.at]);
+        code.messages.clear();
+        code.messages.extend_from_slice(&self.now[first..self.at]);
         self.len -= 1;
         Some(index)
     }
@@ -78,6 +78,6 @@ impl Frontier {
 }
 
 #[expect(clippy::cast_possible_truncation, reason = "these are the halves")]
-fn halves(print: u64) -> [u32; 2] {
-    [print as u32, (print >> 32) as u32]
+fn halves(fingerprint: u64) -> [u32; 2] {
+    [fingerprint as u32, (fingerprint >> 32) as u32]
 }

@@ -3,17 +3,17 @@
 use super::bounds::{Bounds, Spent};
 use super::code::{Code, Frontier};
 use super::goal::Goal;
+use super::interner::{After, Cause, Interner};
 use super::livelock::LoopSearch;
-use super::stock::{After, Cause, Stock};
-use super::table::Table;
+use super::visited::VisitedSet;
 use crate::sim::{Event, World};
 
 /// A search through the worlds that can be reached from one, within bounds, in slices as long as the caller likes.
 pub struct Search {
     root: World,
     bounds: Bounds,
-    stock: Stock,
-    seen: Table<u64>,
+    interner: Interner,
+    seen: VisitedSet<u64>,
     origins: Vec<Origin>,
     frontier: Frontier,
     /// The world that is looked beyond now, one that comes next, what can lead on, and what comes of it. They are kept from
@@ -81,10 +81,10 @@ impl Search {
     /// The same, from a world on the way to which so much of the bounds was used up. A livelock uses up nothing.
     pub(super) fn after(spent: Spent, root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
-        let (stock, code) = Stock::new(&root, bounds, spent, goals);
+        let (interner, code) = Interner::new(&root, bounds, spent, goals);
         let mut search = Search {
             bounds,
-            seen: Table::default(),
+            seen: VisitedSet::default(),
             origins: Vec::new(),
             frontier: Frontier::default(),
             causes: Vec::new(),
@@ -96,11 +96,11 @@ impl Search {
             loops: is_loop.then(|| Box::new(LoopSearch::new(root.clone(), bounds))),
             outcome: None,
             root,
-            stock,
+            interner,
             code: code.clone(),
         };
         if !is_loop {
-            search.seen.insert(code.print);
+            search.seen.insert(code.fingerprint);
             search.find(0, Cause::START, &code);
         }
         search
@@ -154,29 +154,29 @@ impl Search {
             generated: self.generated,
             depth: self.depth,
             frontier: self.frontier.len() as u64,
-            bytes: (lists + self.frontier.bytes() + self.stock.bytes()) as u64,
+            bytes: (lists + self.frontier.bytes() + self.interner.bytes()) as u64,
         }
     }
 
     fn expand(&mut self, index: u32, code: &Code) {
         self.depth = self.frontier.depth();
         let (mut causes, mut ways) = (std::mem::take(&mut self.causes), std::mem::take(&mut self.ways));
-        self.stock.causes(code, &mut causes);
+        self.interner.causes(code, &mut causes);
         ways.clear();
         for &cause in &causes {
-            let Some(spent) = self.stock.pay(code.spent, cause) else { continue };
+            let Some(spent) = self.interner.pay(code.spent, cause) else { continue };
             if self.depth == self.bounds.depth {
                 self.is_cut = true;
                 break;
             }
-            ways.extend(self.stock.after(code, cause, spent).map(|after| (cause, after)));
+            ways.extend(self.interner.after(code, cause, spent).map(|after| (cause, after)));
         }
-        self.seen.approach(ways.iter().map(|(_, after)| after.print));
+        self.seen.approach(ways.iter().map(|(_, after)| after.fingerprint));
         let mut next = std::mem::take(&mut self.next);
         for (cause, after) in &ways {
             self.generated += 1;
-            if self.seen.insert(after.print) {
-                self.stock.next(code, *cause, after, &mut next);
+            if self.seen.insert(after.fingerprint) {
+                self.interner.next(code, *cause, after, &mut next);
                 self.find(index, *cause, &next);
                 if self.outcome.is_some() {
                     break;
@@ -190,7 +190,7 @@ impl Search {
     fn find(&mut self, parent: u32, cause: Cause, code: &Code) {
         let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
         self.origins.push(Origin { parent, cause });
-        if let Some(goal) = self.stock.reached(code) {
+        if let Some(goal) = self.interner.reached(code) {
             let events = self.way_to(index);
             self.depth = u32::try_from(events.len()).unwrap_or(u32::MAX);
             self.end(Outcome::Found(goal, events));
@@ -211,7 +211,7 @@ impl Search {
         let mut world = self.root.clone();
         let mut events = Vec::new();
         for cause in causes.into_iter().rev() {
-            let event = self.stock.event(cause, &world);
+            let event = self.interner.event(cause, &world);
             world.apply(&event).expect("it could happen before");
             events.push(event);
         }

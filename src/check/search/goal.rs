@@ -1,6 +1,6 @@
 //! What a search looks for.
 
-use super::ranks::has_rivals;
+use super::canonical::contention;
 use crate::check::{Property, judge, lack};
 use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, NodeSet, Numbering, Role, Setup, Value};
 use crate::sim::{Event, World};
@@ -52,7 +52,7 @@ impl Goal {
             Goal::Breaks(property) => property.applies_to(setup),
             Goal::Chosen(_) => setup.quorums().is_some(),
             Goal::Stuck => true,
-            Goal::Livelock(_) => has_rivals(setup),
+            Goal::Livelock(_) => contention(setup).is_some(),
         }
     }
 

@@ -3,17 +3,17 @@
 //! What is looked for is a loop that is fair: every message that is sent arrives, and every step of a node's own that is
 //! possible again and again is taken again and again. Nothing fails. Proposers are patient: who has sent something waits
 //! until all that belongs to its number has arrived, and takes the step that is open to it before it tries again. (Else one
-//! proposer alone could keep itself busy.) Worlds are the same up to renumbering (`ranks.rs`), so a loop can be gone around
+//! proposer alone could keep itself busy.) Worlds are the same up to renumbering (`canonical.rs`), so a loop can be gone around
 //! for ever.
 //!
 //! First all worlds are found in which nothing is chosen. Then loops are looked for in which all that is sent arrives, usually
 //! those that begin and end with no message on its way: the shortest of them, and of those one that begins earliest.
 
 use super::bounds::{Bounds, moves};
+use super::canonical::{self, contention};
 use super::engine::{Limit, Outcome, Progress};
 use super::goal::Goal;
-use super::ranks::{self, rivalry};
-use super::table::Table;
+use super::visited::VisitedSet;
 use crate::protocol::{Act, NodeId, Role};
 use crate::sim::{Event, World};
 use std::collections::{BTreeMap, VecDeque};
@@ -51,7 +51,7 @@ pub(super) struct LoopSearch {
 
 /// A world that was found.
 struct State {
-    print: u64,
+    fingerprint: u64,
     parent: u32,
     depth: u32,
     /// Its steps that are possible, a bit for each.
@@ -92,7 +92,7 @@ impl LoopSearch {
             generated: 1,
             root,
         };
-        if rivalry(search.root.setup()).is_some_and(|rivalry| !rivalry.is_over(&search.root)) {
+        if contention(search.root.setup()).is_some_and(|contention| !contention.is_over(&search.root)) {
             search.place(search.root.clone(), 0, 0);
         }
         search
@@ -141,18 +141,18 @@ impl LoopSearch {
 
     /// The place of a world, which may be a new one.
     fn place(&mut self, world: World, parent: u32, depth: u32) -> Option<u32> {
-        let print = ranks::print(&world)?;
-        if let Some(&place) = self.places.get(&print) {
+        let fingerprint = canonical::fingerprint(&world)?;
+        if let Some(&place) = self.places.get(&fingerprint) {
             return Some(place);
         }
         let place = u32::try_from(self.states.len()).ok()?;
-        let rivalry = rivalry(world.setup())?;
+        let contention = contention(world.setup())?;
         let moves = fair_moves(&world, &self.bounds);
         let open = moves.iter().fold(0, |open, event| open | bit(event));
-        let open = rivalry.open(&world).iter().fold(open, |open, node| open | bit_of_try(node));
-        let is_start = rivalry.begins(&world, &moves);
-        self.places.insert(print, place);
-        self.states.push(State { print, parent, depth, open, is_start, first: 0 });
+        let open = contention.open(&world).iter().fold(open, |open, node| open | bit_of_try(node));
+        let is_start = contention.begins(&world, &moves);
+        self.places.insert(fingerprint, place);
+        self.states.push(State { fingerprint, parent, depth, open, is_start, first: 0 });
         self.frontier.push_back(world);
         Some(place)
     }
@@ -218,7 +218,7 @@ impl LoopSearch {
         }
         let open = self.states[start as usize].open;
         let mut steps = vec![Step { state: start, open, taken: 0, length: 0, before: 0 }];
-        let mut seen = Table::<u128>::default();
+        let mut seen = VisitedSet::<u128>::default();
         let mut next = 0;
         while let Some(&Step { state, open, taken, length, .. }) = steps.get(next) {
             if length == most {
@@ -277,11 +277,11 @@ impl LoopSearch {
         let mut world = self.root.clone();
         let mut events = Vec::new();
         for place in way {
-            let print = self.states[place as usize].print;
+            let fingerprint = self.states[place as usize].fingerprint;
             // Worlds that were taken for one have the same moves but for their numbers.
             let (event, after) = fair_moves(&world, &self.bounds).into_iter().find_map(|event| {
                 let (after, _) = world.step(&event).ok()?;
-                (ranks::print(&after) == Some(print)).then_some((event, after))
+                (canonical::fingerprint(&after) == Some(fingerprint)).then_some((event, after))
             })?;
             events.push(event);
             world = after;
@@ -300,18 +300,18 @@ fn choices(world: &World) -> usize {
 /// What can happen where nothing fails and proposers are patient. If something can happen that goes with everything else
 /// in any order, it happens at once: every loop can be put into such an order, and is as long then.
 fn fair_moves(world: &World, bounds: &Bounds) -> Vec<Event> {
-    let Some(rivalry) = rivalry(world.setup()) else { return Vec::new() };
+    let Some(contention) = contention(world.setup()) else { return Vec::new() };
     // Nobody is restarted here: what is on its way to a node that is down is lost, whenever it arrives.
     if let Some(lost) = world.in_flight().iter().find(|packet| world.is_down(packet.to)) {
         return vec![Event::Deliver(lost.id)];
     }
-    if let Some(free) = rivalry.free(world) {
+    if let Some(free) = contention.free(world) {
         return vec![free];
     }
     let calm = Bounds { crashes: 0, restarts: 0, drops: 0, duplicates: 0, partitions: 0, ..*bounds };
     let mut all = moves(world, &calm);
-    all.retain(|event| match (rivalry.bidder(world, event), event) {
-        (Some(node), _) => !rivalry.is_busy(world, node),
+    all.retain(|event| match (contention.bidder(world, event), event) {
+        (Some(node), _) => !contention.is_busy(world, node),
         (None, Event::Fire(..)) => false,
         // Where there are clients, they ask. Who is asked again for what it knows does nothing.
         (None, Event::Request(node, _)) => {
@@ -348,7 +348,7 @@ fn bit_of_try(node: NodeId) -> u32 {
 
 /// The same of one that tries again as soon as an answer arrives.
 fn bit_of_answer(world: &World, event: &Event) -> u32 {
-    let bidder = rivalry(world.setup()).and_then(|rivalry| rivalry.bidder(world, event));
+    let bidder = contention(world.setup()).and_then(|contention| contention.bidder(world, event));
     bidder.filter(|_| matches!(event, Event::Deliver(_))).map_or(0, bit_of_try)
 }
 

@@ -1,6 +1,6 @@
 //! Numbers under keys: what a search has found out already.
 
-use super::word::Word;
+use super::packed::PackedState;
 
 /// Numbers under keys, by open addressing: a key stands where its hash says, or behind.
 pub(super) struct Memo {

@@ -1,11 +1,11 @@
 //! How a search goes from one world to the next, in numbers.
 
 use super::code::Code;
-use super::stock::{After, Cause, Kind, NEVER, Reaction, Stock};
+use super::interner::{After, Cause, Interner, Kind, NEVER, Reaction};
 use crate::protocol::{Link, NodeId};
-use crate::sim::{Event, MsgId, World, print_of_packet};
+use crate::sim::{Event, MsgId, World, packet_fingerprint};
 
-impl Stock {
+impl Interner {
     /// What can lead on from a world, in a fixed order: what nodes may do by themselves, what can arrive, what else can
     /// happen. As everywhere in the search, of two equal messages one is enough, and none arrives at a node that is down.
     pub(super) fn causes(&self, code: &Code, causes: &mut Vec<Cause>) {
@@ -13,17 +13,17 @@ impl Stock {
         let states = || code.nodes.iter().map(|&state| &self.states[state as usize]);
         let event = |&happening: &u32| Cause::new(Kind::Event, happening);
         causes.extend(states().flat_map(|state| &state.acts).map(event));
-        let is_first = |(place, letter): &(usize, &u32)| !code.letters[..*place].contains(letter);
-        let letters = || code.letters.iter().enumerate().filter(is_first).map(|(_, letter)| *letter);
-        let is_up = |letter: &u32| {
-            let to = self.letters[*letter as usize].packet.to;
+        let is_first = |(place, message): &(usize, &u32)| !code.messages[..*place].contains(message);
+        let messages = || code.messages.iter().enumerate().filter(is_first).map(|(_, message)| *message);
+        let is_up = |message: &u32| {
+            let to = self.messages[*message as usize].packet.to;
             !self.states[code.nodes[to.index()] as usize].is_down
         };
-        causes.extend(letters().filter(is_up).map(|letter| Cause::new(Kind::Arrival, letter)));
+        causes.extend(messages().filter(is_up).map(|message| Cause::new(Kind::Arrival, message)));
         causes.extend(states().flat_map(|state| &state.others).map(event));
         for (kind, most) in [(Kind::Loss, self.bounds.drops), (Kind::Copy, self.bounds.duplicates)] {
             if most > 0 {
-                causes.extend(letters().map(|letter| Cause::new(kind, letter)));
+                causes.extend(messages().map(|message| Cause::new(kind, message)));
             }
         }
         causes.extend(self.cuts[code.cuts as usize].changes.iter().map(event));
@@ -32,22 +32,25 @@ impl Stock {
     /// What comes of a cause in a world, and of what is spent after it, if it can be.
     #[inline]
     pub(super) fn after(&mut self, code: &Code, cause: Cause, spent: u32) -> Option<After> {
-        let paid = self.spent[spent as usize].print.wrapping_sub(self.spent[code.spent as usize].print);
+        let paid =
+            self.spent[spent as usize].fingerprint.wrapping_sub(self.spent[code.spent as usize].fingerprint);
         let same = After {
-            print: code.print.wrapping_add(paid),
+            fingerprint: code.fingerprint.wrapping_add(paid),
             ledger: code.ledger,
             cuts: code.cuts,
             spent,
             reaction: None,
         };
         match cause.kind() {
-            Kind::Loss => {
-                Some(After { print: same.print.wrapping_sub(self.letters[cause.place()].print), ..same })
-            }
-            Kind::Copy => {
-                Some(After { print: same.print.wrapping_add(self.letters[cause.place()].print), ..same })
-            }
-            Kind::Arrival => self.react(code, cause, self.letters[cause.place()].packet.to, same),
+            Kind::Loss => Some(After {
+                fingerprint: same.fingerprint.wrapping_sub(self.messages[cause.place()].fingerprint),
+                ..same
+            }),
+            Kind::Copy => Some(After {
+                fingerprint: same.fingerprint.wrapping_add(self.messages[cause.place()].fingerprint),
+                ..same
+            }),
+            Kind::Arrival => self.react(code, cause, self.messages[cause.place()].packet.to, same),
             Kind::Event => match self.happenings[cause.place()].node {
                 Some(node) => self.react(code, cause, node, same),
                 None => self.change_links(code, cause, same),
@@ -64,11 +67,11 @@ impl Stock {
             None => self.learn(code, cause, node),
         };
         let reaction = self.reactions.get(number as usize)?;
-        let mut print = same.print.wrapping_add(reaction.growth);
+        let mut fingerprint = same.fingerprint.wrapping_add(reaction.growth);
         if code.cuts != 0 || !self.cuts[0].links.is_empty() {
-            let lost = reaction.sends.iter().filter(|&&letter| self.is_lost(code.cuts, letter));
-            let lost = lost.map(|&letter| self.letters[letter as usize].print);
-            print = lost.fold(print, u64::wrapping_sub);
+            let lost = reaction.sends.iter().filter(|&&message| self.is_lost(code.cuts, message));
+            let lost = lost.map(|&message| self.messages[message as usize].fingerprint);
+            fingerprint = lost.fold(fingerprint, u64::wrapping_sub);
         }
         let mut ledger = code.ledger;
         if reaction.is_noted {
@@ -77,10 +80,10 @@ impl Stock {
                 self.learn(code, cause, node);
                 self.noted.get(key)
             })?;
-            let [old, new] = [code.ledger, ledger].map(|ledger| self.ledgers[ledger as usize].print);
-            print = print.wrapping_sub(old).wrapping_add(new);
+            let [old, new] = [code.ledger, ledger].map(|ledger| self.ledgers[ledger as usize].fingerprint);
+            fingerprint = fingerprint.wrapping_sub(old).wrapping_add(new);
         }
-        Some(After { print, ledger, reaction: Some(number), ..same })
+        Some(After { fingerprint, ledger, reaction: Some(number), ..same })
     }
 
     /// Asks the simulator what a cause does to a node, and what that adds to the ledger. Returns the number of the reaction.
@@ -99,14 +102,16 @@ impl Stock {
         let number = self.reacted.get(pair(state, cause.0)).unwrap_or_else(|| {
             let mut sent: Vec<_> = step.sent.iter().chain(&step.lost).collect();
             sent.sort_by_key(|packet| packet.id);
-            let sends: Vec<u32> = sent.into_iter().map(|packet| self.letter(packet)).collect();
+            let sends: Vec<u32> = sent.into_iter().map(|packet| self.message(packet)).collect();
             let next = self.state(&after, id, &parts.nodes[id.index()]);
-            let print = |stock: &Stock, letter: u32| stock.letters[letter as usize].print;
-            let mut growth = sends.iter().map(|&letter| print(self, letter)).fold(0, u64::wrapping_add);
+            let fingerprint =
+                |interner: &Interner, message: u32| interner.messages[message as usize].fingerprint;
+            let mut growth =
+                sends.iter().map(|&message| fingerprint(self, message)).fold(0, u64::wrapping_add);
             if cause.kind() == Kind::Arrival {
-                growth = growth.wrapping_sub(self.letters[cause.place()].print);
+                growth = growth.wrapping_sub(self.messages[cause.place()].fingerprint);
             }
-            let [old, new] = [state, next].map(|state| self.states[state as usize].print);
+            let [old, new] = [state, next].map(|state| self.states[state as usize].fingerprint);
             let growth = growth.wrapping_sub(old).wrapping_add(new);
             let number = u32::try_from(self.reactions.len()).unwrap_or(NEVER);
             self.reactions.push(Reaction { id, state: next, sends, growth, is_noted });
@@ -124,12 +129,12 @@ impl Stock {
         let world = self.world(code);
         let (after, _) = world.step(&self.happenings[cause.place()].event).ok()?;
         let cuts = self.cuts(&after);
-        let [old, new] = [code.cuts, cuts].map(|cuts| self.cuts[cuts as usize].print);
-        Some(After { print: same.print.wrapping_sub(old).wrapping_add(new), cuts, ..same })
+        let [old, new] = [code.cuts, cuts].map(|cuts| self.cuts[cuts as usize].fingerprint);
+        Some(After { fingerprint: same.fingerprint.wrapping_sub(old).wrapping_add(new), cuts, ..same })
     }
 
-    fn is_lost(&self, cuts: u32, letter: u32) -> bool {
-        let packet = &self.letters[letter as usize].packet;
+    fn is_lost(&self, cuts: u32, message: u32) -> bool {
+        let packet = &self.messages[message as usize].packet;
         self.cuts[cuts as usize].links.contains(&Link::new(packet.from, packet.to))
     }
 
@@ -161,31 +166,31 @@ impl Stock {
     /// The code of the world that a cause leads to.
     pub(super) fn next(&self, code: &Code, cause: Cause, after: &After, next: &mut Code) {
         next.nodes.clone_from(&code.nodes);
-        next.letters.clone_from(&code.letters);
-        (next.print, next.ledger, next.cuts, next.spent) =
-            (after.print, after.ledger, after.cuts, after.spent);
-        let letter = cause.0 >> 2;
+        next.messages.clone_from(&code.messages);
+        (next.fingerprint, next.ledger, next.cuts, next.spent) =
+            (after.fingerprint, after.ledger, after.cuts, after.spent);
+        let message = cause.0 >> 2;
         match cause.kind() {
             Kind::Arrival | Kind::Loss => {
-                let place = next.letters.iter().position(|other| *other == letter);
-                next.letters.remove(place.expect("it is on its way"));
+                let place = next.messages.iter().position(|other| *other == message);
+                next.messages.remove(place.expect("it is on its way"));
             }
-            Kind::Copy => next.letters.push(letter),
+            Kind::Copy => next.messages.push(message),
             Kind::Event => {}
         }
         if let Some(number) = after.reaction {
             let reaction = &self.reactions[number as usize];
             next.nodes[reaction.id.index()] = reaction.state;
-            let arrives = |letter: &&u32| !self.is_lost(code.cuts, **letter);
-            next.letters.extend(reaction.sends.iter().filter(arrives));
+            let arrives = |message: &&u32| !self.is_lost(code.cuts, **message);
+            next.messages.extend(reaction.sends.iter().filter(arrives));
         }
     }
 
     /// The event that a cause is in a world.
     pub(super) fn event(&self, cause: Cause, world: &World) -> Event {
         let id = || {
-            let print = self.letters[cause.place()].print;
-            let packet = world.in_flight().iter().find(|packet| print_of_packet(packet) == print);
+            let fingerprint = self.messages[cause.place()].fingerprint;
+            let packet = world.in_flight().iter().find(|packet| packet_fingerprint(packet) == fingerprint);
             packet.expect("it is on its way").id
         };
         match cause.kind() {
@@ -204,16 +209,17 @@ fn pair(high: u32, low: u32) -> u64 {
 #[cfg(test)]
 mod tests {
     use crate::check::search::bounds::{Bounds, Spent, moves};
-    use crate::check::search::{Search, Table};
+    use crate::check::search::{Search, VisitedSet};
     use crate::protocol::Setup;
-    use crate::sim::{World, print_of, print_of_world};
+    use crate::sim::{World, fingerprint_of, world_fingerprint};
     use std::rc::Rc;
 
     /// How many worlds there are within so many steps, and how often the search comes to one: by worlds, and not by numbers.
     fn counted(root: &World, bounds: &Bounds) -> [u64; 2] {
-        let mut seen = Table::<u64>::default();
-        let mut is_new =
-            |world: &World, spent: &Spent| seen.insert(print_of_world(world).wrapping_add(print_of(spent)));
+        let mut seen = VisitedSet::<u64>::default();
+        let mut is_new = |world: &World, spent: &Spent| {
+            seen.insert(world_fingerprint(world).wrapping_add(fingerprint_of(spent)))
+        };
         let mut level = vec![(root.clone(), Spent::default())];
         is_new(root, &Spent::default());
         let mut counts = [1, 1];

@@ -79,8 +79,8 @@ impl TlcFile {
     }
 }
 
-fn names(letter: char, count: u32) -> String {
-    (1..=count).map(|number| format!("{letter}{number}")).collect::<Vec<_>>().join(", ")
+fn names(message: char, count: u32) -> String {
+    (1..=count).map(|number| format!("{message}{number}")).collect::<Vec<_>>().join(", ")
 }
 
 fn model(constants: &Constants, quorum: &str) -> String {

@@ -2,7 +2,7 @@
 
 use super::shape::{Constants, ConstantsError};
 use super::steps::{Action, Broken, Steps};
-use crate::check::search::{Table, Word};
+use crate::check::search::{PackedState, VisitedSet};
 
 /// What is searched, and how.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,10 +66,10 @@ pub fn explore_spec_with_progress(
 
 /// Every step that changes something sends one message more, and none is ever taken back: so a state's level is how many
 /// messages there are, and only those of the level that is being found must be compared with each other.
-fn explore<W: Word>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> SpecReport {
+fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> SpecReport {
     let steps = Steps::new(options.constants, options.broken);
     let named = |state: W| if options.symmetry { steps.canonical(state) } else { state };
-    let mut seen = Table::<W>::default();
+    let mut seen = VisitedSet::<W>::default();
     // In the order in which they were found, which is by levels: a trace is found by looking through them backwards.
     let mut states = vec![W::ZERO];
     let mut levels = vec![0];
@@ -122,7 +122,7 @@ fn explore<W: Word>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> Spe
 }
 
 /// The steps that lead to a state: one level back after the other, whichever state there leads on.
-fn trace<W: Word>(
+fn trace<W: PackedState>(
     steps: &Steps,
     named: &impl Fn(W) -> W,
     states: &[W],

@@ -23,13 +23,16 @@ pub struct Constants {
 }
 
 /// Why constants can't be searched.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ConstantsError {
     /// There is none of this.
+    #[error("the number of {0} must be at least 1")]
     Nothing(&'static str),
     /// There are more of this than can be searched, which are so many.
+    #[error("the number of {0} must be at most {1}")]
     Crowded(&'static str, u32),
     /// A state has so many bits, and at most 128 can be stored.
+    #[error("a state needs {0} bits; the limit is 128")]
     TooLarge(u64),
 }
 

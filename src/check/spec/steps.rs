@@ -1,7 +1,7 @@
 //! The actions of the specification on packed states.
 
 use super::shape::Constants;
-use crate::check::search::Word;
+use crate::check::search::PackedState;
 
 /// A step of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +96,7 @@ impl Steps {
     /// Shows every step that the state allows, with the state after it; one that can be taken for several reasons is shown for
     /// each, as TLC counts.
     #[inline]
-    pub fn each<W: Word>(&self, state: W, mut show: impl FnMut(Action, W)) {
+    pub fn each<W: PackedState>(&self, state: W, mut show: impl FnMut(Action, W)) {
         let c = &self.constants;
         let begun = low_bits(state >> c.begun(), c.ballots);
         let proposed = self.proposed(state);
@@ -121,7 +121,7 @@ impl Steps {
         }
     }
 
-    fn propose<W: Word>(&self, state: W, ballot: u32, show: &mut impl FnMut(Action, W)) {
+    fn propose<W: PackedState>(&self, state: W, ballot: u32, show: &mut impl FnMut(Action, W)) {
         let c = &self.constants;
         let promised = (0..c.acceptors)
             .filter(|&acceptor| self.column(state, acceptor)[0] >> ballot & 1 == 1)
@@ -145,7 +145,7 @@ impl Steps {
 
     /// In which ballots an acceptor has answered, and in which it has voted.
     #[inline]
-    fn column<W: Word>(&self, state: W, acceptor: u32) -> [u32; 2] {
+    fn column<W: PackedState>(&self, state: W, acceptor: u32) -> [u32; 2] {
         let c = &self.constants;
         let column = state >> c.column(acceptor);
         [low_bits(column, c.ballots), low_bits(column >> c.ballots, c.ballots)]
@@ -153,19 +153,19 @@ impl Steps {
 
     /// Which value was proposed in a ballot, from 1; 0 for none.
     #[inline]
-    fn value<W: Word>(&self, state: W, ballot: u32) -> u32 {
+    fn value<W: PackedState>(&self, state: W, ballot: u32) -> u32 {
         low_bits(state >> self.constants.value(ballot), self.constants.value_bits())
     }
 
     /// In which ballots a value was proposed.
     #[inline]
-    fn proposed<W: Word>(&self, state: W) -> u32 {
+    fn proposed<W: PackedState>(&self, state: W) -> u32 {
         let is_proposed = |ballot: &u32| self.value(state, *ballot) != 0;
         (0..self.constants.ballots).filter(is_proposed).fold(0, |set, ballot| set | 1 << ballot)
     }
 
     /// Whether two different values are chosen.
-    pub fn is_inconsistent<W: Word>(&self, state: W) -> bool {
+    pub fn is_inconsistent<W: PackedState>(&self, state: W) -> bool {
         let c = &self.constants;
         let mut first = 0;
         // A vote without a value there is none.
@@ -183,7 +183,7 @@ impl Steps {
     }
 
     /// The smallest of the states that differ from this one by the names of acceptors and values only.
-    pub fn canonical<W: Word>(&self, state: W) -> W {
+    pub fn canonical<W: PackedState>(&self, state: W) -> W {
         let c = &self.constants;
         let mut columns: Vec<[u32; 2]> = (0..c.acceptors).map(|a| self.column(state, a)).collect();
         columns.sort_unstable();
@@ -218,7 +218,7 @@ fn from(first: u32) -> u32 {
 
 /// The lowest bits of a word, at most 32.
 #[inline]
-fn low_bits<W: Word>(word: W, count: u32) -> u32 {
+fn low_bits<W: PackedState>(word: W, count: u32) -> u32 {
     word.low() & mask(count)
 }
 

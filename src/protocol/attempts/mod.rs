@@ -17,7 +17,7 @@ mod server;
 pub use rule::Rule;
 pub use server::Server;
 
-use super::{Content, Letter, Member, MessageKind, Proposal, Value};
+use super::{Content, Member, MessageKind, Proposal, ProtocolMessage, Value};
 
 /// A cluster of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -52,7 +52,7 @@ pub enum Message {
     Accepted(Proposal),
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Check => MessageKind::Check,

@@ -2,7 +2,7 @@
 
 use super::{Attempt, Config, Message, Rule};
 use crate::protocol::{
-    Act, Ballot, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation, Phase, Proposal, Replica,
+    Act, Actor, Ballot, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation, Phase, Proposal,
     Value,
 };
 
@@ -121,7 +121,7 @@ impl Server {
     }
 }
 
-impl Replica for Server {
+impl Actor for Server {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;

@@ -21,7 +21,7 @@ pub use command::Command;
 pub use replica::Replica;
 pub use rule::Rule;
 
-use super::{Content, Letter, MessageKind, Value};
+use super::{Content, MessageKind, ProtocolMessage, Value};
 
 /// A cluster of replicas of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -52,7 +52,7 @@ pub enum Message {
     Learn(u32, Value),
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Forward(_) => MessageKind::Forward,

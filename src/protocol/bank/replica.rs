@@ -76,7 +76,7 @@ impl Replica {
     }
 }
 
-impl crate::protocol::Replica for Replica {
+impl crate::protocol::Actor for Replica {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;

@@ -22,8 +22,8 @@ pub use site::Site;
 pub use termination::Terminating;
 
 use super::{
-    Act, Content, Field, Letter, Member, MessageKind, NodeId, NodeState, Outcome, Replica, Standing, Timer,
-    Value,
+    Act, Actor, Content, Field, Member, MessageKind, NodeId, NodeState, Outcome, ProtocolMessage, Standing,
+    Timer, Value,
 };
 
 type Context<'a> = super::Context<'a, Config>;
@@ -74,7 +74,7 @@ pub enum Message {
     Recovering(NodeState),
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Prepare => MessageKind::Prepare,
@@ -141,7 +141,7 @@ impl Node {
 }
 
 #[expect(clippy::only_used_in_recursion, reason = "the trait fixes the parameters")]
-impl Replica for Node {
+impl Actor for Node {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;

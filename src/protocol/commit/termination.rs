@@ -7,7 +7,7 @@
 //! This is safe if only crashed nodes are silent. Under a partition, each side elects its own backup.
 
 use super::{Config, Context, Message, Node, Out, Rule};
-use crate::protocol::{NodeId, NodeSet, NodeState, Outcome, Replica, Timer};
+use crate::protocol::{Actor, NodeId, NodeSet, NodeState, Outcome, Timer};
 
 /// A coordinator or participant that runs the termination protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

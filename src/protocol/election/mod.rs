@@ -19,7 +19,7 @@ mod rule;
 pub use process::Process;
 pub use rule::{ElectionRule, Rule};
 
-use super::{Content, Letter, MessageKind, synod};
+use super::{Content, MessageKind, ProtocolMessage, synod};
 
 /// A cluster of processes that elect a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -57,7 +57,7 @@ impl From<synod::Message> for Message {
     }
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Heartbeat => MessageKind::Heartbeat,

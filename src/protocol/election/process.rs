@@ -2,7 +2,7 @@
 
 use super::{Config, Drives, ElectionRule, Message, Rule, SILENCE_MAX};
 use crate::protocol::{
-    Act, Ballot, Count, Field, FieldKey, FieldValue, NodeId, Phase, Proposal, Replica, Timer, Value, synod,
+    Act, Actor, Ballot, Count, Field, FieldKey, FieldValue, NodeId, Phase, Proposal, Timer, Value, synod,
 };
 
 type Context<'a> = crate::protocol::Context<'a, Config>;
@@ -95,7 +95,7 @@ impl Process {
     }
 }
 
-impl Replica for Process {
+impl Actor for Process {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;
@@ -175,7 +175,7 @@ impl Replica for Process {
     }
 
     fn phase(&self) -> Phase {
-        self.server.as_ref().map_or(Phase::Idle, Replica::phase)
+        self.server.as_ref().map_or(Phase::Idle, Actor::phase)
     }
 
     fn last_round(&self) -> Option<u32> {

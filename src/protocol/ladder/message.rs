@@ -1,7 +1,7 @@
 //! What clients and servers tell each other.
 
 use super::Accepted;
-use crate::protocol::{Ballot, Content, Letter, MessageKind, NodeId, Sequence, Slots, Value};
+use crate::protocol::{Ballot, Content, MessageKind, NodeId, ProtocolMessage, Sequence, Slots, Value};
 
 /// What a client asked for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -44,7 +44,7 @@ impl Message {
     }
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Request(_) => MessageKind::Request,

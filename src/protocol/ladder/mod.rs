@@ -240,7 +240,7 @@ impl Node {
     }
 }
 
-impl super::Replica for Node {
+impl super::Actor for Node {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;

@@ -1,7 +1,7 @@
 //! A cluster as everyone else asks about it.
 
-use super::options::OPTIONS;
-use super::{Answers, Command, Config, Guard, Keeps, Office};
+use super::options::Choice;
+use super::{Answers, Command, Config, ElectionPolicy, Guard, Keeps};
 use crate::protocol::store::{Application, command_name};
 use crate::protocol::synod::Adoption;
 use crate::protocol::{
@@ -39,7 +39,7 @@ impl Config {
             answers: Answers::Matching,
             adoption: Adoption::Highest,
             waits: true,
-            office: Office::ByHand,
+            office: ElectionPolicy::ByHand,
             elects_per_slot: false,
             keeps: Keeps::USUAL,
             keeps_latest: false,
@@ -125,7 +125,8 @@ impl Cluster for Config {
         match (self.role(first), self.role(second)) {
             (Role::Replica, Role::Replica | Role::Leader | Role::Client) => true,
             (Role::Leader, Role::Leader) => {
-                self.office == Office::Ping && self.configuration_of(first) == self.configuration_of(second)
+                self.office == ElectionPolicy::Ping
+                    && self.configuration_of(first) == self.configuration_of(second)
             }
             (Role::Leader, Role::Acceptor) => self.acceptors_of(first).any(|acceptor| acceptor == second),
             _ => false,
@@ -139,7 +140,7 @@ impl Cluster for Config {
         };
         let mut kinds =
             vec![Request, Propose, Prepare, Promise, Accept, Accepted, Success, Reply, Inquire, State];
-        if self.office == Office::Ping {
+        if self.office == ElectionPolicy::Ping {
             kinds.extend([Heartbeat, Ack]);
         }
         if self.collects {
@@ -206,6 +207,6 @@ impl Cluster for Config {
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
-        OPTIONS.into_iter().find(|(other, _)| *other == key).map_or(&[], |(_, words)| words)
+        key.parse().map_or(&[], Choice::words)
     }
 }

@@ -1,11 +1,11 @@
 //! A leader: its proposals, its scout and its commanders (paper, figures 6 and 7).
 
 use super::acceptor::SHOWN_MAX;
-use super::office::Rival;
-use super::waste::Progress;
+use super::election::Rival;
+use super::garbage::Progress;
 use super::{
-    Answers, Command, Commander, Config, Context, Guard, Logged, Message, Office, Out, Pvalues, Rule, Scout,
-    field,
+    Answers, Command, Commander, Config, Context, ElectionPolicy, Guard, Logged, Message, Out, Pvalues, Rule,
+    Scout, field,
 };
 use crate::protocol::synod::Adoption;
 use crate::protocol::{
@@ -374,7 +374,7 @@ impl Leader {
             field(FieldKey::Scout, FieldValue::Nodes(scout), false),
             field(FieldKey::Commanders, FieldValue::Learns(commanders), false),
         ];
-        if config.office == Office::Ping {
+        if config.office == ElectionPolicy::Ping {
             let (have, need) = (self.rival.silence, self.rival.patience());
             let silence = FieldValue::Count(Count { have, need, of: need });
             fields.push(field(FieldKey::Silence, silence, false));

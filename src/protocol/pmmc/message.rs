@@ -2,7 +2,7 @@
 
 use super::Pvalues;
 use crate::protocol::store::Store;
-use crate::protocol::{Ballot, Content, Letter, Map, MessageKind, NodeId, Sequence, Value};
+use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, ProtocolMessage, Sequence, Value};
 
 /// A command ⟨κ, cid, operation⟩: who waits for its result, its number among that client's commands, and what it is called.
 /// (What the name stands for, the cluster's settings say.)
@@ -84,7 +84,7 @@ pub enum Message {
     Collect(u32),
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Request(_) => MessageKind::Request,

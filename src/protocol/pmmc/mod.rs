@@ -24,27 +24,29 @@
 mod acceptor;
 mod client;
 mod cluster;
-mod keeps;
+pub(crate) mod election;
+pub(crate) mod garbage;
 mod leader;
 mod message;
-mod office;
 mod options;
 mod pvalues;
 mod replica;
 mod rule;
 mod scout;
-mod waste;
+pub(crate) mod storage;
 
 pub use acceptor::Acceptor;
 pub use client::Client;
-pub use keeps::Keeps;
+pub use election::Rival;
 pub use leader::{Leader, Proposal};
 pub use message::{Command, Message, Snapshot};
-pub use office::Rival;
 pub use pvalues::{Logged, Pvalues, Vote};
 pub use replica::Replica;
 pub use rule::Rule;
 pub use scout::{Answers, Commander, Scout};
+pub use storage::Keeps;
+
+pub use crate::compat::renamed::Office;
 
 use super::synod::Adoption;
 use super::{Act, Ballot, Field, FieldKey, NodeId, NodeSet, Phase, Role, Sequence, Timer, Value, store};
@@ -92,7 +94,7 @@ pub struct Config {
     /// Whether a scout waits for a majority. Not the deck's rule: it is content with the first answer.
     pub waits: bool,
     /// When a leader runs for office.
-    pub office: Office,
+    pub office: ElectionPolicy,
     /// Whether a leader runs for office anew for every slot: single-decree Paxos, once for each slot.
     pub elects_per_slot: bool,
     /// What is on stable storage.
@@ -115,23 +117,23 @@ pub struct Config {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Guard {
     /// Those of its current ballot (the deck; the paper of 2015).
-    Equal,
+    Equal = 0,
     /// Those of its current ballot, and of higher ones, which it then adopts (the report of 2011; TLA+).
-    AtLeast,
+    AtLeast = 1,
     /// All. Not the deck's rule: it promises nothing.
-    Any,
+    Any = 2,
 }
 
 /// When a leader runs for office.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Office {
+pub enum ElectionPolicy {
     /// When it is told to, or its failure detector speaks.
-    ByHand,
+    ByHand = 0,
     /// At the start and whenever it is preempted, at once (the paper's figure 7): the deck warns of it.
-    AtOnce,
+    AtOnce = 1,
     /// At the start; when preempted it pings the other leader, and runs if that is silent for too long. How long is too
     /// long doubles with every preemption, and shrinks with every decision (paper, section 3).
-    Ping,
+    Ping = 2,
 }
 
 impl Config {
@@ -267,7 +269,7 @@ impl Node {
     }
 }
 
-impl super::Replica for Node {
+impl super::Actor for Node {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;

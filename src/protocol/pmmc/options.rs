@@ -1,101 +1,125 @@
 //! The settings in words.
 
-use super::{Answers, Config, Guard, Office};
+use super::{Answers, Config, ElectionPolicy, Guard};
 use crate::protocol::SettingError;
 use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
-
-const GUARDS: [&str; 3] = ["equal", "at-least", "any"];
-const QUORUMS: [&str; 2] = ["majority", "one-less"];
-const ANSWERS: [&str; 3] = ["matching", "any", "command"];
-const OFFICES: [&str; 3] = ["by-hand", "at-once", "ping"];
-const ELECTIONS: [&str; 2] = ["once", "every-slot"];
-const PVALUES: [&str; 2] = ["all", "latest"];
-const BALLOTS: [&str; 2] = ["higher", "every"];
-const APPLICATIONS: [&str; 3] = ["none", "store", "bank"];
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 const ANSWERS_OF: [Answers; 3] = [Answers::Matching, Answers::Any, Answers::Command];
 const GUARDS_OF: [Guard; 3] = [Guard::Equal, Guard::AtLeast, Guard::Any];
-const OFFICES_OF: [Office; 3] = [Office::ByHand, Office::AtOnce, Office::Ping];
+const POLICIES_OF: [ElectionPolicy; 3] =
+    [ElectionPolicy::ByHand, ElectionPolicy::AtOnce, ElectionPolicy::Ping];
 const APPLICATIONS_OF: [Application; 3] = [Application::Nothing, Application::Store, Application::Bank];
-
-/// The settings with few values.
-pub(super) const OPTIONS: [(&str, &[&str]); 19] = [
-    ("application", &APPLICATIONS),
-    ("office", &OFFICES),
-    ("accept", &GUARDS),
-    ("quorum", &QUORUMS),
-    ("answers", &ANSWERS),
-    ("phase-1", &ELECTIONS),
-    ("pvalues", &PVALUES),
-    ("collect", &NO_YES),
-    ("keep-ballot-num", &NO_YES),
-    ("keep-accepted", &NO_YES),
-    ("keep-leader-ballot", &NO_YES),
-    ("keep-leader-proposals", &NO_YES),
-    ("keep-decisions", &NO_YES),
-    ("keep-requests", &NO_YES),
-    ("eager", &NO_YES),
-    ("first-slot", &["1", "0"]),
-    ("adoption", &Adoption::WORDS),
-    ("waits", &NO_YES),
-    ("ballots", &BALLOTS),
-];
 
 /// More commands of one client would have longer names than a label holds.
 const REQUESTS_MAX: u32 = 9_999;
 /// A longer list of operations would not fit into an address.
 const OPERATIONS_MAX: usize = 400;
 
+/// A setting with a fixed list of options. Links depend on the order of the settings and of their options.
+#[derive(Clone, Copy, EnumString, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub(super) enum Choice {
+    Application = 0,
+    #[strum(serialize = "office")]
+    ElectionPolicy = 1,
+    Accept = 2,
+    Quorum = 3,
+    Answers = 4,
+    #[strum(serialize = "phase-1")]
+    Phase1 = 5,
+    Pvalues = 6,
+    Collect = 7,
+    KeepBallotNum = 8,
+    KeepAccepted = 9,
+    KeepLeaderBallot = 10,
+    KeepLeaderProposals = 11,
+    KeepDecisions = 12,
+    KeepRequests = 13,
+    Eager = 14,
+    FirstSlot = 15,
+    Adoption = 16,
+    Waits = 17,
+    Ballots = 18,
+}
+
+impl Choice {
+    /// The options, by link code.
+    pub(super) fn words(self) -> &'static [&'static str] {
+        match self {
+            Choice::Application => &["none", "store", "bank"],
+            Choice::ElectionPolicy => &["by-hand", "at-once", "ping"],
+            Choice::Accept => &["equal", "at-least", "any"],
+            Choice::Quorum => &["majority", "one-less"],
+            Choice::Answers => &["matching", "any", "command"],
+            Choice::Phase1 => &["once", "every-slot"],
+            Choice::Pvalues => &["all", "latest"],
+            Choice::Collect
+            | Choice::KeepBallotNum
+            | Choice::KeepAccepted
+            | Choice::KeepLeaderBallot
+            | Choice::KeepLeaderProposals
+            | Choice::KeepDecisions
+            | Choice::KeepRequests
+            | Choice::Eager
+            | Choice::Waits => &NO_YES,
+            Choice::FirstSlot => &["1", "0"],
+            Choice::Adoption => &Adoption::WORDS,
+            Choice::Ballots => &["higher", "every"],
+        }
+    }
+}
+
 impl Config {
     /// The place of what is set among a setting's options.
-    fn place(&self, key: &str) -> usize {
-        match key {
-            "application" => self.application as usize,
-            "office" => self.office as usize,
-            "accept" => self.guard as usize,
-            "quorum" => usize::from(self.is_quorum_short),
-            "answers" => self.answers as usize,
-            "phase-1" => usize::from(self.elects_per_slot),
-            "pvalues" => usize::from(self.keeps_latest),
-            "collect" => usize::from(self.collects),
-            "keep-ballot-num" => usize::from(self.keeps.ballot_num),
-            "keep-accepted" => usize::from(self.keeps.accepted),
-            "keep-leader-ballot" => usize::from(self.keeps.leader_ballot),
-            "keep-leader-proposals" => usize::from(self.keeps.leader_proposals),
-            "keep-decisions" => usize::from(self.keeps.decisions),
-            "keep-requests" => usize::from(self.keeps.requests),
-            "eager" => usize::from(self.is_eager),
-            "adoption" => self.adoption as usize,
-            "waits" => usize::from(self.waits),
-            "ballots" => usize::from(self.adopts_every),
-            _ => usize::from(self.first_slot == 0),
+    fn code(&self, choice: Choice) -> usize {
+        match choice {
+            Choice::Application => self.application as usize,
+            Choice::ElectionPolicy => self.office as usize,
+            Choice::Accept => self.guard as usize,
+            Choice::Quorum => usize::from(self.is_quorum_short),
+            Choice::Answers => self.answers as usize,
+            Choice::Phase1 => usize::from(self.elects_per_slot),
+            Choice::Pvalues => usize::from(self.keeps_latest),
+            Choice::Collect => usize::from(self.collects),
+            Choice::KeepBallotNum => usize::from(self.keeps.ballot_num),
+            Choice::KeepAccepted => usize::from(self.keeps.accepted),
+            Choice::KeepLeaderBallot => usize::from(self.keeps.leader_ballot),
+            Choice::KeepLeaderProposals => usize::from(self.keeps.leader_proposals),
+            Choice::KeepDecisions => usize::from(self.keeps.decisions),
+            Choice::KeepRequests => usize::from(self.keeps.requests),
+            Choice::Eager => usize::from(self.is_eager),
+            Choice::Adoption => self.adoption as usize,
+            Choice::Waits => usize::from(self.waits),
+            Choice::Ballots => usize::from(self.adopts_every),
+            Choice::FirstSlot => usize::from(self.first_slot == 0),
         }
     }
 
-    fn choose(&mut self, key: &str, place: usize) {
-        let is_second = place == 1;
-        match key {
-            "application" => self.application = APPLICATIONS_OF[place],
-            "office" => self.office = OFFICES_OF[place],
-            "accept" => self.guard = GUARDS_OF[place],
-            "quorum" => self.is_quorum_short = is_second,
-            "answers" => self.answers = ANSWERS_OF[place],
-            "phase-1" => self.elects_per_slot = is_second,
-            "pvalues" => self.keeps_latest = is_second,
-            "collect" => self.collects = is_second,
-            "keep-ballot-num" => self.keeps.ballot_num = is_second,
-            "keep-accepted" => self.keeps.accepted = is_second,
-            "keep-leader-ballot" => self.keeps.leader_ballot = is_second,
-            "keep-leader-proposals" => self.keeps.leader_proposals = is_second,
-            "keep-decisions" => self.keeps.decisions = is_second,
-            "keep-requests" => self.keeps.requests = is_second,
-            "eager" => self.is_eager = is_second,
-            "adoption" => self.adoption = Adoption::ALL[place],
-            "waits" => self.waits = is_second,
-            "ballots" => self.adopts_every = is_second,
-            _ => self.first_slot = u32::from(!is_second),
+    fn choose(&mut self, choice: Choice, code: usize) {
+        let is_second = code == 1;
+        match choice {
+            Choice::Application => self.application = APPLICATIONS_OF[code],
+            Choice::ElectionPolicy => self.office = POLICIES_OF[code],
+            Choice::Accept => self.guard = GUARDS_OF[code],
+            Choice::Quorum => self.is_quorum_short = is_second,
+            Choice::Answers => self.answers = ANSWERS_OF[code],
+            Choice::Phase1 => self.elects_per_slot = is_second,
+            Choice::Pvalues => self.keeps_latest = is_second,
+            Choice::Collect => self.collects = is_second,
+            Choice::KeepBallotNum => self.keeps.ballot_num = is_second,
+            Choice::KeepAccepted => self.keeps.accepted = is_second,
+            Choice::KeepLeaderBallot => self.keeps.leader_ballot = is_second,
+            Choice::KeepLeaderProposals => self.keeps.leader_proposals = is_second,
+            Choice::KeepDecisions => self.keeps.decisions = is_second,
+            Choice::KeepRequests => self.keeps.requests = is_second,
+            Choice::Eager => self.is_eager = is_second,
+            Choice::Adoption => self.adoption = Adoption::ALL[code],
+            Choice::Waits => self.waits = is_second,
+            Choice::Ballots => self.adopts_every = is_second,
+            Choice::FirstSlot => self.first_slot = u32::from(!is_second),
         }
     }
 
@@ -110,8 +134,8 @@ impl Config {
             ("window", self.window.to_string()),
             ("operations", self.operations.clone()),
         ];
-        let word = |(key, words): (&'static str, &[&str])| (key, words[self.place(key)].to_owned());
-        settings.extend(OPTIONS.into_iter().map(word));
+        let word = |&choice: &Choice| (choice.into(), choice.words()[self.code(choice)].to_owned());
+        settings.extend(Choice::VARIANTS.iter().map(word));
         let count = |quorum: Option<u32>| quorum.map(|need| need.to_string()).unwrap_or_default();
         settings.push(("promise-quorum", count(self.promise_quorum)));
         settings.push(("accept-quorum", count(self.accept_quorum)));
@@ -136,9 +160,8 @@ impl Config {
             "operations" if value.len() > OPERATIONS_MAX => return Err(SettingError::Bad),
             "operations" => value.trim().clone_into(&mut self.operations),
             _ => {
-                let (key, words) =
-                    OPTIONS.into_iter().find(|(other, _)| *other == key).ok_or(SettingError::Unknown)?;
-                self.choose(key, option(words, value)?);
+                let choice: Choice = key.parse().map_err(|_| SettingError::Unknown)?;
+                self.choose(choice, option(choice.words(), value)?);
             }
         }
         Ok(())

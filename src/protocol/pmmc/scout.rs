@@ -8,12 +8,12 @@ use crate::protocol::{NodeId, NodeSet};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answers {
     /// Answers on their own ballot.
-    Matching,
+    Matching = 0,
     /// Every answer, whatever ballot it names. Not the deck's rule: they ignore preemption.
-    Any,
+    Any = 1,
     /// Answers on their own ballot, and who has told the scout of the same command, on whatever ballot that was accepted.
     /// Not the deck's rule: equal commands are not equal pvalues.
-    Command,
+    Command = 2,
 }
 
 /// A scout: it asks for promises.

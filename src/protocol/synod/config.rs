@@ -76,13 +76,13 @@ pub enum Learning {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Adoption {
     /// The value of the highest-numbered proposal reported, or its own if there is none (P2c).
-    Highest,
+    Highest = 0,
     /// Always its own. Not Paxos: the deck of the failing attempts shows what this breaks.
-    Own,
+    Own = 1,
     /// Wrongly, the value of the report that came first.
-    First,
+    First = 2,
     /// Wrongly, the value that most acceptors report; of equally many, the one that came first.
-    MostFrequent,
+    MostFrequent = 3,
 }
 
 impl Adoption {

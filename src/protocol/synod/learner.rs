@@ -1,8 +1,9 @@
 //! The learner: finds out what was chosen (Paxos Made Simple §2.3).
 
 use super::{Config, Message, Out, Rule, Switch};
-use crate::protocol::Map;
-use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation, Proposal, Value};
+use crate::protocol::{
+    Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value,
+};
 
 /// A learner. It has no stable storage: what it forgets in a crash it can be told again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

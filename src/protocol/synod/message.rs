@@ -1,6 +1,6 @@
 //! What the nodes of single-decree Paxos tell each other (Paxos Made Simple §2.2, §2.3).
 
-use crate::protocol::{Ballot, Content, Letter, MessageKind, Proposal};
+use crate::protocol::{Ballot, Content, MessageKind, Proposal, ProtocolMessage};
 
 /// A message of single-decree Paxos.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,7 +19,7 @@ pub enum Message {
     Reject(Ballot, Ballot),
 }
 
-impl Letter for Message {
+impl ProtocolMessage for Message {
     fn kind(&self) -> MessageKind {
         match self {
             Message::Prepare(_) => MessageKind::Prepare,

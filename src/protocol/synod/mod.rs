@@ -3,12 +3,15 @@
 mod acceptor;
 mod cluster;
 mod config;
+mod fields;
 mod learner;
 mod message;
 mod proposer;
 mod rule;
 mod server;
+mod steps;
 mod switches;
+mod variants;
 
 pub use acceptor::Acceptor;
 pub use config::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
@@ -17,9 +20,10 @@ pub use message::Message;
 pub use proposer::Proposer;
 pub use rule::Rule;
 pub use server::Server;
+pub(crate) use switches::{Accepting, Promises};
 pub use switches::{Switch, Switches};
 
-use super::{Act, Ballot, Field, NodeId, Phase, Proposal, Replica, Timer, Value};
+use super::{Act, Actor, Ballot, Field, NodeId, Phase, Proposal, Timer, Value};
 
 /// What a handler of single-decree Paxos did.
 pub type Out = super::Out<Message, Rule>;
@@ -75,7 +79,7 @@ impl Node {
     }
 }
 
-impl Replica for Node {
+impl Actor for Node {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;
@@ -110,8 +114,10 @@ impl Replica for Node {
 
     fn on_message(&mut self, context: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
         match self {
-            Node::Proposer(proposer) => proposer.on_message(context, from, message, out),
-            Node::Acceptor(acceptor) => acceptor.on_message(context.config, from, message, out),
+            Node::Proposer(proposer) => variants::proposer::on_message(proposer, context, from, message, out),
+            Node::Acceptor(acceptor) => {
+                variants::acceptor::on_message(acceptor, context.config, from, message, out);
+            }
             Node::Learner(learner) => learner.on_message(context.config, from, message, out),
             Node::Server(server) => server.on_message(context, from, message, out),
         }
@@ -125,8 +131,8 @@ impl Replica for Node {
 
     fn on_crash(&mut self, context: Context<'_>) {
         match self {
-            Node::Proposer(proposer) => proposer.on_crash(context),
-            Node::Acceptor(acceptor) => acceptor.on_crash(context.config),
+            Node::Proposer(proposer) => variants::proposer::on_crash(proposer, context),
+            Node::Acceptor(acceptor) => variants::acceptor::on_crash(acceptor, context.config),
             Node::Learner(learner) => *learner = Learner::default(),
             Node::Server(server) => server.on_crash(context),
         }

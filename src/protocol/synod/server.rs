@@ -1,6 +1,6 @@
 //! A server: proposer and acceptor in one (Helwer). It writes to itself as to any other.
 
-use super::{Acceptor, Context, Message, Out, Proposer};
+use super::{Acceptor, Context, Message, Out, Proposer, variants};
 use crate::protocol::{Field, NodeId, Value};
 
 /// A server.
@@ -21,16 +21,16 @@ impl Server {
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
         match message {
             Message::Prepare(_) | Message::Accept(_) => {
-                self.acceptor.on_message(ctx.config, from, message, out);
+                variants::acceptor::on_message(&mut self.acceptor, ctx.config, from, message, out);
                 self.compare_notes();
             }
-            _ => self.proposer.on_message(ctx, from, message, out),
+            _ => variants::proposer::on_message(&mut self.proposer, ctx, from, message, out),
         }
     }
 
     pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
-        self.proposer.on_crash(ctx);
-        self.acceptor.on_crash(ctx.config);
+        variants::proposer::on_crash(&mut self.proposer, ctx);
+        variants::acceptor::on_crash(&mut self.acceptor, ctx.config);
         self.compare_notes();
     }
 

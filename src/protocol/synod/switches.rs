@@ -3,32 +3,55 @@
 
 use crate::protocol::SettingError;
 use crate::protocol::settings::option;
+use strum::{FromRepr, IntoStaticStr, VariantNames};
 
 /// A rule that can be switched off. What it can be instead is among [`Switch::options`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Switch {
     /// What an acceptor looks at before it promises and accepts: `keep` its promise; its promise in phase 1 only
     /// (`prepare-only`, so that it accepts below its promise); or nothing (`none`).
-    Promises,
+    Promises = 0,
     /// What accepting does beside: it is a promise too (`promises`). Or it is none, and the acceptor reports the highest
     /// proposal that it ever accepted (`keeps-highest`). That is harmless: it is what Paxos Made Simple §2.2 asks, where
     /// only responding to a prepare binds. Whoever promised n reports from then on a proposal at least as high as any
     /// that it accepted before, so P2c can be shown by induction over time. Or the last one (`keeps-last`): without the
     /// promise that may be a lower one than before, so what was chosen can be forgotten.
-    Accepting,
+    Accepting = 1,
     /// Whether a prepare of the very number that was promised is left alone (`ignored`) or promised once more
     /// (`promised`). The latter is harmless as long as numbers are unique: nobody else has this number.
-    Repeats,
+    Repeats = 2,
     /// Whether a proposer waits for a quorum of promises.
-    Waits,
+    Waits = 3,
     /// Whether acceptances count for a proposal (`proposals`) or for a value, under whatever numbers (`values`).
-    Choice,
+    Choice = 4,
     /// Whether an acceptor's promise is on stable storage (§2.5).
-    KeepPromise,
+    KeepPromise = 5,
     /// Whether what an acceptor accepted is on stable storage (§2.5).
-    KeepAcceptance,
+    KeepAcceptance = 6,
     /// Whether a proposer's last number is on stable storage (§2.5).
-    KeepNumber,
+    KeepNumber = 7,
+}
+
+/// The options of [`Switch::Promises`]. The discriminants are link codes.
+#[derive(Clone, Copy, PartialEq, Eq, FromRepr, VariantNames)]
+pub(crate) enum Promises {
+    #[strum(serialize = "keep")]
+    Kept = 0,
+    #[strum(serialize = "prepare-only")]
+    KeptInPhase1 = 1,
+    #[strum(serialize = "none")]
+    Ignored = 2,
+}
+
+/// The options of [`Switch::Accepting`]. The discriminants are link codes.
+#[derive(Clone, Copy, PartialEq, Eq, FromRepr, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Accepting {
+    #[strum(serialize = "promises")]
+    RaisesPromise = 0,
+    KeepsHighest = 1,
+    KeepsLast = 2,
 }
 
 const COUNT: usize = 8;
@@ -49,16 +72,7 @@ impl Switch {
 
     /// Its key as a setting.
     pub fn key(self) -> &'static str {
-        [
-            "promises",
-            "accepting",
-            "repeats",
-            "waits",
-            "choice",
-            "keep-promise",
-            "keep-acceptance",
-            "keep-number",
-        ][self as usize]
+        self.into()
     }
 
     /// The switch with this key.
@@ -69,11 +83,11 @@ impl Switch {
     /// What it can be; the first is the rule of Paxos. Links name them by their places, too.
     pub fn options(self) -> &'static [&'static str] {
         match self {
-            Switch::Promises => &["keep", "prepare-only", "none"],
-            Switch::Accepting => &["promises", "keeps-highest", "keeps-last"],
+            Switch::Promises => Promises::VARIANTS,
+            Switch::Accepting => Accepting::VARIANTS,
             Switch::Repeats => &["ignored", "promised"],
             Switch::Choice => &["proposals", "values"],
-            _ => &YES_NO,
+            Switch::Waits | Switch::KeepPromise | Switch::KeepAcceptance | Switch::KeepNumber => &YES_NO,
         }
     }
 }
@@ -83,6 +97,14 @@ impl Switch {
 pub struct Switches([u8; COUNT]);
 
 impl Switches {
+    pub(crate) fn promises(self) -> Promises {
+        Promises::from_repr(self.place(Switch::Promises).into()).expect("`turn` stores valid codes")
+    }
+
+    pub(crate) fn accepting(self) -> Accepting {
+        Accepting::from_repr(self.place(Switch::Accepting).into()).expect("`turn` stores valid codes")
+    }
+
     /// The place of a switch among its options; 0 is the rule of Paxos.
     pub fn place(self, switch: Switch) -> u8 {
         self.0[switch as usize]
@@ -114,7 +136,7 @@ impl Switches {
     pub(super) fn unsafe_ones(self) -> impl Iterator<Item = Switch> {
         self.off().filter(move |&switch| match switch {
             Switch::Repeats => false,
-            Switch::Accepting => self.place(switch) == 2,
+            Switch::Accepting => self.accepting() == Accepting::KeepsLast,
             _ => true,
         })
     }

@@ -5,7 +5,7 @@ use super::sketch::{Pen, point};
 use super::{Diagram, Flight, Happening, Metrics};
 use crate::scene::Size;
 use crate::scene::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
-use crate::scene::place::{ON_IT, OR_NEAR, Point, Rect, Wish, place};
+use crate::scene::stage::place::{ON_IT, OR_NEAR, Point, Rect, Wish, place};
 
 /// The distance of lanes, in CSS pixels.
 const PITCH: f32 = 54.0;

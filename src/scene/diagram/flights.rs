@@ -1,9 +1,8 @@
 //! The messages of a diagram: sent when, by whom, and what became of them.
 
 use super::{Lane, Scope, lane_of};
-use crate::protocol::Map;
-use crate::protocol::MessageKind;
-use crate::scene::words::message_spoken;
+use crate::protocol::{Map, MessageKind};
+use crate::scene::narration::message_spoken;
 use crate::sim::{Event, MsgId, Notice, Packet, Step};
 use crate::text::{Arg, say};
 use std::rc::Rc;

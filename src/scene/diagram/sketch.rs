@@ -5,7 +5,7 @@ mod arrows;
 use super::pieces::STEPS;
 use super::{Band, Diagram, Happening, Metrics, Span, SpanKind};
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape, Sign};
-use crate::scene::place::{Point, Rect};
+use crate::scene::stage::place::{Point, Rect};
 
 /// Steps narrower than this have no room for words.
 const WORDS_COLUMN_MIN: f32 = 13.0;

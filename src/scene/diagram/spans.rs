@@ -3,8 +3,8 @@
 use super::{Lane, Scope, lane_of};
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};
 use crate::scene::drawing::Sign;
-use crate::scene::refusals::refusal;
-use crate::scene::words::choice_words;
+use crate::scene::narration::choice_words;
+use crate::scene::stage::refusals::refusal;
 use crate::scene::{event_words, owner_slot, value_slot};
 use crate::sim::{Event, Step, World};
 use crate::text::{Arg, say};

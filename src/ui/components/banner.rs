@@ -2,7 +2,9 @@
 
 use super::icons::{icon, logo};
 use super::words::{flag, leaf, phrase, word};
-use crate::app::{Action, CheckAction, HallAction, LayoutChange, Sheet, Wisher, first_sandbox};
+use crate::app::{
+    Action, CheckAction, DialogKind, LayoutChange, LocaleSource, PresentationAction, first_sandbox,
+};
 use crate::share::{Route, write_route};
 use crate::text::{languages, say, spoken};
 use crate::ui::hooks::focus::skips;
@@ -54,9 +56,9 @@ pub fn Banner(StateProps { state }: &StateProps) -> Html {
                 if has_run {
                     { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) }
                     <button type="button" class="tab" title={format!("{} (L)", say("command-share", &[]))}
-                        onclick={send(dispatch, Action::Toggle(Sheet::Share))}>{ word("nav-share") }</button>
+                        onclick={send(dispatch, Action::Toggle(DialogKind::Share))}>{ word("nav-share") }</button>
                     <button type="button" class="icon" aria-label={phrase("nav-present")} title={format!("{} (F)", say("command-present", &[]))}
-                        onclick={send(dispatch, Action::Hall(HallAction::Present))}>{ icon("present") }</button>
+                        onclick={send(dispatch, Action::Hall(PresentationAction::Present))}>{ icon("present") }</button>
                 }
                 { language_choice(dispatch) }
                 <button type="button" class="icon" aria-label={label.clone()} title={label}
@@ -64,7 +66,7 @@ pub fn Banner(StateProps { state }: &StateProps) -> Html {
                     { icon(theme.key()) }
                 </button>
                 <button type="button" class="icon" aria-label={phrase("command-help")}
-                    title={format!("{} (?)", say("command-help", &[]))} onclick={send(dispatch, Action::Toggle(Sheet::Help))}>
+                    title={format!("{} (?)", say("command-help", &[]))} onclick={send(dispatch, Action::Toggle(DialogKind::Help))}>
                     { icon("help") }
                 </button>
             </nav>
@@ -77,7 +79,7 @@ fn language_choice(dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        dispatch.dispatch(Action::Speak(select.value(), Wisher::Person));
+        dispatch.dispatch(Action::Speak(select.value(), LocaleSource::Person));
     });
     html! {
         <span class="icon languages" title={phrase("nav-language")}>

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The help sheet.
 #[component]
-pub fn HelpSheet(StateProps { state }: &StateProps) -> Html {
+pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
     let session = state.session();
     let kinds = session.map(|session| session.history.world().setup().cluster().kinds());
     let terms = session.map_or(Terms::Standard, |session| session.terms);

@@ -122,7 +122,7 @@ pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
         Figure::Majorities(nodes) => scene::majorities(nodes),
         Figure::Failures(nodes) => scene::failures(nodes),
         Figure::Roles => scene::roles(&notation),
-        Figure::Office => scene::office_chart(),
+        Figure::ElectionPolicy => scene::election_chart(),
     };
     drawing::illustration(&figure)
 }

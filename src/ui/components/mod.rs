@@ -9,7 +9,7 @@ pub mod companion;
 pub mod dialog;
 pub mod drawing;
 pub mod grid;
-pub mod heard;
+pub mod announcement;
 pub mod help;
 pub mod icons;
 pub mod in_flight;

@@ -28,7 +28,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     };
     let (met, step) = (Met::default(), scene::step_panel(&view));
     let story: Html = state.narration().into_iter().map(|block| prose::block(block, &met)).collect();
-    let question = lesson.zip(state.question_of_hall()).and_then(|(page, at)| match &page.visible()[at] {
+    let question = lesson.zip(state.current_question()).and_then(|(page, at)| match &page.visible()[at] {
         Item::Ask(question) => Some(quiz::of_lesson(dispatch, page, at, question, &met)),
         _ => None,
     });

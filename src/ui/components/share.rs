@@ -3,7 +3,7 @@
 use super::dialog::{sheet, use_modal};
 use super::problem::problem_html;
 use super::words::{button, flag, leaf, phrase, word};
-use crate::app::{Action, AuthorAction, Intent, Parcel, Problem, Session, ToolsAction};
+use crate::app::{Action, AuthorAction, ExportFormat, Intent, Problem, Session, ToolsAction};
 use crate::picture::{Form, Motif, Theme, Wanted};
 use crate::scene::{GridKind, Stretch};
 use crate::share::{LinkTooLong, Qr};
@@ -76,7 +76,7 @@ const FORMS: [(&str, Form); 5] = [
 
 /// The sheet Share.
 #[component]
-pub fn ShareSheet(props: &ShareProps) -> Html {
+pub fn ShareDialog(props: &ShareProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let dialog = use_modal();
@@ -95,15 +95,16 @@ pub fn ShareSheet(props: &ShareProps) -> Html {
         }
     });
     let title: Rc<str> = Rc::from(&*props.title);
-    let take = |parcel: Parcel| send(&dispatch, Action::Tools(ToolsAction::Take(parcel, Rc::clone(&title))));
-    let parcel_button = |key: &str, parcel: Parcel| button("line", word(key), take(parcel));
+    let take =
+        |parcel: ExportFormat| send(&dispatch, Action::Tools(ToolsAction::Take(parcel, Rc::clone(&title))));
+    let export_button = |key: &str, parcel: ExportFormat| button("line", word(key), take(parcel));
     let download = |picture, parcel| match picture {
         Picture::Grid => button(
             "line",
             word("share-download"),
             send(&dispatch, Intent::ExportGrid(parcel, Rc::clone(&title))),
         ),
-        _ => parcel_button("share-download", parcel),
+        _ => export_button("share-download", parcel),
     };
     let body = html! {
         <div class="share-body" tabindex="0" data-large={flag(*is_large)}>
@@ -121,7 +122,7 @@ pub fn ShareSheet(props: &ShareProps) -> Html {
                 { leaf("h3", "", word("share-file")) }
                 { leaf("p", "quiet", word("share-file-hint")) }
                 <p class="actions">
-                    { parcel_button("share-save", Parcel::Run) }
+                    { export_button("share-save", ExportFormat::Run) }
                     { button("line", word("share-record"), send(&dispatch, Action::Author(AuthorAction::Record(Rc::clone(&title))))) }
                     <label class="button line">{ word("share-open") }
                         <input type="file" class="visually-hidden" accept=".json,.itf,.md,application/json,text/markdown" onchange={open_file(dispatch.clone())} />
@@ -132,9 +133,9 @@ pub fn ShareSheet(props: &ShareProps) -> Html {
                 { picture_form(&choice, position, last, GridKind::of(session.history.world().setup()), download) }
                 { leaf("h3", "", word("share-trace")) }
                 <p class="actions">
-                    { parcel_button("share-itf", Parcel::Itf) }
-                    { parcel_button("share-shiviz", Parcel::ShiViz) }
-                    { parcel_button("share-events", Parcel::Events) }
+                    { export_button("share-itf", ExportFormat::Itf) }
+                    { export_button("share-shiviz", ExportFormat::ShiViz) }
+                    { export_button("share-events", ExportFormat::Events) }
                 </p>
                 <p role="status" class="quiet preparing">{ props.preparing.as_deref().unwrap_or_default() }</p>
                 <div role="alert" class="problem">{ props.problem.as_ref().map(|problem| problem_html(&dispatch, problem)) }</div>
@@ -231,7 +232,7 @@ fn picture_form(
     position: usize,
     last: usize,
     grid: Option<GridKind>,
-    download: impl Fn(Picture, Parcel) -> Html,
+    download: impl Fn(Picture, ExportFormat) -> Html,
 ) -> Html {
     let chosen = **choice;
     let (key, form) = FORMS[chosen.form];
@@ -244,7 +245,7 @@ fn picture_form(
         Motif::Diagram(Stretch { from: chosen.from.min(chosen.to), to: chosen.to })
     };
     let wanted = Wanted { motif, form, theme: chosen.theme };
-    let parcel = if key == PNG { Parcel::Png(wanted) } else { Parcel::Picture(wanted) };
+    let parcel = if key == PNG { ExportFormat::Png(wanted) } else { ExportFormat::Picture(wanted) };
     let mut motifs =
         vec![("stage", say("share-motif-stage", &[])), ("diagram", say("share-motif-diagram", &[]))];
     motifs.extend(grid.map(|kind| ("grid", kind.title())));

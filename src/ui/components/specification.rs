@@ -2,7 +2,7 @@
 //! to; and the actions that can be taken.
 
 use super::words::{button, flag, leaf, phrase, word};
-use crate::app::{Action, CheckAction, Parcel, ToolsAction};
+use crate::app::{Action, CheckAction, ExportFormat, ToolsAction};
 use crate::check::spec::TlcFile;
 use crate::scene::{SpecLine, SpecSheet};
 use crate::ui::store::{Dispatch, send};
@@ -45,7 +45,7 @@ pub fn spec_page(dispatch: &Dispatch, sheet: &SpecSheet) -> Html {
 }
 
 fn tlc_button(dispatch: &Dispatch, file: TlcFile) -> Html {
-    let take = ToolsAction::Take(Parcel::Tlc(file), Rc::from(""));
+    let take = ToolsAction::Take(ExportFormat::Tlc(file), Rc::from(""));
     button("line small", file.name(), send(dispatch, Action::Tools(take)))
 }
 

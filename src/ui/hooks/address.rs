@@ -1,7 +1,7 @@
 //! The address: what it asks for is shown, and what is shown it says.
 
 use super::focus::leave_field;
-use crate::app::{Action, AppState, Problem, Wisher};
+use crate::app::{Action, AppState, LocaleSource, Problem};
 use crate::share::language_of;
 use crate::ui::platform::browser;
 use crate::ui::store::Dispatch;
@@ -19,7 +19,7 @@ const ADDRESS_AFTER_MS: u32 = 400;
 pub fn arrival(mut act: impl FnMut(Action)) {
     let hash = browser::hash();
     if let Some(tag) = language_of(&hash) {
-        act(Action::Speak(tag.to_owned(), Wisher::Link));
+        act(Action::Speak(tag.to_owned(), LocaleSource::Link));
     }
     act(Action::Arrive(hash));
 }

@@ -1,6 +1,6 @@
 //! Keys: every one goes through the command table, but those that only scroll a diagram.
 
-use crate::app::{Action, HallAction, Intent, KeyPress, intent_for};
+use crate::app::{Action, Intent, KeyPress, PresentationAction, intent_for};
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
 use crate::ui::components::problem::use_last_good;
@@ -46,12 +46,12 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
             }
             // A page that a link has opened before a hall fills the screen now: browsers want a key for that.
             // The speaker's window can't be opened by the same key.
-            let is_other = matches!(action, Action::Close | Action::Hall(HallAction::Speaker));
+            let is_other = matches!(action, Action::Close | Action::Hall(PresentationAction::Speaker));
             let fills = store.0.hall.is_on && !is_other && browser::can_fill_screen();
             if fills {
                 browser::fill_screen(true);
             }
-            if !fills || !matches!(action, Action::Hall(HallAction::Present)) {
+            if !fills || !matches!(action, Action::Hall(PresentationAction::Present)) {
                 act(action.into());
             }
         }

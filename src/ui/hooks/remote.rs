@@ -1,7 +1,9 @@
 //! Whoever looks on from outside: a speaker's window of ours, once it has asked, and a page that has this one in a frame. Both
 //! are told of every moment, and ask for steps, in the same words (`docs/embedding.md`).
 
-use crate::app::{Action, AppState, HallAction, HallView, KeyPress, Page, Report, intent_for};
+use crate::app::{
+    Action, AppState, KeyPress, Page, PresentationAction, PresentationView, Report, intent_for,
+};
 use crate::share::OWN;
 use crate::text::{direction, say, spoken};
 use crate::ui::platform::browser;
@@ -48,15 +50,15 @@ impl Onlookers {
 }
 
 /// Where a tab keeps what is large before a hall.
-const HALL_KEY: &str = "paxoscope.hall";
+const PRESENTATION_KEY: &str = "paxoscope.hall";
 
 /// How the page is to be shown from the beginning: as its address says, or before a hall as until it was loaded anew.
 pub fn first_look() -> Option<Action> {
-    let kept = browser::load_of_tab(HALL_KEY);
+    let kept = browser::load_of_tab(PRESENTATION_KEY);
     let action = if browser::is_framed() {
-        HallAction::Frame
+        PresentationAction::Frame
     } else if browser::has_parameter("present") || !kept.is_empty() {
-        HallAction::Begin(HallView::of_key(&kept))
+        PresentationAction::Begin(PresentationView::of_key(&kept))
     } else {
         return None;
     };
@@ -130,7 +132,7 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     use_effect_with(shown, |shown| {
         // A frame shares what the tab keeps with the page around it, which may have been ours.
         if !browser::is_framed() {
-            browser::save_for_tab(HALL_KEY, shown);
+            browser::save_for_tab(PRESENTATION_KEY, shown);
         }
     });
     let leave = dispatch.clone();
@@ -138,7 +140,7 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     use_effect_with((), move |()| {
         let listener = EventListener::new(&browser::window(), "fullscreenchange", move |_| {
             if !browser::has_full_screen() && !has_opened.take() {
-                leave.dispatch(Action::Hall(HallAction::Leave));
+                leave.dispatch(Action::Hall(PresentationAction::Leave));
             }
         });
         move || drop(listener)
@@ -164,7 +166,7 @@ pub fn use_paper(dispatch: &Dispatch) {
         let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_on_paper)| {
             let dispatch = dispatch.clone();
             EventListener::new(&browser::window(), event, move |_| {
-                dispatch.dispatch(Action::Hall(HallAction::Print(is_on_paper)));
+                dispatch.dispatch(Action::Hall(PresentationAction::Print(is_on_paper)));
             })
         });
         move || drop((by_key, listeners))
@@ -173,7 +175,7 @@ pub fn use_paper(dispatch: &Dispatch) {
 
 /// Prepares the whole lesson, and prints it then.
 pub fn print_lesson(dispatch: &Dispatch) {
-    dispatch.dispatch(Action::Hall(HallAction::Print(true)));
+    dispatch.dispatch(Action::Hall(PresentationAction::Print(true)));
     print_soon(dispatch.clone(), 100);
 }
 
@@ -185,7 +187,7 @@ fn print_soon(dispatch: Dispatch, tries: u32) {
         if tries > 0 && is_awaited {
             print_soon(dispatch, tries - 1);
         } else if browser::window().print().is_err() {
-            dispatch.dispatch(Action::Hall(HallAction::Print(false)));
+            dispatch.dispatch(Action::Hall(PresentationAction::Print(false)));
         }
     };
     Timeout::new(0, print).forget();

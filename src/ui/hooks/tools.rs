@@ -1,6 +1,6 @@
 //! What the page asks its tools for, and the files that come of it. If they can't be had, the page says so and goes on.
 
-use crate::app::{Action, AppState, CheckAction, Parcel, ToolsAction};
+use crate::app::{Action, AppState, CheckAction, ExportFormat, ToolsAction};
 use crate::text::say;
 use crate::tools::Reply;
 use crate::ui::components::words::word;
@@ -50,7 +50,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         move |last: &Option<u32>| {
             for file in finished {
                 match file.parcel {
-                    Parcel::Png(_) => download_png(dispatch.clone(), file.name, &file.text),
+                    ExportFormat::Png(_) => download_png(dispatch.clone(), file.name, &file.text),
                     _ => download(&file.name, &file.text),
                 }
             }

@@ -1,6 +1,8 @@
 //! The page as a hall sees it: the picture large, what the lesson tells in a line below, the question over it.
 
-use crate::app::{Action, AppState, Hall, HallAction, LayoutChange, Page, Pointer, Report, is_enabled};
+use crate::app::{
+    Action, AppState, LayoutChange, Page, Pointer, PresentationAction, PresentationState, Report, is_enabled,
+};
 use crate::lesson::Item;
 use crate::text::Met;
 use crate::ui::components::companion::Companion;
@@ -53,7 +55,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
             </main>
             { bar(dispatch, state, &report) }
             if hall.is_blank {
-                <button type="button" class="hall-blank" aria-label={phrase("hall-blank")} onclick={send(dispatch, Action::Hall(HallAction::Blank))}></button>
+                <button type="button" class="hall-blank" aria-label={phrase("hall-blank")} onclick={send(dispatch, Action::Hall(PresentationAction::Blank))}></button>
             }
         </>
     }
@@ -135,8 +137,8 @@ fn words(state: &AppState, report: &Report) -> Html {
     }
 }
 
-fn tools(dispatch: &Dispatch, hall: Hall, address: &str) -> Html {
-    let tool = |label: &str, name: &str, is_on: Option<bool>, action: HallAction| {
+fn tools(dispatch: &Dispatch, hall: PresentationState, address: &str) -> Html {
+    let tool = |label: &str, name: &str, is_on: Option<bool>, action: PresentationAction| {
         let label = phrase(label);
         html! {
             <button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={is_on.map(flag)}
@@ -146,14 +148,14 @@ fn tools(dispatch: &Dispatch, hall: Hall, address: &str) -> Html {
     let at = |pointer: Pointer| Some(hall.pointer == pointer);
     html! {
         <>
-            { tool("command-view", "view", None, HallAction::NextView) }
+            { tool("command-view", "view", None, PresentationAction::NextView) }
             if hall.is_on {
                 { icon_button(phrase("command-guess"), icon("help"), false, send(dispatch, Action::Guess)) }
-                { tool("command-speaker", "speaker", None, HallAction::Speaker) }
-                { tool("command-spotlight", "spotlight", at(Pointer::Spotlight), HallAction::Point(Pointer::Spotlight)) }
-                { tool("command-pen", "pen", at(Pointer::Pen), HallAction::Point(Pointer::Pen)) }
-                { tool("command-blank", "blank", Some(hall.is_blank), HallAction::Blank) }
-                { tool("command-present", "close", None, HallAction::Present) }
+                { tool("command-speaker", "speaker", None, PresentationAction::Speaker) }
+                { tool("command-spotlight", "spotlight", at(Pointer::Spotlight), PresentationAction::Point(Pointer::Spotlight)) }
+                { tool("command-pen", "pen", at(Pointer::Pen), PresentationAction::Point(Pointer::Pen)) }
+                { tool("command-blank", "blank", Some(hall.is_blank), PresentationAction::Blank) }
+                { tool("command-present", "close", None, PresentationAction::Present) }
             } else {
                 <a class="icon button" target="_blank" rel="noopener" href={[&*browser::address_without_hash(), address].concat()} aria-label={phrase("hall-open")}
                     title={phrase("hall-open")}>{ icon("out") }</a>
@@ -193,7 +195,7 @@ fn question(dispatch: &Dispatch, state: &AppState) -> Html {
     let (card, item, counts) = if let Some(guess) = &state.guess {
         (quiz::of_guess(dispatch, guess, &Met::all()), None, guess.hands.clone())
     } else {
-        let (Page::Lesson(page), Some(item)) = (&state.page, state.question_of_hall()) else {
+        let (Page::Lesson(page), Some(item)) = (&state.page, state.current_question()) else {
             return Html::default();
         };
         let Some(Item::Ask(question)) = page.visible().get(item) else { return Html::default() };

@@ -96,7 +96,7 @@ fn Lists(StateProps { state }: &StateProps) -> Html {
     let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
     // While a question is shown, the digit keys answer it.
     let has_question =
-        state.guess.as_ref().is_some_and(|guess| !guess.is_told) || state.question_of_hall().is_some();
+        state.guess.as_ref().is_some_and(|guess| !guess.is_told) || state.current_question().is_some();
     let marks = state.marks();
     html! {
         <aside class="side">

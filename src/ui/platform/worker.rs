@@ -1,6 +1,6 @@
 //! Sends pending requests to a Web Worker, which starts on first use. Without a worker they run on the page's thread.
 
-use crate::tools::{Reply, parse_reply, write_speech};
+use crate::tools::{Reply, parse_reply, write_locale};
 use crate::worker::Runner;
 use gloo_events::EventListener;
 use std::cell::RefCell;
@@ -128,7 +128,7 @@ impl Handle {
         let State { backend, is_ready, queue, .. } = &mut *self.state.borrow_mut();
         match backend {
             Some(Backend::Worker { worker, .. }) if *is_ready => {
-                for request in [write_speech().into()].into_iter().chain(queue.drain(..)) {
+                for request in [write_locale().into()].into_iter().chain(queue.drain(..)) {
                     worker.post_message(&JsValue::from_str(&request)).expect("a string can be posted");
                 }
             }

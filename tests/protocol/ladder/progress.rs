@@ -1,8 +1,8 @@
 //! That the ladder's clusters get on: every request is served where nothing fails for ever, whoever lags catches up, and
 //! what the deck calls stuck is stuck.
 
+use crate::common::fault_profile::{FaultProfile, play};
 use crate::common::rungs::{asked, cluster, lengths, nodes};
-use crate::common::weather::{Weather, play};
 use paxoscope::protocol::ladder::Rung;
 use paxoscope::protocol::{NodeId, Role, Timer, Value};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};
@@ -148,7 +148,7 @@ fn retransmission_heals_loss() {
 /// After whatever weather: once nothing fails any more, all clients are served, and all servers have executed the same.
 #[test]
 fn whatever_has_happened_multi_paxos_comes_to_rest() {
-    let wild = Weather {
+    let wild = FaultProfile {
         lost: 80,
         doubled: 40,
         crash: 25,
@@ -157,7 +157,7 @@ fn whatever_has_happened_multi_paxos_comes_to_rest() {
         restart: 50,
         detect: 40,
         cut: 25,
-        ..Weather::CALM
+        ..FaultProfile::CALM
     };
     for (rung, settings) in [
         ("multi-paxos", "clients=3 requests=3"),

@@ -1,9 +1,9 @@
 //! The ladder in random runs: a hundred thousand for each rung that the deck calls safe, with the faults that it claims to
 //! survive, and a violation found on each rung that it calls broken.
 
+use crate::common::fault_profile::{FaultProfile, play};
 use crate::common::rungs::{asked, cluster, lengths};
 use crate::common::seeds;
-use crate::common::weather::{Weather, play};
 use paxoscope::check::{Property, judge};
 use paxoscope::sim::World;
 use std::ops::Range;
@@ -42,14 +42,14 @@ struct Tally {
 
 /// Plays one run per seed.
 #[track_caller]
-fn storm(start: &World, weather: &Weather, seeds: Range<u64>, steps: u32) -> Tally {
+fn storm(start: &World, fault_profile: &FaultProfile, seeds: Range<u64>, steps: u32) -> Tally {
     let mut tally = Tally::default();
     for seed in seeds {
         let mut world = start.clone();
-        play(&mut world, weather, seed, steps, None);
+        play(&mut world, fault_profile, seed, steps, None);
         if let Some(what) = broken(&world) {
             let (mut again, mut events) = (start.clone(), Vec::new());
-            play(&mut again, weather, seed, steps, Some(&mut events));
+            play(&mut again, fault_profile, seed, steps, Some(&mut events));
             panic!("{} {seed}: {what}: {events:?}", start.setup().cluster().key());
         }
         tally.runs += 1;
@@ -61,39 +61,39 @@ fn storm(start: &World, weather: &Weather, seeds: Range<u64>, steps: u32) -> Tal
 
 /// Up to a hundred thousand runs without a violation, of which enough come to something.
 #[track_caller]
-fn survives(start: &World, weather: &Weather, steps: u32) {
-    survives_all(start, weather, 0..100_000, steps);
+fn survives(start: &World, fault_profile: &FaultProfile, steps: u32) {
+    survives_all(start, fault_profile, 0..100_000, steps);
 }
 
 #[track_caller]
-fn survives_all(start: &World, weather: &Weather, seeds: Range<u64>, steps: u32) {
-    let tally = storm(start, weather, seeds::of(seeds), steps);
+fn survives_all(start: &World, fault_profile: &FaultProfile, seeds: Range<u64>, steps: u32) {
+    let tally = storm(start, fault_profile, seeds::of(seeds), steps);
     let enough = tally.runs / 20;
     assert!(tally.told > enough && tally.ordered > enough, "{tally:?}");
 }
 
 /// The first seed whose run breaks something.
-fn first_broken(start: &World, weather: &Weather, steps: u32) -> Option<u64> {
+fn first_broken(start: &World, fault_profile: &FaultProfile, steps: u32) -> Option<u64> {
     (0..100_000).find(|&seed| {
         let mut world = start.clone();
-        play(&mut world, weather, seed, steps, None);
+        play(&mut world, fault_profile, seed, steps, None);
         world.ledger().contradiction.is_some()
     })
 }
 
 /// Messages overtake each other in all runs; here they are lost and doubled too, and nothing else fails.
-const LOSSY: Weather = Weather { lost: 100, doubled: 60, again: 40, ..Weather::CALM };
+const LOSSY: FaultProfile = FaultProfile { lost: 100, doubled: 60, again: 40, ..FaultProfile::CALM };
 
 /// Nothing is wrong with the network, but servers crash for good, and failure detectors only then speak.
-const ACCURATE: Weather =
-    Weather { crash: 40, crashes_max: 1, down_max: 1, detect: 150, is_accurate: true, ..LOSSY };
+const ACCURATE: FaultProfile =
+    FaultProfile { crash: 40, crashes_max: 1, down_max: 1, detect: 150, is_accurate: true, ..LOSSY };
 
 /// Servers crash for good, and failure detectors err.
-const CRASH_STOP: Weather = Weather { crash: 20, crashes_max: 1, down_max: 1, detect: 60, ..LOSSY };
+const CRASH_STOP: FaultProfile = FaultProfile { crash: 20, crashes_max: 1, down_max: 1, detect: 60, ..LOSSY };
 
 /// All that there is: restarts and partitions as well.
-const WILD: Weather =
-    Weather { crash: 25, crashes_max: 4, restart: 50, cut: 25, lost: 50, doubled: 40, ..CRASH_STOP };
+const WILD: FaultProfile =
+    FaultProfile { crash: 25, crashes_max: 4, restart: 50, cut: 25, lost: 50, doubled: 40, ..CRASH_STOP };
 
 #[test]
 fn one_server_never_contradicts_itself() {
@@ -124,19 +124,19 @@ fn three_servers_survive_false_detections_if_the_first_accept_wins() {
 
 #[test]
 fn promises_that_tell_what_was_accepted_survive_a_change_of_leaders() {
-    let partitions = Weather { cut: 25, ..CRASH_STOP };
+    let partitions = FaultProfile { cut: 25, ..CRASH_STOP };
     survives(&asked("leader-change", ""), &partitions, 36);
 }
 
 #[test]
 fn five_servers_survive_two_crashes_if_they_learn_from_each_other() {
-    let two = Weather { crashes_max: 2, down_max: 2, cut: 10, ..CRASH_STOP };
+    let two = FaultProfile { crashes_max: 2, down_max: 2, cut: 10, ..CRASH_STOP };
     survives(&asked("all-to-all-learn", ""), &two, 60);
 }
 
 #[test]
 fn five_servers_survive_two_crashes_if_they_await_the_commit() {
-    let two = Weather { crashes_max: 2, down_max: 2, cut: 10, ..CRASH_STOP };
+    let two = FaultProfile { crashes_max: 2, down_max: 2, cut: 10, ..CRASH_STOP };
     survives(&asked("await-commit", ""), &two, 50);
 }
 
@@ -148,7 +148,7 @@ fn multi_paxos_survives_all_that_may_happen_to_three_servers() {
 
 #[test]
 fn multi_paxos_survives_all_that_may_happen_to_five_servers() {
-    let five = Weather { crashes_max: 6, down_max: 2, ..WILD };
+    let five = FaultProfile { crashes_max: 6, down_max: 2, ..WILD };
     survives(&asked("multi-paxos", "servers=5"), &five, 60);
     survives_all(&cluster("multi-paxos", "servers=5 clients=3 requests=4"), &five, 0..10_000, 250);
 }
@@ -156,18 +156,18 @@ fn multi_paxos_survives_all_that_may_happen_to_five_servers() {
 /// One instance has nothing to order, so here servers are asked whether they executed the same request.
 #[test]
 fn paxos_survives_all_that_may_happen() {
-    let detects = Weather { detect: 120, ..WILD };
+    let detects = FaultProfile { detect: 120, ..WILD };
     let tally = storm(&asked("paxos", ""), &detects, 0..100_000, 40);
     assert!(tally.told > tally.runs / 20 && tally.ordered == 0, "{tally:?}");
 }
 
 #[test]
 fn chance_finds_what_is_broken() {
-    let calm = Weather::CALM;
-    let partition = Weather { cut: 25, ..CRASH_STOP };
+    let calm = FaultProfile::CALM;
+    let partition = FaultProfile { cut: 25, ..CRASH_STOP };
     // Who asks second may be heard first: nobody has been asked yet.
     assert!(first_broken(&cluster("two-servers", ""), &calm, 24).is_some());
-    for (rung, settings, weather, steps) in [
+    for (rung, settings, fault_profile, steps) in [
         ("send-accept", "", &calm, 16),
         ("sequence-numbers", "", &calm, 16),
         ("single-server-rule", "", &ACCURATE, 20),
@@ -180,6 +180,6 @@ fn chance_finds_what_is_broken() {
         ("multi-paxos", "promises=empty", &WILD, 60),
         ("all-to-all-learn", "execute=accept", &CRASH_STOP, 60),
     ] {
-        assert!(first_broken(&asked(rung, settings), weather, steps).is_some(), "{rung} {settings}");
+        assert!(first_broken(&asked(rung, settings), fault_profile, steps).is_some(), "{rung} {settings}");
     }
 }

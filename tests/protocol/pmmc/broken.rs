@@ -2,8 +2,8 @@
 //! misled, and with them none, though nodes crash and messages come twice. `tests/check/pmmc_experiments.rs` has the shortest ones,
 //! and what chance does not come upon: an equal command that was accepted with another ballot (`answers=command`).
 
+use crate::common::fault_profile::Dice;
 use crate::common::pmmc::{cluster, holds};
-use crate::common::weather::Dice;
 use paxoscope::check::Property;
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::sim::{Event, RandomSchedule, World};

@@ -1,7 +1,7 @@
 //! Paxos Made Moderately Complex.
 
 mod broken;
-mod office;
+mod election;
 mod progress;
 mod recovery;
 mod rules;

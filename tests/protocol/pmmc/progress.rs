@@ -1,9 +1,9 @@
 //! That clusters of Paxos Made Moderately Complex get on: clients are served where nothing fails for ever, another leader
 //! takes over, and whoever lags catches up.
 
+use crate::common::fault_profile::Dice;
 use crate::common::pmmc::{cluster, go_on, holds, serve};
 use crate::common::seeds;
-use crate::common::weather::Dice;
 use paxoscope::check::Property;
 use paxoscope::protocol::{Act, NodeId, Role, Value};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};

@@ -1,9 +1,9 @@
 //! That Paxos Made Moderately Complex recovers from any weather with any mixture of its harmless switches: once nothing
 //! fails any more, or one acceptor and all leaders but one are gone for good, every client is served.
 
+use crate::common::fault_profile::Dice;
 use crate::common::pmmc::{cluster, holds, serve};
 use crate::common::seeds;
-use crate::common::weather::Dice;
 use paxoscope::check::Property;
 use paxoscope::protocol::{NodeId, Role, Value};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};

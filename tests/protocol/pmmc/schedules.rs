@@ -1,9 +1,9 @@
 //! That Paxos Made Moderately Complex is safe with any mixture of its harmless switches, in whatever weather: both are drawn
 //! anew for every run, and runs are judged on their way as well as at their end.
 
+use crate::common::fault_profile::Dice;
 use crate::common::pmmc::{cluster, holds};
 use crate::common::seeds;
-use crate::common::weather::Dice;
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Node, NodeId, Role, pmmc};
 use paxoscope::sim::{Event, RandomSchedule, World};
@@ -43,7 +43,7 @@ fn mixture(common: &str, keeps: &[&str], dice: &mut Dice) -> String {
 }
 
 /// Weather by chance: now and then nothing is lost, and now and then a lot.
-fn weather(seed: u64, dice: &mut Dice) -> RandomSchedule {
+fn fault_profile(seed: u64, dice: &mut Dice) -> RandomSchedule {
     let mut rate = |rates: &[&str]| pick(dice, rates).parse().expect("a number");
     RandomSchedule {
         loss: rate(&["0", "30", "150"]),
@@ -104,7 +104,7 @@ fn play(common: &str, keeps: &[&str], seeds: u64, steps: u32) -> (usize, usize, 
     for seed in first..first + seeds {
         let mut dice = Dice::new(seed);
         let settings = mixture(common, keeps, &mut dice);
-        let schedule = weather(seed, &mut dice);
+        let schedule = fault_profile(seed, &mut dice);
         let usurps = dice.below(60);
         let mut world = cluster(&settings);
         for step in 0..steps {

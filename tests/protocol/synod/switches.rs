@@ -2,7 +2,7 @@
 //! searches, which find nothing in the harmless ones.
 
 use crate::common::Run;
-use crate::common::weather::Dice;
+use crate::common::fault_profile::Dice;
 use paxoscope::check::{EXPERIMENTS, Experiment, Property, Trouble, Verdict, judge};
 use paxoscope::protocol::{Act, NodeId};
 use paxoscope::sim::{Event, World};

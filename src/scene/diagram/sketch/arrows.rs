@@ -4,7 +4,7 @@ use super::{Pen, point};
 use crate::scene::Target;
 use crate::scene::diagram::{End, Flight};
 use crate::scene::drawing::{Anchor, Course, Ink, Shape, distance};
-use crate::scene::place::Point;
+use crate::scene::stage::place::Point;
 
 /// How much of a message is known to whoever knows that it was sent, and not what has become of it, in pixels.
 const STUB: f32 = 26.0;

@@ -199,12 +199,14 @@ const SCREENS: &[Screen<'static>] = &[
             Step::Wait(1000),
         ],
     },
+    Screen { name: "duel", route: "#/lesson/duel/24", steps: &[] },
+    Screen { name: "log-grid", route: "#/lesson/multi-paxos/30", steps: &[Step::Press("f")] },
     Screen { name: "help", route: "#/sandbox", steps: &[Step::Press("?")] },
     Screen { name: "problem", route: "#/sandbox?acceptors=0", steps: &[] },
 ];
 
 const VIEWPORTS: &[Viewport] = &[
-    Viewport { width: 1440, height: 900 },
+    Viewport { width: 1366, height: 768 },
     Viewport { width: 1920, height: 1080 },
     Viewport { width: 390, height: 844 },
 ];
@@ -263,7 +265,7 @@ async fn take(
     session.open(&server.url("/")).await?;
     session.client.execute("localStorage.clear(); sessionStorage.clear()", Vec::new()).await?;
     // The steps use controls of the full workbench.
-    if !screen.steps.is_empty() {
+    if !matches!(screen.steps, [] | [Step::Press("f")]) {
         session.prefer_details(server).await?;
     }
     session.open(&server.url(&format!("/{}", screen.route))).await?;

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 
-use crate::support::{DESK, PHONE, Visit, visit};
+use crate::support::{DESKTOP, PHONE, Visit, visit};
 
 /// Presses the theme button until it says this.
 async fn theme(page: &Visit, name: &str) -> Result<()> {
@@ -19,7 +19,7 @@ async fn theme(page: &Visit, name: &str) -> Result<()> {
 
 /// Looks for faults in the page as it stands: in each theme and each size once. No colour depends on the size.
 async fn has_no_faults(page: &Visit, screen: &str) -> Result<()> {
-    for (name, viewport) in [("light", DESK), ("dark", PHONE)] {
+    for (name, viewport) in [("light", DESKTOP), ("dark", PHONE)] {
         page.resize(viewport).await?;
         // An open dialog lies over the button.
         if page.holds("!document.querySelector('dialog[open]')").await? {
@@ -27,7 +27,7 @@ async fn has_no_faults(page: &Visit, screen: &str) -> Result<()> {
         }
         page.has_no_fault(&format!("{screen}, {name}, {} px wide", viewport.width)).await?;
     }
-    page.resize(DESK).await
+    page.resize(DESKTOP).await
 }
 
 #[tokio::test]

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, ensure};
 use paxoscope_browser::{PageServer, Session};
 
-use crate::support::{DESK, PHONE, Visit, visit};
+use crate::support::{DESKTOP, PHONE, Visit, visit};
 
 /// Chooses a language in the banner.
 async fn choose(page: &Visit, tag: &str) -> Result<()> {
@@ -133,7 +133,7 @@ async fn german_has_no_accessibility_fault() -> Result<()> {
     {
         visit(route, async |page| {
             speaks(page, "de").await?;
-            for viewport in [DESK, PHONE] {
+            for viewport in [DESKTOP, PHONE] {
                 page.resize(viewport).await?;
                 page.has_no_fault(&format!("{route}, {} px wide", viewport.width)).await?;
             }

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use paxoscope_browser::{Browser, Viewport};
 
-use crate::support::{DESK, Visit, visit};
+use crate::support::{DESKTOP, Visit, visit};
 
 /// What is left of 1440×900 when everything is twice as large.
 const ZOOMED: Viewport = Viewport { width: 720, height: 450 };
@@ -124,7 +124,7 @@ async fn at_twice_the_size_text_is_read_in_one_direction() -> Result<()> {
         let room = "(quiz => document.elementFromPoint(quiz.x + 20, quiz.y + 20)?.closest('.quiz'))\
                     (document.querySelector('.quiz').getBoundingClientRect())";
         ensure!(page.holds(room).await?, "nothing lies over what is read");
-        page.resize(DESK).await
+        page.resize(DESKTOP).await
     })
     .await
 }
@@ -183,7 +183,7 @@ async fn on_a_very_large_screen_everything_grows_in_chromium() -> Result<()> {
             .await?;
             nothing_sticks_out(page, route).await?;
         }
-        page.resize(DESK).await
+        page.resize(DESKTOP).await
     })
     .await
 }

@@ -10,7 +10,7 @@ use serde_json::json;
 use sha2::{Digest as _, Sha256};
 use tempfile::TempDir;
 
-use crate::support::{DESK, PHONE};
+use crate::support::{DESKTOP, PHONE};
 
 /// The page as it was built, in a folder of its own, where it can be built anew.
 struct Build(TempDir);
@@ -110,7 +110,7 @@ async fn fetched(session: &Session, address: &str) -> Result<String> {
 async fn page_works_without_a_network_once_somebody_has_come_back() -> Result<()> {
     let mut server = PageServer::start().await?;
     let session = Session::start().await?;
-    session.resize(DESK).await?;
+    session.resize(DESKTOP).await?;
     open_twice(&session, &server.url(SUB_PATH)).await?;
     becomes(&session, "ready").await?;
     session.wait_until("navigator.serviceWorker.controller").await?;
@@ -141,7 +141,7 @@ async fn new_build_waits_until_it_is_wanted_and_the_run_survives_it() -> Result<
     let build = Build::copied()?;
     let server = PageServer::serve(build.folder()).await?;
     let session = Session::start().await?;
-    session.resize(DESK).await?;
+    session.resize(DESKTOP).await?;
     open_twice(&session, &server.url("/#/sandbox")).await?;
     becomes(&session, "ready").await?;
     let old = session.evaluate("document.querySelector('meta[name=build]').content").await?;
@@ -158,11 +158,11 @@ async fn new_build_waits_until_it_is_wanted_and_the_run_survives_it() -> Result<
         !fetched(&session, "speaker.css").await?.contains(&new),
         "a page of the old build gets files of the new one"
     );
-    for viewport in [DESK, PHONE] {
+    for viewport in [DESKTOP, PHONE] {
         session.resize(viewport).await?;
         session.has_no_fault(&format!("{} px wide", viewport.width)).await?;
     }
-    session.resize(DESK).await?;
+    session.resize(DESKTOP).await?;
     let said = session.evaluate("document.querySelector('p[role=status]').textContent").await?;
     assert_ne!(said, json!("Nothing has happened yet."));
 

@@ -7,9 +7,9 @@ use paxoscope::share::write_file;
 use paxoscope_browser::Session;
 
 use crate::author::TEA;
-use crate::hall::other_window;
+use crate::presentation::other_window;
 use crate::share::{CATCH, drop_file, same_run};
-use crate::support::DESK;
+use crate::support::DESKTOP;
 
 /// A browser that opens the file at these routes.
 struct Opened {
@@ -24,7 +24,7 @@ impl Opened {
         let file = folder.join("paxoscope.html");
         ensure!(file.is_file(), "{} is not there", file.display());
         let session = Session::start().await?;
-        session.resize(DESK).await?;
+        session.resize(DESKTOP).await?;
         Ok(Self { session, file })
     }
 

@@ -8,7 +8,7 @@ use paxoscope_browser::{PageServer, Pointer, Session, Viewport};
 use serde_json::{Value, json};
 
 /// A window in which everything has its place.
-pub const DESK: Viewport = Viewport { width: 1440, height: 900 };
+pub const DESKTOP: Viewport = Viewport { width: 1440, height: 900 };
 /// A phone.
 pub const PHONE: Viewport = Viewport { width: 390, height: 844 };
 
@@ -55,7 +55,7 @@ async fn run_visit(
     route: &str,
     act: impl AsyncFnOnce(&Visit) -> Result<()>,
 ) -> Result<()> {
-    session.resize(DESK).await?;
+    session.resize(DESKTOP).await?;
     session.open(&server.url(&format!("/{route}"))).await?;
     let page = Visit { server, session };
     if let Err(error) = act(&page).await {

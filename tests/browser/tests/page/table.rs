@@ -2,7 +2,7 @@
 
 use anyhow::{Result, ensure};
 
-use crate::support::{DESK, PHONE, visit};
+use crate::support::{DESKTOP, PHONE, visit};
 
 /// The messages that the table lists, with what is said of them.
 const LINES: &str = "[...document.querySelectorAll('.messages tbody tr')].map(row => \
@@ -61,7 +61,7 @@ async fn table_is_one_on_a_phone_too() -> Result<()> {
             assert_eq!(element.attr("role").await?.as_deref(), Some(role), "in every browser");
             assert_eq!(page.role_of(&element).await?, role);
         }
-        page.resize(DESK).await
+        page.resize(DESKTOP).await
     })
     .await
 }
@@ -72,11 +72,11 @@ async fn table_is_there_in_frames_and_before_a_hall() -> Result<()> {
         page.open(&page.server.url("/?embed#/lesson/duel/2")).await?;
         page.click("button", "Table").await?;
         page.wait_for(".hall .tables").await?;
-        for viewport in [DESK, PHONE] {
+        for viewport in [DESKTOP, PHONE] {
             page.resize(viewport).await?;
             page.has_no_fault(&format!("a table in a frame, {} px wide", viewport.width)).await?;
         }
-        page.resize(DESK).await?;
+        page.resize(DESKTOP).await?;
         page.click("button", "Table").await?;
         page.wait_for(".hall .canvas").await?;
         page.open(&page.server.url("/?present#/lesson/duel/2")).await?;

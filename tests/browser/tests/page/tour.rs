@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use paxoscope_browser::Pointer;
 
-use crate::support::{DESK, PHONE, Visit, visit};
+use crate::support::{DESKTOP, PHONE, Visit, visit};
 
 /// The middle of what the tour frames, as soon as both stand still.
 const FRAMED: &str = "const done = arguments[0];
@@ -65,7 +65,7 @@ async fn finger_follows_them_on_a_phone() -> Result<()> {
         page.click("link", "Your first minute").await?;
         page.wait_for(".hint").await?;
         assert_eq!(follow(page, Pointer::Finger).await?, 6);
-        page.resize(DESK).await
+        page.resize(DESKTOP).await
     })
     .await
 }

@@ -1,0 +1,232 @@
+//! What a search has found, in words and figures.
+
+use crate::app::{AppState, Finding};
+use crate::check::{Bounds, Contention, Goal, Limit, NoLivelock, Property, checks, properties};
+use crate::protocol::{Numbering, Setup};
+use crate::scene::{changed_rules, untried_faults};
+use crate::text::{grouped, say, tenths};
+use crate::tools::SearchState;
+
+/// A finding as the page shows it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FindingView {
+    /// Whether what was looked for was found; none as long as it is searched.
+    pub is_found: Option<bool>,
+    /// The verdict.
+    pub title: String,
+    /// What the verdict means.
+    pub note: String,
+    /// Figures, each with its caption.
+    pub figures: Vec<(String, String)>,
+    /// Within which bounds it was searched.
+    pub within: String,
+    /// Whether what was found can be played.
+    pub can_play: bool,
+}
+
+/// What can be looked for in a cluster: each as the state keeps it, with its words. The first is everything.
+pub fn goals(setup: &Setup) -> Vec<(String, String)> {
+    let mut goals = vec![(String::new(), say("check-goal-all", &[]))];
+    goals.extend(properties(setup).iter().map(|property| {
+        let words = say("check-goal-property", &[("property", label(*property).as_str().into())]);
+        (Goal::Breaks(*property).write(), words)
+    }));
+    if setup.quorums().is_some() {
+        goals.push((Goal::Chosen(None).write(), say("check-goal-chosen", &[])));
+    }
+    // Where there is one choice, it may be asked of each value whether it can still be it.
+    for value in setup.cluster().values().into_iter().filter(|_| checks(setup).has_value_goals) {
+        let words = say("check-goal-value", &[("value", value.as_str().into())]);
+        let goal = (Goal::Chosen(Some(value.clone())).write(), words);
+        if !goals.contains(&goal) {
+            goals.push(goal);
+        }
+    }
+    goals.push((Goal::Stuck.write(), say("check-goal-stuck", &[])));
+    let livelock = Goal::Livelock(None);
+    if livelock.fits(setup) {
+        goals.push((livelock.write(), say("check-goal-livelock", &[])));
+    }
+    goals
+}
+
+/// That a bound on partitions allows none here, if that is so: there are too many ways to cut so many nodes.
+pub fn unsplit(bounds: &Bounds, setup: &Setup) -> Option<String> {
+    let is_meant = bounds.partitions > 0 && !Bounds::can_split(setup);
+    is_meant.then(|| say("check-unsplit", &[("most", Bounds::SPLIT_MAX.into())]))
+}
+
+/// Why no livelock can be looked for in a cluster, if none can.
+pub fn loopless(setup: &Setup) -> Option<String> {
+    checks(setup).livelock.err().map(|reason| match reason {
+        NoLivelock::GivenOrder => say("check-no-livelock-bank", &[]),
+        NoLivelock::OneCoordinator => say("check-no-livelock-commit", &[]),
+        NoLivelock::DrivenByClocks => say("check-no-livelock-election", &[]),
+        NoLivelock::NoQuorums => {
+            let rung = say("protocol-leader-names", &[]);
+            say("check-no-livelock-ladder", &[("rung", rung.as_str().into())])
+        }
+    })
+}
+
+impl AppState {
+    /// What the last search in this cluster found.
+    pub fn finding(&self) -> Option<FindingView> {
+        let finding = self.checker.finding.as_ref()?;
+        let setup = self.session()?.history.world().setup();
+        (**setup == *finding.setup).then(|| finding.view())
+    }
+}
+
+impl Finding {
+    fn view(&self) -> FindingView {
+        let (title, note) = self.words();
+        let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
+        let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
+        let changed = changed_rules(&self.setup);
+        // A property's name is not a sentence.
+        let note =
+            if note.is_empty() || note.ends_with('.') || changed.is_empty() { note } else { note + "." };
+        let parts = [untried, note, changed].into_iter().filter(|part| !part.is_empty());
+        let note = parts.collect::<Vec<_>>().join(" ");
+        FindingView {
+            is_found: match self.state {
+                SearchState::Searching => None,
+                SearchState::Found(_) => Some(true),
+                SearchState::Complete | SearchState::Stopped(_) => Some(false),
+            },
+            title,
+            note,
+            figures: self.figures(),
+            within: self.within(),
+            can_play: self.end.is_some_and(|(_, steps)| steps > 0),
+        }
+    }
+
+    /// The bounds that counted: of those on events a livelock knows none, since nothing fails in it and all may go on for ever.
+    fn within(&self) -> String {
+        let counts = |key: &str| !self.is_loop || !Bounds::of_events().any(|other| other == key);
+        let words = |(key, _): &(&str, u32)| {
+            let number = self.bounds.get(key).unwrap_or(0);
+            counts(key).then(|| format!("{} {number}", say(&format!("bound-{key}"), &[])))
+        };
+        let bounds = Bounds::KEYS.iter().filter_map(words).collect::<Vec<_>>().join(", ");
+        let within = say("verdict-within", &[("bounds", bounds.as_str().into())]);
+        let unsplit = unsplit(&self.bounds, &self.setup).filter(|_| !self.is_loop);
+        [Some(within), unsplit].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
+    fn words(&self) -> (String, String) {
+        let plain = |key: &str| say(key, &[]);
+        match &self.state {
+            SearchState::Searching => (plain("verdict-searching"), String::new()),
+            SearchState::Found(goal) => {
+                let note = match goal {
+                    Goal::Breaks(property) => label(*property),
+                    Goal::Livelock(_) => self.loop_words(),
+                    _ => String::new(),
+                };
+                (self.found_words(goal), note)
+            }
+            SearchState::Complete => {
+                let chance = chance(self.progress.states);
+                let chance = [("chance", chance.as_str().into())];
+                if self.is_loop {
+                    return (plain("verdict-no-loop"), say("verdict-no-loop-note", &chance));
+                }
+                let note = say("verdict-complete-note", &chance);
+                let brief = if self.is_brief { plain("verdict-brief") } else { String::new() };
+                (plain("verdict-complete"), [note, brief].join(" ").trim_end().to_owned())
+            }
+            SearchState::Stopped(Limit::Depth) => {
+                (plain("verdict-stopped-depth"), plain("verdict-stopped-note"))
+            }
+            SearchState::Stopped(Limit::Memory) => {
+                (plain("verdict-stopped-memory"), plain("verdict-stopped-note"))
+            }
+        }
+    }
+
+    /// What a loop means. Where not everything was looked at, there may be a shorter one.
+    fn loop_words(&self) -> String {
+        let depth = self.bounds.depth;
+        let rest = if self.progress.frontier > 0 {
+            say("verdict-loop-memory", &[])
+        } else if self.progress.depth >= depth {
+            say("verdict-loop-cut", &[("depth", depth.into())])
+        } else {
+            say("verdict-loop-shortest", &[])
+        };
+        // Attempts have no numbers that could become higher.
+        let has_numbers = self.setup.numbering() != Numbering::Unnumbered;
+        let what = say(if has_numbers { "verdict-loop" } else { "verdict-loop-same" }, &[]);
+        let needs_suspicion = checks(&self.setup).livelock.is_ok_and(Contention::needs_false_suspicion);
+        let detectors = needs_suspicion.then(|| say("verdict-loop-detectors", &[]));
+        [Some(what), detectors, Some(rest)].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
+    fn found_words(&self, goal: &Goal) -> String {
+        let what = match goal {
+            Goal::Breaks(_) => say("verdict-broken", &[]),
+            Goal::Chosen(_) => say("verdict-chosen", &[]),
+            Goal::Stuck => say("verdict-stuck", &[]),
+            Goal::Livelock(_) => say("verdict-livelock", &[]),
+        };
+        let steps = self.end.and_then(|(_, steps)| u32::try_from(steps).ok());
+        if let (Goal::Livelock(Some(begin)), Some(steps)) = (goal, steps) {
+            let facts = [("begin", (*begin).into()), ("steps", steps.saturating_sub(*begin).into())];
+            return say("verdict-found-loop", &facts);
+        }
+        match steps {
+            Some(0) | None => say("verdict-found-now", &[("what", what.as_str().into())]),
+            Some(steps) => say("verdict-found", &[("what", what.as_str().into()), ("steps", steps.into())]),
+        }
+    }
+
+    fn figures(&self) -> Vec<(String, String)> {
+        let progress = self.progress;
+        let ms = u64::from(self.ms).max(1);
+        let seconds = tenths(ms / 100);
+        let figures = [
+            ("states", grouped(progress.states)),
+            ("rate", grouped(progress.states * 1_000 / ms)),
+            ("seconds", seconds),
+            ("depth", progress.depth.to_string()),
+            ("frontier", grouped(progress.frontier)),
+            ("memory", grouped(progress.bytes >> 20)),
+        ];
+        figures.into_iter().map(|(key, number)| (number, say(&format!("figure-{key}"), &[]))).collect()
+    }
+}
+
+fn label(property: Property) -> String {
+    say(&format!("property-{}", property.key()), &[])
+}
+
+/// The chance that of so many worlds two have one fingerprint: n² in 2⁶⁵, as a power of ten.
+fn chance(states: u64) -> String {
+    let mut pairs = u128::from(states.max(2)).pow(2);
+    let mut power = 0;
+    // How often it can be made ten times as large before it is one.
+    while pairs <= (1 << 65) / 10 {
+        pairs *= 10;
+        power += 1;
+    }
+    format!("10⁻{}", superscript(power))
+}
+
+fn superscript(number: u32) -> String {
+    const DIGITS: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
+    number.to_string().bytes().map(|digit| DIGITS[usize::from(digit - b'0')]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::chance;
+
+    #[test]
+    fn the_chance_of_a_mistake_grows_with_the_square_of_the_states() {
+        let chances = [0, 1_000, 1_000_000, 2_000_000_000, u64::MAX].map(chance);
+        assert_eq!(chances, ["10⁻¹⁸", "10⁻¹³", "10⁻⁷", "10⁻⁰", "10⁻⁰"]);
+    }
+}

@@ -1,0 +1,210 @@
+//! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
+
+use crate::app::{AppState, Course, ExportFormat, Finished, LessonPage, Page, Problem};
+use crate::share::{OWN, OwnPlace, Route};
+use crate::tools::drafts;
+use std::rc::Rc;
+
+/// The lesson that somebody writes.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Author {
+    /// The file of the lesson that is shown, as it was typed last; empty for none.
+    pub source: Rc<str>,
+    /// What is wrong with it, as `line:column: words`; empty for nothing.
+    pub mistake: Rc<str>,
+    /// Whether its file is shown instead of what it tells.
+    pub is_open: bool,
+    /// The link to it, if it was asked for and nothing has changed since.
+    pub link: Option<Rc<str>>,
+    /// All drafts that were written here, the latest first, as the browser keeps them.
+    pub kept: Rc<str>,
+}
+
+/// What stands between two drafts: a sign that nobody types.
+const GAP: &str = "\u{1e}";
+
+/// What is kept of drafts next: those that are here, where the `last` ones were, and those that others have `kept` meanwhile.
+/// What was replaced here or there is not kept as it was.
+pub fn merge_drafts(here: &str, last: &str, kept: &str) -> String {
+    let has = |all: &str, draft: &str| all.split(GAP).any(|other| other == draft);
+    let ours = here.split(GAP).filter(|draft| has(kept, draft) || !has(last, draft));
+    let others = kept.split(GAP).filter(|draft| !has(here, draft) && !has(last, draft));
+    let all: Vec<&str> = ours.chain(others).filter(|draft| !draft.is_empty()).collect();
+    all.join(GAP)
+}
+
+impl Author {
+    /// All drafts that were written here, the latest first, each with its title.
+    pub fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.kept.split(GAP).filter(|draft| !draft.is_empty()).map(|draft| (title(draft), draft))
+    }
+}
+
+fn title(draft: &str) -> &str {
+    draft.lines().find_map(|line| line.strip_prefix("title:")).map_or("…", str::trim)
+}
+
+/// Something that an author does.
+#[derive(Clone, Debug, PartialEq)]
+pub enum AuthorAction {
+    /// Records the run that is looked at, under this title.
+    Record(Rc<str>),
+    /// Has this file instead.
+    Edit(Rc<str>),
+    /// Goes on with a draft.
+    Resume(Rc<str>),
+    /// Shows the file, or what it tells.
+    Toggle,
+    /// Saves the file.
+    Save,
+    /// Wants the link.
+    Link,
+}
+
+impl AppState {
+    /// Handles an action of the editor.
+    pub(crate) fn write_lesson(&mut self, action: &AuthorAction) {
+        match action {
+            AuthorAction::Record(title) => {
+                let Some(session) = self.session() else { return };
+                match drafts::record(title, &session.history, session.terms) {
+                    Ok(source) => self.resume_draft(&source, None),
+                    Err(reason) => self.refuse(reason),
+                }
+            }
+            AuthorAction::Edit(source) => {
+                let before = Rc::clone(&self.author.source);
+                self.store_draft(source, &before);
+                self.play_draft(None);
+            }
+            AuthorAction::Resume(draft) => self.resume_draft(draft, None),
+            AuthorAction::Toggle => self.author.is_open = !self.author.is_open,
+            AuthorAction::Save => {
+                let (name, text) = ("lesson.md".to_owned(), Rc::clone(&self.author.source));
+                self.errands.offer(ExportFormat::Lesson, name, text);
+            }
+            AuthorAction::Link => match drafts::link(&self.author.source) {
+                Ok(link) => self.author.link = Some(link.into()),
+                Err(reason) => self.refuse(reason),
+            },
+        }
+    }
+
+    pub(crate) fn refuse(&mut self, reason: String) {
+        self.problem = Some(Problem::Refused(reason.into()));
+    }
+
+    /// Makes `source` the latest draft, replacing the draft `before`.
+    fn store_draft(&mut self, source: &str, before: &str) {
+        self.author.kept = merge_drafts(source, before, &self.author.kept).into();
+        self.author.source = source.into();
+        self.author.link = None;
+    }
+
+    fn resume_draft(&mut self, draft: &str, stop: Option<usize>) {
+        self.author.is_open = true;
+        self.store_draft(draft, "");
+        self.play_draft(stop);
+    }
+
+    /// Plays the current draft. If an address asks for a `stop`, a draft with errors opens without its faulty lines.
+    pub(crate) fn play_draft(&mut self, stop: Option<usize>) {
+        let source = Rc::clone(&self.author.source);
+        self.author.mistake = Rc::default();
+        let Err(mistake) = self.show_own(&source, stop) else { return };
+        self.author.mistake = mistake.as_str().into();
+        let is_shown = match stop {
+            Some(_) => self.show_own(&drafts::without_errors(&source), stop).is_ok(),
+            None => self.is_writing(),
+        };
+        if !is_shown {
+            self.refuse(mistake);
+        }
+    }
+
+    /// Opens a lesson from a file or a link. The drafts are not changed.
+    pub(crate) fn bring_lesson(&mut self, source: &str, stop: Option<usize>) {
+        match self.show_own(source, stop) {
+            Ok(()) => {
+                self.author.source = source.into();
+                (self.author.mistake, self.author.link) = (Rc::default(), None);
+            }
+            Err(mistake) => self.refuse(mistake),
+        }
+    }
+
+    /// The address of the lesson that is looked at, if it is not built in: it brings the lesson to anybody. While the file has a
+    /// mistake there is none, nor if it is too long.
+    pub(crate) fn own_place(&self) -> Option<Route> {
+        let Page::Lesson(page) = &self.page else { return None };
+        let has_place = !page.course.code.is_empty() && self.author.mistake.is_empty();
+        has_place.then(|| Route::Own(OwnPlace { code: page.course.code.to_string(), stop: page.stop }))
+    }
+
+    /// Opens the lesson of a route if it is neither built in nor loaded. Otherwise returns the route to follow.
+    pub(crate) fn go_to_own(&mut self, route: &Route) -> Option<Route> {
+        let course = self.shelf.course(OWN);
+        match route {
+            Route::Own(place) => {
+                let here = Route::Lesson { slug: OWN.to_owned(), stop: place.stop };
+                if course.is_some_and(|course| *course.code == *place.code) {
+                    return Some(here).filter(|here| *here != self.route());
+                }
+                match drafts::source(&place.code) {
+                    Ok(source) => {
+                        self.author.is_open = false;
+                        self.bring_lesson(&source, Some(place.stop));
+                    }
+                    Err(reason) => self.refuse(reason),
+                }
+            }
+            // Without a lesson in it, the address is that of the latest draft.
+            Route::Lesson { slug, stop } if slug == OWN => {
+                let draft = self.author.drafts().next().map(|(_, draft)| draft);
+                let draft = draft.filter(|draft| course.is_none() || **draft != *self.author.source);
+                let Some(draft) = draft.map(str::to_owned) else { return Some(route.clone()) };
+                self.resume_draft(&draft, Some(*stop));
+            }
+            _ => return Some(route.clone()),
+        }
+        None
+    }
+
+    /// Whether the file of a lesson is shown.
+    pub fn is_writing(&self) -> bool {
+        self.author.is_open && matches!(&self.page, Page::Lesson(page) if page.course.lesson.slug == OWN)
+    }
+
+    /// Shows a lesson at `stop`, or else at the current stop.
+    fn show_own(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
+        let (course, warning) =
+            Course::play(OWN, source).map_err(|error| drafts::describe(&error, source))?;
+        let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
+        if let Some(warning) = warning {
+            self.refuse(drafts::describe(&warning, source));
+        }
+        let shown = match &self.page {
+            Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
+            _ => None,
+        };
+        let stop = stop.or(shown).unwrap_or(0).min(course.last_stop());
+        self.shelf.put(Rc::clone(&course));
+        self.note_run();
+        // One that was left is another lesson of the same name.
+        drop(self.kept.take(&Route::Lesson { slug: OWN.to_owned(), stop: 0 }));
+        let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(course, stop)));
+        if shown.is_none() {
+            self.kept.put(left);
+            self.sheet = None;
+        }
+        Ok(())
+    }
+}
+
+impl crate::app::RequestQueue {
+    /// Offers a file that is here already to the browser.
+    pub(crate) fn offer(&mut self, parcel: ExportFormat, name: String, text: Rc<str>) {
+        let id = self.next_id();
+        self.finished.push(Finished { id, parcel, name, text });
+    }
+}

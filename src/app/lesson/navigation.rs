@@ -1,0 +1,41 @@
+//! From one lesson to the next, as from slide to slide.
+
+use crate::app::{AppState, Page};
+use crate::lesson::{Entry, index};
+use crate::share::Route;
+
+impl AppState {
+    /// The lesson that the next step opens: at the end of one, that which is taught after it. Before a hall the way back leads
+    /// from the beginning to the one before, too: whoever has only a remote and pressed once too often has no other.
+    ///
+    /// None in a frame of another page, which decides itself what comes next.
+    pub fn neighbour(&self, is_ahead: bool) -> Option<Entry> {
+        let Page::Lesson(page) = &self.page else { return None };
+        let is_at_edge = if is_ahead {
+            page.stop == page.course.last_stop() && !page.is_to_be_told()
+        } else {
+            page.stop == 0 && !page.is_told && self.hall.is_on
+        };
+        if !is_at_edge || !page.is_on_path() || self.hall.is_framed {
+            return None;
+        }
+        let at = index().position(|entry| entry.slug == page.course.lesson.slug)?;
+        index().nth(if is_ahead { at + 1 } else { at.checked_sub(1)? })
+    }
+
+    /// Opens it, and says whether there was one.
+    pub(crate) fn turn_over(&mut self, is_ahead: bool) -> bool {
+        let neighbour = self.neighbour(is_ahead);
+        if let Some(lesson) = neighbour {
+            self.go(&Route::Lesson { slug: lesson.slug.to_owned(), stop: 0 });
+            // Back leads to its end, if its text is here.
+            if let Page::Lesson(page) = &mut self.page
+                && !is_ahead
+                && page.course.lesson.slug == lesson.slug
+            {
+                page.go(usize::MAX);
+            }
+        }
+        neighbour.is_some()
+    }
+}

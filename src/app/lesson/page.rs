@@ -1,0 +1,222 @@
+//! A lesson that is being stepped through, and the side ways that a person takes from it.
+
+use crate::app::{Course, Session};
+use crate::lesson::{Item, Part, Question, Stop, Verdict};
+use crate::protocol::Map;
+use crate::sim::{Event, NotEnabled};
+use std::rc::Rc;
+
+/// A lesson that is being stepped through.
+#[derive(Clone, Debug)]
+pub struct LessonPage {
+    /// The lesson.
+    pub course: Rc<Course>,
+    /// The stop that is shown, or was when the person left the path.
+    pub stop: usize,
+    /// The run: the lesson's, and the branches that the person added.
+    pub session: Session,
+    /// The answers given, by part and item.
+    pub answers: Map<(usize, usize), usize>,
+    /// Hands counted for answers, by part, item and choice.
+    pub hands: Map<(usize, usize, usize), u16>,
+    /// Whether the right answer to what is asked at this stop is shown, though nobody has given one.
+    pub is_told: bool,
+}
+
+impl LessonPage {
+    /// A lesson, opened at a stop.
+    pub fn new(course: Rc<Course>, stop: usize) -> Self {
+        let session = Session::with_history(course.history.clone(), course.lesson.terms);
+        let (answers, hands) = (Map::default(), Map::default());
+        let mut page = LessonPage { course, stop: 0, session, answers, hands, is_told: false };
+        page.go(stop);
+        page
+    }
+
+    /// The stop that is shown.
+    pub fn at(&self) -> Stop {
+        self.course.run.stops[self.stop]
+    }
+
+    /// The part that is shown.
+    pub fn part(&self) -> &Part {
+        &self.course.lesson.parts[self.at().part]
+    }
+
+    /// The items of the part that can be seen at this stop.
+    pub fn visible(&self) -> &[Item] {
+        let part = self.part();
+        &part.items[..self.at().items.min(part.items.len())]
+    }
+
+    /// Whether what is looked at is the lesson's own run.
+    pub fn is_on_path(&self) -> bool {
+        self.course.is_on_path(self.session.history.cursor())
+    }
+
+    /// Goes to a stop, past the end to the last one. What is asked there is open again, unless somebody has answered.
+    pub fn go(&mut self, stop: usize) {
+        self.is_told = false;
+        self.stop = stop.min(self.course.last_stop());
+        self.session.history.travel(self.course.moment(self.stop));
+        self.session.drop_stale_selection();
+    }
+
+    /// One step: along the lesson, or along the side way. False if there is none.
+    ///
+    /// A question that the run does not answer is answered by a step of its own: nobody passes it unseen.
+    pub fn step(&mut self) -> bool {
+        if !self.is_on_path() {
+            return self.session.step();
+        }
+        if self.is_to_be_told() {
+            self.is_told = true;
+            return true;
+        }
+        let has_next = self.stop < self.course.last_stop();
+        if has_next {
+            self.go(self.stop + 1);
+        }
+        has_next
+    }
+
+    /// One step back. Between two stops, where somebody went by himself, it leads to the earlier one; from an answer that
+    /// was shown, to the question.
+    pub fn back(&mut self) {
+        if self.is_on_path() {
+            let is_past = self.session.history.cursor() != self.course.moment(self.stop);
+            self.go(if is_past || self.is_told { self.stop } else { self.stop.saturating_sub(1) });
+        } else {
+            let position = self.session.history.position();
+            self.session.seek(position.saturating_sub(1));
+            self.follow_cursor();
+        }
+    }
+
+    /// The stop at which this many events have just happened, or else the last one before that.
+    pub fn stop_after(&self, events: usize) -> usize {
+        let stops = &self.course.run.stops;
+        let exact = stops.iter().position(|stop| stop.events == events);
+        exact.or_else(|| stops.iter().rposition(|stop| stop.events < events)).unwrap_or(0)
+    }
+
+    /// The first stop of a part.
+    pub fn first_stop(&self, part: usize) -> usize {
+        self.course.run.stops.iter().position(|stop| stop.part == part).unwrap_or(0)
+    }
+
+    /// Lets an event happen. The lesson's own next event keeps to the path.
+    pub fn act(&mut self, event: &Event) -> Result<(), NotEnabled> {
+        self.session.act(event)?;
+        self.follow_cursor();
+        Ok(())
+    }
+
+    /// After the cursor has moved by itself: shows the stop that belongs to it, if it is on the path.
+    pub fn follow_cursor(&mut self) {
+        let cursor = self.session.history.cursor();
+        if !self.course.is_on_path(cursor) || self.course.moment(self.stop) == cursor {
+            return;
+        }
+        // Between the end of a part and the next one nothing happens: the nearest stop is meant.
+        let (stops, events) = (&self.course.run.stops, cursor.0 as usize);
+        let same = (0..stops.len()).filter(|&stop| stops[stop].events == events);
+        let nearest = same.min_by_key(|stop| stop.abs_diff(self.stop));
+        (self.stop, self.is_told) = (nearest.unwrap_or_else(|| self.stop_after(events)), false);
+    }
+
+    /// The question that digits answer: the last one to be seen that has no answer yet.
+    ///
+    /// It stays open until it is seen which answer is right; where the run shows that, it can take several steps.
+    pub fn open_question(&self) -> Option<(usize, &Question)> {
+        let last_first = self.visible().iter().enumerate().rev();
+        last_first.filter(|_| self.is_on_path()).find_map(|(index, item)| match item {
+            Item::Ask(question) if self.answer(index).is_none() && !self.is_settled(index) => {
+                Some((index, question))
+            }
+            _ => None,
+        })
+    }
+
+    /// Whether the lesson has just asked and not gone on.
+    pub fn waits_for_answer(&self) -> bool {
+        self.open_question().is_some_and(|(index, _)| self.is_news(index))
+    }
+
+    /// Until which event of the lesson's run it can be shown what is to come: what follows the next question that has no answer yet
+    /// would give it away.
+    pub fn open_until(&self) -> usize {
+        let at = self.at();
+        let asks = |stop: &&Stop| {
+            let seen = if stop.part == at.part { at.items } else { 0 };
+            let items = &self.course.lesson.parts[stop.part].items;
+            (seen..stop.items).any(|item| {
+                matches!(items.get(item), Some(Item::Ask(_)))
+                    && self.answers.get(&(stop.part, item)).is_none()
+            })
+        };
+        let next = self.course.run.stops[self.stop..].iter().find(asks);
+        next.filter(|_| self.is_on_path()).map_or(usize::MAX, |stop| stop.events)
+    }
+
+    /// Whether the next step only answers what the lesson has just asked.
+    pub fn is_to_be_told(&self) -> bool {
+        let asked = self.open_question().filter(|(index, _)| self.is_news(*index));
+        asked.is_some_and(|(index, _)| self.verdict(index).is_none())
+    }
+
+    /// Whether an item has come to sight with this stop.
+    pub fn is_news(&self, item: usize) -> bool {
+        let before = self.course.run.stops[..self.stop].last();
+        before.is_none_or(|before| before.part != self.at().part || before.items <= item)
+    }
+
+    /// The right answer to a question of the part that is shown, whoever says so.
+    pub fn right_answer(&self, item: usize) -> Option<usize> {
+        let Item::Ask(question) = self.part().items.get(item)? else { return None };
+        match self.verdict(item) {
+            Some(verdict) => Some(verdict.choice),
+            None => question.choices.iter().position(|choice| choice.is_right),
+        }
+    }
+
+    /// The wrong answer whose consequence is told: the one that was given, or else the one with the most hands.
+    pub fn mistake(&self, item: usize) -> Option<usize> {
+        let Item::Ask(question) = self.part().items.get(item)? else { return None };
+        let right = self.right_answer(item);
+        let hands = |choice: &usize| self.hands_for(item, *choice);
+        let most_hands = || {
+            let wrong = (0..question.choices.len()).rev().filter(|&choice| Some(choice) != right);
+            wrong.max_by_key(hands).filter(|choice| hands(choice) > 0)
+        };
+        self.answer(item).filter(|&choice| Some(choice) != right).or_else(most_hands)
+    }
+
+    /// Whether the run still has to show which answer is right.
+    pub fn is_undecided(&self, item: usize) -> bool {
+        self.verdict(item).is_some_and(|verdict| self.at().events < verdict.events)
+    }
+
+    /// Whether it has been shown which answer is right, by the run or by a step past the question, so that there is nothing
+    /// left to predict.
+    pub fn is_settled(&self, item: usize) -> bool {
+        let is_past = || self.is_told || !self.is_news(item);
+        self.verdict(item).map_or_else(is_past, |verdict| self.at().events >= verdict.events)
+    }
+
+    /// Whether the last event decided a question.
+    pub fn has_just_decided(&self) -> bool {
+        let (part, events) = (self.at().part, self.at().events);
+        let mut verdicts = self.course.run.verdicts.iter();
+        verdicts.any(|verdict| (verdict.part, verdict.events) == (part, events))
+    }
+
+    fn verdict(&self, item: usize) -> Option<Verdict> {
+        self.course.run.verdict(self.at().part, item)
+    }
+
+    /// The answer that was given to a question of the part that is shown.
+    pub fn answer(&self, item: usize) -> Option<usize> {
+        self.answers.get(&(self.at().part, item)).copied()
+    }
+}

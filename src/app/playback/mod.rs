@@ -1,0 +1,8 @@
+//! Moving through a run, in a lesson or in the sandbox.
+
+pub(crate) mod branches;
+pub(crate) mod goal;
+pub(crate) mod rounds;
+pub(crate) mod run_to;
+pub(crate) mod session;
+pub(crate) mod undo;

@@ -1,0 +1,81 @@
+//! Moving by rounds. A round is a group of ordinary events, so links and step numbers do not depend on it.
+
+use crate::app::{AppState, Fate, Page};
+use crate::lesson::Item;
+use crate::scene::{Target, round_with};
+use crate::sim::{Event, MsgId};
+use crate::text::say;
+
+impl AppState {
+    pub(crate) fn settle_messages(&mut self, fate: Fate, messages: &[MsgId]) {
+        let mut problem = None;
+        self.moved(|session| {
+            let from = session.history.cursor();
+            let mut events: Vec<Event> = messages.iter().map(|&id| fate.event(id)).collect();
+            while !events.is_empty() && problem.is_none() {
+                // Keep to a lesson's own order if it has these events next.
+                let next = session.next_event();
+                let event =
+                    events.remove(events.iter().position(|event| Some(event) == next.as_ref()).unwrap_or(0));
+                problem = session.act(&event).err();
+            }
+            session.history.came_from(from);
+        });
+        self.problem = problem.map(crate::app::Problem::NotEnabled);
+    }
+
+    pub(crate) fn round_at(&self, target: Option<Target>) -> Option<Vec<MsgId>> {
+        let session = self.session()?;
+        let view = session.view();
+        let member = match target.or(session.selection) {
+            Some(Target::Message(id)) => view.world.packet(id),
+            _ => view.world.in_flight().iter().rfind(|packet| !packet.is_held),
+        };
+        Some(round_with(&session.history, &view, member?).messages())
+    }
+
+    /// Whether stepping by round passes over the current moment. It stops for a lesson's text, questions and answers.
+    pub(crate) fn is_inside_round(&self) -> bool {
+        self.layout().preferences.by_round
+            && self.guess.is_none()
+            && !self.is_at_finding()
+            && self.page.is_inside_round()
+    }
+
+    /// Describes the next step, if it is a round of several events.
+    pub(crate) fn next_round_words(&self) -> Option<String> {
+        let session =
+            self.session().filter(|_| self.layout().preferences.by_round && !self.keeps_secret())?;
+        let mut after = self.page.clone();
+        if !after.step() || !after.is_inside_round() {
+            return None;
+        }
+        let packet = session.history.world().packet(session.next_event()?.message()?)?;
+        Some(say(
+            "next-round",
+            &[("round", round_with(&session.history, &session.view(), packet).label.into())],
+        ))
+    }
+}
+
+impl Page {
+    fn is_inside_round(&self) -> bool {
+        if let Page::Lesson(page) = self
+            && page.is_on_path()
+        {
+            let has_news = page
+                .visible()
+                .iter()
+                .enumerate()
+                .any(|(at, item)| page.is_news(at) && !matches!(item, Item::Run(_)));
+            let ends_part =
+                page.course.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
+            if has_news || ends_part || !page.has_stepped() || page.has_just_decided() {
+                return false;
+            }
+        }
+        self.session().is_some_and(|session| {
+            session.next_event().is_some_and(|next| session.history.continues_round(&next))
+        })
+    }
+}

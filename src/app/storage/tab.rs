@@ -1,0 +1,116 @@
+//! What a browser tab keeps across a reload, besides its run: counted hands and the challenge in progress.
+
+use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox};
+use crate::scene::Target;
+use crate::sim::MsgId;
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Tab {
+    lessons: Vec<LessonHands>,
+    question: Option<QuestionHands>,
+    challenge: Option<String>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct LessonHands {
+    slug: String,
+    /// Tells lessons apart that are not built in.
+    code: String,
+    /// By part, item and choice.
+    hands: Vec<((usize, usize, usize), u16)>,
+}
+
+/// Hands for an open question about the next step.
+#[derive(Serialize, Deserialize)]
+struct QuestionHands {
+    address: String,
+    moment: u32,
+    message: Option<u32>,
+    hands: Vec<u16>,
+}
+
+impl Page {
+    /// The lesson that is shown, or the one that the sandbox was opened from.
+    pub(crate) fn lesson(&self) -> Option<&LessonPage> {
+        match self {
+            Page::Lesson(page) => Some(page),
+            Page::Sandbox(sandbox) => sandbox.origin.as_deref(),
+            Page::Home | Page::Ladder | Page::Glossary(_) => None,
+        }
+    }
+}
+
+impl AppState {
+    /// The text for [`AppState::restore_tab`].
+    pub fn tab_state(&self) -> String {
+        let pages = self.kept.pages().iter().chain([&self.page]).filter_map(Page::lesson);
+        let lessons = pages.filter(|page| !page.hands.is_empty()).map(|page| LessonHands {
+            slug: page.course.lesson.slug.clone(),
+            code: page.course.code.to_string(),
+            hands: page.hands.iter().map(|(place, count)| (*place, *count)).collect(),
+        });
+        let open =
+            self.guess.as_ref().filter(|guess| !guess.is_told && guess.hands.iter().any(|&count| count > 0));
+        let question = open.zip(self.session()).map(|(guess, session)| QuestionHands {
+            address: self.address(),
+            moment: session.history.cursor().0,
+            message: guess.prediction.event.message().map(|id| id.0),
+            hands: guess.hands.clone(),
+        });
+        // After a reload, a solution that the search found would count as the student's own.
+        let is_given_away =
+            self.checker.finding.as_ref().zip(self.session()).is_some_and(|(finding, session)| {
+                finding.setup == *session.history.world().setup()
+                    && finding.end.is_some_and(|(end, _)| session.history.line().contains(&end))
+            });
+        let challenge = self.taken_up().filter(|_| !is_given_away).map(|it| it.challenge.key.to_owned());
+        serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge }).expect("plain data")
+    }
+
+    /// Restores counted hands and the challenge in progress. Call it after the address has been opened.
+    pub fn restore_tab(&mut self, text: &str) {
+        let tab: Tab = serde_json::from_str(text).unwrap_or_default();
+        for lesson in tab.lessons {
+            self.restore_hands(lesson);
+        }
+        if let Some(question) = tab.question.filter(|question| question.address == self.address())
+            && let Some(session) =
+                self.session_mut().filter(|session| session.history.cursor().0 == question.moment)
+        {
+            session.selection = question.message.map(|id| Target::Message(MsgId(id)));
+            self.ask_for_guess();
+            self.with_session(|session| session.selection = None);
+            if let Some(guess) = self.guess.as_mut().filter(|guess| guess.hands.len() == question.hands.len())
+            {
+                guess.hands = question.hands;
+            }
+        }
+        if let Some(challenge) =
+            CHALLENGES.iter().find(|challenge| Some(challenge.key) == tab.challenge.as_deref())
+            && let (Some(setup), Page::Sandbox(sandbox)) = (challenge.setup(), &self.page)
+            && setup == **sandbox.session.history.world().setup()
+        {
+            self.set_challenge(challenge, setup);
+        }
+    }
+
+    fn restore_hands(&mut self, LessonHands { slug, code, hands }: LessonHands) {
+        let is_it = |page: &LessonPage| page.course.lesson.slug == slug && *page.course.code == *code;
+        let hands = hands.into_iter().collect();
+        match &mut self.page {
+            Page::Lesson(page) if is_it(page) => page.hands = hands,
+            Page::Sandbox(Sandbox { origin: Some(page), .. }) if is_it(page) => {
+                Rc::make_mut(page).hands = hands;
+            }
+            _ => {
+                if let Some(course) = self.shelf.load(&slug) {
+                    self.kept
+                        .put(Page::Lesson(LessonPage { hands, ..LessonPage::new(Rc::clone(course), 0) }));
+                }
+            }
+        }
+    }
+}

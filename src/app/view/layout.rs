@@ -1,0 +1,118 @@
+//! Which parts of the page are shown, and how far a step goes.
+
+use crate::app::{AppState, Page, PresentationView, TimeTab};
+use crate::scene::GridKind;
+use serde::{Deserialize, Serialize};
+
+/// The choices that are remembered between visits.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Preferences {
+    /// Whether the full workbench is shown.
+    pub details: bool,
+    /// Whether a step is a round rather than a message.
+    pub by_round: bool,
+}
+
+/// Which parts of the page are shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Layout {
+    /// What is remembered.
+    pub preferences: Preferences,
+    /// Whether the sandbox's settings are open.
+    pub is_setup_open: bool,
+    /// Whether all safety properties are listed, and not only the violated ones.
+    pub is_safety_open: bool,
+    /// Whether the selected node's menu is closed, so that it does not cover what the node has just sent.
+    pub is_menu_closed: bool,
+    /// Whether the companion view is the grid, if the person or the lesson has chosen.
+    pub(crate) wants_grid: Option<bool>,
+}
+
+/// A change to the [`Layout`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LayoutChange {
+    /// Opens or closes the full workbench.
+    ToggleDetails,
+    /// Switches between stepping by message and by round.
+    ToggleStepSize,
+    /// Opens or closes the sandbox's settings.
+    ToggleSetup,
+    /// Opens or closes the list of safety properties.
+    ToggleSafety,
+    /// Shows or hides the grid.
+    ToggleGrid,
+    /// Shows the grid.
+    ShowGrid,
+    /// Applies stored preferences.
+    Restore(Preferences),
+}
+
+impl AppState {
+    /// Which parts of the page are shown.
+    pub fn layout(&self) -> Layout {
+        self.time.layout
+    }
+
+    /// The grid that the open run has.
+    pub fn grid_kind(&self) -> Option<GridKind> {
+        GridKind::of(self.session()?.history.world().setup())
+    }
+
+    /// Whether the grid is shown beside the stage.
+    pub fn shows_grid(&self) -> bool {
+        let (Some(kind), layout) = (self.grid_kind(), self.layout()) else { return false };
+        if self.hall.is_seen() {
+            self.hall.view == PresentationView::Stage && layout.wants_grid.unwrap_or(kind == GridKind::Log)
+        } else {
+            layout.wants_grid.unwrap_or(!layout.preferences.details)
+        }
+    }
+
+    pub(crate) fn change_layout(&mut self, change: LayoutChange) {
+        let (shows_grid, layout) = (self.shows_grid(), &mut self.time.layout);
+        match change {
+            LayoutChange::ToggleDetails => layout.preferences.details ^= true,
+            LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
+            LayoutChange::ToggleSetup => {
+                layout.is_setup_open = std::mem::take(&mut self.checker.is_open) || !layout.is_setup_open;
+            }
+            LayoutChange::ToggleSafety => layout.is_safety_open ^= true,
+            LayoutChange::ToggleGrid | LayoutChange::ShowGrid => {
+                layout.wants_grid = Some(change == LayoutChange::ShowGrid || !shows_grid);
+                (self.hall.view, self.time.is_open) = (PresentationView::Stage, true);
+            }
+            LayoutChange::Restore(preferences) => layout.preferences = preferences,
+        }
+    }
+
+    /// Opens the companion view that the lesson asks for, or undoes what the previous lesson asked for.
+    pub(crate) fn open_beside(&mut self, left: &Page) {
+        // The panel has the notes of a start.
+        self.time.layout.is_setup_open =
+            matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
+        let wanted = |page: &Page| page.lesson()?.course.lesson.beside.as_deref().map(TimeTab::named);
+        if let Some(tab) = wanted(&self.page) {
+            self.time.is_open = true;
+            self.time.tab = tab.unwrap_or_default();
+            self.time.layout.wants_grid = Some(tab.is_none());
+        } else if let Some(tab) = wanted(left) {
+            self.time.layout.wants_grid = None;
+            if tab == Some(self.time.tab) {
+                self.time.tab = TimeTab::Diagram;
+            }
+        }
+    }
+
+    /// Closes one of the safety list, the checker and the settings.
+    pub(crate) fn close_panel(&mut self) {
+        let layout = &mut self.time.layout;
+        let panels = [&mut layout.is_safety_open, &mut self.checker.is_open, &mut layout.is_setup_open];
+        if let Some(is_open) = panels.into_iter().find(|is_open| **is_open) {
+            *is_open = false;
+        }
+    }
+}

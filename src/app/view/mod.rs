@@ -1,0 +1,7 @@
+//! Display state: layout, dialogs, locale and screen reader announcements.
+
+pub(crate) mod announcement;
+pub(crate) mod dialog;
+pub(crate) mod layout;
+pub(crate) mod locale;
+pub(crate) mod time_view;

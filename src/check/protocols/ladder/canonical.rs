@@ -1,0 +1,188 @@
+//! The ladder, where a majority decides: its worlds up to renumbering, and when a server has done what it can with its round.
+//!
+//! Whoever takes over there does so because its failure detector speaks, and a detector may always be wrong.
+
+use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
+use crate::protocol::ladder::{Accepted, Config, Leaders, Learned, Message, Node, Request, Server};
+use crate::protocol::{self, Ballot, NodeId, NodeSet, NodeState, Role, Slots, Timer};
+use crate::sim::{Event, Packet, World};
+
+impl Contention for Config {
+    fn needs_false_suspicion(&self) -> bool {
+        true
+    }
+
+    /// Left out is, beside timers, in which order requests were heard, since a leader may order any; who has promised to one
+    /// that leads already; and learns that will never be enough.
+    fn fingerprint(&self, world: &World) -> u64 {
+        let canonical = canonical(world, self);
+        let of_node = |id: NodeId| match node(world, id)? {
+            Node::Server(server) => Some(of(&(id, world.is_down(id), canonical.server(world, self, server)))),
+            Node::Client(client) => Some(of(&(id, world.is_down(id), client.sent, &client.waits_for))),
+        };
+        let nodes = sum(&mut world.setup().nodes().filter_map(of_node));
+        let message = |(packet, message): (&Packet, &Message)| {
+            of(&(packet.from, packet.to, canonical.told(message), voters(world, message)))
+        };
+        of(&(nodes, sum(&mut messages(world).map(message)), world.cuts()))
+    }
+
+    fn free(&self, world: &World) -> Option<Event> {
+        let is_free = |packet: &Packet, message: &Message| {
+            let Some(Node::Server(server)) = node(world, packet.to) else { return true };
+            match message {
+                Message::Prepare(round) | Message::Accept(round, ..) => *round < server.round,
+                Message::Promise(round, _) => {
+                    *round < server.round || (world.node(packet.to).leads() && server.reported_done == 0)
+                }
+                // Each is only counted, or kept.
+                Message::Request(_) | Message::Learn(..) | Message::Commit(..) | Message::Reply(..) => true,
+            }
+        };
+        let mut messages = messages(world).filter(|(packet, _)| !world.is_down(packet.to));
+        let free = messages.find(|(packet, message)| is_free(packet, message));
+        let free = free.map(|(packet, _)| Event::Deliver(packet.id));
+        let ask = |client: NodeId| Some(Event::Act(client, *world.acts(client).first()?));
+        free.or_else(|| self.client_ids().find_map(ask))
+    }
+
+    fn bidder(&self, world: &World, event: &Event) -> Option<NodeId> {
+        match event {
+            // Who leads has no reason to take over.
+            Event::Fire(node, Timer::Detector) if !world.node(*node).leads() => Some(*node),
+            _ => None,
+        }
+    }
+
+    fn begins(&self, world: &World, _: &[Event]) -> bool {
+        let is_pending =
+            |id: NodeId| matches!(node(world, id), Some(Node::Server(it)) if !it.pending.is_empty());
+        world.in_flight().is_empty() && self.server_ids().any(is_pending)
+    }
+}
+
+fn node(world: &World, id: NodeId) -> Option<&Node> {
+    match world.node(id) {
+        protocol::Node::Ladder(node) => Some(node),
+        _ => None,
+    }
+}
+
+/// The messages in flight.
+fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
+    world.in_flight().iter().filter_map(|packet| match &packet.message {
+        protocol::Message::Ladder(message) => Some((&**packet, message)),
+        _ => None,
+    })
+}
+
+/// Who has ever accepted what an accept asks for.
+fn voters(world: &World, message: &Message) -> NodeSet {
+    let Message::Accept(round, request, slot) = message else { return NodeSet::default() };
+    let page = world.ledger().slots.page(*slot);
+    let mut votes = page.into_iter().flat_map(|page| &page.votes);
+    let own = votes.find(|(proposal, _)| proposal.ballot == *round && proposal.value == request.value);
+    own.map(|(_, nodes)| *nodes).unwrap_or_default()
+}
+
+/// The new numbers in a world. A server goes on from the round that it obeys, in steps as long as there are servers. Names
+/// are no numbers: there are but as many as servers.
+fn canonical(world: &World, config: &Config) -> CanonicalBallots {
+    if config.leaders != Leaders::Rounds {
+        return CanonicalBallots::new(Vec::new(), 0, 0, 0, 1);
+    }
+    let (mut low, mut floors) = (Vec::new(), Vec::new());
+    let mut note = |ballot: Ballot| low.push(ballot.round);
+    let entries = |entries: &Slots<Accepted>, note: &mut dyn FnMut(Ballot)| {
+        entries.iter().for_each(|(_, entry)| note(entry.round));
+    };
+    for id in world.setup().with_role(Role::Server) {
+        let Some(Node::Server(server)) = node(world, id) else { continue };
+        if !world.is_down(id) {
+            floors.push(server.round.round);
+        }
+        note(server.round);
+        for all in [&server.accepted, &server.reports, &server.commits] {
+            entries(all, &mut note);
+        }
+        for (_, learned) in counting(world, config, server) {
+            note(learned.round);
+        }
+    }
+    for (_, message) in messages(world) {
+        match message {
+            Message::Accept(round, ..)
+            | Message::Learn(round, ..)
+            | Message::Commit(round, ..)
+            | Message::Prepare(round)
+            | Message::Promise(round, _) => note(*round),
+            Message::Request(_) | Message::Reply(..) => {}
+        }
+        if let Message::Promise(_, Some((accepted, _))) = message {
+            entries(accepted, &mut note);
+        }
+    }
+    CanonicalBallots::new(low, 0, floors.into_iter().min().unwrap_or(0), u32::MAX, config.servers.into())
+}
+
+/// The learns that a server has heard and that count: enough to execute, or about what it has accepted last, or about what
+/// may still be accepted or learned.
+fn counting<'a>(world: &World, config: &Config, server: &'a Server) -> Vec<(u32, &'a Learned)> {
+    let is_under_way = |slot: u32, round: Ballot| {
+        messages(world).any(|(_, message)| match message {
+            Message::Accept(r, _, s) | Message::Learn(r, _, s) => (*r, *s) == (round, slot),
+            _ => false,
+        })
+    };
+    let counts = |(slot, learned): &(u32, &Learned)| {
+        learned.by.len() >= config.majority()
+            || server.accepted.get(*slot).is_some_and(|entry| entry.round == learned.round)
+            || is_under_way(*slot, learned.round)
+    };
+    let all =
+        server.learns.iter().flat_map(|(slot, learns)| learns.iter().map(move |learned| (slot, learned)));
+    all.filter(counts).collect()
+}
+
+impl CanonicalBallots {
+    fn entries(&self, entries: &Slots<Accepted>) -> u64 {
+        let entry =
+            |(slot, entry): (u32, &Accepted)| of(&(slot, self.ballot(entry.round), entry.by, &entry.request));
+        sum(&mut entries.iter().map(entry))
+    }
+
+    fn server(&self, world: &World, config: &Config, server: &Server) -> u64 {
+        let mut pending: Vec<&Request> = server.pending.iter().collect();
+        pending.sort_unstable();
+        let learns = counting(world, config, server).into_iter();
+        let learns =
+            sum(&mut learns.map(|(slot, it)| of(&(slot, self.ballot(it.round), &it.request, it.by))));
+        // Of promises that nobody counts any more nothing is left but how far everybody had executed.
+        let is_open = !server.promises.is_empty();
+        let is_counting = is_open && server.duty != NodeState::Leader;
+        let promised = is_counting.then(|| (server.promises, self.entries(&server.reports)));
+        let office =
+            (server.duty, self.ballot(server.round), promised, is_open.then_some(server.reported_done));
+        let entries =
+            (self.entries(&server.accepted), self.entries(&server.commits), learns, server.learned_to);
+        let past = (server.done, &server.executed, &server.owed, server.told_until);
+        of(&(office, &server.resend, pending, entries, past))
+    }
+
+    fn told(&self, message: &Message) -> u64 {
+        let order = |kind: u8, round: &Ballot, request: &Request, slot: u32| {
+            of(&(kind, self.ballot(*round), request, slot))
+        };
+        match message {
+            Message::Accept(round, request, slot) => order(1, round, request, *slot),
+            Message::Learn(round, request, slot) => order(2, round, request, *slot),
+            Message::Commit(round, request, slot) => order(3, round, request, *slot),
+            Message::Prepare(round) => of(&(4, self.ballot(*round))),
+            Message::Promise(round, reports) => {
+                let reports = reports.as_ref().map(|(accepted, done)| (self.entries(accepted), done));
+                of(&(5, self.ballot(*round), reports))
+            }
+            other => of(other),
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! Everything in the checker that depends on the protocol, with one folder for each.
+
+pub(crate) mod attempts;
+pub(crate) mod bank;
+pub(crate) mod commit;
+pub(crate) mod election;
+pub(crate) mod ladder;
+pub(crate) mod pmmc;
+pub(crate) mod synod;
+
+use super::search::abstraction::Reducible;
+use super::search::canonical::Contention;
+use super::{Experiment, Property};
+use crate::protocol::Setup;
+
+/// How to check one cluster. There are no defaults: every protocol states every field.
+pub(crate) struct Checks<'a> {
+    /// The properties that the page shows and a search checks by default.
+    pub properties: &'static [Property],
+    /// Whether handlers report promises and votes, so that [`Property::PromisesKept`] can be judged.
+    pub records_promises: bool,
+    pub has_leader: bool,
+    /// Whether "can this value be chosen?" is offered for each configured value.
+    pub has_value_goals: bool,
+    pub needed_quorum: NeededQuorum,
+    pub livelock: Result<&'a dyn Contention, NoLivelock>,
+    pub reduction: Option<&'a dyn Reducible>,
+    pub experiments: &'static [Experiment],
+}
+
+/// The quorum that must be reachable for a new proposal to be chosen.
+pub(crate) enum NeededQuorum {
+    /// The cluster has no fixed quorum.
+    None,
+    BothPhases,
+    Phase2OnceElected,
+}
+
+/// Why a livelock search does not apply.
+pub(crate) enum NoLivelock {
+    GivenOrder,
+    OneCoordinator,
+    DrivenByClocks,
+    NoQuorums,
+}
+
+pub(crate) fn checks(setup: &Setup) -> Checks<'_> {
+    match setup {
+        Setup::Synod(config) => synod::checks(config),
+        Setup::Attempt(config) => attempts::checks(config),
+        Setup::Commit(config) => commit::checks(config),
+        Setup::Election(config) => election::checks(config),
+        Setup::Bank(config) => bank::checks(config),
+        Setup::Ladder(config) => ladder::checks(config),
+        Setup::Pmmc(config) => pmmc::checks(config),
+    }
+}

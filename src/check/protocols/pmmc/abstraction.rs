@@ -1,0 +1,181 @@
+//! Paxos Made Moderately Complex: what of a world counts for whether two commands get into a slot, where each replica is asked
+//! once at most, each leader runs once at most, and nothing fails or is collected.
+//!
+//! - Only the first slot counts. Replicas propose for a later one once they have heard a decision; whatever happens there
+//!   could have happened in the first one, and sooner. So decisions need not arrive, nor what makes a leader decide:
+//!   acceptors choose.
+//! - Nobody runs again, so whoever is preempted is out, and need not hear of it.
+//! - Replicas may as well be asked, and leaders be told of commands and run, before an acceptor hears anything: nothing that
+//!   acceptors say is needed for it, and what is sent can wait. So every run can be put into that order, and is as long then.
+//! - A promise may as well arrive at once or never, if its place among the others makes no difference: its leader is elected no
+//!   later then.
+//! - Acceptors are counted and not called by name, so they may change places.
+
+use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
+use crate::check::{Bounds, Goal, Property, Spent};
+use crate::protocol::pmmc::{Acceptor, Config, ElectionPolicy, Guard, Leader, Message, Node, Pvalues};
+use crate::protocol::synod::Adoption;
+use crate::protocol::{self, NodeId, NodeSet};
+use crate::sim::{Event, Packet, World};
+use std::rc::Rc;
+
+/// Whether the gist is enough to look for these goals from a world.
+fn is_enough(config: &Config, root: &World, bounds: &Bounds, goals: &[Goal]) -> bool {
+    let is_asked = |goal: &Goal| *goal == Goal::Breaks(Property::SlotAgreement);
+    let fails = [bounds.crashes, bounds.duplicates, bounds.timers].iter().any(|&count| count > 0);
+    let is_plain = config.clients == 0
+        && config.configurations == 1
+        && config.office == ElectionPolicy::ByHand
+        && !config.elects_per_slot
+        && !config.adopts_every
+        && !config.collects;
+    is_plain
+        && !fails
+        && bounds.proposals <= 1
+        && root.steps() == 0
+        && !goals.is_empty()
+        && goals.iter().all(is_asked)
+}
+
+impl Reducible for Config {
+    fn reduction(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Rc<dyn Reduction>> {
+        is_enough(self, root, bounds, goals).then(|| Rc::new(Reducer(self.clone())) as _)
+    }
+}
+
+struct Reducer(Config);
+
+impl Reduction for Reducer {
+    fn read<'a>(&'a self, world: &'a World, _: &'a Bounds, spent: &'a Spent) -> Box<dyn Abstraction + 'a> {
+        Box::new(State { world, config: &self.0, spent })
+    }
+}
+
+/// A state, as the reduced search sees it.
+struct State<'a> {
+    world: &'a World,
+    config: &'a Config,
+    spent: &'a Spent,
+}
+
+impl Abstraction for State<'_> {
+    fn has_part(&self, event: &Event) -> bool {
+        match event {
+            Event::Request(..) | Event::Act(..) => self.is_begin(),
+            Event::Deliver(id) => {
+                self.world.packet(*id).is_some_and(|packet| self.is_live(packet) && !self.is_early(packet))
+            }
+            _ => false,
+        }
+    }
+
+    fn fingerprint(&self) -> u64 {
+        let live: Vec<&Packet> =
+            self.world.in_flight().iter().map(|packet| &**packet).filter(|it| self.is_live(it)).collect();
+        let acceptors = sum(self.config.acceptor_ids(0).map(|id| of(&self.acceptor(id, &live))));
+        let scouts: Vec<_> = self.config.leader_ids(0).map(|id| self.scout(id)).collect();
+        let chosen = sum(self.world.ledger().slots.pages().flat_map(|page| &page.chosen).map(of));
+        let begin = self.is_begin().then(|| {
+            let told = |id| self.leader(id).map(|leader| &leader.proposals);
+            let told: Vec<_> = self.config.leader_ids(0).map(told).collect();
+            let proposed = live.iter().filter(|packet| matches!(message(packet), Some(Message::Propose(..))));
+            of(&(self.spent, told, sum(proposed.map(|packet| of(&(packet.to, &packet.message))))))
+        });
+        of(&(acceptors, scouts, chosen, begin))
+    }
+}
+
+impl State<'_> {
+    /// Whether no acceptor has heard anything yet.
+    fn is_begin(&self) -> bool {
+        let mut acceptors = self.config.acceptor_ids(0).filter_map(|id| self.acceptor_of(id));
+        acceptors.all(|acceptor| acceptor.ballot.is_none())
+    }
+
+    /// Whether a message in flight can still change anything that counts.
+    fn is_live(&self, packet: &Packet) -> bool {
+        let adopted = self.acceptor_of(packet.to).and_then(|acceptor| acceptor.ballot);
+        match message(packet) {
+            Some(Message::Propose(slot, _)) => {
+                let is_free = |leader: &Leader| leader.proposals.get(*slot).is_none();
+                self.is_begin() && self.leader(packet.to).is_some_and(is_free)
+            }
+            Some(Message::P1a(ballot)) => adopted < Some(*ballot),
+            Some(Message::P1b(ballot, accepted, _)) => {
+                let waits = |leader: &Leader| leader.scout.is_some() && leader.ballot == *ballot;
+                let is_new = packet.sent_at == self.world.steps();
+                self.leader(packet.to).is_some_and(waits) && (is_new || self.has_place(accepted))
+            }
+            Some(Message::P2a(ballot, ..)) => self.config.guard == Guard::Any || adopted <= Some(*ballot),
+            _ => false,
+        }
+    }
+
+    /// Whether it makes a difference when a scout hears of this, before or after what others have accepted.
+    fn has_place(&self, accepted: &Pvalues) -> bool {
+        matches!(self.config.adoption, Adoption::First | Adoption::MostFrequent) && !accepted.is_empty()
+    }
+
+    /// Whether a pvalue would be refused now, and accepted once its ballot is adopted.
+    fn is_early(&self, packet: &Packet) -> bool {
+        let adopted = self.acceptor_of(packet.to).and_then(|acceptor| acceptor.ballot);
+        self.config.guard == Guard::Equal
+            && matches!(message(packet), Some(Message::P2a(ballot, ..)) if adopted != Some(*ballot))
+    }
+
+    /// What there is to know of an acceptor, who has counted its promise, what it has accepted that is not chosen, and what
+    /// is on its way to it and from it.
+    fn acceptor(&self, id: NodeId, live: &[&Packet]) -> u64 {
+        let own = self.acceptor_of(id).map(|own| (own.ballot, reports(&own.accepted)));
+        let has_counted = |&leader: &NodeId| {
+            let scout = self.leader(leader).and_then(|leader| leader.scout.as_ref());
+            scout.is_some_and(|scout| scout.heard.contains(id))
+        };
+        let counted: NodeSet = self.config.leader_ids(0).filter(has_counted).collect();
+        let votes = self.world.ledger().slots.pages().map(|page| {
+            let votes =
+                page.votes.iter().filter(|(it, nodes)| nodes.contains(id) && !page.chosen.contains(it));
+            sum(votes.map(|(proposal, _)| of(proposal)))
+        });
+        let messages = live.iter().filter_map(|packet| match message(packet)? {
+            Message::P1b(ballot, accepted, _) if packet.from == id => Some(of(&(ballot, reports(accepted)))),
+            other if packet.to == id => Some(of(other)),
+            _ => None,
+        });
+        of(&(own, counted, votes.collect::<Vec<_>>(), sum(messages)))
+    }
+
+    /// What a leader knows while its scout waits. Once it is elected, its messages say all that counts.
+    fn scout(&self, id: NodeId) -> Option<u64> {
+        let leader = self.leader(id)?;
+        let scout = leader.scout.as_ref()?;
+        let told = sum(scout.told.iter().map(of));
+        Some(of(&(&leader.proposals, &scout.pvalues, told)))
+    }
+
+    fn leader(&self, id: NodeId) -> Option<&Leader> {
+        match self.world.node(id) {
+            protocol::Node::Pmmc(Node::Leader(leader)) => Some(leader),
+            _ => None,
+        }
+    }
+
+    fn acceptor_of(&self, id: NodeId) -> Option<&Acceptor> {
+        match self.world.node(id) {
+            protocol::Node::Pmmc(Node::Acceptor(acceptor)) => Some(acceptor),
+            _ => None,
+        }
+    }
+}
+
+fn message(packet: &Packet) -> Option<&Message> {
+    match &packet.message {
+        protocol::Message::Pmmc(message) => Some(message),
+        _ => None,
+    }
+}
+
+/// What a scout makes of what an acceptor has accepted.
+fn reports(accepted: &Pvalues) -> u64 {
+    of(&accepted.highest().collect::<Vec<_>>())
+}

@@ -1,0 +1,303 @@
+//! Paxos Made Moderately Complex: its worlds up to renumbering, and when a leader has done what it can with its ballot.
+
+use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
+use crate::protocol::pmmc::{Answers, Command, Config, ElectionPolicy, Leader, Message, Node, Pvalues, Vote};
+use crate::protocol::{self, Act, Ballot, NodeId, NodeSet, Role};
+use crate::sim::{Event, Packet, World};
+
+impl Contention for Config {
+    /// Acceptors of one configuration may change places: with each goes all that is on its way to it and from it, and all that
+    /// others know of it. Of what it has accepted the highest for each slot counts, as in a promise; and nothing of the only
+    /// command that there is, since all leaders propose it, whoever reports it. How long a leader would wait for its rival is
+    /// a matter of timers.
+    fn fingerprint(&self, world: &World) -> u64 {
+        let only = self.only_command(world);
+        let canonical = canonical(world, only);
+        let is_acceptor = |id: NodeId| world.setup().role(id) == Role::Acceptor;
+        let messages = messages(world)
+            .map(|(packet, message)| (packet.from, packet.to, canonical.pmmc_message(message, only)));
+        let (voting, other): (Vec<_>, Vec<_>) =
+            messages.partition(|(from, to, _)| is_acceptor(*from) || is_acceptor(*to));
+        let of_node = |id: NodeId| match node(world, id)? {
+            Node::Replica(replica) => Some(of(&(id, replica))),
+            Node::Client(client) => Some(of(&(id, client))),
+            Node::Leader(leader) => Some(of(&(id, canonical.leader(leader, next(world, id), only)))),
+            Node::Acceptor(acceptor) => {
+                let own = voting.iter().filter(|(from, to, _)| *from == id || *to == id);
+                let messages = sum(&mut own.map(|(from, to, fingerprint)| {
+                    of(&((*from != id).then_some(*from), (*to != id).then_some(*to), fingerprint))
+                }));
+                let configuration =
+                    (0..self.configurations).find(|&c| self.acceptor_ids(c).any(|it| it == id));
+                let ballot = acceptor.ballot.map(|ballot| canonical.ballot(ballot));
+                let own = (
+                    ballot,
+                    canonical.highest(&acceptor.accepted, only),
+                    acceptor.collected,
+                    world.is_down(id),
+                );
+                Some(of(&(configuration, own, messages, heard_by(world, id), voted(world, &canonical, id))))
+            }
+        };
+        let nodes = sum(&mut world.setup().nodes().filter_map(of_node));
+        of(&(nodes, sum(&mut other.iter().map(of)), world.cuts()))
+    }
+
+    fn free(&self, world: &World) -> Option<Event> {
+        let is_alone = self.clients == 1 && is_one_command(world);
+        let only = self.only_command(world);
+        let ask = |client: NodeId| Some(Event::Act(client, *world.acts(client).first()?));
+        let is_free = |packet: &Packet, message: &Message| match message {
+            // With one command all replicas propose the same, whenever they do.
+            Message::Request(_) => is_alone,
+            Message::Propose(..) => is_alone && !self.elects_per_slot,
+            Message::Ping | Message::Pong => true,
+            _ => match node(world, packet.to) {
+                Some(Node::Leader(leader)) => changes_nothing(self, leader, message, only),
+                _ => false,
+            },
+        };
+        let mut messages = messages(world).filter(|(packet, _)| !world.is_down(packet.to));
+        let free = messages.find(|(packet, message)| is_free(packet, message));
+        let free = free.map(|(packet, _)| Event::Deliver(packet.id));
+        free.or_else(|| self.client_ids().filter(|_| is_alone).find_map(ask))
+    }
+
+    /// Where leaders run again at once when they are preempted, by hearing of it.
+    fn bidder(&self, world: &World, event: &Event) -> Option<NodeId> {
+        match event {
+            Event::Act(node, Act::Prepare { .. }) => Some(*node),
+            Event::Deliver(id) if self.office == ElectionPolicy::AtOnce => {
+                let mut messages = messages(world).filter(|(packet, _)| packet.id == *id);
+                messages
+                    .find(|(packet, message)| preempts(world, packet, message))
+                    .map(|(packet, _)| packet.to)
+            }
+            _ => None,
+        }
+    }
+
+    /// It waits for all that its scout and its commanders have asked for. Who runs again at once can't wait for more than one
+    /// refusal; the others come too late then.
+    fn is_busy(&self, world: &World, leader: NodeId) -> bool {
+        messages(world).any(|(packet, message)| {
+            is_about(leader, packet, message)
+                && !(self.office == ElectionPolicy::AtOnce && preempts(world, packet, message))
+        })
+    }
+
+    /// Who is elected asks for acceptances at once, so there is always a message on its way while leaders compete: a loop begins
+    /// when somebody tries again. Other messages have arrived by then, since nobody sends them twice.
+    fn begins(&self, world: &World, moves: &[Event]) -> bool {
+        commands(world).next().is_some()
+            && messages(world).all(|(_, message)| is_voting(message))
+            && moves.iter().any(|event| self.bidder(world, event).is_some())
+    }
+
+    fn open(&self, world: &World) -> NodeSet {
+        let has_letters = |&leader: &NodeId| messages(world).any(|(packet, it)| is_about(leader, packet, it));
+        world.setup().with_role(Role::Leader).filter(has_letters).collect()
+    }
+}
+
+/// Whether a message goes between a scout or a commander and an acceptor.
+fn is_voting(message: &Message) -> bool {
+    matches!(message, Message::P1a(_) | Message::P1b(..) | Message::P2a(..) | Message::P2b(..))
+}
+
+/// Whether it does, and the scout or the commander is this leader's.
+fn is_about(leader: NodeId, packet: &Packet, message: &Message) -> bool {
+    is_voting(message) && (packet.from == leader || packet.to == leader)
+}
+
+/// Whether an answer tells a leader that still waits for it of a higher ballot.
+fn preempts(world: &World, packet: &Packet, message: &Message) -> bool {
+    let Some(Node::Leader(leader)) = node(world, packet.to) else { return false };
+    match message {
+        Message::P1b(ballot, ..) => leader.scout.is_some() && *ballot > leader.ballot,
+        Message::P2b(ballot, slot, asked) => {
+            *asked == leader.ballot && *ballot > *asked && leader.commanders.get(slot).is_some()
+        }
+        _ => false,
+    }
+}
+
+/// Whether an answer comes too late for a leader, which hears all of them before it runs again; or is one of those that are
+/// only counted.
+fn changes_nothing(config: &Config, leader: &Leader, message: &Message, only: Option<&Command>) -> bool {
+    let is_enough = |heard: NodeSet| heard.len() + 1 >= config.quorum();
+    match message {
+        Message::P1b(ballot, accepted, _) => leader.scout.as_ref().is_none_or(|scout| {
+            let tells = || reported(accepted, only).next().is_some();
+            let is_counted = config.waits && !is_enough(scout.heard);
+            *ballot < leader.ballot || (*ballot == leader.ballot && is_counted && !tells())
+        }),
+        Message::P2b(ballot, slot, asked) => {
+            let commander = leader.commanders.get(slot).filter(|_| *asked == leader.ballot);
+            commander.is_none_or(|it| *ballot == leader.ballot && !is_enough(it.heard))
+        }
+        _ => false,
+    }
+}
+
+/// What a promise tells that makes a difference.
+fn reported<'a>(accepted: &'a Pvalues, only: Option<&'a Command>) -> impl Iterator<Item = (u32, &'a Vote)> {
+    accepted.highest().filter(move |(_, vote)| Some(&vote.command) != only)
+}
+
+fn node(world: &World, id: NodeId) -> Option<&Node> {
+    match world.node(id) {
+        protocol::Node::Pmmc(node) => Some(node),
+        _ => None,
+    }
+}
+
+/// The messages in flight.
+fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
+    world.in_flight().iter().filter_map(|packet| match &packet.message {
+        protocol::Message::Pmmc(message) => Some((&**packet, message)),
+        _ => None,
+    })
+}
+
+/// The commands that replicas want to have decided.
+fn commands(world: &World) -> impl Iterator<Item = &Command> {
+    let replicas = world.setup().nodes().filter_map(|id| match node(world, id)? {
+        Node::Replica(replica) => Some(replica),
+        _ => None,
+    });
+    replicas.flat_map(|replica| replica.requests.iter().chain(replica.proposals.values()))
+}
+
+/// Whether there is at most one command that is not decided.
+fn is_one_command(world: &World) -> bool {
+    let asked = messages(world).filter_map(|(_, message)| match message {
+        Message::Request(command) | Message::Propose(_, command) => Some(command),
+        _ => None,
+    });
+    let mut all = commands(world).chain(asked);
+    let first = all.next();
+    all.all(|command| Some(command) == first)
+}
+
+impl Config {
+    /// The only command that is not decided, if no other can come before it is, and if nobody counts who has accepted it before.
+    fn only_command<'a>(&self, world: &'a World) -> Option<&'a Command> {
+        let is_alike = self.clients == 1 && self.answers != Answers::Command;
+        commands(world).next().filter(|_| is_alike && is_one_command(world))
+    }
+}
+
+/// The ballot with which a leader would run now; none if it would not.
+fn next(world: &World, leader: NodeId) -> Option<Ballot> {
+    world.acts(leader).into_iter().find_map(|act| match act {
+        Act::Prepare { round } => Some(Ballot { round, proposer: leader }),
+        _ => None,
+    })
+}
+
+/// Which scouts and commanders have heard from an acceptor.
+fn heard_by(world: &World, acceptor: NodeId) -> Vec<(NodeId, Option<u32>)> {
+    let mut all = Vec::new();
+    for id in world.setup().with_role(Role::Leader) {
+        let Some(Node::Leader(leader)) = node(world, id) else { continue };
+        let scout = leader.scout.iter().filter(|scout| scout.heard.contains(acceptor));
+        all.extend(scout.map(|_| (id, None)));
+        let commanders = leader.commanders.iter().filter(|(_, commander)| commander.heard.contains(acceptor));
+        all.extend(commanders.map(|(slot, _)| (id, Some(*slot))));
+    }
+    all
+}
+
+/// What an acceptor has ever accepted of what is still on its way to somebody.
+fn voted(world: &World, canonical: &CanonicalBallots, acceptor: NodeId) -> u64 {
+    let is_asked = |slot: u32, ballot: Ballot| {
+        messages(world)
+            .any(|(_, message)| matches!(message, Message::P2a(b, s, _) if (*b, *s) == (ballot, slot)))
+    };
+    let pages = (0..).zip(world.ledger().slots.pages());
+    let votes =
+        pages.flat_map(|(slot, page)| page.votes.iter().map(move |(proposal, by)| (slot, proposal, by)));
+    let own = votes.filter(|(slot, proposal, by)| by.contains(acceptor) && is_asked(*slot, proposal.ballot));
+    sum(&mut own.map(|(slot, proposal, _)| of(&(slot, canonical.ballot(proposal.ballot), &proposal.value))))
+}
+
+/// The new numbers in a world. A leader goes on from its ballot, or if it would run now, from the next one.
+fn canonical(world: &World, only: Option<&Command>) -> CanonicalBallots {
+    let (mut low, mut floors) = (Vec::new(), Vec::new());
+    let mut note = |ballot: Ballot| low.push(ballot.round);
+    for id in world.setup().nodes() {
+        match node(world, id) {
+            Some(Node::Leader(leader)) => {
+                if !world.is_down(id) {
+                    floors.push(next(world, id).unwrap_or(leader.ballot).round);
+                }
+                let reports = leader.scout.iter().flat_map(|scout| scout.pvalues.iter());
+                let reports = reports.filter(|(_, vote)| Some(&vote.command) != only);
+                reports.for_each(|(_, vote)| note(vote.ballot));
+            }
+            Some(Node::Acceptor(acceptor)) => {
+                acceptor.ballot.into_iter().for_each(&mut note);
+                reported(&acceptor.accepted, only).for_each(|(_, vote)| note(vote.ballot));
+            }
+            _ => {}
+        }
+    }
+    for (_, message) in messages(world) {
+        match message {
+            Message::P1a(ballot) | Message::P2a(ballot, ..) => note(*ballot),
+            Message::P1b(ballot, accepted, _) => {
+                note(*ballot);
+                reported(accepted, only).for_each(|(_, vote)| note(vote.ballot));
+            }
+            Message::P2b(ballot, _, asked) => [*ballot, *asked].into_iter().for_each(&mut note),
+            _ => {}
+        }
+    }
+    // Ballots count from 0, and those of one round are in the order of their leaders.
+    CanonicalBallots::new(low, 0, floors.into_iter().min().unwrap_or(0), u32::MAX, 1)
+}
+
+impl CanonicalBallots {
+    fn vote(&self, (slot, vote): (u32, &Vote)) -> u64 {
+        of(&(slot, self.ballot(vote.ballot), &vote.command))
+    }
+
+    /// What is accepted, as far as a promise counts.
+    fn highest(&self, accepted: &Pvalues, only: Option<&Command>) -> u64 {
+        sum(&mut reported(accepted, only).map(|entry| self.vote(entry)))
+    }
+
+    /// A leader that would run now goes on from the next ballot, whatever it had before.
+    fn leader(&self, leader: &Leader, next: Option<Ballot>, only: Option<&Command>) -> u64 {
+        let ballot = self.ballot(next.unwrap_or(leader.ballot));
+        let scout = leader.scout.as_ref().map(|scout| {
+            let told = scout.pvalues.iter().filter(|(_, vote)| Some(&vote.command) != only);
+            (sum(&mut told.map(|entry| self.vote(entry))), scout.collected, &scout.told)
+        });
+        let is_preempted = leader.seen.is_some();
+        let commanders: Vec<&u32> = leader.commanders.keys().collect();
+        of(&(
+            next.is_some(),
+            leader.is_active,
+            ballot,
+            is_preempted,
+            &leader.proposals,
+            scout,
+            commanders,
+            &leader.progress,
+        ))
+    }
+
+    fn pmmc_message(&self, message: &Message, only: Option<&Command>) -> u64 {
+        match message {
+            Message::P1a(ballot) => of(&(1, self.ballot(*ballot))),
+            Message::P1b(ballot, accepted, collected) => {
+                of(&(2, self.ballot(*ballot), self.highest(accepted, only), collected))
+            }
+            Message::P2a(ballot, slot, command) => of(&(3, self.ballot(*ballot), slot, command)),
+            Message::P2b(ballot, slot, asked) => of(&(4, self.ballot(*ballot), slot, self.ballot(*asked))),
+            other => of(other),
+        }
+    }
+}

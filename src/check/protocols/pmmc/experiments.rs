@@ -1,0 +1,110 @@
+//! Paxos Made Moderately Complex with one rule changed.
+
+use crate::check::{Damage, Experiment, Property, Trouble};
+
+/// Two replicas whose commands compete for a slot, and no clients; and as few acceptors and leaders as show what goes wrong.
+macro_rules! logged {
+    ($key:literal, [$($setting:expr),*], $trouble:expr, $breaks:expr) => {
+        Experiment {
+            key: $key,
+            construction: "pmmc",
+            settings: &[("clients", "0"), ("application", "none"), $($setting),*],
+            shares_numbers: false,
+            trouble: $trouble,
+            breaks: $breaks,
+        }
+    };
+}
+
+/// Two commands are chosen for a slot.
+const fn slot_twice(steps: u32) -> Damage {
+    Damage { property: Property::SlotAgreement, steps }
+}
+
+/// The same of Paxos Made Moderately Complex. Impatient scouts, and the first or the most frequent pvalue, take three acceptors
+/// to go wrong, as the usual cluster has; the pvalues also take a third leader, since nobody need be preempted then.
+pub const LOG_EXPERIMENTS: [Experiment; 18] = [
+    logged!(
+        "no-ballot-check",
+        [("acceptors", "1"), ("accept", "any")],
+        Trouble::proposals(2),
+        Some(slot_twice(12))
+    ),
+    logged!(
+        "own-proposals",
+        [("acceptors", "1"), ("adoption", "own")],
+        Trouble::proposals(2),
+        Some(slot_twice(12))
+    ),
+    logged!(
+        "first-pvalue",
+        [("leaders", "3"), ("adoption", "first")],
+        Trouble::proposals(3),
+        Some(slot_twice(23))
+    ),
+    logged!(
+        "most-frequent-pvalue",
+        [("leaders", "3"), ("adoption", "most-frequent")],
+        Trouble::proposals(3),
+        Some(slot_twice(23))
+    ),
+    logged!(
+        "one-less",
+        [("acceptors", "2"), ("quorum", "one-less")],
+        Trouble::proposals(2),
+        Some(slot_twice(12))
+    ),
+    logged!("impatient-scouts", [("waits", "no")], Trouble::proposals(2), Some(slot_twice(14))),
+    logged!(
+        "any-answer",
+        [("acceptors", "1"), ("answers", "any")],
+        Trouble::proposals(2),
+        Some(Damage { property: Property::LogsAgree, steps: 16 })
+    ),
+    logged!(
+        "forgotten-pvalues",
+        [("acceptors", "1"), ("keep-accepted", "no")],
+        Trouble::crashing(2),
+        Some(slot_twice(14))
+    ),
+    logged!(
+        "forgotten-ballot",
+        [("acceptors", "1"), ("accept", "at-least"), ("keep-ballot-num", "no")],
+        Trouble::crashing(2),
+        Some(slot_twice(14))
+    ),
+    logged!(
+        "ballot-again",
+        [("acceptors", "1"), ("leaders", "1"), ("keep-leader-ballot", "no")],
+        Trouble::crashing(2),
+        Some(Damage { property: Property::OneValue, steps: 12 })
+    ),
+    logged!(
+        "lower-ballots",
+        [("acceptors", "1"), ("accept", "at-least"), ("ballots", "every")],
+        Trouble::proposals(2),
+        Some(slot_twice(12))
+    ),
+    logged!(
+        "log-quorums-apart",
+        [("promise-quorum", "2"), ("accept-quorum", "1")],
+        Trouble::proposals(2),
+        Some(slot_twice(16))
+    ),
+    logged!(
+        "equal-commands",
+        [("replicas", "1"), ("acceptors", "2"), ("answers", "command")],
+        Trouble::proposals(2),
+        Some(Damage { property: Property::LearnedIsChosen, steps: 16 })
+    ),
+    logged!("accept-at-least", [("acceptors", "1"), ("accept", "at-least")], Trouble::proposals(2), None),
+    logged!("latest-pvalues", [("acceptors", "1"), ("pvalues", "latest")], Trouble::proposals(2), None),
+    logged!("log-read-all", [("promise-quorum", "3"), ("accept-quorum", "1")], Trouble::proposals(2), None),
+    logged!(
+        "log-collect",
+        [("acceptors", "1"), ("leaders", "1"), ("collect", "yes")],
+        Trouble::proposals(2),
+        None
+    ),
+    logged!("every-slot", [("acceptors", "1"), ("phase-1", "every-slot")], Trouble::proposals(2), None),
+];

@@ -1,0 +1,366 @@
+//! Single-decree Paxos: what of a world counts for what is chosen, learned, promised or proposed. A search may begin anywhere,
+//! also in the middle of what a person has done by hand.
+//!
+//! **Letters that count no more** are not there: what will be refused, what comes too late, who has heard of a choice. What a
+//! letter can still do is read off the nodes as they are and what they may still forget, never off how the run began.
+//! Acceptors are counted and not called by name, so they may change places, with the links that are cut from them.
+//!
+//! **Steps that only stand in the way** are not tried: a promise that nobody counts, a crash in which nothing is forgotten that
+//! matters, a partition. Whatever follows them could follow without them, so no shortest run has any. A proposer forgets in a
+//! crash what it was asked for by hand, and which numbers refusals have told it, so it may then do what it could not do before.
+//!
+//! **A promise that is counted may as well arrive at once**, if it was given in the search. In a shortest run every promise
+//! that is given is counted: a promise opens nothing but its proposer's phase 2, so whoever promises in vain need not have
+//! promised, and the run would be shorter. Until it is counted, its proposer does nothing with its number but count others. So
+//! it can be counted first, and the run is as long then, if
+//!
+//! - the proposer makes the same of all that it is told, in whatever order: of the highest report, if no two values have one
+//!   number; of the first one, once there is one; and of no report at all;
+//! - it keeps its number meanwhile;
+//! - what it sends at once after its last promise arrives as well if it is sent sooner: no link is cut that may be mended.
+//!
+//! Of a promise that was on its way when the search began this is not true: the run has spent no step on it, and it may be late
+//! for ever. That is how a proposer comes to a quorum that knows nothing of what another acceptor has accepted.
+
+use super::canonical::proposer;
+use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
+use crate::check::{Bounds, Goal, Property, Spent};
+use crate::protocol::synod::{
+    Accepting, Adoption, Config, Layout, Learning, Message, Node, Promises, Rejections, Switch,
+};
+use crate::protocol::{self, Ballot, NodeId, NodeSet, Numbering, Phase, Proposal, Role, Value};
+use crate::sim::{Event, Packet, World};
+use std::rc::Rc;
+
+/// What beside choices a search asks for.
+#[derive(Clone, Copy, Debug, Default)]
+struct Interest {
+    /// What learners learn.
+    learners: bool,
+    /// Whether promises are kept.
+    promises: bool,
+    /// All that was ever proposed and accepted.
+    votes: bool,
+    /// How many steps had been taken when the search began.
+    begun: u32,
+}
+
+impl Interest {
+    /// What these goals ask for; none if the gist is not enough for them.
+    fn of(config: &Config, root: &World, goals: &[Goal]) -> Option<Self> {
+        // Where refusals are answered, a promise that nobody counts may still tell somebody of a number.
+        let promises = config.rejections == Rejections::Answered;
+        let mut interest = Interest { promises, begun: root.steps(), ..Interest::default() };
+        for goal in goals {
+            match goal {
+                Goal::Chosen(_) | Goal::Breaks(Property::Agreement) => {}
+                Goal::Breaks(Property::LearnedIsChosen) => interest.learners = !config.learners.is_empty(),
+                Goal::Breaks(Property::PromisesKept) => interest.promises = true,
+                Goal::Breaks(Property::Validity | Property::OneValue | Property::SafeProposals) => {
+                    interest.votes = true;
+                }
+                _ => return None,
+            }
+        }
+        let is_plain = config.layout == Layout::Apart
+            && !(interest.learners && config.learning == Learning::ViaProposer);
+        (is_plain && !goals.is_empty()).then_some(interest)
+    }
+}
+
+impl Reducible for Config {
+    fn reduction(&self, root: &World, _: &Bounds, goals: &[Goal]) -> Option<Rc<dyn Reduction>> {
+        Some(Rc::new(Reducer { config: self.clone(), interest: Interest::of(self, root, goals)? }))
+    }
+}
+
+struct Reducer {
+    config: Config,
+    interest: Interest,
+}
+
+impl Reduction for Reducer {
+    fn read<'a>(
+        &'a self,
+        world: &'a World,
+        bounds: &'a Bounds,
+        spent: &'a Spent,
+    ) -> Box<dyn Abstraction + 'a> {
+        Box::new(State { world, config: &self.config, interest: self.interest, bounds, spent })
+    }
+}
+
+/// A state, as the reduced search sees it.
+struct State<'a> {
+    world: &'a World,
+    config: &'a Config,
+    interest: Interest,
+    bounds: &'a Bounds,
+    spent: &'a Spent,
+}
+
+/// What a proposer makes of an acceptance that a promise reports.
+type Report<'a> = Option<(Option<Ballot>, &'a Value)>;
+
+impl Abstraction for State<'_> {
+    fn is_free(&self, event: &Event) -> bool {
+        matches!(event, Event::Deliver(id) if self.world.packet(*id).is_some_and(|it| self.may_come_first(it)))
+    }
+
+    fn has_part(&self, event: &Event) -> bool {
+        match event {
+            Event::Deliver(id) => self.world.packet(*id).is_some_and(|packet| self.is_live(packet)),
+            Event::Duplicate(id) => {
+                self.world.packet(*id).is_some_and(|packet| self.is_live(packet) && self.counts_twice(packet))
+            }
+            Event::Crash(node) => match self.world.setup().cluster().role(*node) {
+                Role::Acceptor => {
+                    self.config.is_off(Switch::KeepPromise) || self.config.is_off(Switch::KeepAcceptance)
+                }
+                Role::Proposer => self.goes_on(*node) && self.is_other_after_crash(*node),
+                _ => false,
+            },
+            Event::Drop(_) | Event::Partition(_) => false,
+            _ => true,
+        }
+    }
+
+    fn fingerprint(&self) -> u64 {
+        let offset = self.config.acceptor_ids().next().map_or(0, NodeId::index);
+        let mut messages_of = vec![0_u64; self.config.acceptors.len()];
+        for packet in self.world.in_flight().iter().filter(|packet| self.is_live(packet)) {
+            let protocol::Message::Synod(message) = &packet.message else { continue };
+            let (acceptor, fingerprint) = match message {
+                Message::Prepare(_) | Message::Accept(_) => (packet.to, of(message)),
+                Message::Promise(n, accepted) => {
+                    (packet.from, of(&(packet.to, n, self.report(accepted.as_ref()), self.is_given(packet))))
+                }
+                _ => (packet.from, of(&(packet.to, message))),
+            };
+            if let Some(sum) = messages_of.get_mut(acceptor.index() - offset) {
+                *sum = sum.wrapping_add(fingerprint);
+            }
+        }
+        let acceptors = self.config.acceptor_ids().zip(messages_of);
+        let acceptors = sum(acceptors.map(|(id, messages)| of(&(self.acceptor(id), messages))));
+        let proposers: Vec<u64> = self.config.proposer_ids().map(|id| self.proposer(id)).collect();
+        let timers = self.world.timers().iter().filter(|_| self.spent.timers < self.bounds.timers);
+        let timers = sum(timers.map(|timer| of(&(timer.node, timer.timer))));
+        let learners =
+            self.config.learner_ids().filter(|&id| self.interest.learners && self.world.is_down(id));
+        let silent: NodeSet = learners.collect();
+        let ledger = self.world.ledger();
+        let issued = if self.interest.votes { sum(ledger.issued.proposals.iter().map(of)) } else { 0 };
+        of(&(acceptors, proposers, timers, ledger.chosen_values(), issued, silent, self.spent))
+    }
+}
+
+impl State<'_> {
+    /// Whether a node may still forget in a crash what this switch is about.
+    fn may_forget(&self, id: NodeId, switch: Switch) -> bool {
+        self.config.is_off(switch) && (self.spent.crashes < self.bounds.crashes || self.world.is_down(id))
+    }
+
+    /// Whether a proposer may begin once more.
+    fn goes_on(&self, id: NodeId) -> bool {
+        self.spent.proposals(id) < self.bounds.proposals || self.spent.timers < self.bounds.timers
+    }
+
+    /// Whether a proposer can do something after a crash that it can't do now.
+    fn is_other_after_crash(&self, id: NodeId) -> bool {
+        let asked = self.config.proposers.get(id.index()).and_then(|own| own.wants.as_ref());
+        self.config.is_off(Switch::KeepNumber)
+            || proposer(self.world, id).is_some_and(|own| {
+                own.wants.as_ref() != asked
+                    || self.next_round(id, 0) != self.config.next_round(id, own.last.unwrap_or(0))
+            })
+    }
+
+    /// Whether a message in flight can still change anything that counts.
+    fn is_live(&self, packet: &Packet) -> bool {
+        let protocol::Message::Synod(message) = &packet.message else { return false };
+        let (from, to) = (packet.from, packet.to);
+        match message {
+            Message::Prepare(n) => {
+                let is_promised = self.config.is_above(*n, self.world.node(to).promised())
+                    || self.config.is_off(Switch::Repeats) && !self.is_below_promise(to, *n)
+                    || self.config.switches.promises() == Promises::Ignored
+                    || self.may_forget(to, Switch::KeepPromise);
+                is_promised && (self.interest.promises || self.is_counted(from, to, *n))
+                    || self.hears_refusal(from, *n)
+            }
+            Message::Accept(proposal) => {
+                !self.is_below_promise(to, proposal.ballot)
+                    || self.config.is_off(Switch::Promises)
+                    || self.may_forget(to, Switch::KeepPromise)
+                    || self.hears_refusal(from, proposal.ballot)
+            }
+            Message::Promise(n, _) => self.is_counted(to, from, *n),
+            Message::Reject(n, promised) => {
+                let next = |heard: u32| self.next_round(to, heard);
+                self.hears_refusal(to, *n) && (self.comes_again(to, *n) || next(promised.round) != next(0))
+            }
+            // Learning what is chosen is always right.
+            Message::Accepted(proposal) => {
+                let is_to_learner = self.config.learner_ids().any(|learner| learner == to);
+                self.interest.learners && is_to_learner && self.is_open(&proposal.value)
+            }
+            Message::Success(_) => false,
+        }
+    }
+
+    fn is_below_promise(&self, id: NodeId, n: Ballot) -> bool {
+        self.world.node(id).promised().is_some_and(|promised| self.config.is_above(promised, Some(n)))
+    }
+
+    /// Whether a proposer can still learn from a refusal which number to take next.
+    fn hears_refusal(&self, id: NodeId, n: Ballot) -> bool {
+        let is_its = || {
+            proposer(self.world, id).is_some_and(|own| own.phase != Phase::Idle && own.last == Some(n.round))
+        };
+        self.config.rejections == Rejections::Answered
+            && self.goes_on(id)
+            && (is_its() || self.comes_again(id, n))
+    }
+
+    /// Whether a proposer may come to use a number again, since it has forgotten it or may yet do so.
+    fn comes_again(&self, id: NodeId, n: Ballot) -> bool {
+        let last = proposer(self.world, id).and_then(|proposer| proposer.last);
+        self.goes_on(id) && (self.may_forget(id, Switch::KeepNumber) || last.unwrap_or(0) < n.round)
+    }
+
+    /// The next number of a proposer that hears of this one.
+    fn next_round(&self, id: NodeId, heard: u32) -> Option<u32> {
+        let proposer = proposer(self.world, id)?;
+        self.config.next_round(id, proposer.last.unwrap_or(0).max(proposer.heard).max(heard))
+    }
+
+    /// Whether a proposer would count an acceptor's promise, now or once it uses the number again.
+    fn is_counted(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
+        self.is_counted_now(id, acceptor, n) || self.comes_again(id, n)
+    }
+
+    fn is_counted_now(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
+        proposer(self.world, id).is_some_and(|proposer| {
+            proposer.phase == Phase::Preparing
+                && proposer.last == Some(n.round)
+                && !proposer.promises.contains(acceptor)
+        })
+    }
+
+    /// Whether a message that has arrived already can do something again.
+    fn counts_twice(&self, packet: &Packet) -> bool {
+        let protocol::Message::Synod(message) = &packet.message else { return false };
+        let forgets = |switch| self.may_forget(packet.to, switch);
+        match message {
+            Message::Promise(..) | Message::Reject(..) => forgets(Switch::KeepNumber),
+            Message::Accepted(_) | Message::Success(_) => false,
+            Message::Prepare(n) | Message::Accept(Proposal { ballot: n, .. }) => {
+                forgets(Switch::KeepPromise)
+                    || forgets(Switch::KeepAcceptance)
+                    || [Switch::Promises, Switch::Accepting, Switch::Repeats]
+                        .into_iter()
+                        .any(|switch| self.config.is_off(switch))
+                    || self.hears_refusal(packet.from, *n)
+            }
+        }
+    }
+
+    /// Whether a message was sent in the search, and not just copied there.
+    fn is_given(&self, packet: &Packet) -> bool {
+        packet.sent_at > self.interest.begun && packet.copy_of.is_none()
+    }
+
+    /// Whether a message is a promise that may as well be counted at once. Where promises themselves are asked for, one may be
+    /// given only to be broken, and need not arrive.
+    fn may_come_first(&self, packet: &Packet) -> bool {
+        let protocol::Message::Synod(Message::Promise(n, accepted)) = &packet.message else { return false };
+        let has_report = || proposer(self.world, packet.to).is_some_and(|it| it.reported.is_some());
+        let changes_nothing = match self.config.adoption {
+            // A number that is forgotten may be given to another value.
+            Adoption::Highest => {
+                self.config.numbering == Numbering::Pairs && !self.config.is_off(Switch::KeepNumber)
+            }
+            Adoption::First => has_report(),
+            Adoption::Own => true,
+            Adoption::MostFrequent => false,
+        };
+        !self.interest.promises
+            && self.is_given(packet)
+            && (accepted.is_none() || changes_nothing)
+            && self.is_counted_now(packet.to, packet.from, *n)
+            && !self.world.is_down(packet.to)
+            && !self.may_forget(packet.to, Switch::KeepNumber)
+            && (!self.config.eager || self.world.cuts().is_empty())
+    }
+
+    fn report<'b>(&self, accepted: Option<&'b Proposal>) -> Report<'b> {
+        let accepted = accepted?;
+        match self.config.adoption {
+            Adoption::Highest => Some((Some(accepted.ballot), &accepted.value)),
+            Adoption::Own => None,
+            Adoption::First | Adoption::MostFrequent => Some((None, &accepted.value)),
+        }
+    }
+
+    fn acceptor(&self, id: NodeId) -> u64 {
+        let node = self.world.node(id);
+        let accepted = if self.config.switches.accepting() == Accepting::KeepsHighest {
+            node.accepted().map(|accepted| (Some(accepted.ballot), &accepted.value))
+        } else {
+            self.report(node.accepted())
+        };
+        let has_counted = |&other: &NodeId| {
+            proposer(self.world, other)
+                .is_some_and(|it| it.phase == Phase::Preparing && it.promises.contains(id))
+        };
+        let counted: NodeSet = self.config.proposer_ids().filter(has_counted).collect();
+        let ever = self.world.ledger().promised.get(&id).filter(|_| self.interest.promises);
+        let ends = self.world.cuts().iter().filter(|link| link.low == id || link.high == id);
+        // The other ends of the links that are cut.
+        let cut: NodeSet = ends.map(|link| if link.low == id { link.high } else { link.low }).collect();
+        let own = (node.promised(), accepted, ever, self.world.is_down(id), cut);
+        of(&(own, counted, self.voted(id), self.heard_of(id)))
+    }
+
+    /// Whether a value is not chosen yet.
+    fn is_open(&self, value: &Value) -> bool {
+        !self.world.ledger().chosen.iter().any(|choice| choice.proposal.value == *value)
+    }
+
+    /// What an acceptor has ever accepted: if nothing else is asked for, of values that are not chosen yet.
+    fn voted(&self, id: NodeId) -> u64 {
+        let votes = self.world.ledger().acceptances.iter().filter(|(proposal, nodes)| {
+            nodes.contains(id) && (self.interest.votes || self.is_open(&proposal.value))
+        });
+        sum(votes.map(|(proposal, _)| of(proposal)))
+    }
+
+    /// What learners have heard of an acceptor, of values that are not chosen yet.
+    fn heard_of(&self, id: NodeId) -> u64 {
+        let learners = self.config.learner_ids().filter(|_| self.interest.learners);
+        sum(learners.map(|learner| match self.world.node(learner) {
+            protocol::Node::Synod(Node::Learner(own)) => {
+                let heard = own
+                    .votes
+                    .iter()
+                    .filter(|(proposal, nodes)| nodes.contains(id) && self.is_open(&proposal.value));
+                sum(heard.map(|(proposal, _)| of(&(learner, proposal))))
+            }
+            _ => 0,
+        }))
+    }
+
+    fn proposer(&self, id: NodeId) -> u64 {
+        let Some(proposer) = proposer(self.world, id) else { return 0 };
+        let (is_preparing, goes_on) = (proposer.phase == Phase::Preparing, self.goes_on(id));
+        let hears = self.config.rejections == Rejections::Answered && proposer.phase != Phase::Idle;
+        let is_asked = is_preparing || hears || self.config.is_off(Switch::KeepNumber);
+        let last = proposer.last.filter(|_| is_asked);
+        let next = goes_on.then(|| self.next_round(id, 0));
+        let wants = proposer.wants.as_ref().filter(|_| is_preparing || goes_on);
+        let values: Vec<&Value> = proposer.reports.iter().map(|report| &report.value).collect();
+        let reported = is_preparing.then(|| (self.report(proposer.reported.as_ref()), values));
+        of(&(self.world.is_down(id), is_preparing, last, next, wants, reported))
+    }
+}

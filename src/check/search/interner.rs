@@ -1,0 +1,316 @@
+//! What the worlds of a search are made of, each thing once and under a number; and what comes of it.
+//!
+//! What an event does to a node follows from the state of that node alone, and what it adds to the ledger from the ledger.
+//! Millions of worlds are made of some hundred states, messages and ledgers. So the simulator is asked once what an event
+//! does to a state, and once what that adds to a ledger; every other time the answer is known. All rules are the
+//! simulator's: nothing here knows any.
+
+use super::bounds::{Bounds, Spent, moves, splits};
+use super::code::Code;
+use super::goal::Goal;
+use super::memo::Memo;
+use crate::protocol::{Link, Node, NodeId, NodeSet, Set, Setup, Timer};
+use crate::sim::{
+    Event, Ledger, MsgId, Packet, Parts, PendingTimer, World, cuts_fingerprint, fingerprint_of,
+    ledger_fingerprint, node_fingerprint, packet_fingerprint,
+};
+use std::rc::Rc;
+
+/// Stands for what can't be.
+pub(super) const NEVER: u32 = u32::MAX;
+
+/// What leads from one world to the next: an event that is about no message, or what becomes of a message, which two bits
+/// say.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Cause(pub(super) u32);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Event,
+    Arrival,
+    Loss,
+    Copy,
+}
+
+/// What comes of a cause in a world.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct After {
+    /// The fingerprint of the world that it leads to.
+    pub(super) fingerprint: u64,
+    pub(super) ledger: u32,
+    pub(super) cuts: u32,
+    pub(super) spent: u32,
+    /// What it does to a node, if it is about one.
+    pub(super) reaction: Option<u32>,
+}
+
+/// A node in one of its states.
+pub(super) struct State {
+    pub(super) id: NodeId,
+    pub(super) node: Rc<Node>,
+    pub(super) timers: Vec<Timer>,
+    pub(super) is_down: bool,
+    pub(super) fingerprint: u64,
+    /// What it may do by itself; and what else may happen to it but messages.
+    pub(super) acts: Vec<u32>,
+    pub(super) others: Vec<u32>,
+}
+
+/// A message, whenever it was sent.
+pub(super) struct InternedPacket {
+    pub(super) packet: Rc<Packet>,
+    pub(super) fingerprint: u64,
+}
+
+/// What has happened so far.
+pub(super) struct Record {
+    pub(super) ledger: Rc<Ledger>,
+    pub(super) fingerprint: u64,
+    /// The first of the goals that ask for nothing else, if one is reached.
+    pub(super) reached: Option<usize>,
+    /// How many steps it took at least: it must know what came before what.
+    pub(super) steps: u32,
+}
+
+/// Links that are cut, and how that can change.
+pub(super) struct Cuts {
+    pub(super) links: Set<Link>,
+    pub(super) fingerprint: u64,
+    pub(super) changes: Vec<u32>,
+}
+
+/// An event that is about no message.
+pub(super) struct Happening {
+    pub(super) event: Event,
+    /// The node that it happens to; none if it is about links.
+    pub(super) node: Option<NodeId>,
+    /// Whether it uses up nothing of the bounds.
+    pub(super) is_free: bool,
+}
+
+/// What comes of an event for a node in one of its states.
+pub(super) struct Reaction {
+    pub(super) id: NodeId,
+    pub(super) state: u32,
+    /// The messages that it sends, in order.
+    pub(super) sends: Vec<u32>,
+    /// By how much the fingerprint grows if all of them are on their way.
+    pub(super) growth: u64,
+    /// Whether the ledger hears of it.
+    pub(super) is_noted: bool,
+}
+
+/// What of the bounds has been used up.
+pub(super) struct Paid {
+    pub(super) spent: Spent,
+    pub(super) fingerprint: u64,
+}
+
+/// What the worlds of a search are made of.
+pub(super) struct Interner {
+    pub(super) setup: Rc<Setup>,
+    pub(super) bounds: Bounds,
+    pub(super) goals: Vec<Goal>,
+    pub(super) states: Vec<State>,
+    pub(super) messages: Vec<InternedPacket>,
+    pub(super) ledgers: Vec<Record>,
+    pub(super) cuts: Vec<Cuts>,
+    pub(super) spent: Vec<Paid>,
+    pub(super) happenings: Vec<Happening>,
+    pub(super) reactions: Vec<Reaction>,
+    /// The number of everything that has a fingerprint.
+    pub(super) numbers: Memo,
+    /// What came of a state and a cause; of a ledger and a reaction; of what was spent and a happening.
+    pub(super) reacted: Memo,
+    pub(super) noted: Memo,
+    pub(super) paid: Memo,
+}
+
+impl Cause {
+    /// That of the first world, which has none.
+    pub(super) const START: Cause = Cause(0);
+
+    pub(super) fn new(kind: Kind, number: u32) -> Self {
+        Cause(number << 2 | kind as u32)
+    }
+
+    pub(super) fn kind(self) -> Kind {
+        [Kind::Event, Kind::Arrival, Kind::Loss, Kind::Copy][(self.0 & 3) as usize]
+    }
+
+    pub(super) fn place(self) -> usize {
+        (self.0 >> 2) as usize
+    }
+}
+
+impl Interner {
+    /// Of what is found from a world, on the way to which so much of the bounds was used up, with its code.
+    pub(super) fn new(root: &World, bounds: Bounds, spent: Spent, goals: Vec<Goal>) -> (Self, Code) {
+        let mut interner = Interner {
+            setup: Rc::clone(root.setup()),
+            bounds,
+            goals,
+            states: Vec::new(),
+            messages: Vec::new(),
+            ledgers: Vec::new(),
+            cuts: Vec::new(),
+            spent: Vec::new(),
+            happenings: Vec::new(),
+            reactions: Vec::new(),
+            numbers: Memo::default(),
+            reacted: Memo::default(),
+            noted: Memo::default(),
+            paid: Memo::default(),
+        };
+        let parts = root.clone().into_parts();
+        let code = Code {
+            nodes: root
+                .setup()
+                .nodes()
+                .map(|id| interner.state(root, id, &parts.nodes[id.index()]))
+                .collect(),
+            messages: root.in_flight().iter().map(|packet| interner.message(packet)).collect(),
+            ledger: interner.ledger(root, &parts.ledger),
+            cuts: interner.cuts(root),
+            spent: interner.spent(spent),
+            ..Code::default()
+        };
+        let fingerprint = code.nodes.iter().map(|&state| interner.states[state as usize].fingerprint);
+        let fingerprint = fingerprint
+            .chain(code.messages.iter().map(|&message| interner.messages[message as usize].fingerprint));
+        let rest =
+            [interner.ledgers[0].fingerprint, interner.cuts[0].fingerprint, interner.spent[0].fingerprint];
+        let fingerprint = fingerprint.chain(rest).fold(0, u64::wrapping_add);
+        (interner, Code { fingerprint, ..code })
+    }
+
+    /// About how many bytes it takes.
+    pub(super) fn bytes(&self) -> usize {
+        const OF_STATE: usize = 500;
+        const OF_LEDGER: usize = 1_000;
+        const OF_REACTION: usize = size_of::<Reaction>() + 40;
+        let memos = [&self.numbers, &self.reacted, &self.noted, &self.paid];
+        self.states.len() * OF_STATE
+            + self.ledgers.len() * OF_LEDGER
+            + (self.reactions.len() + self.messages.len() + self.happenings.len()) * OF_REACTION
+            + memos.into_iter().map(Memo::bytes).sum::<usize>()
+    }
+
+    /// The number of a part with this fingerprint, and whether it is new.
+    fn number(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
+        if let Some(known) = self.numbers.get(fingerprint) {
+            return (known, false);
+        }
+        let number = u32::try_from(next).unwrap_or(NEVER);
+        self.numbers.insert(fingerprint, number);
+        (number, true)
+    }
+
+    pub(super) fn state(&mut self, world: &World, id: NodeId, node: &Rc<Node>) -> u32 {
+        let (timers, is_down) = (world.timers_of(id), world.is_down(id));
+        let fingerprint = node_fingerprint(id, node, &timers, is_down);
+        let (number, is_new) = self.number(fingerprint, self.states.len());
+        if is_new {
+            let (mut acts, mut others) = (Vec::new(), Vec::new());
+            // What may become of links and messages is looked at for all nodes together.
+            let own = Bounds { partitions: 0, drops: 0, duplicates: 0, ..self.bounds };
+            for event in moves(world, &own) {
+                let is_act = matches!(event, Event::Act(..));
+                if event.node() == Some(id) {
+                    let happening = self.happening(event);
+                    if is_act { acts.push(happening) } else { others.push(happening) }
+                }
+            }
+            let node = Rc::clone(node);
+            self.states.push(State { id, node, timers, is_down, fingerprint, acts, others });
+        }
+        number
+    }
+
+    pub(super) fn message(&mut self, packet: &Rc<Packet>) -> u32 {
+        let fingerprint = packet_fingerprint(packet);
+        let (number, is_new) = self.number(fingerprint, self.messages.len());
+        if is_new {
+            self.messages.push(InternedPacket { packet: Rc::clone(packet), fingerprint });
+        }
+        number
+    }
+
+    pub(super) fn ledger(&mut self, world: &World, ledger: &Rc<Ledger>) -> u32 {
+        let fingerprint = ledger_fingerprint(ledger);
+        let (number, is_new) = self.number(fingerprint, self.ledgers.len());
+        if is_new {
+            let reached = self.goals.iter().position(|goal| goal.is_of_ledger() && goal.is_reached(world));
+            self.ledgers.push(Record {
+                ledger: Rc::clone(ledger),
+                fingerprint,
+                reached,
+                steps: world.steps(),
+            });
+        }
+        number
+    }
+
+    pub(super) fn cuts(&mut self, world: &World) -> u32 {
+        let fingerprint = cuts_fingerprint(world.cuts());
+        let (number, is_new) = self.number(fingerprint, self.cuts.len());
+        if is_new {
+            let changes = if self.bounds.partitions > 0 { splits(world) } else { Vec::new() };
+            let changes = changes.into_iter().map(|event| self.happening(event)).collect();
+            self.cuts.push(Cuts { links: world.cuts().clone(), fingerprint, changes });
+        }
+        number
+    }
+
+    pub(super) fn spent(&mut self, spent: Spent) -> u32 {
+        let fingerprint = fingerprint_of(&spent);
+        let (number, is_new) = self.number(fingerprint, self.spent.len());
+        if is_new {
+            self.spent.push(Paid { spent, fingerprint });
+        }
+        number
+    }
+
+    fn happening(&mut self, event: Event) -> u32 {
+        let (number, is_new) = self.number(fingerprint_of(&event), self.happenings.len());
+        if is_new {
+            let is_free = Spent::default().after(&event, &self.bounds) == Some(Spent::default());
+            self.happenings.push(Happening { node: event.node(), event, is_free });
+        }
+        number
+    }
+
+    /// The world that has this code. Its messages are numbered by their places.
+    pub(super) fn world(&self, code: &Code) -> World {
+        let states = || code.nodes.iter().map(|&state| &self.states[state as usize]);
+        let record = &self.ledgers[code.ledger as usize];
+        let timers = states().flat_map(|state| {
+            state.timers.iter().map(|&timer| PendingTimer { node: state.id, timer, set_at: 0 })
+        });
+        let messages = code.messages.iter().zip(0..).map(|(&message, place)| {
+            let packet = &self.messages[message as usize].packet;
+            Rc::new(Packet { id: MsgId(place), ..Packet::clone(packet) })
+        });
+        let parts = Parts {
+            nodes: states().map(|state| Rc::clone(&state.node)).collect(),
+            down: states().filter(|state| state.is_down).map(|state| state.id).collect::<NodeSet>(),
+            in_flight: messages.collect(),
+            timers: timers.collect(),
+            cuts: self.cuts[code.cuts as usize].links.clone(),
+            ledger: Rc::clone(&record.ledger),
+            steps: record.steps,
+        };
+        World::of_parts(Rc::clone(&self.setup), parts)
+    }
+
+    /// The first of the goals that is reached in the world that has this code.
+    pub(super) fn reached(&self, code: &Code) -> Option<Goal> {
+        let of_ledger = self.ledgers[code.ledger as usize].reached;
+        let before = &self.goals[..of_ledger.unwrap_or(self.goals.len())];
+        let mut others = before.iter().filter(|goal| !goal.is_of_ledger()).peekable();
+        // Most searches ask for nothing that a ledger can't tell, and need no world.
+        let other = others.peek().is_some().then(|| self.world(code));
+        let other = other.and_then(|world| others.find(|goal| goal.is_reached(&world)));
+        other.or_else(|| of_ledger.map(|goal| &self.goals[goal])).cloned()
+    }
+}

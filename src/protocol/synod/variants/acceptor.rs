@@ -1,0 +1,56 @@
+//! Acceptors that depart from Paxos.
+
+use crate::protocol::synod::acceptor::send_accepted;
+use crate::protocol::synod::{Accepting, Acceptor, Config, Message, Out, Promises, Rule, Switch};
+use crate::protocol::{Ballot, NodeId, Proposal};
+
+pub fn on_message(acceptor: &mut Acceptor, config: &Config, from: NodeId, message: &Message, out: &mut Out) {
+    match message {
+        Message::Prepare(n) => on_prepare(acceptor, config, from, *n, out),
+        Message::Accept(proposal) => on_accept(acceptor, config, from, proposal, out),
+        Message::Promise(..) | Message::Accepted(_) | Message::Success(_) | Message::Reject(..) => {}
+    }
+}
+
+fn on_prepare(acceptor: &mut Acceptor, config: &Config, from: NodeId, n: Ballot, out: &mut Out) {
+    let order = |promised| config.numbering.compare(n, promised);
+    let rule = match acceptor.promised {
+        // Harmless while ballots are unique: repeating a promise.
+        Some(promised) if config.is_off(Switch::Repeats) && order(promised).is_eq() => {
+            Rule::PromiseAgain { n }
+        }
+        // Bug: promising a ballot that is not higher.
+        Some(promised) if config.switches.promises() == Promises::Ignored && order(promised).is_le() => {
+            Rule::PromiseAnyway { n, promised }
+        }
+        _ => return acceptor.on_prepare(config, from, n, out),
+    };
+    out.rule(rule);
+    acceptor.promise(from, n, out);
+}
+
+fn on_accept(acceptor: &mut Acceptor, config: &Config, from: NodeId, proposal: &Proposal, out: &mut Out) {
+    let is_higher = |ballot: Ballot| config.is_above(ballot, Some(proposal.ballot));
+    let accepting = config.switches.accepting();
+    let rule = match acceptor.promised.filter(|&promised| is_higher(promised)) {
+        // Bug: accepting below the promise.
+        Some(promised) if config.switches.promises() != Promises::Kept => {
+            Rule::AcceptAnyway { proposal: proposal.clone(), promised }
+        }
+        // Accepting without raising the promise: a bug if a lower proposal can then replace this one.
+        None if accepting != Accepting::RaisesPromise => Rule::AcceptUnbound { proposal: proposal.clone() },
+        _ => return acceptor.on_accept(config, from, proposal, out),
+    };
+    out.rule(rule);
+    let holds_higher = acceptor.accepted.as_ref().is_some_and(|last| is_higher(last.ballot));
+    if !(accepting == Accepting::KeepsHighest && holds_higher) {
+        acceptor.accepted = Some(proposal.clone());
+    }
+    send_accepted(config, from, proposal, out);
+}
+
+/// Bug: state that is not on stable storage.
+pub fn on_crash(acceptor: &mut Acceptor, config: &Config) {
+    acceptor.promised.take_if(|_| config.is_off(Switch::KeepPromise));
+    acceptor.accepted.take_if(|_| config.is_off(Switch::KeepAcceptance));
+}

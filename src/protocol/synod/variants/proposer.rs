@@ -1,0 +1,92 @@
+//! Proposers that depart from Paxos.
+
+use crate::protocol::synod::{Adoption, Config, Context, Message, Out, Proposer, Rule, Switch};
+use crate::protocol::{Ballot, NodeId, Phase, Proposal, Value};
+
+pub fn on_message(proposer: &mut Proposer, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
+    match message {
+        Message::Promise(n, accepted) => on_promise(proposer, ctx, from, *n, accepted.as_ref(), out),
+        Message::Accepted(proposal) if counts_equal_value(proposer, ctx.config, proposal) => {
+            proposer.count_vote(ctx.config, from, proposal, out);
+        }
+        Message::Accepted(proposal) => proposer.on_accepted(ctx.config, from, proposal, out),
+        Message::Reject(n, promised) => proposer.on_reject(ctx, *n, *promised, out),
+        Message::Prepare(_) | Message::Accept(_) | Message::Success(_) => {}
+    }
+}
+
+/// Bug: counting a vote for the same value in another ballot.
+fn counts_equal_value(proposer: &Proposer, config: &Config, vote: &Proposal) -> bool {
+    config.is_off(Switch::Choice) && proposer.proposal.as_ref().is_some_and(|own| own.value == vote.value)
+}
+
+fn on_promise(
+    proposer: &mut Proposer,
+    ctx: Context<'_>,
+    from: NodeId,
+    n: Ballot,
+    accepted: Option<&Proposal>,
+    out: &mut Out,
+) {
+    let adopt = match ctx.config.adoption {
+        Adoption::Highest | Adoption::Own => return proposer.on_promise(ctx, from, n, accepted, out),
+        Adoption::First => adopt_first,
+        Adoption::MostFrequent => adopt_most_frequent,
+    };
+    let counted = proposer.promises;
+    proposer.on_promise(ctx, from, n, None, out);
+    if let Some(accepted) = accepted
+        && proposer.promises != counted
+    {
+        adopt(proposer, accepted);
+    }
+}
+
+/// Bug: keeping the first report instead of the highest.
+fn adopt_first(proposer: &mut Proposer, accepted: &Proposal) {
+    proposer.reported.get_or_insert_with(|| accepted.clone());
+}
+
+/// Bug: keeping the value that most acceptors report.
+fn adopt_most_frequent(proposer: &mut Proposer, accepted: &Proposal) {
+    proposer.reports.push(accepted.clone());
+    let times = |value: &Value| proposer.reports.iter().filter(|report| report.value == *value).count();
+    if proposer.reported.as_ref().is_none_or(|reported| times(&accepted.value) > times(&reported.value)) {
+        proposer.reported = Some(accepted.clone());
+    }
+}
+
+/// Bug: starting phase 2 without a quorum of promises.
+pub fn may_send_accept(proposer: &Proposer, config: &Config) -> bool {
+    proposer.may_send_accept(config) || config.is_off(Switch::Waits) && proposer.phase == Phase::Preparing
+}
+
+pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
+    let n = proposer.ballot(ctx).expect("a proposer that prepares has a ballot");
+    let (value, mut rule) = match (ctx.config.adoption, proposer.reported.clone()) {
+        (Adoption::Highest, _) | (_, None) => proposer.choose_value(n, out),
+        (Adoption::First, Some(reported)) => {
+            (reported.value.clone(), Rule::AdoptFirst { n, value: reported.value.clone(), reported })
+        }
+        (Adoption::MostFrequent, Some(reported)) => {
+            (reported.value.clone(), Rule::AdoptMostFrequent { n, value: reported.value.clone(), reported })
+        }
+        // Bug: ignoring the reports.
+        (Adoption::Own, Some(reported)) => {
+            let value = proposer.own_value(out);
+            (value.clone(), Rule::ProposeOwnAnyway { n, value, reported })
+        }
+    };
+    if !proposer.may_send_accept(ctx.config) {
+        let (have, need) = (proposer.promises.len(), ctx.config.promise_quorum());
+        rule = Rule::ProposeEarly { n, value: value.clone(), have, need };
+    }
+    out.rule(rule);
+    proposer.send_accept(ctx.config, Proposal { ballot: n, value }, out);
+}
+
+/// Bug: a last ballot that is not on stable storage, and so may be used again.
+pub fn on_crash(proposer: &mut Proposer, ctx: Context<'_>) {
+    proposer.on_crash(ctx);
+    proposer.last.take_if(|_| ctx.config.is_off(Switch::KeepNumber));
+}

@@ -1,0 +1,189 @@
+//! Questions about the next step, made from the rules: what will this node do with that message? The right answer is
+//! what the core does. The wrong ones are what it would do under another rule, or in a state that the node was in
+//! before: each is what somebody thinks who has missed one thing.
+
+use crate::protocol::synod::Config;
+use crate::protocol::{NodeId, Setup};
+use crate::scene::narration::otherwise;
+use crate::sim::{Event, History, Packet, Step, World, transpose};
+use crate::text::{Arg, Notation, Terms, say};
+use std::rc::Rc;
+
+/// A question about the next step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prediction {
+    /// The event that it is about.
+    pub event: Event,
+    /// What is asked.
+    pub question: String,
+    /// The answers, each different, between two and four.
+    pub answers: Vec<PredictedAnswer>,
+    /// Which of them is right.
+    pub right: usize,
+    /// Why: the rules that the node applies.
+    pub why: String,
+}
+
+/// An answer, and where it comes from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PredictedAnswer {
+    /// What the node does.
+    pub words: String,
+    /// What whoever gives it has missed; nothing for the right one.
+    pub missed: String,
+    /// The cluster in which the node does that, if one does.
+    pub setup: Option<Rc<Setup>>,
+}
+
+/// What stands between two things that a node does.
+const AND: &str = "; ";
+/// As many wrong answers are enough.
+const WRONG_MAX: usize = 3;
+/// So many states of a node's past are tried, the latest first.
+const PAST_MAX: usize = 60;
+/// What somebody has missed who thinks of another cluster.
+const MISSED: [&str; 3] = ["predict-missed-rule-kept", "predict-missed-rule", "predict-missed-setting"];
+/// What rules of single-decree Paxos can be instead without harm, where proposers share no numbers: the search has tried it
+/// (`check/switches.rs`).
+const HARMLESS: [&str; 2] = ["keeps-highest", "promised"];
+
+/// The question about this event, which is the next one; nothing if nobody could think anything else of it, or no node
+/// does anything by a rule of its own.
+pub fn prediction(history: &History, terms: Terms, event: &Event) -> Option<Prediction> {
+    let world = history.world();
+    let notation = Notation { setup: world.setup(), terms };
+    let (node, question) = asked(world, &notation, event)?;
+    let (after, step) = world.step(event).ok()?;
+    let right = outcome(&notation, node, [world; 2], &after, &step);
+    let mut answers = vec![PredictedAnswer { words: right, missed: String::new(), setup: None }];
+    let mut offer = |other: &World, missed: String, setup: Option<Rc<Setup>>| {
+        let Ok((after, step)) = other.step(event) else { return };
+        let words = outcome(&notation, node, [world, other], &after, &step);
+        if answers.len() <= WRONG_MAX && answers.iter().all(|answer| answer.words != words) {
+            answers.push(PredictedAnswer { words, missed, setup });
+        }
+    };
+    for (missed, setup) in other_rules(world.setup()) {
+        offer(&world.under(Rc::clone(&setup)), missed, Some(setup));
+    }
+    for &moment in history.line()[..history.position()].iter().rev().take(PAST_MAX) {
+        let past = &history.moment(moment).world;
+        offer(
+            &world.with_node_of(node, past),
+            say(
+                "predict-missed-state",
+                &[("node", notation.node(node).into()), ("step", past.steps().to_string().into())],
+            ),
+            None,
+        );
+    }
+    // Where few rules can be missed, a part of what it does can be, or all; or it is taken for what comes next.
+    let right = answers[0].words.clone();
+    let (first, rest) = right.split_once(AND).unwrap_or((&right, &right));
+    let mut wrong: Vec<_> = [first.to_owned(), rest.to_owned(), say("predict-nothing", &[])]
+        .map(|words| (words, "predict-missed-part"))
+        .into();
+    for event in after.progress() {
+        let Ok((later, step)) = after.step(&event) else { continue };
+        wrong.push((outcome(&notation, node, [&after; 2], &later, &step), "predict-missed-soon"));
+    }
+    for (words, missed) in wrong {
+        if answers.len() <= WRONG_MAX && answers.iter().all(|answer| answer.words != words) {
+            answers.push(PredictedAnswer { words, missed: say(missed, &[]), setup: None });
+        }
+    }
+    if answers.len() < 2 {
+        return None;
+    }
+    // Nobody must learn where the right one stands; but the same moment asks the same.
+    let right = history.position() % answers.len();
+    let first = answers.remove(0);
+    answers.insert(right, first);
+    let why = step.rules.iter().map(|(node, rule)| format!("{}.", notation.rule(*node, rule)));
+    Some(Prediction {
+        event: event.clone(),
+        question,
+        answers,
+        right,
+        why: why.collect::<Vec<_>>().join(" "),
+    })
+}
+
+/// What comes of a wrong answer: the run up to the step in question, which has been taken, under the rules by which the node does
+/// what the answer says. Nothing if it comes to something else there.
+pub fn consequence(history: &History, terms: Terms, answer: &PredictedAnswer) -> Option<History> {
+    let there = transpose(history, answer.setup.as_ref()?).history;
+    let [.., before, after] = there.line() else { return None };
+    let (world, after) = (&there.moment(*before).world, there.moment(*after));
+    let (notation, step) = (Notation { setup: world.setup(), terms }, after.step.as_ref()?);
+    let (node, _) = asked(world, &notation, &step.event)?;
+    (outcome(&notation, node, [world; 2], &after.world, step) == answer.words).then_some(there)
+}
+
+/// The node that the event is up to, and the question.
+fn asked(world: &World, notation: &Notation<'_>, event: &Event) -> Option<(NodeId, String)> {
+    match event {
+        Event::Deliver(id) => {
+            let packet = world.packet(*id)?;
+            let args = [
+                ("node", Arg::from(notation.node(packet.to))),
+                ("message", notation.message(&packet.message).into()),
+                ("from", notation.node(packet.from).into()),
+            ];
+            (!world.is_down(packet.to)).then(|| (packet.to, say("predict-message", &args)))
+        }
+        Event::Fire(node, timer) => {
+            let timer = notation.terms.say(&format!("timer-{}", timer.key()), &[]);
+            let args = [("node", Arg::from(notation.node(*node))), ("timer", timer.into())];
+            Some((*node, say("predict-timer", &args)))
+        }
+        _ => None,
+    }
+}
+
+/// The same cluster with one rule or setting otherwise, for every one and every other way; with what whoever thinks of it
+/// has missed.
+fn other_rules(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
+    let mut others = Vec::new();
+    let cluster = setup.cluster();
+    for (key, now) in cluster.rules().into_iter().chain(cluster.settings()) {
+        for option in cluster.options(key).iter().filter(|option| **option != now) {
+            let mut other = setup.clone();
+            if other.cluster_mut().set(key, option).is_ok() && other.cluster().validate().is_ok() {
+                let mut missed = otherwise(MISSED, setup, key, option);
+                let is_kept = Config::rule_options(key).first().is_some_and(|kept| *kept == now);
+                if setup.apart().is_some() && is_kept && !HARMLESS.contains(option) {
+                    missed += &say("predict-breaks", &[]);
+                }
+                others.push((missed, Rc::new(other)));
+            }
+        }
+    }
+    others
+}
+
+/// What a node does in a step, in words: what changes in its state, and what it sends. A change is one from what it is now
+/// and from what it was before the step, which is the same but for whoever thinks of another state.
+fn outcome(notation: &Notation<'_>, node: NodeId, before: [&World; 2], after: &World, step: &Step) -> String {
+    let mut parts = Vec::new();
+    let [now, then] = before.map(|world| world.fields(node));
+    for ((now, then), new) in now.iter().zip(&then).zip(after.fields(node)) {
+        if now.value != new.value && then.value != new.value {
+            let args = [("field", notation.terms.field(new.key)), ("value", notation.value(&new.value))];
+            parts.push(say("predict-field", &args.map(|(key, words)| (key, Arg::from(words)))));
+        }
+    }
+    let mut sent: Vec<&Rc<Packet>> =
+        step.sent.iter().chain(&step.lost).filter(|packet| packet.from == node).collect();
+    while let Some(first) = sent.first().copied() {
+        let (alike, others) = sent.into_iter().partition(|packet| packet.message == first.message);
+        let alike: Vec<&Rc<Packet>> = alike;
+        let args = [
+            ("message", Arg::from(notation.message(&first.message))),
+            ("to", notation.nodes(alike.iter().map(|packet| packet.to)).into()),
+        ];
+        parts.push(say("predict-sends", &args));
+        sent = others;
+    }
+    if parts.is_empty() { say("predict-nothing", &[]) } else { parts.join(AND) }
+}

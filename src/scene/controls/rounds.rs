@@ -1,0 +1,82 @@
+//! The rounds in flight, as they are offered for delivery.
+
+use crate::protocol::MessageKind;
+use crate::scene::{View, message_slot};
+use crate::sim::{History, MsgId, Packet};
+use crate::text::say;
+
+/// Older rounds are offered once these are gone.
+const ROUNDS_MAX: usize = 8;
+
+/// A broadcast, or the replies to one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Round {
+    /// What it is, such as "prepare 1 from A".
+    pub label: String,
+    /// The kind of its first message.
+    pub kind: MessageKind,
+    /// The colour of its ballot's owner.
+    pub owner: usize,
+    /// Whether the messages have one receiver, so that their senders tell them apart.
+    pub is_by_sender: bool,
+    /// The messages, by the name of the node that tells them apart.
+    pub nodes: Vec<(String, Vec<MsgId>)>,
+}
+
+impl Round {
+    /// All its messages, oldest first.
+    pub fn messages(&self) -> Vec<MsgId> {
+        let mut messages: Vec<MsgId> =
+            self.nodes.iter().flat_map(|(_, messages)| messages).copied().collect();
+        messages.sort_unstable();
+        messages
+    }
+}
+
+/// The rounds in flight, newest first, without held messages.
+pub fn rounds(history: &History, view: &View<'_>) -> Vec<Round> {
+    let mut seen = Vec::new();
+    let newest = view.world.in_flight().iter().rev().filter(|packet| !packet.is_held).filter(|packet| {
+        let id = history.round_of(packet);
+        let is_new = !seen.contains(&id);
+        seen.extend(is_new.then_some(id));
+        is_new
+    });
+    newest.take(ROUNDS_MAX).map(|packet| round_with(history, view, packet)).collect()
+}
+
+/// The round that a message in flight belongs to.
+pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) -> Round {
+    let (id, notation) = (history.round_of(member), view.notation());
+    let packets: Vec<_> =
+        view.world.in_flight().iter().filter(|it| !it.is_held && history.round_of(it) == id).collect();
+    let is_by_sender = id.is_reply && packets.iter().all(|packet| packet.to == member.to);
+    let of_node = |node| {
+        let own = packets.iter().filter(|packet| node == if is_by_sender { packet.from } else { packet.to });
+        let messages: Vec<MsgId> = own.map(|packet| packet.id).collect();
+        (!messages.is_empty()).then(|| (notation.node(node), messages))
+    };
+    let kind = member.message.kind();
+    let message = if packets.iter().all(|packet| packet.message == member.message) {
+        notation.message(&member.message)
+    } else if packets.iter().all(|packet| packet.message.kind() == kind) {
+        view.terms.kind(kind)
+    } else {
+        say("round-replies", &[])
+    };
+    let with =
+        |key, node| say(key, &[("message", message.as_str().into()), ("node", notation.node(node).into())]);
+    let label = match (id.is_reply, is_by_sender) {
+        (false, _) => with("round-from", member.from),
+        (true, true) => with("round-to", member.to),
+        (true, false) => message,
+    };
+    Round {
+        label,
+        kind,
+        owner: message_slot(member),
+        is_by_sender,
+        nodes: view.setup().nodes().filter_map(of_node).collect(),
+    }
+}

@@ -1,0 +1,62 @@
+//! What a run or a verdict leaves out: rules that are switched off, and faults that a search does not try.
+
+use crate::check::Bounds;
+use crate::protocol::Setup;
+use crate::scene::rule_name;
+use crate::text::{has, say};
+
+/// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
+const NOT_RULES: [&str; 11] = [
+    "application",
+    "begins",
+    "collect",
+    "drives",
+    "eager",
+    "first-slot",
+    "learning",
+    "numbers",
+    "office",
+    "rejections",
+    "termination",
+];
+
+/// Names every rule in which a cluster differs from its protocol; empty if there is none.
+pub fn changed_rules(setup: &Setup) -> String {
+    let Some(usual) = Setup::usual(setup.key()) else { return String::new() };
+    let (mut off, mut changed) = (Vec::new(), Vec::new());
+    let usual = usual.all_settings();
+    for (key, option) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
+        let Some(standard) = setup.cluster().options(key).first().filter(|_| !NOT_RULES.contains(&key))
+        else {
+            continue;
+        };
+        if let Some(rule) = rule_name(setup, key) {
+            off.extend((option != *standard).then_some(rule));
+        } else {
+            let label = format!("option-{key}-{option}");
+            let option = if has(&label) { say(&label, &[]) } else { option };
+            changed.push(format!("{} ({option})", say(&format!("cluster-{key}"), &[])));
+        }
+    }
+    let sentence = |key, rules: Vec<String>| {
+        (!rules.is_empty()).then(|| say(key, &[("rules", rules.join("; ").into())]))
+    };
+    let disjoint = setup.quorums().is_some_and(|quorums| !quorums.meet());
+    off.extend(disjoint.then(|| say("caveat-quorums", &[])));
+    [sentence("caveat-off", off), sentence("caveat-changed", changed)]
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Names the faults that cannot happen within the bounds; empty if all can.
+pub fn untried_faults(bounds: &Bounds) -> String {
+    let faults = Bounds::of_events().filter(|key| *key != "proposals" && bounds.get(key) == Some(0));
+    let faults: Vec<String> = faults.map(|key| say(&format!("bound-{key}"), &[])).collect();
+    if faults.is_empty() {
+        String::new()
+    } else {
+        say("caveat-untried", &[("faults", faults.join(", ").into())])
+    }
+}

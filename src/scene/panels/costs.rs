@@ -1,0 +1,46 @@
+//! What a run has cost, per request that was served.
+
+use crate::scene::View;
+use crate::scene::protocols::depiction;
+use crate::text::{say, tenths};
+
+/// What a run on the ladder has cost so far, in sentences; nothing before anything was served.
+pub fn costs(view: &View<'_>) -> Vec<String> {
+    let served = view.world.served();
+    let Some(served_key) = depiction(view.setup()).style().served_key else { return Vec::new() };
+    if served == 0 {
+        return Vec::new();
+    }
+    let costs = view.world.costs();
+    let ratio = |key: &str, count: u32, of: u32| say(key, &[("ratio", ratio_of(count, of).into())]);
+    let mut lines = vec![say(served_key, &[("count", served.into())])];
+    lines.push(ratio("costs-throughput", served.saturating_mul(100), view.world.steps()));
+    if costs.messages > 0 {
+        lines.push(ratio("costs-messages", costs.messages, served));
+    }
+    if costs.round_trips() > 0 {
+        lines.push(ratio("costs-round-trips", costs.round_trips(), served));
+    }
+    if costs.writes > 0 {
+        lines.push(ratio("costs-writes", costs.writes, served));
+    }
+    lines
+}
+
+/// A quotient with one digit behind the point, rounded.
+fn ratio_of(count: u32, of: u32) -> String {
+    tenths((u64::from(count) * 20 + u64::from(of)) / (u64::from(of.max(1)) * 2))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn quotients_are_rounded_to_tenths() {
+        assert_eq!(
+            [ratio_of(1, 1), ratio_of(2, 3), ratio_of(13, 4), ratio_of(0, 5)],
+            ["1.0", "0.7", "3.3", "0.0"]
+        );
+    }
+}

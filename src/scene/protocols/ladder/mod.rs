@@ -1,0 +1,54 @@
+//! How the ladder to Multi-Paxos is drawn.
+
+pub(crate) mod cards;
+pub(crate) mod neighbour;
+pub(crate) mod rungs;
+
+use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
+use crate::protocol::ladder::{Config, Rule};
+use crate::protocol::{self, Cluster, Role};
+use crate::scene::stage::card::{CardBuilder, Line};
+
+impl Depiction for Config {
+    fn style(&self) -> Style {
+        Style {
+            summary: Summary::Value,
+            entries: Some(LogStyle::Rounds),
+            has_self_messages: false,
+            has_acceptor_legend: false,
+            served_key: Some("costs-served"),
+        }
+    }
+
+    fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
+        match role {
+            Role::Client => (String::new(), builder.client_lines()),
+            Role::Server => (builder.duty(), builder.ladder_lines()),
+            _ => unreachable!("this protocol has no {role:?}"),
+        }
+    }
+
+    fn text_size(&self, role: Role, _: f32) -> TextSize {
+        match role {
+            Role::Client => TextSize { wide: 94.0, narrow: 70.0, lines: 2 },
+            Role::Server => TextSize { wide: 108.0, narrow: 86.0, lines: 2 },
+            _ => unreachable!("this protocol has no {role:?}"),
+        }
+    }
+
+    fn pseudocode(&self) -> Pseudocode {
+        Pseudocode::of(self.key())
+    }
+
+    fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
+        match <&Rule>::try_from(rule).ok()? {
+            Rule::IgnoreOld { .. } | Rule::IgnorePrepare { .. } => Some(Refusal::Outranked),
+            Rule::IgnoreLearn { .. } => Some(Refusal::Stale),
+            Rule::LatePromise { .. } => Some(Refusal::Late),
+            Rule::KnowOrder { .. } | Rule::KnowRequest { .. } => Some(Refusal::Duplicate),
+            Rule::RefuseOrder { .. } => Some(Refusal::Taken),
+            Rule::DiscardOrder { .. } => Some(Refusal::OutOfOrder),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! Everything in the pictures that depends on the protocol, with one folder for each.
+
+pub(crate) mod attempts;
+pub(crate) mod bank;
+pub(crate) mod commit;
+pub(crate) mod election;
+pub(crate) mod ladder;
+pub(crate) mod pmmc;
+pub(crate) mod synod;
+
+use super::stage::card::{CardBuilder, Line};
+use super::stage::refusals::Refusal;
+use crate::protocol::{Role, Rule, Setup};
+
+/// How to draw one cluster. No method has a default, so a new protocol must answer them all.
+pub(crate) trait Depiction {
+    fn style(&self) -> Style;
+
+    /// The headline and the lines of a node's card.
+    fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>);
+
+    /// The space that a role's cards need, given the width of the longest value.
+    fn text_size(&self, role: Role, value: f32) -> TextSize;
+
+    fn pseudocode(&self) -> Pseudocode;
+
+    /// Why the node refused a message, if this rule is a refusal.
+    fn refusal(&self, rule: &Rule) -> Option<Refusal>;
+}
+
+pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
+    match setup {
+        Setup::Synod(config) => config,
+        Setup::Attempt(config) => config,
+        Setup::Commit(config) => config,
+        Setup::Election(config) => config,
+        Setup::Bank(config) => config,
+        Setup::Ladder(config) => config,
+        Setup::Pmmc(config) => config,
+    }
+}
+
+pub(crate) struct Style {
+    pub summary: Summary,
+    pub entries: Option<LogStyle>,
+    /// Whether a ring of nodes leaves space for messages that a node sends to itself.
+    pub has_self_messages: bool,
+    /// Whether the acceptors' column title names the lines of cards that are too narrow for labels.
+    pub has_acceptor_legend: bool,
+    /// The message that counts served requests, if costs are shown.
+    pub served_key: Option<&'static str>,
+}
+
+/// The result that a run works towards.
+#[derive(PartialEq, Eq)]
+pub(crate) enum Summary {
+    Value,
+    Leader,
+    Slots,
+    Decision,
+}
+
+/// How the log grid labels and colours its entries.
+#[derive(PartialEq, Eq)]
+pub(crate) enum LogStyle {
+    /// Every entry has a ballot.
+    Ballots,
+    /// Entries have a round, once the protocol has rounds.
+    Rounds,
+    /// Entries are coloured in the order of the requests.
+    Requests,
+}
+
+/// The width of the text on a wide and on a narrow card, and the number of lines below the name.
+pub(crate) struct TextSize {
+    pub wide: f32,
+    pub narrow: f32,
+    pub lines: u8,
+}
+
+/// The sections of `static/rules.txt` to show.
+pub(crate) struct Pseudocode {
+    pub section: &'static str,
+    pub appendix: Option<&'static str>,
+    /// Replaces the protocol's name as the title.
+    pub title_key: Option<&'static str>,
+}
+
+impl Pseudocode {
+    fn of(section: &'static str) -> Self {
+        Pseudocode { section, appendix: None, title_key: None }
+    }
+}

@@ -1,0 +1,62 @@
+//! The cards of replicas and leaders in Paxos Made Moderately Complex. Proposals and decisions are in the log grid.
+
+use crate::protocol::{FieldKey, FieldValue, NodeSet, Setup};
+use crate::scene::stage::card::{CardBuilder, Dots, Line};
+use crate::text::say;
+
+impl CardBuilder<'_> {
+    /// A replica's next slots, and the state of its application.
+    pub(crate) fn log_lines(&self) -> Vec<Line> {
+        let number = |key| self.field(key).map(|value| self.view.notation().value(value)).unwrap_or_default();
+        let text = say(
+            "card-slots",
+            &[("in", number(FieldKey::SlotIn).into()), ("out", number(FieldKey::SlotOut).into())],
+        );
+        let slots = Line { text, ..self.line(FieldKey::SlotOut, String::new()) };
+        [slots]
+            .into_iter()
+            .chain(self.store_line())
+            .chain(self.labelled(FieldKey::Balance, "card-balance"))
+            .collect()
+    }
+
+    fn store_line(&self) -> Option<Line> {
+        let FieldValue::Pairs(pairs) = self.field(FieldKey::Store)? else { return None };
+        let text = match &pairs[..] {
+            [] => return None,
+            [(key, value)] => format!("{key} = {value}"),
+            _ => say("card-keys", &[("count", pairs.len().to_string().into())]),
+        };
+        Some(Line { text, ..self.line(FieldKey::Store, String::new()) })
+    }
+
+    /// Says that a leader is active.
+    pub(crate) fn leader_status(&self) -> String {
+        if self.leads() { self.label("card-active") } else { String::new() }
+    }
+
+    pub(crate) fn leader_lines(&self) -> Vec<Line> {
+        let ballot = self.labelled(FieldKey::Promised, "grid-ballot");
+        [ballot, self.answers_line(), self.labelled(FieldKey::Silence, "card-silence")]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+
+    /// The answers to a leader's scout, or to its oldest commander.
+    fn answers_line(&self) -> Option<Line> {
+        let Setup::Pmmc(config) = self.view.setup() else { return None };
+        let of = u32::from(config.acceptors);
+        let line = |key, label, missing: NodeSet, need| Line {
+            dots: Some(Dots { have: of - missing.len(), need, of }),
+            ..self.line(key, label)
+        };
+        if let FieldValue::Nodes(Some(missing)) = self.field(FieldKey::Scout)? {
+            return Some(line(FieldKey::Scout, self.label("card-scout"), *missing, config.promise_quorum()));
+        }
+        let FieldValue::Learns(commanders) = self.field(FieldKey::Commanders)? else { return None };
+        let oldest = commanders.first()?;
+        let label = say("grid-slot", &[("slot", oldest.slot.to_string().into())]);
+        Some(line(FieldKey::Commanders, label, oldest.by, self.view.setup().quorums()?.accept))
+    }
+}

@@ -1,0 +1,146 @@
+//! The cards of proposers, acceptors, learners, and servers that combine these roles.
+
+use crate::protocol::{FieldKey, FieldValue, Phase};
+use crate::scene::stage::card::{CardBuilder, Line};
+use crate::text::{Arg, say};
+
+impl CardBuilder<'_> {
+    pub(crate) fn proposer_lines(&self) -> Vec<Line> {
+        let notation = self.view.notation();
+        let number = self.field(FieldKey::Number).map(|value| notation.value(value)).unwrap_or_default();
+
+        let phase = match self.field(FieldKey::Phase) {
+            Some(FieldValue::Phase(phase)) => *phase,
+            _ => Phase::Idle,
+        };
+        let proposing = match self.field(FieldKey::Proposing) {
+            Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
+            _ => None,
+        };
+        let mut lines = vec![Line {
+            text: number,
+            value: proposing,
+            ..self.line(FieldKey::Number, say("card-number", &[]))
+        }];
+        let (key, label) = match phase {
+            Phase::Idle => return lines,
+            Phase::Preparing => {
+                (FieldKey::Promises, self.view.terms.kind(crate::protocol::MessageKind::Promise))
+            }
+            Phase::Accepting | Phase::Chosen => {
+                (FieldKey::Acceptances, self.view.terms.kind(crate::protocol::MessageKind::Accepted))
+            }
+        };
+        lines.push(Line { dots: self.dots(key), ..self.line(key, label) });
+        lines
+    }
+
+    pub(crate) fn acceptor_lines(&self) -> Vec<Line> {
+        let notation = self.view.notation();
+        let promised = self.field(FieldKey::Promised).map(|value| notation.value(value)).unwrap_or_default();
+        let accepted = match self.field(FieldKey::Accepted) {
+            Some(FieldValue::Proposal(Some(proposal))) => Some(proposal),
+            _ => None,
+        };
+        vec![
+            Line { text: promised, ..self.line(FieldKey::Promised, self.label("card-promised")) },
+            Line {
+                text: accepted
+                    .map_or_else(|| self.view.terms.nothing(), |proposal| notation.ballot(proposal.ballot)),
+                value: accepted.map(|proposal| self.pill(&proposal.value)),
+                ..self.line(FieldKey::Accepted, self.label("card-accepted"))
+            },
+        ]
+    }
+
+    pub(crate) fn learner_lines(&self) -> Vec<Line> {
+        let notation = self.view.notation();
+        let learned = match self.field(FieldKey::Learned) {
+            Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
+            _ => None,
+        };
+        let text = if learned.is_some() { String::new() } else { self.view.terms.nothing() };
+        let mut lines = vec![Line {
+            text,
+            value: learned.clone(),
+            ..self.line(FieldKey::Learned, self.view.terms.field(FieldKey::Learned))
+        }];
+        if let (None, Some(FieldValue::Tally(tally))) = (learned, self.field(FieldKey::Votes)) {
+            // What it heard last is what the hall looks at: the highest-numbered proposal.
+            lines.extend(tally.last().map(|(proposal, count)| Line {
+                text: format!("{}/{}", count.have, count.of),
+                value: Some(self.pill(&proposal.value)),
+                ..self.line(FieldKey::Votes, notation.ballot(proposal.ballot))
+            }));
+        }
+        lines
+    }
+
+    /// What a server proposes, if it does, and what it keeps as an acceptor.
+    pub(crate) fn server_lines(&self) -> Vec<Line> {
+        let mut lines: Vec<Line> = self.silence_line().into_iter().chain(self.proposing_line()).collect();
+        for (key, label) in [(FieldKey::Promised, "card-promised"), (FieldKey::Accepted, "card-accepted")] {
+            if let Some(value) = self.field(key) {
+                lines.push(self.plain_line(key, self.label(label), value));
+            }
+        }
+        lines
+    }
+
+    /// What a server wants, if anything, or else that it leads.
+    pub(crate) fn wish(&self) -> String {
+        match self.field(FieldKey::Wants) {
+            Some(FieldValue::Value(Some(_))) => self.wants(),
+            _ if self.leads() => self.label("card-leads"),
+            _ => String::new(),
+        }
+    }
+
+    /// For how long a process that elects has heard nothing from above.
+    fn silence_line(&self) -> Option<Line> {
+        let dots = self.dots(FieldKey::Silence)?;
+        let has_wish = matches!(self.field(FieldKey::Wants), Some(FieldValue::Value(Some(_))));
+        let line = self.line(
+            FieldKey::Silence,
+            self.label(if has_wish && self.leads() { "card-leads" } else { "card-silence" }),
+        );
+        Some(Line {
+            dots: Some(dots),
+            is_changed: line.is_changed || self.is_changed(FieldKey::Leads),
+            ..line
+        })
+    }
+
+    /// A proposal under way on one line: its number, its value, the answers to it.
+    fn proposing_line(&self) -> Option<Line> {
+        let Some(FieldValue::Phase(phase)) = self.field(FieldKey::Phase) else { return None };
+        let (counts, label) = match phase {
+            Phase::Idle => return None,
+            Phase::Preparing if self.field(FieldKey::Answers).is_some() => (FieldKey::Answers, "card-checks"),
+            Phase::Preparing => (FieldKey::Promises, "card-prepares"),
+            Phase::Accepting | Phase::Chosen => (FieldKey::Acceptances, "card-prepares"),
+        };
+        let number = self.field(FieldKey::Number).map(|number| self.view.notation().value(number));
+        let value = match self.field(FieldKey::Proposing) {
+            Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
+            _ => None,
+        };
+        // A value beside the dots says by itself that it is proposed, and there is little room.
+        let label = if value.is_some() { String::new() } else { say(label, &[]) };
+        Some(Line {
+            text: number.unwrap_or_default(),
+            value,
+            dots: self.dots(counts),
+            ..self.line(counts, label)
+        })
+    }
+
+    pub(crate) fn wants(&self) -> String {
+        match self.field(FieldKey::Wants) {
+            Some(FieldValue::Value(Some(value))) => {
+                say("card-wants", &[("value", Arg::from(value.as_str()))])
+            }
+            _ => say("card-wants-nothing", &[]),
+        }
+    }
+}

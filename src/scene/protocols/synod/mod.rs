@@ -1,0 +1,61 @@
+//! How single-decree Paxos is drawn.
+
+mod cards;
+pub(crate) mod prospects;
+pub(crate) mod specification;
+
+use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use crate::protocol::synod::{Config, Rule};
+use crate::protocol::{self, Cluster, Role};
+use crate::scene::stage::card::{CardBuilder, Line};
+
+impl Depiction for Config {
+    fn style(&self) -> Style {
+        Style {
+            summary: Summary::Value,
+            entries: None,
+            has_self_messages: true,
+            has_acceptor_legend: true,
+            served_key: None,
+        }
+    }
+
+    fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
+        match role {
+            Role::Proposer => (builder.wants(), builder.proposer_lines()),
+            Role::Acceptor => (String::new(), builder.acceptor_lines()),
+            Role::Learner => (String::new(), builder.learner_lines()),
+            Role::Server => (builder.wish(), builder.server_lines()),
+            _ => unreachable!("this protocol has no {role:?}"),
+        }
+    }
+
+    fn text_size(&self, role: Role, value: f32) -> TextSize {
+        match role {
+            Role::Proposer => TextSize { wide: 96.0 + value, narrow: 54.0 + value, lines: 2 },
+            Role::Acceptor => TextSize { wide: 116.0 + value, narrow: 54.0 + value, lines: 2 },
+            Role::Learner => TextSize { wide: 72.0 + value, narrow: 42.0 + value, lines: 2 },
+            Role::Server => TextSize { wide: 112.0 + value, narrow: 76.0 + value, lines: 3 },
+            _ => unreachable!("this protocol has no {role:?}"),
+        }
+    }
+
+    fn pseudocode(&self) -> Pseudocode {
+        Pseudocode::of(self.key())
+    }
+
+    fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
+        match <&Rule>::try_from(rule).ok()? {
+            Rule::IgnorePrepare { .. }
+            | Rule::RejectPrepare { .. }
+            | Rule::IgnoreAccept { .. }
+            | Rule::RejectAccept { .. } => Some(Refusal::Outranked),
+            Rule::StalePromise { .. } | Rule::StaleAccepted { .. } | Rule::StaleRejection { .. } => {
+                Some(Refusal::Stale)
+            }
+            Rule::LatePromise { .. } => Some(Refusal::Late),
+            Rule::RepeatedPromise { .. } | Rule::RepeatedAccepted { .. } => Some(Refusal::Duplicate),
+            _ => None,
+        }
+    }
+}

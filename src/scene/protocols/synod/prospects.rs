@@ -1,0 +1,74 @@
+//! Which values can still become chosen, and why, in words.
+
+use crate::check::{Prospect, choosable, missing_rule};
+use crate::protocol::{NodeSet, Value};
+use crate::scene::{View, value_slot};
+use crate::text::{Arg, say};
+
+/// Whether a value can become chosen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ProspectRow {
+    /// The value, and why it can or can't.
+    pub words: String,
+    /// Whether it is chosen or can become so.
+    pub is_open: bool,
+    /// The value's place in the palette; none for a value that nobody has named.
+    pub slot: Option<usize>,
+}
+
+/// Why nothing is said of any value although single-decree Paxos runs; empty where something is.
+pub fn no_prospects(view: &View<'_>) -> String {
+    let rule = missing_rule(view.world.setup());
+    let words = |rule| say("prospects-none", &[("rule", say(&format!("cluster-switch-{rule}"), &[]).into())]);
+    rule.map(words).unwrap_or_default()
+}
+
+/// The prospects of all values; none where it is not single-decree Paxos that runs, or a rule is missing.
+pub fn prospects(view: &View<'_>) -> Vec<ProspectRow> {
+    let Some(answer) = choosable(view.world) else { return Vec::new() };
+    let of_value = |(value, prospect): &(Value, Prospect)| ProspectRow {
+        words: words(view, value.as_str(), prospect),
+        is_open: prospect.is_open(),
+        slot: Some(value_slot(view.world, value)),
+    };
+    let mut rows: Vec<ProspectRow> = answer.values.iter().map(of_value).collect();
+    rows.extend(answer.any.map(|prospect| ProspectRow {
+        words: words(view, &say("prospect-any", &[]), &prospect),
+        is_open: true,
+        slot: None,
+    }));
+    rows
+}
+
+fn words(view: &View<'_>, value: &str, prospect: &Prospect) -> String {
+    let notation = view.notation();
+    let names = |nodes: NodeSet| Arg::from(notation.nodes(nodes.iter()));
+    let value = ("value", Arg::from(value.to_owned()));
+    match prospect {
+        Prospect::Chosen(proposal, quorum) | Prospect::OtherChosen(proposal, quorum) => {
+            let key = if prospect.is_open() { "prospect-chosen" } else { "prospect-other" };
+            say(key, &[value, ("proposal", notation.proposal(proposal).into()), ("nodes", names(*quorum))])
+        }
+        Prospect::Pending { proposal, accepted, open } => say(
+            "prospect-pending",
+            &[
+                value,
+                ("proposal", notation.proposal(proposal).into()),
+                ("count", accepted.len().into()),
+                ("accepted", names(*accepted)),
+                ("nodes", names(*open)),
+            ],
+        ),
+        Prospect::Adoptable { proposal, promises, open } => {
+            let key = if open.is_none() { "prospect-adoptable" } else { "prospect-coming" };
+            let proposal = ("proposal", notation.proposal(proposal).into());
+            say(
+                key,
+                &[value, proposal, ("nodes", names(*promises)), ("open", names(open.unwrap_or_default()))],
+            )
+        }
+        Prospect::Free(promises) => say("prospect-free", &[value, ("nodes", names(*promises))]),
+        Prospect::NoAdoption => say("prospect-no-adoption", &[value]),
+        Prospect::Bound(hiders) => say("prospect-bound", &[value, ("nodes", names(*hiders))]),
+    }
+}

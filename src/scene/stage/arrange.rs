@@ -1,0 +1,252 @@
+//! Places the cards: a column per role, or a ring of equal nodes. It picks the largest type at which none overlap.
+//! Lengths in constants are pixels at unit 1.
+
+use super::card::{card_size, role_key};
+use super::frame::Frame;
+use super::measure::count;
+use crate::protocol::{NodeId, Role, Setup};
+use crate::scene::protocols::depiction;
+use crate::scene::{Column, Point, Rect, Size, View};
+use crate::text::say;
+
+/// The stage's header, which does not scale.
+const HEADER: f32 = 40.0;
+const MARGIN: f32 = 8.0;
+const COLUMN_TITLE: f32 = 20.0;
+/// The space below a card for its button.
+pub(crate) const BUTTON: f32 = 20.0;
+/// The space above and below a ring for messages that a node sends to itself.
+const LOOP: f32 = 26.0;
+const FLAT_HEIGHT: f32 = 26.0;
+
+/// The units of 24, 13 and 12 px type.
+const UNIT_PROJECTOR: f32 = 1.85;
+const UNIT_LAPTOP: f32 = 1.0;
+const UNIT_PHONE: f32 = 0.93;
+
+/// A stage this wide gets projector type even when a question leaves it little height.
+const PROJECTOR_WIDTH: f32 = 1150.0;
+
+/// One way to lay out the stage.
+#[derive(Clone, Copy)]
+struct Style {
+    unit: f32,
+    /// The least space between columns.
+    gap: f32,
+    is_narrow: bool,
+    /// Whether acceptors take one line each, and a ring is squeezed into rows.
+    is_dense: bool,
+}
+
+/// The styles to try, best first.
+fn styles(size: Size) -> impl Iterator<Item = Style> {
+    let down = |from: f32, to: f32| {
+        std::iter::successors(Some(from), |unit| Some(unit * 0.98)).take_while(move |unit| *unit > to)
+    };
+    let style = |unit, gap, is_narrow, is_dense| Style { unit, gap, is_narrow, is_dense };
+    let largest = ((size.width * size.height).sqrt() / 390.0 - 0.56).min(4.8);
+    let roomy = move |from, to| down(from, to).map(move |unit| style(unit, 76.0, false, false));
+    // Gaps give way before the type falls below each of these sizes.
+    let projected = [56.0, 30.0]
+        .map(|gap| style(UNIT_PROJECTOR, gap, false, false))
+        .into_iter()
+        .filter(move |_| largest > 0.9 * UNIT_PROJECTOR || size.width > PROJECTOR_WIDTH);
+    let roomy = roomy(largest, UNIT_PROJECTOR)
+        .chain(projected)
+        .chain(roomy(largest.min(UNIT_PROJECTOR), UNIT_LAPTOP));
+    let tight = [(UNIT_LAPTOP, 56.0, false), (UNIT_LAPTOP, 44.0, true), (UNIT_PHONE, 22.0, true)].into_iter();
+    let tight = tight.flat_map(move |(unit, gap, is_narrow)| {
+        [false, true].map(|is_dense| style(unit, gap, is_narrow, is_dense))
+    });
+    roomy
+        .chain(tight)
+        .chain(down(UNIT_PHONE, 0.4).map(move |unit| style(unit, 16.0, size.width < 620.0, true)))
+}
+
+/// The shown nodes of one role.
+struct Group {
+    role: Role,
+    nodes: Vec<NodeId>,
+    wide: Size,
+    narrow: Size,
+}
+
+impl Group {
+    fn card(&self, style: Style) -> Size {
+        let Size { width, height } = if style.is_narrow { self.narrow } else { self.wide };
+        let is_flat = style.is_dense && self.role == Role::Acceptor;
+        let (width, height) = if is_flat { (self.wide.width, FLAT_HEIGHT) } else { (width, height) };
+        Size { width: width * style.unit, height: height * style.unit }
+    }
+
+    /// A card's height with the space below it.
+    fn pitch(&self, style: Style) -> f32 {
+        let acts = !matches!(self.role, Role::Acceptor | Role::Learner | Role::Participant | Role::Replica);
+        self.card(style).height + style.unit * if acts { BUTTON } else { 5.0 }
+    }
+}
+
+impl Frame {
+    pub(crate) fn new(view: &View<'_>, size: Size) -> Self {
+        let setup = view.setup();
+        let group = |role| Group {
+            role,
+            nodes: view.shown().filter(|&node| setup.role(node) == role).collect(),
+            wide: card_size(setup, role, false),
+            narrow: card_size(setup, role, true),
+        };
+        let groups: Vec<Group> =
+            setup.cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect();
+        let attempt = |style| Arrangement::new(setup, &groups, size, style);
+        let best = styles(size).map(attempt).find(|it| it.fits).or_else(|| styles(size).last().map(attempt));
+        let Arrangement { style, rects, columns, .. } = best.expect("there is a style");
+        Frame {
+            unit: style.unit,
+            is_narrow: style.is_narrow,
+            is_flat: style.is_dense && groups.iter().any(|group| group.role == Role::Acceptor),
+            is_ring: columns.len() < groups.len(),
+            columns: columns
+                .into_iter()
+                .map(|(role, x)| Column { title: say(&format!("{}s", role_key(role)), &[]), x })
+                .collect(),
+            rects,
+            buttons: view.shown().filter(|&node| !view.world.acts(node).is_empty()).collect(),
+        }
+    }
+}
+
+struct Arrangement {
+    style: Style,
+    rects: Vec<Rect>,
+    columns: Vec<(Role, f32)>,
+    fits: bool,
+}
+
+impl Arrangement {
+    fn new(setup: &Setup, groups: &[Group], size: Size, style: Style) -> Self {
+        let rects = vec![Rect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 }; setup.size()];
+        let mut this = Arrangement { style, rects, columns: Vec::new(), fits: true };
+        let margin = MARGIN * style.unit;
+        let area =
+            Rect { x: margin, y: HEADER, width: size.width - 2.0 * margin, height: size.height - HEADER };
+        match groups {
+            [servers] => {
+                let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
+                let loops = if has_loops { LOOP.min(style.gap / 2.0) * style.unit } else { margin };
+                this.ring(
+                    servers,
+                    Rect { y: area.y + loops, height: area.height - 2.0 * loops + margin, ..area },
+                );
+            }
+            [clients, servers] if servers.role == Role::Server => {
+                this.column(clients, area);
+                let used = clients.card(style).width + 0.6 * style.gap * style.unit;
+                this.ring(
+                    servers,
+                    Rect {
+                        x: area.x + used,
+                        width: area.width - used,
+                        y: area.y + margin,
+                        height: area.height - margin,
+                    },
+                );
+            }
+            _ => this.columns(groups, area),
+        }
+        this
+    }
+
+    fn columns(&mut self, groups: &[Group], area: Rect) {
+        let style = self.style;
+        // Most messages fly to and from the acceptors.
+        let weight = |group: &Group| if group.role == Role::Acceptor && !style.is_narrow { 1.5 } else { 1.0 };
+        let weights: f32 = groups.iter().skip(1).map(weight).sum();
+        let free = area.width - groups.iter().map(|group| group.card(style).width).sum::<f32>();
+        self.fits &= free >= count(groups.len().saturating_sub(1)) * style.gap * style.unit;
+        let gap = (0.94 * free / weights).min(260.0 * style.unit);
+        let mut x = area.x + (free - gap * weights) / 2.0;
+        for (index, group) in groups.iter().enumerate() {
+            self.column(group, Rect { x, ..area });
+            x += group.card(style).width + gap * groups.get(index + 1).map_or(0.0, weight);
+        }
+    }
+
+    /// Stacks a group at the left of an area.
+    fn column(&mut self, group: &Group, area: Rect) {
+        let (Size { width, height }, least) = (group.card(self.style), group.pitch(self.style));
+        let title = COLUMN_TITLE * self.style.unit;
+        let (room, cards) = (area.height - title, count(group.nodes.len()));
+        let pitch = (room / cards).min(190.0 * self.style.unit);
+        self.fits &= pitch >= least;
+        let top = area.y + title + (room - pitch * (cards - 1.0) - least) / 2.0;
+        for (index, node) in group.nodes.iter().enumerate() {
+            self.rects[node.index()] = Rect { x: area.x, y: top + pitch * count(index), width, height };
+        }
+        self.columns.push((group.role, area.x + width / 2.0));
+    }
+
+    /// Places a group clockwise from the top, stretched to fill an area.
+    fn ring(&mut self, group: &Group, area: Rect) {
+        let (Style { unit, gap, is_dense, .. }, nodes) = (self.style, group.nodes.len());
+        let (Size { width, height }, pitch) = (group.card(self.style), group.pitch(self.style));
+        let on_circle = |index: usize| {
+            let (sin, cos) = sin_cos(f64::from(count(index)) / f64::from(count(nodes)));
+            let side = if sin.abs() < 0.01 { 0.0 } else { sin.signum() };
+            if is_dense {
+                Point { x: side, y: count(index.min(nodes - index)) }
+            } else {
+                Point { x: sin, y: 1.0 - cos }
+            }
+        };
+        let points: Vec<Point> = (0..nodes).map(on_circle).collect();
+        let (right, bottom) = points.iter().fold((0.5_f32, 0.0_f32), |(x, y), at| (x.max(at.x), y.max(at.y)));
+        let depth = area.height - pitch;
+        let reach = ((area.width - width) / 2.0).min(0.5 * depth + width);
+        self.fits &= depth >= 0.0 && reach >= 0.0;
+        let mut taken: Vec<Rect> = Vec::new();
+        for (node, at) in group.nodes.iter().zip(points) {
+            let down = if nodes == 1 { 0.5 } else { at.y / bottom };
+            let centre =
+                Point { x: area.centre().x + reach * at.x / right, y: area.y + height / 2.0 + depth * down };
+            let space = Rect::around(centre, width + 0.6 * gap * unit, pitch + 0.2 * gap * unit);
+            self.fits &= taken.iter().all(|other| space.overlap(other) <= 0.0);
+            taken.push(space);
+            self.rects[node.index()] = Rect::around(centre, width, height);
+        }
+    }
+}
+
+/// The sine and cosine of a fraction of a turn. A Taylor series gives the same result on every machine.
+#[expect(clippy::cast_possible_truncation, reason = "between -1 and 1")]
+fn sin_cos(turn: f64) -> (f32, f32) {
+    // Beyond half a turn the series would take its time.
+    let turn = if turn > 0.5 { turn - 1.0 } else { turn };
+    let x = std::f64::consts::TAU * turn;
+    let (mut sin, mut cos, mut term) = (0.0, 0.0, 1.0);
+    for n in 0_u32..24 {
+        match n % 4 {
+            0 => cos += term,
+            1 => sin += term,
+            2 => cos -= term,
+            _ => sin -= term,
+        }
+        term *= x / f64::from(n + 1);
+    }
+    (sin as f32, cos as f32)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sines_are_those_of_the_library() {
+        for part in -24..=72 {
+            let turn = f64::from(part) / 96.0;
+            let (sin, cos) = sin_cos(turn);
+            let (right_sin, right_cos) = (std::f64::consts::TAU * turn).sin_cos();
+            let is_near = |a: f32, b: f64| (f64::from(a) - b).abs() < 1e-7;
+            assert!(is_near(sin, right_sin) && is_near(cos, right_cos), "{turn}: {sin}, {cos}");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! The labels beside message tokens: one for all tokens that say the same.
+
+use super::arrange::BUTTON;
+use super::measure::text_width;
+use super::{TOKEN, edges};
+use crate::scene::{Pill, PillState, Point, Rect, Stage};
+use crate::sim::MsgId;
+
+/// A label that would be covered by more than this share is left out. Its token still has a tooltip.
+const COVERED_MAX: f32 = 0.12;
+
+/// The label of one or more tokens.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Caption {
+    /// The token that it stands beside.
+    pub id: MsgId,
+    /// What it says.
+    pub text: String,
+    /// Where it stands.
+    pub rect: Rect,
+}
+
+impl Stage {
+    /// Places the labels clear of cards, tokens and each other. The newest messages choose first.
+    pub fn captions(&self) -> Vec<Caption> {
+        let size = TOKEN * self.unit;
+        let mut rest: Vec<&Pill> = self
+            .pills
+            .iter()
+            .filter(|pill| matches!(pill.state, PillState::Flying | PillState::Held))
+            .collect();
+        let tokens = rest.iter().map(|pill| Rect::around(pill.at, size, size));
+        let mut taken: Vec<Rect> = self
+            .cards
+            .iter()
+            .map(|placed| Rect { height: placed.rect.height + BUTTON * self.unit, ..placed.rect })
+            .chain(tokens)
+            .chain(edges(self.size))
+            .collect();
+        let mut captions = Vec::new();
+        while let Some(&newest) = rest.last() {
+            let alike: Vec<&Pill> = rest
+                .extract_if(.., |pill| (&pill.label, pill.owner) == (&newest.label, newest.owner))
+                .collect();
+            if let Some(caption) =
+                [&newest.label, &newest.short].into_iter().find_map(|text| self.caption(text, &alike, &taken))
+            {
+                taken.push(caption.rect);
+                captions.push(caption);
+            }
+        }
+        captions
+    }
+
+    fn caption(&self, text: &str, tokens: &[&Pill], taken: &[Rect]) -> Option<Caption> {
+        let (width, height) = ((1.06 * text_width(text) + 6.0) * self.unit, 18.0 * self.unit);
+        let (across, down) =
+            (width.midpoint(TOKEN * self.unit) + 2.0, height.midpoint(TOKEN * self.unit) + 1.0);
+        let offsets = [
+            (0.0, -1.0),
+            (0.0, 1.0),
+            (1.0, 0.0),
+            (-1.0, 0.0),
+            (-0.6, -1.0),
+            (0.6, -1.0),
+            (-0.6, 1.0),
+            (0.6, 1.0),
+            (0.0, -1.8),
+            (0.0, 1.8),
+        ];
+        let places = offsets.into_iter().flat_map(|(x, y)| {
+            tokens.iter().map(move |token| {
+                let rect = Rect::around(
+                    Point { x: token.at.x + x * across, y: token.at.y + y * down },
+                    width,
+                    height,
+                );
+                (taken.iter().map(|other| rect.overlap(other)).sum::<f32>(), token.id, rect)
+            })
+        });
+        let (covered, id, rect) = places.min_by(|a, b| a.0.total_cmp(&b.0))?;
+        (covered <= COVERED_MAX * width * height).then(|| Caption { id, text: text.to_owned(), rect })
+    }
+}

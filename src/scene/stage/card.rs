@@ -1,0 +1,188 @@
+//! What a node's card on the stage says: its deck's words, shortened, with the marks that a hall can read.
+
+use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
+use crate::scene::protocols::depiction;
+use crate::scene::{View, node_slot, owner_slot, value_slot};
+use crate::sim::Event;
+use crate::text::say;
+
+pub(crate) use super::card_size::card_size;
+
+/// A node's card.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Card {
+    /// The node.
+    pub node: NodeId,
+    /// Its role.
+    pub role: Role,
+    /// Its name.
+    pub name: String,
+    /// What stands beside the name: what a proposer wants.
+    pub headline: String,
+    /// Its state, line by line.
+    pub lines: Vec<Line>,
+    /// The palette slot of the ballot owner that it obeys: itself for a proposer.
+    pub owner: Option<usize>,
+    /// Whether it is down.
+    pub is_down: bool,
+    /// Whether the last step happened to it.
+    pub is_active: bool,
+    /// The palette slot of the chosen value that it helped choose.
+    pub chose: Option<usize>,
+    /// Everything on the card as one sentence, for screen readers.
+    pub spoken: String,
+}
+
+/// A line of a card.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Line {
+    /// What it is.
+    pub label: String,
+    /// What it holds; empty if the rest says it.
+    pub text: String,
+    /// A value, drawn as a pill.
+    pub value: Option<ValuePill>,
+    /// Answers counted, drawn as dots.
+    pub dots: Option<Dots>,
+    /// Whether the last step changed it.
+    pub is_changed: bool,
+}
+
+/// A value with its place in the palette.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ValuePill {
+    /// The value.
+    pub text: String,
+    /// Its place in the palette.
+    pub slot: usize,
+}
+
+/// Answers counted towards a quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Dots {
+    /// Answers so far.
+    pub have: u32,
+    /// The quorum.
+    pub need: u32,
+    /// How many could answer.
+    pub of: u32,
+}
+
+/// A node's card.
+pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
+    let (world, notation) = (view.world, view.notation());
+    let role = view.setup().role(node);
+    let fields = world.fields(node);
+    let before = view.before.map(|before| before.fields(node)).unwrap_or_default();
+    let builder = CardBuilder { view, fields: &fields, before: &before };
+    let (headline, lines) = depiction(view.setup()).card(&builder, role);
+    let chose =
+        world.ledger().chosen.iter().rev().find(|choice| choice.quorum.contains(node) && !view.is_secret);
+    let name = notation.node(node);
+    let state = fields.iter().map(|field| notation.field(field)).collect::<Vec<_>>().join(", ");
+    let is_down = world.is_down(node);
+    let mut state = if is_down { say("card-down", &[]) } else { state };
+    if chose.is_some() {
+        state = format!("{state}. {}", say("card-chose", &[]));
+    }
+    let role_word = say(role_key(role), &[]);
+    let spoken = say(
+        "card-spoken",
+        &[("role", role_word.into()), ("name", name.clone().into()), ("state", state.into())],
+    );
+    Card {
+        node,
+        role,
+        name,
+        headline,
+        lines,
+        owner: node_slot(view.setup(), node).or_else(|| world.node(node).promised().map(owner_slot)),
+        is_down,
+        is_active: is_active(view, node),
+        chose: chose.map(|choice| value_slot(world, &choice.proposal.value)),
+        spoken,
+    }
+}
+
+/// The catalogue key of a role.
+pub(crate) fn role_key(role: Role) -> &'static str {
+    match role {
+        Role::Proposer => "role-proposer",
+        Role::Acceptor => "role-acceptor",
+        Role::Learner => "role-learner",
+        Role::Server => "role-server",
+        Role::Coordinator => "role-coordinator",
+        Role::Participant => "role-participant",
+        Role::Replica => "role-replica",
+        Role::Leader => "role-leader",
+        Role::Client => "role-client",
+    }
+}
+
+fn is_active(view: &View<'_>, node: NodeId) -> bool {
+    view.step.is_some_and(|step| match &step.event {
+        Event::Deliver(_) => step.consumed.as_ref().is_some_and(|packet| packet.to == node),
+        event => event.node() == Some(node),
+    })
+}
+
+pub(crate) struct CardBuilder<'a> {
+    pub view: &'a View<'a>,
+    fields: &'a [Field],
+    before: &'a [Field],
+}
+
+impl CardBuilder<'_> {
+    pub(crate) fn field(&self, key: FieldKey) -> Option<&FieldValue> {
+        self.fields.iter().find(|field| field.key == key).map(|field| &field.value)
+    }
+
+    pub(crate) fn is_changed(&self, key: FieldKey) -> bool {
+        let before = self.before.iter().find(|field| field.key == key).map(|field| &field.value);
+        !self.before.is_empty() && before != self.field(key)
+    }
+
+    pub(crate) fn line(&self, key: FieldKey, label: String) -> Line {
+        Line { label, text: String::new(), value: None, dots: None, is_changed: self.is_changed(key) }
+    }
+
+    pub(crate) fn labelled(&self, key: FieldKey, label: &str) -> Option<Line> {
+        Some(self.plain_line(key, self.label(label), self.field(key)?))
+    }
+
+    pub(crate) fn pill(&self, value: &Value) -> ValuePill {
+        ValuePill { text: value.to_string(), slot: value_slot(self.view.world, value) }
+    }
+
+    pub(crate) fn leads(&self) -> bool {
+        self.field(FieldKey::Leads) == Some(&FieldValue::Flag(true))
+    }
+
+    /// A field on a line of its own: a value as a pill, a count as dots, all else as text.
+    pub(crate) fn plain_line(&self, key: FieldKey, label: String, value: &FieldValue) -> Line {
+        let line = self.line(key, label);
+        match value {
+            FieldValue::Value(Some(value)) => Line { value: Some(self.pill(value)), ..line },
+            FieldValue::Proposal(Some(proposal)) => Line {
+                text: self.view.notation().ballot(proposal.ballot),
+                value: Some(self.pill(&proposal.value)),
+                ..line
+            },
+            FieldValue::Count(_) => Line { dots: self.dots(key), ..line },
+            value => Line { text: self.view.notation().value(value), ..line },
+        }
+    }
+
+    pub(crate) fn dots(&self, key: FieldKey) -> Option<Dots> {
+        match self.field(key) {
+            Some(FieldValue::Count(Count { have, need, of })) => {
+                Some(Dots { have: *have, need: *need, of: *of })
+            }
+            _ => None,
+        }
+    }
+
+    pub(crate) fn label(&self, key: &str) -> String {
+        self.view.terms.say(key, &[])
+    }
+}

@@ -1,0 +1,83 @@
+//! Shortens what a card says until it fits. Lengths are pixels at unit 1, and match `stage.css`.
+
+use super::card::{Card, Line};
+use super::frame::Frame;
+use super::measure::{count, text_width};
+use crate::protocol::Role;
+use crate::scene::{PlacedCard, Stage};
+
+pub(crate) const LINE_HEIGHT: f32 = 18.0;
+pub(crate) const PADDING_Y: f32 = 12.0;
+pub(crate) const PADDING_X: f32 = 19.0;
+const GAP: f32 = 4.0;
+const DOT: f32 = 10.0;
+const VALUE_PADDING: f32 = 10.0;
+const BOLD: f32 = 1.08;
+
+/// Abbreviates values first, and then drops labels.
+pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
+    let room = frame.rects[card.node.index()].width / frame.unit - PADDING_X;
+    let is_flat = frame.is_flat && card.role == Role::Acceptor;
+    for line in &mut card.lines {
+        if (is_flat || line_width(line) > room)
+            && let Some(value) = &mut line.value
+        {
+            value.text = abbreviated(&value.text);
+        }
+        if is_flat || line_width(line) > room {
+            line.label.clear();
+        }
+        if line_width(line) > room
+            && let Some(dots) = line.dots.take()
+        {
+            line.label = format!("{}/{}", dots.have, dots.of);
+        }
+        if let Some(dots) = line.dots.filter(|_| line.text.is_empty()) {
+            line.text = format!("{}/{}", dots.have, dots.of);
+            if line_width(line) > room {
+                line.text.clear();
+            }
+        }
+    }
+    if head_width(&card) > room
+        && let Some((verb, value)) = card.headline.clone().split_once(' ')
+    {
+        card.headline = format!("{verb} {}", abbreviated(value));
+        if head_width(&card) > room {
+            card.headline = abbreviated(value);
+        }
+    }
+    card
+}
+
+impl Stage {
+    /// Whether a card has room for all its text, going by estimated text widths.
+    pub fn has_room_for(&self, PlacedCard { card, rect }: &PlacedCard) -> bool {
+        let room = rect.width / self.unit - PADDING_X + 0.5;
+        let mut widths = card.lines.iter().map(line_width).chain([head_width(card)]);
+        if self.is_flat && card.role == Role::Acceptor {
+            return widths.sum::<f32>() + GAP * count(card.lines.len()) <= room;
+        }
+        widths.all(|width| width <= room)
+            && count(card.lines.len() + 1) * LINE_HEIGHT < rect.height / self.unit
+    }
+}
+
+fn head_width(card: &Card) -> f32 {
+    BOLD * text_width(&card.name) + GAP + text_width(&card.headline)
+}
+
+fn line_width(line: &Line) -> f32 {
+    let value = line.value.as_ref().map_or(0.0, |value| BOLD * text_width(&value.text) + VALUE_PADDING);
+    let dots = line.dots.map_or(0.0, |dots| count(dots.of as usize) * DOT);
+    let parts = [text_width(&line.label), text_width(&line.text), value, dots];
+    parts.into_iter().filter(|width| *width > 0.0).map(|width| width + GAP).sum::<f32>() - GAP
+}
+
+/// Writes `Withdraw $20` as `W $20`, as the decks do.
+pub(crate) fn abbreviated(value: &str) -> String {
+    match value.split_once(' ') {
+        Some((first, rest)) => first.chars().take(1).chain([' ']).chain(rest.chars()).collect(),
+        None => value.to_owned(),
+    }
+}

@@ -1,0 +1,19 @@
+//! Estimates of text sizes, so that layout needs no browser.
+
+/// The approximate width in pixels of text in a 13 px sans-serif font. It errs on the wide side.
+pub(crate) fn text_width(text: &str) -> f32 {
+    let width = |c| match c {
+        ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' => 3.7,
+        'f' | 'r' | 't' | 'I' | '(' | ')' | '/' | '₀'..='₉' | '¹' | '²' | '³' | '⁴'..='⁹' => 5.2,
+        'c' | 's' | 'z' | 'v' | 'x' | 'y' | 'k' => 6.8,
+        'm' | 'w' | 'M' | 'W' | '…' | '\u{2e80}'.. => 12.5,
+        'A'..='Z' => 9.0,
+        _ => 7.9,
+    };
+    text.chars().map(width).sum()
+}
+
+/// A small count as a factor for lengths.
+pub(crate) fn count(number: usize) -> f32 {
+    f32::from(u16::try_from(number).unwrap_or(u16::MAX))
+}

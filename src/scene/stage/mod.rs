@@ -1,0 +1,340 @@
+//! The stage: columns of cards by role, the wires between them, and the messages on their way.
+//!
+//! Everything is laid out in CSS pixels for the stage's real size, so that type stays readable on a phone and
+//! grows on a projector. A message that the last step delivered or lost is part of the scene, at the place where
+//! it ended: the browser moves it there.
+
+pub(crate) mod arrange;
+pub(crate) mod captions;
+pub(crate) mod card;
+pub(crate) mod card_size;
+pub(crate) mod fit;
+pub(crate) mod frame;
+pub(crate) mod measure;
+pub(crate) mod partitions;
+pub(crate) mod place;
+pub(crate) mod popover;
+pub(crate) mod refusals;
+pub(crate) mod sketch;
+
+use super::narration::message_spoken;
+use super::{Target, View, message_slot};
+use crate::protocol::{Link, MessageKind, Role};
+use crate::scene::protocols::depiction;
+use crate::sim::{Event, MsgId, Notice, Packet};
+use card::{Card, card};
+use fit::fitted;
+use frame::Frame;
+use place::{OR_BESIDE, Point, Rect, Wish, place};
+use std::rc::Rc;
+
+/// The size of the stage in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Size {
+    /// The width.
+    pub width: f32,
+    /// The height.
+    pub height: f32,
+}
+
+/// The stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stage {
+    /// Its size.
+    pub size: Size,
+    /// How large type is drawn; 1 is 13 px for a card's text.
+    pub unit: f32,
+    /// Whether there is so little room that labels shorten and cards keep to the essential.
+    pub is_narrow: bool,
+    /// Whether cards are so flat that their lines stand side by side.
+    pub is_flat: bool,
+    /// The columns.
+    pub columns: Vec<Column>,
+    /// The cards.
+    pub cards: Vec<PlacedCard>,
+    /// The links.
+    pub wires: Vec<Wire>,
+    /// The lines of messages in flight.
+    pub arrows: Vec<Arrow>,
+    /// The messages.
+    pub pills: Vec<Pill>,
+    /// How many messages are in flight that there is no room to draw.
+    pub hidden: usize,
+}
+
+/// A column of nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Column {
+    /// Its title.
+    pub title: String,
+    /// Where its middle is.
+    pub x: f32,
+}
+
+/// A card and where it stands.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlacedCard {
+    /// The card.
+    pub card: Card,
+    /// Where it stands.
+    pub rect: Rect,
+}
+
+/// A link between two cards.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Wire {
+    /// The link.
+    pub link: Link,
+    /// One end.
+    pub from: Point,
+    /// The other end.
+    pub to: Point,
+    /// Whether it is cut.
+    pub is_cut: bool,
+}
+
+/// The line along which a message flies.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Arrow {
+    /// The message.
+    pub id: MsgId,
+    /// Its kind.
+    pub kind: MessageKind,
+    /// Where it starts.
+    pub from: Point,
+    /// Where it points.
+    pub to: Point,
+}
+
+/// A message's token.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pill {
+    /// The message.
+    pub id: MsgId,
+    /// Its kind.
+    pub kind: MessageKind,
+    /// What it says.
+    pub label: String,
+    /// The same where there is little room.
+    pub short: String,
+    /// The whole of it for screen readers: kind, content, from, to, state.
+    pub spoken: String,
+    /// Where it stands.
+    pub at: Point,
+    /// Where it came from, if the last step sent it and nobody has come back to that.
+    pub start: Option<Point>,
+    /// What has become of it.
+    pub state: PillState,
+    /// Whether it was made by duplication.
+    pub is_copy: bool,
+    /// The palette slot of the ballot's owner.
+    pub owner: usize,
+}
+
+/// What has become of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PillState {
+    /// It is on its way.
+    Flying,
+    /// It is held back.
+    Held,
+    /// The last step delivered it.
+    Arrived,
+    /// The last step lost it.
+    Lost,
+}
+
+impl Stage {
+    /// Where the menu of something on the stage is to stand: below it, or above where there is no room.
+    pub fn menu_place(&self, target: Target) -> Option<Point> {
+        let (x, top, bottom) = match target {
+            Target::Message(id) => {
+                let pill = self.pills.iter().find(|pill| pill.id == id)?;
+                let half = TOKEN / 2.0 * self.unit;
+                (pill.at.x, pill.at.y - half, pill.at.y + half)
+            }
+            Target::Node(node) => {
+                let rect = self.cards.iter().find(|placed| placed.card.node == node)?.rect;
+                (rect.centre().x, rect.y, rect.y + rect.height)
+            }
+            Target::Link(link) => {
+                let wire = self.wires.iter().find(|wire| wire.link == link)?;
+                let middle = wire.from.towards(wire.to, 0.5);
+                (middle.x, middle.y - 10.0, middle.y + 10.0)
+            }
+        };
+        let y = if bottom + 52.0 < self.size.height { bottom + 8.0 } else { (top - 48.0).max(4.0) };
+        Some(Point { x, y })
+    }
+}
+
+/// The width and height of a message's token at unit 1.
+pub(super) const TOKEN: f32 = 24.0;
+
+/// More messages than this are not drawn, only listed: nobody could read them.
+const PILLS_MAX: usize = 60;
+/// More copies of one message than this would only hide each other.
+const COPIES_MAX: usize = 2;
+
+/// Longer names of kinds are left out of short labels, whose colour tells the kind as well.
+const SHORT_KIND_MAX: usize = 4;
+
+/// The stage of a view, laid out for a size.
+pub fn stage(view: &View<'_>, size: Size) -> Stage {
+    let frame = Frame::new(view, size);
+    let cards: Vec<PlacedCard> = view
+        .shown()
+        .map(|node| PlacedCard { card: fitted(card(view, node), &frame), rect: frame.rects[node.index()] })
+        .collect();
+    let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
+    let wires = links.map(|link| frame.wire(view, link)).collect();
+    let mut shown = drawn(view);
+    let is_wanted = |packet: &&Rc<Packet>| view.shows(packet.from, packet.to);
+    let wanted = view.world.in_flight().iter().filter(is_wanted).count();
+    let mut pills = resting(view, &frame, size, &shown);
+    keep_legible(&mut pills, &frame);
+    shown.retain(|packet| pills.iter().any(|pill| pill.id == packet.id));
+    pills.extend(gone(view, &frame));
+    if view.is_back {
+        for pill in &mut pills {
+            pill.start = None;
+        }
+    }
+    Stage {
+        size,
+        unit: frame.unit,
+        is_narrow: frame.is_narrow,
+        is_flat: frame.is_flat,
+        columns: titled(view, &frame, &cards),
+        cards,
+        wires,
+        arrows: shown.iter().map(|packet| frame.arrow(packet)).collect(),
+        pills,
+        hidden: wanted - shown.len(),
+    }
+}
+
+/// The columns. Where cards are too narrow to name what stands on their lines, the acceptors' title does.
+fn titled(view: &View<'_>, frame: &Frame, cards: &[PlacedCard]) -> Vec<Column> {
+    let mut columns = frame.columns.clone();
+    if (frame.is_narrow || frame.is_flat) && depiction(view.setup()).style().has_acceptor_legend {
+        for column in &mut columns {
+            let is_below = |placed: &&PlacedCard| (placed.rect.centre().x - column.x).abs() < 1.0;
+            if cards.iter().find(is_below).is_some_and(|placed| placed.card.role == Role::Acceptor) {
+                let [promised, accepted] =
+                    ["card-promised", "card-accepted"].map(|key| view.terms.say(key, &[]));
+                column.title = [&promised, ", ", &accepted].concat();
+            }
+        }
+    }
+    columns
+}
+
+/// Leaves out the messages whose tokens lie more than a sixth below older ones: they are listed, and come to sight when the
+/// others have arrived.
+fn keep_legible(pills: &mut Vec<Pill>, frame: &Frame) {
+    let mut kept: Vec<Rect> = Vec::new();
+    pills.retain(|pill| {
+        let label = Rect::around(pill.at, TOKEN * frame.unit, TOKEN * frame.unit);
+        let covered: f32 = kept.iter().map(|other| label.overlap(other)).sum();
+        let is_legible = covered <= 0.17 * label.width * label.height;
+        if is_legible {
+            kept.push(label);
+        }
+        is_legible
+    });
+}
+
+/// The messages that are drawn: not more than can be read, and of the copies of one message not more than a few.
+fn drawn<'a>(view: &View<'a>) -> Vec<&'a Rc<Packet>> {
+    let mut shown: Vec<&Rc<Packet>> = Vec::new();
+    for packet in view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to)) {
+        let is_same = |other: &&&Rc<Packet>| {
+            (other.from, other.to, &other.message) == (packet.from, packet.to, &packet.message)
+        };
+        if shown.len() < PILLS_MAX && shown.iter().filter(is_same).count() < COPIES_MAX {
+            shown.push(packet);
+        }
+    }
+    shown
+}
+
+fn resting(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>]) -> Vec<Pill> {
+    let wish = |packet: &&Rc<Packet>| {
+        let (from, to) = frame.ends(packet.from, packet.to);
+        Wish { from, to, width: TOKEN * frame.unit, height: TOKEN * frame.unit }
+    };
+    let wishes: Vec<Wish> = shown.iter().map(wish).collect();
+    let obstacles: Vec<Rect> = view.shown().map(|node| frame.with_button(node)).chain(edges(size)).collect();
+    let places = place(&wishes, &obstacles, OR_BESIDE);
+    let sent = view.step.map(|step| &step.sent[..]).unwrap_or_default();
+    let mut pills: Vec<Pill> = shown.iter().map(|packet| draft(view, frame, packet)).collect();
+    for (index, at) in places.iter().enumerate() {
+        let packet = shown[index];
+        pills[index].at = *at;
+        if sent.iter().any(|fresh| fresh.id == packet.id) {
+            let original = packet.copy_of.and_then(|id| shown.iter().position(|other| other.id == id));
+            pills[index].start = Some(original.map_or(wishes[index].from, |original| places[original]));
+        }
+    }
+    pills
+}
+
+/// Where no label may stand: what is beyond the stage, and its header.
+pub(super) fn edges(size: Size) -> [Rect; 4] {
+    const FAR: f32 = 1000.0;
+    let Size { width, height } = size;
+    let rect = |x, y, width, height| Rect { x, y, width, height };
+    [
+        rect(-FAR, -FAR, width + 2.0 * FAR, FAR + 36.0),
+        rect(-FAR, height, width + 2.0 * FAR, FAR),
+        rect(-FAR, 0.0, FAR, height),
+        rect(width, 0.0, FAR, height),
+    ]
+}
+
+/// The messages that the last step took out of flight, where they ended.
+fn gone(view: &View<'_>, frame: &Frame) -> Vec<Pill> {
+    let Some(step) = view.step else { return Vec::new() };
+    let mut pills = Vec::new();
+    if let Some(packet) = step.consumed.as_ref().filter(|packet| view.shows(packet.from, packet.to)) {
+        let (from, to) = frame.ends(packet.from, packet.to);
+        let (state, share) = match (&step.event, step.notice) {
+            (Event::Drop(_), _) => (PillState::Lost, 0.62),
+            (_, Some(Notice::LostAtCrashedNode)) => (PillState::Lost, 1.0),
+            _ => (PillState::Arrived, 1.0),
+        };
+        pills.push(Pill { at: from.towards(to, share), state, ..draft(view, frame, packet) });
+    }
+    for packet in step.lost.iter().filter(|packet| view.shows(packet.from, packet.to)) {
+        let (from, to) = frame.ends(packet.from, packet.to);
+        pills.push(Pill {
+            at: from.towards(to, 0.4),
+            start: Some(from),
+            state: PillState::Lost,
+            ..draft(view, frame, packet)
+        });
+    }
+    pills
+}
+
+fn draft(view: &View<'_>, frame: &Frame, packet: &Packet) -> Pill {
+    let notation = view.notation();
+    let label = notation.message(&packet.message);
+    let (mut short, kind) = (notation.short_content(&packet.message), view.terms.kind(packet.message.kind()));
+    if !frame.is_narrow && kind.len() <= SHORT_KIND_MAX && short != kind {
+        short = [&kind, " ", &short].concat();
+    }
+    Pill {
+        id: packet.id,
+        kind: packet.message.kind(),
+        short,
+        spoken: message_spoken(&notation, packet),
+        label,
+        at: Point { x: 0.0, y: 0.0 },
+        start: None,
+        state: if packet.is_held { PillState::Held } else { PillState::Flying },
+        is_copy: packet.copy_of.is_some(),
+        owner: message_slot(packet),
+    }
+}

@@ -1,0 +1,85 @@
+//! A partition as regions: each point of the stage belongs to the side of its nearest card.
+
+use crate::protocol::{NodeId, Role};
+use crate::scene::drawing::distance;
+use crate::scene::{Point, Size, Stage};
+
+/// One side of a partition.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Region {
+    /// The nodes on this side.
+    pub nodes: Vec<NodeId>,
+    /// The polygons that make up its area, one per node.
+    pub cells: Vec<Vec<Point>>,
+    /// Its borders with the regions before it.
+    pub borders: Vec<(Point, Point)>,
+}
+
+impl Stage {
+    /// The sides of the partition; empty if the network is connected. Clients belong to no side.
+    pub fn regions(&self) -> Vec<Region> {
+        let sides = self.components(false);
+        if sides.len() == self.components(true).len() {
+            return Vec::new();
+        }
+        let centres = |nodes: &[NodeId]| -> Vec<Point> {
+            self.cards.iter().filter(|it| nodes.contains(&it.card.node)).map(|it| it.rect.centre()).collect()
+        };
+        let Size { width, height } = self.size;
+        let whole = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point { x, y });
+        let region = |(index, nodes): (usize, &Vec<NodeId>)| {
+            let mut region = Region { nodes: nodes.clone(), cells: Vec::new(), borders: Vec::new() };
+            let earlier = centres(&sides[..index].concat());
+            for centre in centres(nodes) {
+                let cell = self
+                    .cards
+                    .iter()
+                    .fold(whole.to_vec(), |cell, other| clip(&cell, centre, other.rect.centre()));
+                let is_between = |at, other| (distance(at, centre) - distance(at, other)).abs() < 0.5;
+                region.borders.extend(edges(&cell).filter(|&(a, b)| {
+                    earlier.iter().any(|&other| is_between(a, other) && is_between(b, other))
+                }));
+                region.cells.push(cell);
+            }
+            region
+        };
+        sides.iter().enumerate().map(region).collect()
+    }
+
+    fn components(&self, with_cut_links: bool) -> Vec<Vec<NodeId>> {
+        let mut groups: Vec<Vec<NodeId>> = self
+            .cards
+            .iter()
+            .filter(|it| it.card.role != Role::Client)
+            .map(|it| vec![it.card.node])
+            .collect();
+        for wire in self.wires.iter().filter(|wire| with_cut_links || !wire.is_cut) {
+            if let [Some(a), Some(b)] = [wire.link.low, wire.link.high]
+                .map(|node| groups.iter().position(|group| group.contains(&node)))
+                && a != b
+            {
+                let merged = groups.remove(a.max(b));
+                groups[a.min(b)].extend(merged);
+            }
+        }
+        groups
+    }
+}
+
+fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> {
+    polygon.iter().copied().zip(polygon.iter().copied().cycle().skip(1))
+}
+
+/// The part of a convex polygon that is at least as near to `own` as to `other`.
+fn clip(polygon: &[Point], own: Point, other: Point) -> Vec<Point> {
+    let middle = own.towards(other, 0.5);
+    let beyond = |at: Point| (at.x - middle.x) * (other.x - own.x) + (at.y - middle.y) * (other.y - own.y);
+    let mut kept = Vec::new();
+    for (from, to) in edges(polygon) {
+        let (a, b) = (beyond(from), beyond(to));
+        kept.extend((a <= 0.0).then_some(from));
+        kept.extend((a * b < 0.0).then(|| from.towards(to, a / (a - b))));
+    }
+    kept
+}

@@ -1,0 +1,93 @@
+//! A grid as a drawing, for export.
+
+use super::{CellState, Emphasis, Grid, GridCell};
+use crate::scene::stage::measure::{count, text_width};
+use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape, Size};
+use crate::text::say;
+
+const LINE: f32 = 16.0;
+const GAP: f32 = 8.0;
+
+impl GridCell {
+    /// The votes so far in words, such as "2 of 3 votes".
+    pub fn tally(&self) -> Option<String> {
+        self.votes.map(|votes| say("grid-votes", &[("have", votes.have.into()), ("need", votes.need.into())]))
+    }
+
+    fn texts(&self) -> Vec<String> {
+        let conflict = (self.emphasis == Some(Emphasis::Conflict)).then(|| say("grid-conflict", &[]));
+        self.value
+            .iter()
+            .map(|value| value.text.clone())
+            .chain(self.tally())
+            .chain(self.lines.clone())
+            .chain(conflict)
+            .collect()
+    }
+}
+
+impl Grid {
+    pub(crate) fn sketch(&self) -> Drawing {
+        let cells = || self.rows.iter().flat_map(|row| &row.cells).map(GridCell::texts);
+        let values = self.rows.iter().filter_map(|row| Some(row.value.as_ref()?.text.clone()));
+        let texts = cells()
+            .flatten()
+            .chain(values)
+            .chain(self.columns.clone())
+            .chain(self.rows.iter().map(|row| row.name.clone()));
+        let width = texts.map(|text| 1.15 * text_width(&text) + 2.0 * GAP).fold(90.0, f32::max);
+        let height = LINE * count(cells().map(|texts| texts.len()).fold(3, usize::max)) + GAP;
+        let rect = |row: usize, column: usize| Rect {
+            x: GAP + count(column) * (width + GAP),
+            y: 2.0 * LINE + count(row) * (height + GAP),
+            width,
+            height,
+        };
+        let mut parts = Vec::new();
+        for (column, header) in self.columns.iter().enumerate() {
+            parts.extend(lines(
+                Point { y: LINE, ..rect(0, column).centre() },
+                vec![header.clone()],
+                Ink::CardName,
+            ));
+        }
+        for (at, row) in self.rows.iter().enumerate() {
+            let header =
+                [&row.name].into_iter().chain(row.value.iter().map(|value| &value.text)).chain([&row.status]);
+            parts.extend(lines(
+                rect(at, 0).centre(),
+                header.filter(|text| !text.is_empty()).cloned().collect(),
+                Ink::LaneName(row.owner),
+            ));
+            for (column, cell) in (1..).zip(&row.cells) {
+                draw_cell(&mut parts, cell, rect(at, column), row.owner);
+            }
+        }
+        let end = rect(self.rows.len(), self.columns.len());
+        Drawing { size: Size { width: end.x, height: end.y }, unit: 1.0, window: None, parts }
+    }
+}
+
+fn draw_cell(parts: &mut Vec<Part>, cell: &GridCell, rect: Rect, owner: Option<usize>) {
+    let colour = cell.value.as_ref().map_or(0, |value| value.slot);
+    let (ground, text) = match cell.state {
+        CellState::Learned | CellState::Executed | CellState::Chosen => (Ink::Value(colour), Ink::ValueText),
+        CellState::Accepted => (Ink::Chosen(colour), Ink::CardText),
+        CellState::Promised => (Ink::Card(owner), Ink::CardText),
+        CellState::Closed => (Ink::CardDown, Ink::CardLabel),
+        CellState::Gap => (Ink::WireCut, Ink::DownText),
+        CellState::Empty | CellState::Proposed => (Ink::Card(None), Ink::CardLabel),
+    };
+    let outline =
+        cell.emphasis.map(|emphasis| if emphasis == Emphasis::Conflict { Ink::Lost } else { Ink::Active });
+    parts.extend([ground].into_iter().chain(outline).map(|ink| Part::new(Shape::Rect(rect, GAP), ink)));
+    parts.extend(lines(rect.centre(), cell.texts(), text));
+}
+
+/// Lines of text, centred on a point.
+fn lines(centre: Point, texts: Vec<String>, ink: Ink) -> impl Iterator<Item = Part> {
+    let top = centre.y - LINE * (count(texts.len()) / 2.0 - 0.75);
+    texts.into_iter().enumerate().map(move |(at, text)| {
+        Part::new(Shape::Text(Point { y: top + LINE * count(at), ..centre }, Anchor::Middle, text), ink)
+    })
+}

@@ -1,0 +1,187 @@
+//! The log grid: a row per node, a column per slot, and a last row for what is chosen.
+
+use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
+use crate::protocol::log_entry::{Entry, Status};
+use crate::protocol::{Ballot, NodeId, Role, Value};
+use crate::scene::protocols::{LogStyle, depiction};
+use crate::scene::{Dots, ValuePill, View};
+use crate::sim::{Event, History, World};
+use crate::text::say;
+
+const SLOTS_SHOWN: usize = 4;
+
+/// Commands take turns with the palette's colours.
+const COLOURS: usize = 6;
+
+pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+    let setup = view.setup();
+    let nodes: Vec<NodeId> = view.shown().filter(|&node| setup.role(node) != Role::Client).collect();
+    let (start, length) = (setup.first_slot()? as usize, window.length.unwrap_or(SLOTS_SHOWN));
+    // One past the last used slot is shown too.
+    let end = nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 2).max().unwrap_or(0);
+    let first = window.first.or(active_slot(view)).unwrap_or(end).min(end.saturating_sub(length)).max(start);
+    let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();
+    let cells = Cells { history, view };
+    let row = |&node: &NodeId| GridRow {
+        name: view.notation().node(node),
+        status: if view.world.is_down(node) { say("card-down", &[]) } else { String::new() },
+        cells: slots.iter().map(|&slot| cells.cell(node, slot)).collect(),
+        ..GridRow::default()
+    };
+    let mut rows: Vec<GridRow> = nodes.iter().map(row).collect();
+    if setup.quorums().is_some() && !view.is_secret {
+        let cells = slots.iter().map(|&slot| cells.outcome(slot).unwrap_or_default()).collect();
+        rows.push(GridRow { name: CellState::Chosen.word(), cells, ..GridRow::default() });
+    }
+    let header = if setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
+    let headers = slots.iter().map(|slot| say(header, &[("slot", slot.to_string().into())]));
+    Some(Grid {
+        kind: GridKind::Log,
+        columns: [say("grid-node", &[])].into_iter().chain(headers).collect(),
+        rows,
+        notes: Vec::new(),
+        earlier: (first > start).then(|| first.saturating_sub(length)),
+        later: (first + length < end).then_some(first + length),
+    })
+}
+
+/// The slot that the last step was about.
+fn active_slot(view: &View<'_>) -> Option<usize> {
+    let step = view.step?;
+    let of_message = step.consumed.iter().chain(&step.sent).find_map(|packet| packet.message.index());
+    let executed = || {
+        let done = |world: &World| Some(world.node(step.place()?).server()?.done);
+        done(view.world).filter(|&now| view.before.and_then(done) != Some(now))
+    };
+    of_message.or_else(executed).map(|slot| slot as usize)
+}
+
+fn entry(world: &World, node: NodeId, slot: u32) -> Option<Entry> {
+    world.node(node).log_entry(world.setup(), node, slot)
+}
+
+struct Cells<'a> {
+    history: &'a History,
+    view: &'a View<'a>,
+}
+
+impl Cells<'_> {
+    fn cell(&self, node: NodeId, slot: u32) -> GridCell {
+        let Some(held) = self.shown_entry(self.view.world, node, slot) else {
+            return self.vacant(node, slot);
+        };
+        let state = match held.status {
+            Status::Proposed => CellState::Proposed,
+            Status::Accepted => CellState::Accepted,
+            Status::Learned => CellState::Learned,
+            Status::Executed => CellState::Executed,
+        };
+        let is_conflict =
+            !self.view.is_secret && held.status > Status::Proposed && self.contradicts(&held.command, slot);
+        GridCell {
+            state,
+            value: Some(self.pill(&held.command)),
+            lines: [state.word()]
+                .into_iter()
+                .chain(held.ballot.and_then(|ballot| self.ballot(ballot)))
+                .collect(),
+            votes: None,
+            step: Some(step_that_made(self.history, |world| {
+                self.shown_entry(world, node, slot).as_ref() == Some(&held)
+            })),
+            emphasis: is_conflict.then_some(Emphasis::Conflict),
+        }
+    }
+
+    /// On the ladder, "learned" is a conclusion from counting votes, which an open question may ask for.
+    fn shown_entry(&self, world: &World, node: NodeId, slot: u32) -> Option<Entry> {
+        let held = entry(world, node, slot)?;
+        if self.view.is_secret && held.status == Status::Learned && world.node(node).server().is_some() {
+            let vote = world.node(node).accepted_in(slot)?;
+            return Some(Entry { status: Status::Accepted, command: vote.value, ballot: Some(vote.ballot) });
+        }
+        Some(held)
+    }
+
+    fn vacant(&self, id: NodeId, slot: u32) -> GridCell {
+        let (node, setup) = (self.view.world.node(id), self.view.setup());
+        let needs_slot =
+            matches!(setup.role(id), Role::Server | Role::Replica) && !setup.executes_on_arrival();
+        if node.has_passed(slot) {
+            GridCell { lines: vec![say("grid-discarded", &[])], ..GridCell::default() }
+        } else if needs_slot && slot < node.last_slot() && !self.view.is_secret {
+            GridCell { state: CellState::Gap, lines: vec![CellState::Gap.word()], ..GridCell::default() }
+        } else {
+            GridCell::default()
+        }
+    }
+
+    /// Whether another command is chosen for the slot, or learned by some node.
+    fn contradicts(&self, command: &Value, slot: u32) -> bool {
+        let world = self.view.world;
+        let mut entries = world.setup().nodes().filter_map(|node| entry(world, node, slot));
+        let mut chosen = world.ledger().slots.page(slot).into_iter().flat_map(|page| &page.chosen);
+        chosen.any(|it| it.value != *command)
+            || entries.any(|it| it.status >= Status::Learned && it.command != *command)
+    }
+
+    /// What is chosen for a slot, or else the votes of its highest ballot.
+    fn outcome(&self, slot: u32) -> Option<GridCell> {
+        let page = self.view.world.ledger().slots.page(slot)?;
+        if let Some(first) = page.chosen.first() {
+            let other = page.chosen.iter().find(|it| it.value != first.value);
+            let is_chosen = |world: &World| {
+                world
+                    .ledger()
+                    .slots
+                    .page(slot)
+                    .is_some_and(|page| page.chosen.contains(other.unwrap_or(first)))
+            };
+            return Some(GridCell {
+                state: CellState::Chosen,
+                value: Some(self.pill(&first.value)),
+                lines: other
+                    .iter()
+                    .map(|it| say("grid-also", &[("value", it.value.as_str().into())]))
+                    .collect(),
+                votes: None,
+                step: Some(step_that_made(self.history, is_chosen)),
+                emphasis: other.map(|_| Emphasis::Conflict),
+            });
+        }
+        let tally = page.votes.iter().max_by_key(|(proposal, voters)| (proposal.ballot, voters.len()))?;
+        let need = self.view.setup().quorums()?.accept;
+        Some(GridCell {
+            votes: Some(Dots { have: tally.1.len(), need, of: need }),
+            lines: self.ballot(tally.0.ballot).into_iter().collect(),
+            step: Some(step_that_made(self.history, |world| {
+                world.ledger().slots.page(slot).is_some_and(|page| page.votes.contains(tally))
+            })),
+            ..GridCell::default()
+        })
+    }
+
+    fn has_style(&self, style: LogStyle) -> bool {
+        depiction(self.view.setup()).style().entries == Some(style)
+    }
+
+    fn ballot(&self, ballot: Ballot) -> Option<String> {
+        let key = if self.has_style(LogStyle::Rounds) { "grid-in-round" } else { "grid-in-ballot" };
+        let is_numbered = ballot != Ballot::UNNUMBERED || self.has_style(LogStyle::Ballots);
+        is_numbered.then(|| say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
+    }
+
+    fn pill(&self, command: &Value) -> ValuePill {
+        let pill = super::pill(self.view, command);
+        // The bank keeps no list of its commands.
+        let requested = || {
+            let mut requests = self
+                .history
+                .events()
+                .filter_map(|event| if let Event::Request(_, it) = event { Some(it) } else { None });
+            requests.position(|it| it == command)
+        };
+        let colour = self.has_style(LogStyle::Requests).then(requested).flatten();
+        ValuePill { slot: colour.unwrap_or(pill.slot) % COLOURS, ..pill }
+    }
+}

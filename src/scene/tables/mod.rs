@@ -1,0 +1,6 @@
+//! Tabular views of a run.
+
+pub(crate) mod grid;
+pub(crate) mod journal;
+pub(crate) mod runs;
+pub(crate) mod stage;

@@ -1,0 +1,105 @@
+//! The JSON layout of run files and traces, on top of `serde_json`.
+
+use serde::Serialize;
+use serde_json::Value;
+use serde_json::ser::{Formatter, Serializer};
+use std::io;
+
+/// Where JSON breaks off: the first line and column that can't be read, from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("invalid JSON at line {line}, column {column}")]
+pub struct NotJson {
+    /// The line, from 1.
+    pub line: usize,
+    /// The column in bytes, from 1; 0 at the very end of a line.
+    pub column: usize,
+}
+
+/// Parses JSON, ignoring a byte order mark.
+pub fn parse(text: &str) -> Result<Value, NotJson> {
+    serde_json::from_str(text.trim_start_matches('\u{feff}'))
+        .map_err(|why| NotJson { line: why.line(), column: why.column() })
+}
+
+/// A non-negative integer that fits into `N`.
+pub fn as_number<N: TryFrom<u64>>(value: &Value) -> Option<N> {
+    value.as_u64()?.try_into().ok()
+}
+
+/// The items of an array.
+pub fn as_list(value: &Value) -> Option<&[Value]> {
+    value.as_array().map(Vec::as_slice)
+}
+
+/// Writes a value on one line.
+pub fn compact(value: &impl Serialize) -> String {
+    let mut bytes = Vec::new();
+    value.serialize(&mut Serializer::with_formatter(&mut bytes, Escaping)).expect("keys are strings");
+    String::from_utf8(bytes).expect("JSON is UTF-8")
+}
+
+/// A top-level object with one member per line, so that files are easy to read and to diff.
+#[derive(Default)]
+pub struct Document(String);
+
+impl Document {
+    pub fn member(mut self, key: &str, value: &impl Serialize) -> Self {
+        self.key(key);
+        self.0 += &compact(value);
+        self
+    }
+
+    /// Adds an array with one item per line. The items are JSON text.
+    pub fn lines(mut self, key: &str, items: impl IntoIterator<Item = String>) -> Self {
+        self.key(key);
+        let mut is_empty = true;
+        for item in items {
+            self.0.extend([if is_empty { "[" } else { "," }, "\n    ", &item]);
+            is_empty = false;
+        }
+        self.0 += if is_empty { "[]" } else { "\n  ]" };
+        self
+    }
+
+    pub fn finish(self) -> String {
+        self.0 + "\n}\n"
+    }
+
+    fn key(&mut self, key: &str) {
+        let separator = if self.0.is_empty() { "{" } else { "," };
+        self.0.extend([separator, "\n  ", &compact(&key), ": "]);
+    }
+}
+
+/// Also escapes characters that could end a `<script>` element or a line.
+struct Escaping;
+
+impl Formatter for Escaping {
+    fn write_string_fragment<W: ?Sized + io::Write>(
+        &mut self,
+        writer: &mut W,
+        fragment: &str,
+    ) -> io::Result<()> {
+        fragment.chars().try_for_each(|c| match c {
+            '\x7f' | '<' | '\u{2028}' | '\u{2029}' => write!(writer, "\\u{:04x}", u32::from(c)),
+            _ => writer.write_all(c.encode_utf8(&mut [0; 4]).as_bytes()),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn order_and_escapes_survive_a_round_trip() {
+        let text = r#"{"b":[18446744073709551615,null],"a":"\"\\\n\u0007\u003c/script> é 𝄞\u2028"}"#;
+        assert_eq!(compact(&parse(text).expect("JSON")), text);
+    }
+
+    #[test]
+    fn errors_have_a_position() {
+        assert_eq!(parse("{\n  \"a\": ]"), Err(NotJson { line: 2, column: 8 }));
+        assert!(parse(&"[".repeat(1_000_000)).is_err());
+    }
+}

@@ -1,0 +1,30 @@
+//! Links from a lesson's wrong answers to the runs that show their consequences.
+
+use crate::lesson::{self, Item, Lesson};
+use crate::protocol::Setup;
+use crate::share::{Run, write_link};
+use crate::sim::{Event, History};
+use crate::text::Terms;
+use std::rc::Rc;
+
+/// The slug of a lesson that is not built in.
+pub const OWN: &str = "own";
+
+/// Fills in the address of every consequence that `run` has tried.
+pub(crate) fn link_consequences(lesson: &mut Lesson, run: &lesson::Run) {
+    for tried in &run.trials {
+        if let Item::Ask(question) = &mut lesson.parts[tried.part].items[tried.item] {
+            let link = write_link(&linear_run(&tried.setup, &tried.events, lesson.terms));
+            question.choices[tried.choice].consequence.address = link.unwrap_or_default();
+        }
+    }
+}
+
+/// A run without branches, with the cursor at its end. The events must be enabled in turn.
+pub(crate) fn linear_run(setup: &Rc<Setup>, events: &[Event], terms: Terms) -> Run {
+    let mut history = History::new(Rc::clone(setup));
+    for event in events {
+        history.act(event).expect("the lesson has played these events");
+    }
+    Run::of_line(&history, terms, None)
+}

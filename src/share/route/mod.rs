@@ -1,0 +1,239 @@
+//! Addresses: what stands behind the `#` of the page's URL.
+
+pub(crate) mod cluster;
+pub(crate) mod escape;
+
+use super::link::lesson::{OWN_LINK, OwnPlace};
+use super::link::parse_payload;
+use super::{ClusterError, LinkError, Run, parse_cluster, write_cluster, write_link};
+use crate::protocol::Setup;
+
+/// A place to go to.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Route {
+    /// Where a visit starts.
+    Home,
+    /// All rungs of the ladder from one server to Multi-Paxos.
+    Ladder,
+    /// The glossary, at the term with this key; empty for none.
+    Glossary(String),
+    /// A lesson, at one of its stops.
+    Lesson {
+        /// The lesson's name in addresses.
+        slug: String,
+        /// The stop, from 0.
+        stop: usize,
+    },
+    /// The sandbox that was opened from a lesson, at the state that the lesson has there.
+    Explore {
+        /// The lesson's name in addresses.
+        slug: String,
+        /// The stop, from 0.
+        stop: usize,
+    },
+    /// The sandbox at the end of a prepared run.
+    Start {
+        /// The start's name in addresses.
+        slug: String,
+    },
+    /// The sandbox with this cluster.
+    Sandbox(Setup),
+    /// The sandbox with this run.
+    Run(Box<Run>),
+    /// A lesson that is not built in, which the address brings along.
+    Own(OwnPlace),
+}
+
+impl Route {
+    /// The name of the lesson or start whose text the place needs.
+    pub fn text(&self) -> Option<&str> {
+        match self {
+            Route::Lesson { slug, .. } | Route::Explore { slug, .. } | Route::Start { slug } => Some(slug),
+            Route::Home
+            | Route::Ladder
+            | Route::Glossary(_)
+            | Route::Sandbox(_)
+            | Route::Run(_)
+            | Route::Own(_) => None,
+        }
+    }
+}
+
+/// An address that is longer, in bytes, leads nowhere: none that this page writes is.
+const LENGTH_MAX: usize = 4000;
+
+/// Why an address leads nowhere.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[error("{}", self.words())]
+pub enum RouteError {
+    /// There is no such page.
+    Page(String),
+    /// A stop is a number.
+    Stop(String),
+    /// The cluster can't be read or built.
+    Cluster(ClusterError),
+    /// The run can't be read.
+    Link(LinkError),
+}
+
+/// Reads an address, with or without its `#`. Nothing at all is home.
+pub fn parse_route(hash: &str) -> Result<Route, RouteError> {
+    if hash.len() > LENGTH_MAX && !hash.starts_with("#/run/") && !hash.starts_with(OWN_LINK) {
+        // What it was, from its beginning.
+        let page = hash.chars().filter(|&c| c != '#').take(LENGTH_MAX).collect();
+        return Err(RouteError::Page(page));
+    }
+    let path = hash.trim_start_matches('#').trim_start_matches('/');
+    let (path, query) = path.split_once('?').unwrap_or((path, ""));
+    if let Some(payload) = path.strip_prefix("run/") {
+        return parse_payload(payload).map(|run| Route::Run(Box::new(run))).map_err(RouteError::Link);
+    }
+    let parts: Vec<&str> = path.split('/').collect();
+    match parts[..] {
+        [""] => Ok(Route::Home),
+        ["ladder"] => Ok(Route::Ladder),
+        ["glossary"] => Ok(Route::Glossary(String::new())),
+        ["glossary", term] => Ok(Route::Glossary(term.to_owned())),
+        ["own", code] => Ok(Route::Own(OwnPlace { code: code.to_owned(), stop: 0 })),
+        ["own", code, stop] => Ok(Route::Own(OwnPlace { code: code.to_owned(), stop: parse_stop(stop)? })),
+        ["sandbox"] => {
+            parse_cluster(&without_language(query)).map(Route::Sandbox).map_err(RouteError::Cluster)
+        }
+        ["start", slug] => Ok(Route::Start { slug: slug.to_owned() }),
+        ["lesson", slug] => Ok(Route::Lesson { slug: slug.to_owned(), stop: 0 }),
+        ["lesson", slug, stop] => Ok(Route::Lesson { slug: slug.to_owned(), stop: parse_stop(stop)? }),
+        ["explore", slug, stop] => Ok(Route::Explore { slug: slug.to_owned(), stop: parse_stop(stop)? }),
+        _ => Err(RouteError::Page(path.to_owned())),
+    }
+}
+
+/// What an address says of its language stands last among what is behind its question mark: `lang=de`.
+const LANGUAGE: &str = "lang=";
+
+/// The tag of the language that an address asks for.
+pub fn language_of(hash: &str) -> Option<&str> {
+    hash.split_once('?')?.1.split('&').find_map(|pair| pair.strip_prefix(LANGUAGE))
+}
+
+/// An address that asks for a language.
+pub fn with_language(hash: &str, tag: &str) -> String {
+    [hash, if hash.contains('?') { "&" } else { "?" }, LANGUAGE, tag].concat()
+}
+
+fn without_language(query: &str) -> String {
+    let pairs = query.split('&').filter(|pair| !pair.starts_with(LANGUAGE));
+    pairs.collect::<Vec<_>>().join("&")
+}
+
+/// Whether two addresses lead to the same place, in whichever language, and however much they say that goes without saying.
+pub fn is_same_place(a: &str, b: &str) -> bool {
+    let bare = |hash: &str| match hash.split_once('?') {
+        Some((path, query)) => [path, "?", &without_language(query)].concat(),
+        None => [hash, "?"].concat(),
+    };
+    let (a, b) = (bare(a), bare(b));
+    // Only where both name one construction is there anything to read; and whoever looks at it has all that this needs.
+    let names_the_same = a.contains("protocol=") && a.split('&').next() == b.split('&').next();
+    a == b || names_the_same && parse_route(&a).is_ok_and(|there| parse_route(&b).ok() == Some(there))
+}
+
+/// Whether an address may be of another construction than single-decree Paxos, as far as that can be seen without reading it.
+/// Lessons are known by their names.
+pub fn is_of_others(hash: &str) -> bool {
+    let is_run = ["run/", "own/"].iter().any(|start| hash.trim_start_matches(['#', '/']).starts_with(start));
+    is_run || hash.split_once("protocol=").is_some_and(|(_, key)| !key.starts_with("synod"))
+}
+
+fn parse_stop(text: &str) -> Result<usize, RouteError> {
+    text.parse().map_err(|_| RouteError::Stop(text.to_owned()))
+}
+
+/// Writes an address, with its `#`. A run that is too long for a link has the address of its cluster.
+pub fn write_route(route: &Route) -> String {
+    match route {
+        Route::Home => "#/".to_owned(),
+        Route::Ladder => "#/ladder".to_owned(),
+        Route::Glossary(term) if term.is_empty() => "#/glossary".to_owned(),
+        Route::Glossary(term) => ["#/glossary/", term].concat(),
+        Route::Lesson { slug, stop } => format!("#/lesson/{slug}/{stop}"),
+        Route::Explore { slug, stop } => format!("#/explore/{slug}/{stop}"),
+        Route::Start { slug } => format!("#/start/{slug}"),
+        Route::Sandbox(setup) => format!("#/sandbox?{}", write_cluster(setup)),
+        Route::Own(OwnPlace { code, stop: 0 }) => [OWN_LINK, code].concat(),
+        Route::Own(OwnPlace { code, stop }) => format!("{OWN_LINK}{code}/{stop}"),
+        Route::Run(run) => {
+            write_link(run).unwrap_or_else(|_| format!("#/sandbox?{}", write_cluster(&run.setup)))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::share::default_cluster;
+
+    #[test]
+    fn every_route_survives_being_written_and_read() {
+        let lesson = Route::Lesson { slug: "duel".to_owned(), stop: 7 };
+        let explore = Route::Explore { slug: "duel".to_owned(), stop: 7 };
+        let start = Route::Start { slug: "minority-crash".to_owned() };
+        let [glossary, term] = ["", "quorum"].map(|term| Route::Glossary(term.to_owned()));
+        let [own, own_stop] = [0, 7].map(|stop| Route::Own(OwnPlace { code: "7VzN".to_owned(), stop }));
+        for route in [
+            Route::Home,
+            Route::Ladder,
+            glossary,
+            term,
+            lesson,
+            explore,
+            start,
+            own,
+            own_stop,
+            Route::Sandbox(default_cluster()),
+        ] {
+            assert_eq!(parse_route(&write_route(&route)), Ok(route));
+        }
+    }
+
+    #[test]
+    fn every_route_can_be_asked_for_in_a_language() {
+        let lesson = Route::Lesson { slug: "duel".to_owned(), stop: 7 };
+        for route in [Route::Home, Route::Ladder, lesson, Route::Sandbox(default_cluster())] {
+            let bare = write_route(&route);
+            let address = with_language(&bare, "de");
+            assert_eq!((language_of(&bare), language_of(&address)), (None, Some("de")));
+            assert_eq!(parse_route(&address), Ok(route), "{address}");
+            assert!(is_same_place(&bare, &address), "{address}");
+            assert!(!is_same_place("#/lesson/duel/8?lang=de", &address), "{address}");
+        }
+        // Earlier versions wrote what goes without saying.
+        let [short, long] = ["", "&balance=$100"].map(|more| format!("#/sandbox?protocol=bank{more}"));
+        assert!(is_same_place(&short, &long) && !is_same_place(&short, "#/sandbox?protocol=bank&balance=$7"));
+    }
+
+    #[test]
+    fn an_address_shows_whether_it_is_of_another_construction() {
+        use crate::protocol::Setup;
+        for key in Setup::KEYS {
+            let route = Route::Sandbox(Setup::usual(key).expect("a construction"));
+            let is_other = !matches!(&route, Route::Sandbox(Setup::Synod(_)));
+            assert!(is_of_others(&write_route(&route)) || !is_other, "{key}");
+        }
+        assert!(!is_of_others(&write_route(&Route::Sandbox(default_cluster()))));
+        assert!(is_of_others("#/run/abc") && !is_of_others("#/lesson/run/2"));
+    }
+
+    #[test]
+    fn a_bare_address_is_home() {
+        for hash in ["", "#", "#/", "/"] {
+            assert_eq!(parse_route(hash), Ok(Route::Home));
+        }
+    }
+
+    #[test]
+    fn a_broken_address_says_what_is_wrong() {
+        assert_eq!(parse_route("#/nowhere"), Err(RouteError::Page("nowhere".to_owned())));
+        assert_eq!(parse_route("#/lesson/duel/x"), Err(RouteError::Stop("x".to_owned())));
+        assert_eq!(parse_route("#/lesson/a/b/c"), Err(RouteError::Page("lesson/a/b/c".to_owned())));
+    }
+}

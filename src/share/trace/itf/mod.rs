@@ -1,0 +1,222 @@
+//! Traces in the Informal Trace Format of Apalache and Quint (Apalache's ADR 015): the states along a line. One
+//! function says what of a world is in a state; what is read is explained by letting events happen until that
+//! function gives the state that was read.
+
+mod read;
+mod types;
+
+use super::{ballot_json, option_json, packet_json, proposal_json};
+use crate::protocol::{Count, Field, FieldValue, NodeId, Role, Sequence, Setup, Value};
+use crate::share::Run;
+use crate::share::file::json::{Document, compact};
+use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
+use crate::sim::{Packet, World};
+pub use read::{STATES_MAX, TraceError, parse_itf};
+use serde_json::{Map, Value as Json, json};
+use types::Type;
+
+/// The variables of a state: those that are quickly compared come first, then the nodes of each role.
+fn variables(setup: &Setup) -> Vec<&'static str> {
+    let mut variables = vec!["down", "cut", "timers", "chosen"];
+    if setup.apart().is_some() {
+        variables.extend([Role::Acceptor, Role::Proposer, Role::Learner].map(Role::plural));
+    } else {
+        variables.extend(setup.cluster().roles().into_iter().map(Role::plural));
+    }
+    variables.push("in_flight");
+    variables
+}
+
+/// What only some messages hold. In a trace all have it, since all of a set are of one type.
+const CONTENTS: [&str; 5] = ["found", "answer", "state", "index", "value"];
+
+/// Writes the states of the line as a trace. The variable `action` says what led to each state, and `events` beside the states says
+/// it whole. Apalache's reader wants `varTypes`; that of `itf-rs` takes only texts in `#meta`.
+pub fn write_itf(run: &Run) -> String {
+    let names: Vec<&str> = variables(&run.setup).into_iter().chain(["action"]).collect();
+    let mut types = vec![Type::Open; names.len()];
+    let (mut states, mut events) = (Vec::new(), Vec::new());
+    let mut add_state = |world: &World, action: &str| {
+        let state = state_json(world, states.len(), action);
+        for (known, name) in types.iter_mut().zip(&names) {
+            known.refine(&state[name]);
+        }
+        states.push(compact(&state));
+    };
+    add_state(&World::new(std::rc::Rc::clone(&run.setup)), "start");
+    run.play(|world, step| {
+        add_state(world, event_key(&step.event));
+        events.push(compact(&write_event(json!({}), &run.setup, &step.event)));
+    });
+    let types: Json = names.iter().zip(types).map(|(name, known)| (*name, known.to_string())).collect();
+    let meta = json!({
+        "format": "ITF",
+        "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
+        "source": "Paxoscope",
+        "varTypes": types,
+    });
+    Document::default()
+        .member("#meta", &meta)
+        .member("cluster", &cluster_json(&run.setup))
+        .member("terms", &terms_json(run.terms))
+        .lines("events", events)
+        .member("vars", &names)
+        .lines("states", states)
+        .finish()
+}
+
+fn state_json(world: &World, index: usize, action: &str) -> Json {
+    let mut state = json!({ "#meta": { "index": index } });
+    for name in variables(world.setup()) {
+        state[name] = spelled(variable(world, name));
+    }
+    state["action"] = json!(action);
+    state
+}
+
+/// The only member of an object, such as `{"#set": […]}`.
+fn tagged(members: &Map<String, Json>) -> Option<(&str, &Json)> {
+    members.iter().next().filter(|_| members.len() == 1).map(|(key, value)| (key.as_str(), value))
+}
+
+/// The same as the format and its types have it. Whole numbers are `{"#bigint": "7"}`, since not every reader of JSON has large
+/// ones. What may be missing is a set of one or none, since Apalache reads no variants. Names are such as TLA+ and Python allow.
+fn spelled(json: Json) -> Json {
+    match json {
+        Json::Number(number) => json!({ "#bigint": number.to_string() }),
+        Json::Array(items) => items.into_iter().map(spelled).collect::<Json>(),
+        Json::Object(members) => match option(&members) {
+            Some(held) => set(held.cloned().map(spelled)),
+            None => Json::Object(
+                members.into_iter().map(|(key, value)| (identifier(&key), spelled(value))).collect(),
+            ),
+        },
+        other => other,
+    }
+}
+
+fn identifier(key: &str) -> String {
+    match key {
+        "from" => "source".to_owned(),
+        "to" => "target".to_owned(),
+        _ => key.replace('-', "_"),
+    }
+}
+
+/// What a variant `Some` or `None` holds, if this is one.
+fn option(members: &Map<String, Json>) -> Option<std::option::IntoIter<&Json>> {
+    let (tag, value) = members.get("tag").zip(members.get("value")).filter(|_| members.len() == 2)?;
+    match tag.as_str()? {
+        "Some" => Some(Some(value).into_iter()),
+        "None" => Some(None.into_iter()),
+        _ => None,
+    }
+}
+
+/// A variable of a state: what of a world is in it.
+fn variable(world: &World, name: &str) -> Json {
+    let setup = &**world.setup();
+    let text = |node: NodeId| json!(setup.name(node));
+    match name {
+        "down" => set(world.down().iter().map(text)),
+        "cut" => set(world.cuts().iter().map(|link| tuple([text(link.low), text(link.high)]))),
+        "timers" => set(world
+            .timers()
+            .iter()
+            .map(|pending| json!({ "node": text(pending.node), "timer": pending.timer.key() }))),
+        "chosen" => set(world.ledger().chosen.iter().map(|choice| proposal_json(setup, &choice.proposal))),
+        "in_flight" => set(world.in_flight().iter().map(|packet| message_json(setup, packet))),
+        plural => {
+            let role = Role::ALL.into_iter().find(|role| role.plural() == plural);
+            nodes_json(world, role.expect("every other variable is of a role"))
+        }
+    }
+}
+
+fn message_json(setup: &Setup, packet: &Packet) -> Json {
+    let json = packet_json(setup, packet);
+    if setup.apart().is_some() {
+        return json;
+    }
+    let held = CONTENTS.map(|key| (key, option_json(json.get(key).cloned())));
+    let Json::Object(mut members) = json else { return json };
+    members.retain(|key, _| !CONTENTS.contains(&key.as_str()));
+    members.extend(held.map(|(key, value)| (key.to_owned(), value)));
+    Json::Object(members)
+}
+
+fn set(items: impl IntoIterator<Item = Json>) -> Json {
+    json!({ "#set": Json::from_iter(items) })
+}
+
+fn tuple<const N: usize>(items: [Json; N]) -> Json {
+    json!({ "#tup": Json::from_iter(items) })
+}
+
+/// The nodes of a role, by name, with their fields.
+fn nodes_json(world: &World, role: Role) -> Json {
+    let setup = &**world.setup();
+    let record = |node: NodeId| {
+        let field = |field: Field| (field.key.key().to_owned(), field_json(setup, &field.value));
+        Json::Object(world.fields(node).into_iter().map(field).collect())
+    };
+    let pair = |node: NodeId| json!([json!(setup.name(node)), record(node)]);
+    json!({ "#map": setup.with_role(role).map(pair).collect::<Json>() })
+}
+
+fn field_json(setup: &Setup, value: &FieldValue) -> Json {
+    match value {
+        FieldValue::Ballot(ballot) => option_json(ballot.map(|ballot| ballot_json(setup, ballot))),
+        FieldValue::Proposal(proposal) => {
+            option_json(proposal.as_ref().map(|proposal| proposal_json(setup, proposal)))
+        }
+        FieldValue::Value(value) => option_json(value.as_ref().map(|value| json!(value.as_str()))),
+        FieldValue::Count(count) => count_json(*count),
+        FieldValue::Phase(phase) => json!(phase.key()),
+        FieldValue::Tally(tally) => set(tally.iter().map(|(proposal, count)| {
+            json!({ "proposal": proposal_json(setup, proposal), "count": count_json(*count) })
+        })),
+        FieldValue::State(state) => json!(state.key()),
+        FieldValue::Record(record) => option_json(record.map(|state| json!(state.key()))),
+        FieldValue::Number(number) | FieldValue::Money(number) => (*number).into(),
+        FieldValue::Flag(flag) => Json::Bool(*flag),
+        FieldValue::Sequence(state) => sequence_json(state),
+        FieldValue::Seen(seen) => seen.iter().map(|(state, by)| {
+            json!({ "state": sequence_json(state), "server": setup.name(*by) })
+        }).collect::<Json>(),
+        FieldValue::Values(values) | FieldValue::List(values) => {
+            values.iter().map(|value| json!(value.as_str())).collect::<Json>()
+        }
+        FieldValue::Nodes(nodes) => {
+            option_json(nodes.map(|nodes| set(nodes.iter().map(|node| json!(setup.name(node))))))
+        }
+        FieldValue::Pairs(pairs) => {
+            let pair = |(name, value): &(Value, Value)| {
+                tuple([json!(name.as_str()), json!(value.as_str())])
+            };
+            pairs.iter().map(pair).collect::<Json>()
+        }
+        FieldValue::Pvalues(entries) => entries.iter().map(|entry| {
+            let value = json!(entry.value.as_str());
+            let ballot = ballot_json(setup, entry.round);
+            json!({ "slot": entry.slot, "ballot": ballot, "value": value })
+        }).collect::<Json>(),
+        FieldValue::Slots(entries) => entries.iter().map(|entry| {
+            let value = json!(entry.value.as_str());
+            json!({ "slot": entry.slot, "round": entry.round.round, "value": value })
+        }).collect::<Json>(),
+        FieldValue::Learns(entries) => entries.iter().map(|entry| {
+            let by = set(entry.by.iter().map(|node| json!(setup.name(node))));
+            json!({ "slot": entry.slot, "round": entry.round.round, "by": by })
+        }).collect::<Json>(),
+        FieldValue::Log(entries) => entries.iter().map(|entry| option_json(entry.as_ref().map(|value| json!(value.as_str())))).collect::<Json>(),
+    }
+}
+
+fn sequence_json(state: &Sequence) -> Json {
+    state.values().into_iter().map(|value| json!(value.as_str())).collect::<Json>()
+}
+
+fn count_json(count: Count) -> Json {
+    json!({ "have": count.have, "need": count.need, "of": count.of })
+}

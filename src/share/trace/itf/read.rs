@@ -1,0 +1,281 @@
+//! Reading a trace: which events lead from state to state.
+
+use super::{CONTENTS, spelled, tagged, variable, variables};
+use crate::protocol::{Act, Link, NodeSet, Setup, Value};
+use crate::share::file::json::{NotJson, as_list, as_number, parse};
+use crate::share::file::read_setup;
+use crate::share::file::schema::{event_key, read_event, read_terms};
+use crate::share::{FILE_MAX, FileError, Run, RunError};
+use crate::sim::{Event, MomentId, World};
+use serde_json::Value as Json;
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The most states that are read.
+pub const STATES_MAX: usize = 20_000;
+
+/// The most work that is spent on explaining a trace: events tried, each with the messages in flight.
+const WORK_MAX: usize = 20_000_000;
+
+/// Why a trace can't be read.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.words())]
+pub enum TraceError {
+    /// It has this many bytes, more than [`FILE_MAX`].
+    TooLarge(usize),
+    /// It has this many states, more than [`STATES_MAX`].
+    TooManyStates(usize),
+    /// It is not JSON.
+    NotJson(NotJson),
+    /// It is JSON, but no trace: it has no list of states.
+    NotItf,
+    /// There is no cluster in it, or it is wrong.
+    Cluster(FileError),
+    /// The state of this index shows none of the variables that this page knows.
+    Unknown(usize),
+    /// No event leads to the state of this index from the one before; of index 0: it is not the start.
+    Unexplained(usize),
+    /// From the state of this index on, it takes too long to find out what happened.
+    TooHard(usize),
+    /// What happened makes no run.
+    Run(RunError),
+}
+
+/// Reads a trace: one that this page wrote, or any other that has a cluster, as file has it, in `#meta` or in a variable
+/// `cluster`, and states with some of our variables.
+pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
+    if text.len() > FILE_MAX {
+        return Err(TraceError::TooLarge(text.len()));
+    }
+    let json = parse(text).map_err(TraceError::NotJson)?;
+    let states = json.get("states").and_then(as_list).ok_or(TraceError::NotItf)?;
+    if states.len() > STATES_MAX {
+        return Err(TraceError::TooManyStates(states.len()));
+    }
+    let first = states.first().ok_or(TraceError::NotItf)?;
+    let heads = [Some(&json), json.get("#meta")].into_iter().flatten();
+    let head = canonical(heads.clone().find(|head| head.get("cluster").is_some()).unwrap_or(first));
+    let setup = Rc::new(read_setup(&head).map_err(TraceError::Cluster)?);
+    let terms = read_terms(&head).map_err(|bad| TraceError::Cluster(bad.into()))?;
+    let start = World::new(Rc::clone(&setup));
+    if !shows(&setup, &standard(first), 0)?(&start) {
+        return Err(TraceError::Unexplained(0));
+    }
+    let told = json.get("events").and_then(as_list).unwrap_or_default();
+    let events = Explainer { states, told, work: 0, hints: OnceCell::new() }.explain(start)?;
+    let end = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
+    let events = (0..).map(MomentId).zip(events).collect();
+    let run = Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end };
+    run.history().map_err(TraceError::Run)?;
+    Ok(run)
+}
+
+/// Whether a world is what a state shows, in all variables that we know.
+fn shows<'a>(
+    setup: &Setup,
+    state: &'a Json,
+    index: usize,
+) -> Result<impl Fn(&World) -> bool + use<'a>, TraceError> {
+    let known: Vec<(&str, &Json)> =
+        variables(setup).into_iter().filter_map(|name| Some((name, state.get(name)?))).collect();
+    let known: Vec<(&str, &Json)> = known.into_iter().filter(|(_, shown)| !is_older(setup, shown)).collect();
+    if known.is_empty() {
+        return Err(TraceError::Unknown(index));
+    }
+    Ok(move |world: &World| known.iter().all(|(name, shown)| standard(&variable(world, name)) == **shown))
+}
+
+/// Whether these are messages in the early form, which omits empty members. The
+/// other variables explain such a trace.
+fn is_older(setup: &Setup, shown: &Json) -> bool {
+    let messages = shown.get("#set").and_then(as_list).unwrap_or_default();
+    let is_older = |json: &Json| {
+        json.get("copy_of").is_some() && CONTENTS.into_iter().any(|key| json.get(key).is_none())
+    };
+    setup.apart().is_none() && messages.iter().any(is_older)
+}
+
+/// Finds the events that lead from state to state. A state does not show everything, so the search backtracks when a
+/// later state contradicts a guess.
+struct Explainer<'a> {
+    states: &'a [Json],
+    told: &'a [Json],
+    work: usize,
+    /// Hints from the whole trace: a requested value may only show many states later.
+    hints: OnceCell<Hints<'a>>,
+}
+
+/// A point in the search: the world before the state at `index`, reached by the first `events` events.
+struct Position {
+    index: usize,
+    world: World,
+    events: usize,
+    /// How many candidates have been tried from here.
+    tried: usize,
+}
+
+impl Explainer<'_> {
+    fn explain(&mut self, start: World) -> Result<Vec<Event>, TraceError> {
+        let mut stack = vec![Position { index: 1, world: start, events: 0, tried: 0 }];
+        let (mut events, mut dead_end) = (Vec::new(), 0);
+        while let Some(at) = stack.pop() {
+            events.truncate(at.events);
+            let Some(written) = self.states.get(at.index) else { return Ok(events) };
+            let (index, state, setup) = (at.index, standard(written), Rc::clone(at.world.setup()));
+            let fits = shows(&setup, &state, index)?;
+            let after = |event: &Event| at.world.step(event).ok().map(|(world, _)| world).filter(&fits);
+            let told = self.told.get(index - 1).or_else(|| written.get("action"));
+            let told = told.and_then(|event| read_event(&canonical(event), &setup).ok());
+            let cost = 1 + at.world.in_flight().len();
+            let too_hard = if index <= dead_end {
+                TraceError::Unexplained(dead_end)
+            } else {
+                TraceError::TooHard(index)
+            };
+            self.spend(cost, &too_hard)?;
+            let mut found = told.and_then(|event| Some((after(&event)?, Some(event))));
+            if found.is_none() {
+                for (tried, event) in (1..).zip(self.candidates(&at.world, &state)).skip(at.tried) {
+                    self.spend(cost, &too_hard)?;
+                    if let Some(world) =
+                        event.as_ref().map_or_else(|| Some(at.world.clone()).filter(&fits), after)
+                    {
+                        found = Some((world, event));
+                        stack.push(Position { tried, ..at });
+                        break;
+                    }
+                }
+            }
+            match found {
+                Some((world, event)) => {
+                    events.extend(event);
+                    stack.push(Position { index: index + 1, world, events: events.len(), tried: 0 });
+                }
+                None => dead_end = dead_end.max(index),
+            }
+        }
+        Err(TraceError::Unexplained(dead_end))
+    }
+
+    fn spend(&mut self, work: usize, error: &TraceError) -> Result<(), TraceError> {
+        self.work += work;
+        if self.work > WORK_MAX { Err(error.clone()) } else { Ok(()) }
+    }
+
+    /// The events that may lead to a state, those that its `action` names first. `None` is a stuttering step.
+    fn candidates(&self, world: &World, state: &Json) -> Vec<Option<Event>> {
+        /// Requests that a trace may never spell out: a vote, and a bank command that is still in flight at the end.
+        const UNSEEN: [&str; 3] = ["yes", "no", "Deposit $0"];
+        let setup = &**world.setup();
+        let mut hints = Hints::default();
+        for name in variables(setup) {
+            if state[name] != standard(&variable(world, name)) {
+                hints.collect(&state[name]);
+            }
+        }
+        let later = self.hints.get_or_init(|| {
+            let mut hints = Hints::default();
+            self.states.iter().for_each(|state| hints.collect(state));
+            hints
+        });
+        let mut events = world.enabled();
+        for value in hints
+            .texts
+            .iter()
+            .chain(later.texts.difference(&hints.texts))
+            .copied()
+            .chain(UNSEEN)
+            .map(Value::new)
+        {
+            let takers = setup
+                .nodes()
+                .filter(|&node| world.node(node).takes_requests() && world.node(node).understands(&value));
+            events.extend(takers.map(|node| Event::Request(node, value.clone())));
+        }
+        for round in hints.rounds {
+            events.extend(setup.nodes().map(|node| Event::Act(node, Act::Prepare { round })));
+        }
+        events.extend(partition(setup, state));
+        let action = state.get("action").and_then(Json::as_str);
+        let (named, others): (Vec<_>, Vec<_>) =
+            events.into_iter().partition(|event| action == Some(event_key(event)));
+        named.into_iter().map(Some).chain([None]).chain(others.into_iter().map(Some)).collect()
+    }
+}
+
+/// The texts and round numbers that occur in a state.
+#[derive(Default)]
+struct Hints<'a> {
+    texts: BTreeSet<&'a str>,
+    rounds: BTreeSet<u32>,
+}
+
+impl<'a> Hints<'a> {
+    fn collect(&mut self, json: &'a Json) {
+        /// More than this could not be tried within [`WORK_MAX`].
+        const HINTS_MAX: usize = 20_000;
+        if self.texts.len() + self.rounds.len() >= HINTS_MAX {
+            return;
+        }
+        self.texts.extend(json.as_str());
+        self.rounds.extend(as_number::<u32>(&json["round"]));
+        let members = json.as_object().into_iter().flat_map(|members| members.values());
+        json.as_array().into_iter().flatten().chain(members).for_each(|inner| self.collect(inner));
+    }
+}
+
+/// The partition that cuts the links that are cut in a state: nodes that a link connects are together.
+fn partition(setup: &Setup, state: &Json) -> Option<Event> {
+    let cut = |pair: &Json| match as_list(pair)? {
+        [a, b] => Some(Link::new(setup.node_named(a.as_str()?)?, setup.node_named(b.as_str()?)?)),
+        _ => None,
+    };
+    let cuts: Vec<Link> = state.get("cut")?.get("#set")?.as_array()?.iter().filter_map(cut).collect();
+    let mut groups: Vec<NodeSet> = setup.splittable().map(|node| [node].into_iter().collect()).collect();
+    for link in setup.links().into_iter().filter(|link| !cuts.contains(link)) {
+        let group_of = |node| groups.iter().position(|group| group.contains(node));
+        // Clients belong to no group.
+        if let (Some(low), Some(high)) = (group_of(link.low), group_of(link.high))
+            && low != high
+        {
+            let joined = groups[low].iter().chain(groups[high].iter()).collect();
+            groups[low.min(high)] = joined;
+            groups.remove(low.max(high));
+        }
+    }
+    Some(Event::Partition(groups))
+}
+
+/// What a state shows, in one form of all in which it may be written.
+fn standard(json: &Json) -> Json {
+    canonical(&spelled(json.clone()))
+}
+
+/// The same JSON, in one form of those that mean the same: sets and maps sorted, members sorted, tuples as lists, large
+/// numbers as numbers, and without remarks.
+fn canonical(json: &Json) -> Json {
+    match json {
+        Json::Array(items) => items.iter().map(canonical).collect::<Json>(),
+        Json::Object(members) => match tagged(members) {
+            Some(("#bigint", Json::String(digits))) => {
+                digits.parse::<u64>().map_or_else(|_| json.clone(), Json::from)
+            }
+            Some(("#tup", items)) => canonical(items),
+            Some((tag @ ("#set" | "#map"), Json::Array(items))) => {
+                let mut items: Vec<Json> = items.iter().map(canonical).collect();
+                items.sort_by_cached_key(Json::to_string);
+                items.dedup();
+                [(tag, items)].into_iter().collect()
+            }
+            _ => {
+                let members = members.iter().filter(|(key, _)| *key != "#meta");
+                let mut members: serde_json::Map<_, _> =
+                    members.map(|(key, value)| (key.clone(), canonical(value))).collect();
+                members.sort_keys();
+                Json::Object(members)
+            }
+        },
+        _ => json.clone(),
+    }
+}

@@ -1,0 +1,386 @@
+//! Presenting: what a lecturer does with what the hall sees, with a remote alone; and what a speaker's window is told.
+
+use paxoscope::app::{
+    Action, AppState, Course, KeyPress, LessonPage, Page, Pointer, PresentationAction, PresentationView,
+    Progress, Report, TimeTab, command_for,
+};
+use paxoscope::lesson::{index, parse, run};
+use paxoscope::share::parse_route;
+use std::rc::Rc;
+
+pub fn opened(hash: &str) -> AppState {
+    let mut state = AppState::new(Progress::default());
+    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    assert_eq!(state.problem, None, "{hash}");
+    state
+}
+
+fn press(state: &mut AppState, key: &str) {
+    let press = KeyPress { key: key.to_owned(), ..KeyPress::default() };
+    if let Some(action) = command_for(state, &press, None) {
+        state.reduce(action);
+    }
+}
+
+fn lesson(state: &AppState) -> &LessonPage {
+    match &state.page {
+        Page::Lesson(page) => page,
+        other => panic!("not a lesson: {other:?}"),
+    }
+}
+
+fn stop(state: &AppState) -> usize {
+    lesson(state).stop
+}
+
+/// What the large button of a phone says.
+fn next(state: &AppState) -> String {
+    Report::of(state).expect("a run").next.swap_remove(0)
+}
+
+/// A lesson that asks for a reason: no run says which answer is right.
+const WHY: &str = "---\ntitle: Numbers\nsummary: Why there are some.\nproposers: A wants foo\n\
+    acceptors: top mid bot\n---\n## Why\n```run\nA prepares\n```\n```ask\nWhy does A take a number?\n\
+    - It is quicker.\n+ So that a later one counts more.\n= Numbers put attempts in order.\n```\n\
+    ```run\ndeliver prepare A -> top\n```\n";
+
+fn at_a_question() -> (AppState, usize) {
+    let asks = parse("why", WHY).expect("it can be read");
+    let played = run(&asks).expect("it holds");
+    let course = Course::new(Rc::new(asks), played).expect("it can be played again");
+    let mut state = AppState::new(Progress::default());
+    state.page = Page::Lesson(LessonPage::new(Rc::new(course), 1));
+    let item = state.current_question().expect("a question");
+    assert!(lesson(&state).waits_for_answer() && !lesson(&state).is_settled(item));
+    (state, item)
+}
+
+#[test]
+fn a_step_at_a_question_shows_its_answer_and_the_next_one_goes_on() {
+    let (mut state, item) = at_a_question();
+    assert_eq!(next(&state), "show the answer");
+    for words in ["next", "key"] {
+        state.reduce(state.asked_for(words, None, Some("PageDown")).expect("a step"));
+        assert_eq!((stop(&state), state.current_question()), (1, Some(item)), "{words}");
+        let page = lesson(&state);
+        assert!(page.is_settled(item) && !page.waits_for_answer(), "the hall has been told");
+        assert_eq!((page.answer(item), page.right_answer(item)), (None, Some(1)), "and nobody has answered");
+        assert_ne!(next(&state), "show the answer");
+        press(&mut state, "PageUp");
+        assert_eq!(stop(&state), 1);
+        assert!(lesson(&state).waits_for_answer(), "back from the answer stands the question");
+    }
+    press(&mut state, "PageDown");
+    press(&mut state, "PageDown");
+    assert_eq!(stop(&state), 2);
+    assert!(lesson(&state).is_settled(item), "what was said can be read on");
+    press(&mut state, "PageUp");
+    state.reduce(Action::Choose(2));
+    assert_eq!(lesson(&state).answer(item), Some(1), "whoever comes back can answer");
+    press(&mut state, "PageDown");
+    assert_eq!(stop(&state), 2, "what somebody has answered need not be told");
+}
+
+#[test]
+fn a_question_with_words_behind_it_is_before_the_hall_too() {
+    let mut state = opened("#/lesson/duel/47");
+    let item = state.current_question().expect("whether this can go on for ever");
+    press(&mut state, "PageDown");
+    assert!(lesson(&state).is_settled(item));
+}
+
+#[test]
+fn where_the_run_answers_the_next_step_is_to_see_it() {
+    let mut state = opened("#/lesson/phase-two/0");
+    while !lesson(&state).waits_for_answer() {
+        state.reduce(Action::Step);
+    }
+    let (at, item) = (stop(&state), state.current_question().expect("a question"));
+    assert_eq!(next(&state), "see what happens");
+    state.reduce(Action::Step);
+    assert_eq!((stop(&state), state.current_question()), (at + 1, Some(item)));
+    assert!(lesson(&state).is_settled(item));
+}
+
+fn at_end(slug: &str) -> AppState {
+    let mut state = opened(&format!("#/lesson/{slug}/0"));
+    state.reduce(Action::Last);
+    state
+}
+
+fn slug(state: &AppState) -> String {
+    lesson(state).course.lesson.slug.clone()
+}
+
+/// A page around this one decides itself what comes next; and there is nothing after the last lesson.
+#[test]
+fn a_lesson_in_a_frame_and_the_last_one_of_all_lead_nowhere() {
+    let mut state = at_end("duel");
+    assert!(state.neighbour(true).is_some() && state.neighbour(false).is_none());
+    state.reduce(Action::Hall(PresentationAction::Frame));
+    assert_eq!(state.neighbour(true), None);
+    let last = index().last().expect("there are lessons").slug;
+    let mut state = at_end(last);
+    let at = stop(&state);
+    state.reduce(Action::Step);
+    assert_eq!((stop(&state), next(&state)), (at, "nothing left to do".to_owned()));
+}
+
+/// One digit too many, before everybody's eyes, must not leave the lesson.
+#[test]
+fn digits_after_an_answer_do_nothing() {
+    let mut state = opened("#/lesson/two-proposers/20");
+    press(&mut state, "f");
+    press(&mut state, "2");
+    let at = stop(&state);
+    for digit in ["2", "1", "9"] {
+        press(&mut state, digit);
+        assert!(lesson(&state).is_on_path(), "{digit}");
+        assert_eq!(stop(&state), at);
+    }
+}
+
+/// What would follow from an answer is a run of its own, with a way back to the question.
+#[test]
+fn whoever_watches_a_consequence_returns_to_the_question() {
+    let mut state = opened("#/lesson/two-proposers/20");
+    press(&mut state, "f");
+    press(&mut state, "1");
+    let at = stop(&state);
+    // The page has such addresses from its packed lessons (`consequences.rs`).
+    let watched = state.session().expect("a run").link().expect("it is short");
+    state.reduce(Action::Arrive(watched.clone()));
+    assert!(matches!(state.page, Page::Sandbox(_)), "{watched}");
+    press(&mut state, "r");
+    assert_eq!((stop(&state), state.hall.is_on), (at, true));
+}
+
+#[test]
+fn a_remote_alone_goes_through_a_whole_lesson_and_back() {
+    let mut state = opened("#/lesson/duel/0");
+    press(&mut state, "f");
+    assert!(state.hall.is_on);
+    let last = lesson(&state).course.last_stop();
+    let mut told = 0;
+    for at in 1..=last {
+        press(&mut state, "PageDown");
+        assert_eq!(stop(&state), at);
+        if lesson(&state).is_to_be_told() {
+            press(&mut state, "PageDown");
+            assert_eq!((stop(&state), lesson(&state).is_told), (at, true), "nobody passes a question unseen");
+            told += 1;
+        }
+    }
+    assert_eq!(told, 1, "the run answers the others");
+    assert_eq!(next(&state), "lesson “A majority is enough”");
+    press(&mut state, "PageDown");
+    assert_eq!((stop(&state), slug(&state)), (0, "quorums".to_owned()));
+    press(&mut state, "PageUp");
+    assert_eq!(
+        (stop(&state), slug(&state)),
+        (last, "duel".to_owned()),
+        "whoever pressed too often comes back"
+    );
+    for at in (0..last).rev() {
+        press(&mut state, "PageUp");
+        assert_eq!(stop(&state), at);
+    }
+}
+
+#[test]
+fn the_key_that_blanks_the_screen_shows_it_again_and_so_does_a_step_which_is_not_taken() {
+    let mut state = opened("#/lesson/duel/3");
+    press(&mut state, ".");
+    assert!(!state.hall.is_blank, "outside a hall nothing goes blank");
+    press(&mut state, "f");
+    for key in [".", "b"] {
+        press(&mut state, key);
+        assert!(state.hall.is_blank);
+        press(&mut state, key);
+        assert!(!state.hall.is_blank);
+    }
+    for key in ["PageDown", "PageUp", "Escape"] {
+        press(&mut state, ".");
+        press(&mut state, key);
+        assert!(!state.hall.is_blank, "{key}");
+        assert_eq!(stop(&state), 3, "{key}: a hall that sees nothing misses nothing");
+        assert!(state.hall.is_on, "{key}");
+    }
+}
+
+#[test]
+fn escape_puts_the_pointer_away_first_and_then_ends_presenting() {
+    let mut state = opened("#/lesson/duel/3");
+    press(&mut state, "f");
+    press(&mut state, "i");
+    assert_eq!(state.hall.pointer, Pointer::Pen);
+    press(&mut state, "w");
+    assert_eq!(state.hall.pointer, Pointer::Spotlight);
+    press(&mut state, "Escape");
+    assert_eq!((state.hall.pointer, state.hall.is_on), (Pointer::Hand, true));
+    press(&mut state, "Escape");
+    assert!(!state.hall.is_on);
+}
+
+#[test]
+fn f5_is_kept_from_the_browser_only_before_a_hall() {
+    let mut state = opened("#/lesson/duel/3");
+    let f5 = KeyPress { key: "F5".to_owned(), ..KeyPress::default() };
+    assert_eq!(command_for(&state, &f5, None), None);
+    press(&mut state, "f");
+    assert_eq!(command_for(&state, &f5, None), Some(Action::Hall(PresentationAction::Stay)));
+    // One button of a remote sends Escape and F5 in turn.
+    press(&mut state, "Escape");
+    assert!(!state.hall.is_on);
+    press(&mut state, "F5");
+    assert!(state.hall.is_on);
+    // Whoever puts it away by its own key has the browser's F5 again.
+    press(&mut state, "f");
+    state.reduce(Action::Hall(PresentationAction::Leave));
+    assert_eq!(command_for(&state, &f5, None), None);
+}
+
+#[test]
+fn what_is_large_goes_round_and_the_diagram_is_there_whatever_was_open() {
+    let mut state = opened("#/lesson/duel/3");
+    state.time.is_open = false;
+    state.time.tab = TimeTab::Log;
+    press(&mut state, "f");
+    let mut seen = Vec::new();
+    for _ in 0..4 {
+        seen.push((state.hall.view, state.hall.has_stage(), state.hall.has_diagram()));
+        press(&mut state, "v");
+    }
+    assert_eq!(
+        seen,
+        [
+            (PresentationView::Stage, true, false),
+            (PresentationView::Diagram, false, true),
+            (PresentationView::Both, true, true),
+            (PresentationView::Stage, true, false),
+        ]
+    );
+    let time = state.time_in_sight();
+    assert_eq!((time.is_open, time.tab), (true, TimeTab::Diagram));
+    press(&mut state, "f");
+    let time = state.time_in_sight();
+    assert_eq!((time.is_open, time.tab), (false, TimeTab::Log), "as it was");
+}
+
+#[test]
+fn a_page_begins_before_a_hall_with_what_was_large() {
+    for view in [PresentationView::Both, PresentationView::Diagram, PresentationView::Stage] {
+        let mut state = AppState::new(Progress::default());
+        state.reduce(Action::Hall(PresentationAction::Begin(PresentationView::of_key(view.key()))));
+        assert!(state.hall.is_on && state.hall.view == view);
+    }
+    assert_eq!(PresentationView::of_key(""), PresentationView::Stage);
+}
+
+#[test]
+fn leaving_the_full_screen_ends_presenting_but_not_a_frame() {
+    let mut state = opened("#/lesson/duel/3");
+    state.reduce(Action::Hall(PresentationAction::Frame));
+    press(&mut state, "f");
+    state.reduce(Action::Hall(PresentationAction::Leave));
+    assert!(!state.hall.is_on && state.hall.is_seen());
+}
+
+#[test]
+fn hands_are_counted_for_each_answer_and_never_below_none() {
+    let mut state = opened("#/lesson/duel/0");
+    while state.current_question().is_none() {
+        state.reduce(Action::Step);
+    }
+    let item = state.current_question().expect("a question");
+    for (choice, by) in [(0, 1), (0, 1), (1, 1), (1, -1), (1, -1)] {
+        state.reduce(Action::Hands { item: Some(item), choice, by });
+    }
+    let asked = Report::of(&state).expect("a run").question.expect("a question");
+    let hands: Vec<u16> = asked.answers.iter().map(|answer| answer.1).collect();
+    assert_eq!(hands, [2, 0, 0]);
+    assert_eq!(asked.right, Some(0));
+    assert_eq!(asked.text, "How many acceptors will accept foo?");
+}
+
+#[test]
+fn the_mistake_that_is_explained_is_the_one_that_was_made_or_else_the_one_with_most_hands() {
+    let mut state = opened("#/lesson/duel/0");
+    while state.current_question().is_none() {
+        state.reduce(Action::Step);
+    }
+    let item = state.current_question().expect("a question");
+    let mistake = |state: &AppState| lesson(state).mistake(item);
+    let raise = |state: &mut AppState, choice: usize, by: i16| {
+        state.reduce(Action::Hands { item: Some(item), choice, by });
+    };
+    assert_eq!(mistake(&state), None);
+    raise(&mut state, 0, 30);
+    assert_eq!(mistake(&state), None, "the first answer is right");
+    raise(&mut state, 1, 2);
+    raise(&mut state, 2, 5);
+    assert_eq!(mistake(&state), Some(2));
+    let mut right = state.clone();
+    right.reduce(Action::Answer { item, choice: 0 });
+    assert_eq!(mistake(&right), Some(2), "whoever answers for the hall need not be wrong");
+    state.reduce(Action::Answer { item, choice: 1 });
+    assert_eq!(mistake(&state), Some(1));
+    let asked = Report::of(&state).expect("a run").question.expect("a question");
+    assert_eq!(asked.consequences[0], "", "{:?}", asked.consequences);
+    assert!(asked.consequences[2].starts_with("foo would be chosen"), "{:?}", asked.consequences);
+}
+
+#[test]
+fn a_question_is_before_the_hall_until_the_lesson_goes_on() {
+    let mut state = opened("#/lesson/duel/0");
+    while state.current_question().is_none() {
+        state.reduce(Action::Step);
+    }
+    let item = state.current_question().expect("a question");
+    state.reduce(Action::Choose(2));
+    while lesson(&state).is_undecided(item) {
+        assert!(state.current_question().is_some(), "the run has not answered yet");
+        state.reduce(Action::Step);
+    }
+    assert!(state.current_question().is_some(), "the answer is looked at");
+    state.reduce(Action::Step);
+    assert_eq!(state.current_question(), None);
+}
+
+#[test]
+fn a_report_tells_the_moment_its_notes_and_what_comes_next() {
+    let state = opened("#/lesson/duel/1");
+    let report = Report::of(&state).expect("a run");
+    assert_eq!(report.trail.last().map(String::as_str), Some("A opens with (8,A)"));
+    assert_eq!((report.at, report.address.as_str()), (1, "#/lesson/duel/1"));
+    let story: Vec<&str> = report.story.lines().collect();
+    assert!(story[0].starts_with("The slide called"), "{story:?}");
+    assert_eq!(story[1..], ["It begins like any other day: A asks, and everybody is ready."]);
+    assert_eq!(report.next.last().map(String::as_str), Some("B overtakes with (9,B)"));
+    assert_ne!(report.step, "");
+    assert_eq!(report.notes.len(), 2, "{:?}", report.notes);
+    assert_eq!(Report::of(&opened("#/")), None);
+}
+
+#[test]
+fn only_steps_can_be_asked_for_from_outside_and_keys_only_by_ourselves() {
+    let state = opened("#/lesson/duel/4");
+    assert_eq!(state.asked_for("next", None, None), Some(Action::Step));
+    assert_eq!(state.asked_for("goto", Some(7.0), None), Some(Action::Seek(7)));
+    for at in [None, Some(1.5), Some(-1.0), Some(f64::NAN), Some(f64::INFINITY)] {
+        assert_eq!(state.asked_for("goto", at, None), None, "{at:?} is no step");
+    }
+    assert_eq!(state.asked_for("key", None, None), None);
+    assert_eq!(state.asked_for("key", None, Some("PageUp")), Some(Action::Back));
+    for words in ["", "rebuild", "<b>", "Next"] {
+        assert_eq!(state.asked_for(words, None, Some("n")), None, "{words}");
+    }
+}
+
+#[test]
+fn going_far_past_the_end_from_outside_ends_at_the_end() {
+    let mut state = opened("#/lesson/duel/0");
+    state.reduce(state.asked_for("goto", Some(1e9), None).expect("a step"));
+    let report = Report::of(&state).expect("a run");
+    assert_eq!(report.at, report.last);
+}
