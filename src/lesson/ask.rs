@@ -1,4 +1,4 @@
-//! Questions: what the class is to predict before it happens.
+//! Parses `ask` blocks: questions that have the reader predict a step.
 
 use super::source::{Place, Placed};
 use super::{Choice, Consequence, Expectation, Inline, LessonError, Question, expect, markdown, trial};

@@ -1,4 +1,4 @@
-//! What a lesson consists of, as plain data.
+//! The data types of a parsed lesson.
 
 use super::source::Place;
 use super::{Deck, Expectation, Figure, Line, Trial};
@@ -40,7 +40,7 @@ pub struct Part {
     pub scenes: Vec<String>,
     /// Its content.
     pub items: Vec<Item>,
-    /// What the lecturer reads beside it, a line for each note. The hall doesn't.
+    /// Speaker notes, one per line. The audience does not see them.
     pub notes: String,
 }
 

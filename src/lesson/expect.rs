@@ -1,4 +1,4 @@
-//! Expectations: what a lesson says must be seen, and how that is checked.
+//! Parses a lesson's expectations and checks them against the run.
 
 use super::source::{Place, Placed};
 use super::{Command, LessonError, Pattern, pattern, script};

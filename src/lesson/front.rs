@@ -1,4 +1,4 @@
-//! The head of a lesson: what it is called, and the cluster that it runs on.
+//! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
 use super::source::Placed;
 use super::{Deck, LessonError, decks};
@@ -279,7 +279,7 @@ impl<'a> Entries<'a> {
             _ => Value::LENGTH_MAX,
         };
         let maximum = u32::try_from(maximum).expect("the limits are small");
-        // The nodes of a construction are one of these settings.
+        // One of these settings lists the protocol's nodes.
         let nodes = || ["servers", "replicas"].into_iter().find_map(|key| self.get(key));
         self.get(key).or_else(nodes).unwrap_or(self.start).error(message, &[("max", maximum.into())])
     }

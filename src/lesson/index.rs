@@ -20,7 +20,7 @@ pub struct Entry {
     /// Whether it is a start: opened at its end in the sandbox, not stepped through.
     pub is_start: bool,
     fails: &'static str,
-    /// The key of the construction that runs in it.
+    /// The key of the lesson's protocol.
     pub protocol: &'static str,
     /// The tag of the language in which its title and its line are.
     pub language: &'static str,

@@ -1,10 +1,12 @@
 //! Lessons: Markdown files that read like lecture notes and run like tests.
 //!
-//! A lesson is prose with three kinds of fenced blocks: `run` moves the cluster and says what must be seen, `ask` lets
-//! the class predict, `figure` draws what no run shows. [`parse()`] reads one into plain data, [`run()`] plays it and
-//! checks every expectation, [`report`] says so for the command line. [`index()`] lists the built-in lessons
-//! without parsing them; [`library()`] parses them all. `docs/lessons.md` is the
-//! reference for authors. Nothing here draws, and no lesson brings HTML: prose becomes [`Block`]s.
+//! A lesson is prose with three kinds of fenced block: `run` drives the cluster and states expectations, `ask` poses a
+//! question, and `figure` draws an illustration. A scenario is a one-part lesson that opens at its end in the sandbox.
+//! `docs/lessons.md` is the reference for authors.
+//!
+//! [`parse()`] turns a file into plain data, [`run()`] plays it and checks every expectation, and [`report`] formats
+//! the result for the command line. [`index()`] lists the built-in lessons without parsing them; [`library()`] parses
+//! them all. Prose becomes [`Block`]s, so a lesson cannot supply HTML.
 
 mod ask;
 mod document;

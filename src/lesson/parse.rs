@@ -1,4 +1,4 @@
-//! From a lesson's source to the lesson.
+//! Parses a lesson's source text.
 
 use super::markdown::Piece;
 use super::source::Placed;

@@ -1,4 +1,4 @@
-//! How a lesson points at a message in flight: `accept (8,A) A -> mid`.
+//! Patterns that select a message in flight, such as `accept (8,A) A -> mid`.
 
 use super::LessonError;
 use super::expect::squeezed;

@@ -1,5 +1,5 @@
-//! What may be asked of a node's state, typed in one line: `A2.promised >= (9,B)`, `A.phase = accepting`,
-//! `L.learned = foo`. Names, numbers and values are written as lessons write them.
+//! One-line predicates on a node's state: `A2.promised >= (9,B)`, `A.phase = accepting`, `L.learned = foo`. Names,
+//! ballots and values use the lesson syntax.
 
 use super::expect::squeezed;
 use super::pattern::{self, Number};

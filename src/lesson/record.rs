@@ -1,4 +1,4 @@
-//! The other way round: from a run that somebody made by hand to a lesson that plays it.
+//! Writes a lesson that replays a recorded run. Every generated line is checked with the parser.
 
 use super::expect::{self, Evidence};
 use super::pattern;

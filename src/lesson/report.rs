@@ -1,4 +1,4 @@
-//! What the command line says about lessons.
+//! Formats lesson results and deck coverage for the command line.
 
 use super::{Item, Lesson, LessonError, Order, Part, SceneKind, examine, library, parse, scenes};
 use crate::text::{Arg, say};

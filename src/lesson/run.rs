@@ -1,4 +1,8 @@
-//! Playing a lesson: its events in order, where its reader pauses, and whether it saw what it promised.
+//! Plays a lesson, records the stops at which the reader pauses, and checks its expectations.
+//!
+//! A lesson is played to its end once, when it is opened. Its stops are moments of one history, and moment `n` is the
+//! state after `n` events. Comparing moment numbers therefore tells whether the reader is on the lesson's path. The
+//! reader's own steps become branches.
 
 use super::expect::Evidence;
 use super::script::Order;

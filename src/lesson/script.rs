@@ -1,4 +1,4 @@
-//! The lines of a `run` block: orders to the nodes, to the network, and expectations.
+//! Parses the lines of a `run` block: node commands, network commands and expectations.
 
 use super::source::{Place, Placed};
 use super::{Expectation, LessonError, Pattern, expect, pattern};
@@ -93,7 +93,7 @@ pub enum Verb {
     Deliver,
     /// It is lost.
     Drop,
-    /// It is doubled.
+    /// The message is duplicated.
     Duplicate,
     /// It is held back.
     Hold,

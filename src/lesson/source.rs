@@ -1,4 +1,4 @@
-//! A lesson's source text, every stretch of which knows where it stands, so that each error can say so.
+//! Source text with positions, so that every error has a line and a column.
 
 use crate::text::{Arg, say};
 use std::fmt;

@@ -1,5 +1,7 @@
-//! Trials: what comes of a wrong answer on the real core. The lesson's own run is tried on the same cluster with a rule or a
-//! setting otherwise, one under which the answer would be right, until what the author says has come of it.
+//! Demonstrates the consequence of a wrong answer in the simulator.
+//!
+//! A trial replays the lesson's events with a rule or setting changed so that the answer would be right. The run must
+//! reach the outcome that the author claims, and the page links to it.
 
 use super::expect::{self, Evidence};
 use super::source::{Place, Placed};

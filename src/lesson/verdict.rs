@@ -1,4 +1,4 @@
-//! Questions that the core answers: when they are decided, and which answer turns out to be right.
+//! Decides a question by checking each answer's facts against the lesson's run. Exactly one answer must hold.
 
 use super::expect::Evidence;
 use super::script::Order;

@@ -1,4 +1,4 @@
-//! Text as plain `pdflatex` sets it.
+//! Escapes text for plain `pdflatex`.
 
 use unicode_normalization::UnicodeNormalization;
 

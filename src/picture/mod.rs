@@ -1,8 +1,11 @@
-//! Pictures for slides: the stage and the diagram as SVG, as TikZ for Beamer, and the run as a Mermaid sequence
-//! diagram.
+//! Exports pictures for slides as SVG, TikZ or Mermaid.
 //!
-//! The page and `cargo xtask export` call [`export`], and get the same text byte for byte: a picture depends on the
-//! run and on what is asked for, never on a window, a font or a machine.
+//! A `Drawing` consists of shapes, each tagged with its meaning (`Ink`). The page styles them with CSS, and this module
+//! with the table in `paint.rs`.
+//!
+//! The page and `paxoscope export` both call [`export`] and get identical bytes. A picture has its own size and depends
+//! only on the run and the options. Its coordinates use only arithmetic and square roots, which give the same result on
+//! every platform.
 
 mod latex;
 mod mermaid;
@@ -64,7 +67,7 @@ pub enum Motif {
 pub enum Form {
     /// Scalable Vector Graphics.
     Svg,
-    /// The same to be drawn at once, as for a PNG: not every browser waits for the letters that a picture brings.
+    /// SVG for immediate rendering, as for a PNG. Not every browser waits for embedded fonts.
     Drawn,
     /// A `tikzpicture`, to stand in a document of one's own.
     Tikz,

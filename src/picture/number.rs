@@ -1,7 +1,6 @@
-//! Numbers as pictures write them, the same on every machine.
+//! Formats coordinates identically on every platform.
 //!
-//! They are written as whole numbers of hundredths: the formatter of floats, and the reader of them with its tables,
-//! would weigh more in the page than all else that draws pictures.
+//! Numbers are rounded to whole hundredths, which avoids the large code for formatting and parsing floats.
 
 /// A length in a drawing, with at most two digits behind the point.
 pub fn number(value: f32) -> String {

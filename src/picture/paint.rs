@@ -1,4 +1,4 @@
-//! How each ink looks in a picture: one table for all languages.
+//! The style of each `Ink`, shared by SVG and TikZ.
 
 use super::Palette;
 use crate::scene::{Course, Ink, Sign};
@@ -16,16 +16,16 @@ pub(super) struct Paint {
     pub(super) dash: Vec<f32>,
     /// How much of what is behind is hidden, from 0 to 1.
     pub(super) opacity: f32,
-    /// The letters, if it is text.
+    /// The font, for text.
     pub(super) type_face: Option<Face>,
 }
 
-/// The letters of a text.
+/// The font of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Face {
     /// The size, in pixels at unit 1.
     pub(super) size: f32,
-    /// Whether all letters have one width.
+    /// Whether the font is monospaced.
     pub(super) is_mono: bool,
     /// Whether they are bold.
     pub(super) is_bold: bool,

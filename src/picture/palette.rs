@@ -1,5 +1,4 @@
-//! The colours, dashes, corners and fonts of pictures. They are read from the page's own style sheet, the only place
-//! that names them, so that a slide and the page show the same.
+//! Reads colours, dashes, corner radii and fonts from `static/styles/tokens.css`, so that exports match the page.
 
 use crate::protocol::MessageKind;
 
@@ -49,7 +48,7 @@ impl Palette {
     /// The radii of the corners of a kind's label, on its left and on its right.
     pub fn corners(self, kind: MessageKind) -> (f32, f32) {
         match lengths(kind_property(kind, "round").unwrap_or_default())[..] {
-            // The order of a sheet: from the upper left, clockwise.
+            // CSS order: clockwise from the upper left.
             [upper_left, upper_right, _, _] => (upper_left, upper_right),
             [all, ..] => (all, all),
             [] => (0.0, 0.0),

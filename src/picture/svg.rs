@@ -1,11 +1,11 @@
-//! A drawing as SVG that needs nothing but itself: no sheets, no scripts, no files; its letters are in it.
+//! Writes a drawing as a self-contained SVG file that embeds the fonts in `static/fonts/`.
 
 use super::Palette;
 use super::number::number;
 use super::paint::{Face, Paint, paint};
 use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
 
-/// The letters of pictures, as a style sheet (`static/fonts/`). What they lack is taken from the fonts that the page would use.
+/// The embedded fonts as CSS (`static/fonts/`). Missing glyphs fall back to the page's fonts.
 pub const FONTS: &str = include_str!(concat!(env!("OUT_DIR"), "/fonts.css"));
 
 /// A drawing as an SVG file of its own.

@@ -16,9 +16,9 @@ pub enum Fit {
     Document,
 }
 
-/// The room on a Beamer frame of either shape, under a title: 108 by 72 millimetres, in points.
+/// The space below the title of a Beamer frame of either shape: 108 by 72 millimetres, in points.
 const FRAME: (f32, f32) = (307.0, 205.0);
-/// The size in points at which letters are taken from a font; all others are scaled from it, so that no font is
+/// The font size in points. All other sizes are scaled from it, so that no font is
 /// asked for a size that it does not have.
 const FONT_SIZE: f32 = 10.0;
 /// The margin of a document's page, in points.
@@ -227,7 +227,7 @@ fn opacity(part: &Part, paint: &Paint) -> String {
 
 fn face_name(face: Face) -> &'static str {
     match (face.is_mono, face.is_bold) {
-        // The typewriter letters of LaTeX have no bold ones.
+        // LaTeX's typewriter font has no bold weight.
         (true, _) => "paxo code",
         (false, true) => "paxo bold",
         (false, false) => "paxo prose",

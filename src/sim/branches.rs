@@ -1,10 +1,8 @@
-//! The tree of runs: names for moments, branches and how they end, deleting one and taking that back.
+//! Lists, deletes and restores the branches of a history, and names its moments.
 //!
-//! A *branch* is a path from its fork to its leaf: it begins with a moment that is not the first to have followed
-//! its parent, and goes on along the first followers. The first branch is the one from the start. Deleting a branch
-//! takes its first moment off its parent's followers, and nothing else: every moment keeps its number, so undo only
-//! has to put it back. Acting again as a deleted branch began starts a new branch; what was deleted returns by undo
-//! alone.
+//! A *branch* starts at a moment that is not its parent's first child, and follows first children to a leaf. The first
+//! branch starts at the root. Deleting a branch only detaches it from its parent. No moment is renumbered, so undo just
+//! reattaches it. Repeating a deleted branch's first event starts a new branch.
 
 use super::history::{History, MomentId};
 use super::undo::Change;

@@ -1,8 +1,8 @@
-//! What could have influenced what: vector clocks along a path of steps (Lamport, *Time, Clocks, and the Ordering of
-//! Events* (1978); Mattern, *Virtual Time and Global States of Distributed Systems* (1989)).
+//! Vector clocks along a run (Lamport, *Time, Clocks, and the Ordering of Events* (1978); Mattern, *Virtual Time and
+//! Global States of Distributed Systems* (1989)). Exported traces use these clocks.
 //!
-//! A node knows of its own events, and of what the senders of its messages knew when they sent them. A crash is an
-//! event like another: what a node forgot in it is still in its past.
+//! A node's causal past holds its own events and the causal past of each message it received. A crash is an ordinary
+//! event: it erases volatile state but does not shrink the causal past.
 
 use super::{History, MsgId, Step};
 use crate::protocol::{Map, NodeId, Setup};

@@ -1,4 +1,4 @@
-//! Two runs side by side: what they have in common, where they part, and whether they agree again.
+//! Compares two runs: their common prefix, where they diverge, and whether they converge again.
 
 use super::{Event, History, MomentId, Packet, World};
 

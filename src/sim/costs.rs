@@ -1,4 +1,4 @@
-//! What a run has cost so far: messages between servers, and round trips that a leader began.
+//! Counts the costs of a run, such as messages between servers and round trips started by a leader.
 
 use crate::protocol::{Effects, MessageKind, NodeId, Role, Setup};
 

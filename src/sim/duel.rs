@@ -1,5 +1,5 @@
-//! The livelock, kept going by hand of the adversary: each proposer gets its promises, but before its accepts
-//! arrive the other one prepares with a higher number (Paxos Made Simple §2.4).
+//! An adversarial scheduler that sustains a livelock. Each proposer collects its promises, but the other prepares a
+//! higher ballot before the accept requests arrive (Paxos Made Simple §2.4).
 
 use super::{Event, Packet, World};
 use crate::protocol::{Act, Ballot, MessageKind, NodeId};

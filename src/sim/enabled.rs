@@ -1,4 +1,6 @@
-//! What can happen in a world, and why something can't.
+//! Lists the enabled events in a fixed order, and gives a typed reason when an event is not enabled.
+//!
+//! Requests and partitions can be enabled but are not listed, because there are too many.
 
 use super::{Event, MsgId, NotEnabled, Packet, World};
 use crate::protocol::{NodeId, NodeSet, Value};

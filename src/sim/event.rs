@@ -1,5 +1,8 @@
-//! Everything that can happen. A click, a lesson line, a link, a seeded schedule and the checker all produce these,
-//! so whatever one of them did, every other can replay.
+//! The events that change a world. Clicks, lessons, links, schedulers and the checker all produce them, so each can
+//! replay the others' runs.
+//!
+//! Steps that a lecture separates are separate events. For example, a proposer with a quorum of promises can crash, or
+//! receive another promise, before it sends its accept requests. Eager mode takes such steps at once.
 
 use crate::protocol::{Act, Link, NodeId, NodeSet, Timer, Value};
 

@@ -1,10 +1,10 @@
-//! What tells worlds apart, in 64 bits: for a search that must know where it has been.
+//! 64-bit state fingerprints for the model checker's visited set.
 //!
-//! Left out is what has no influence on what can still happen: the numbers of messages, when things happened, what they
-//! cost, whether a message is held. Of the ledger only that counts which a property may ask for later.
+//! A fingerprint omits data that cannot affect future steps: message ids, times, costs and whether a message is held.
+//! It covers only the parts of the ledger that a property may read later.
 //!
-//! It is the sum of the fingerprints of a world's parts, so whoever knows those needs no world for it. Two of a million
-//! different worlds are taken for one with a probability of about 3 in 10⁸, two of ten million with about 3 in 10⁶.
+//! A state's fingerprint is the sum of its parts' fingerprints, so it can be computed without building a `World`. The
+//! probability of a collision is about 3 in 10⁸ among a million states, and 3 in 10⁶ among ten million.
 
 use super::{Ledger, Packet, World};
 use crate::protocol::{Link, Node, NodeId, Set, Timer};

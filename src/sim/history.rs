@@ -1,4 +1,7 @@
-//! The tree of moments. Acting in the past adds a branch; stepping back loses nothing.
+//! The history of a run: a tree of states, called moments, with a cursor.
+//!
+//! A new event at an earlier moment adds a branch, and a repeated event follows the existing branch, so stepping back
+//! loses nothing. A step clones the node that it changes and shares the others.
 
 use super::moments::{Glance, Moments};
 use super::undo::{Actions, Entry};

@@ -1,4 +1,5 @@
-//! What was proposed under which number: whether one number has two values, and whether what is proposed is safe.
+//! Checks each proposal when it is issued: a ballot must have only one value, and that value must satisfy P2c. Together
+//! these conditions imply agreement.
 
 use crate::protocol::{NodeId, NodeSet, Proposal, Role, Setup};
 

@@ -1,4 +1,8 @@
-//! What has happened so far, as far as the properties need it. Nodes can't read it: it is the page's own notebook.
+//! The global record that properties are checked against. Nodes cannot read it.
+//!
+//! The ledger collects the handlers' observations: acceptances, chosen and learned values, commit votes and decisions,
+//! and client requests and replies. A value is *chosen* when a quorum has accepted the same proposal, both ballot and
+//! value. Equal values in different ballots do not count together.
 
 use super::issued::{Issued, breaches};
 use super::slots::SlotBook;

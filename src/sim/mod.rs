@@ -1,6 +1,7 @@
-//! The simulator: the one vocabulary of events, the world they change, schedules that produce them, and the tree
-//! of moments that remembers them. It knows no protocol's types beyond the enums of [`crate::protocol`], no clock,
-//! and no chance but a seed.
+//! The deterministic simulator: events, the state they change, schedulers and the history tree.
+//!
+//! It reaches protocols through the enums of [`crate::protocol`]. It reads no clock, and all randomness comes from a
+//! seed.
 
 mod ballots;
 mod branches;

@@ -1,5 +1,5 @@
-//! The moments of a history, kept so that a long one can be copied at once: every action of a person makes a new
-//! state of the page, and with it a copy of the history.
+//! Stores a history's moments in shared chunks. Every user action clones the application state, so even a long history
+//! must be cheap to clone. The summaries that the scrubber scans (`Glance`) are stored contiguously.
 
 use super::history::{Moment, MomentId};
 use super::{Event, Notice, Step};

@@ -1,4 +1,6 @@
-//! Random play from a seed: the same seed from the same world gives the same run, on every machine.
+//! The seeded random scheduler. The same seed and initial state give the same run on every platform.
+//!
+//! Each step has its own `ChaCha` stream, and so does each message's delay, so playback can resume at any moment.
 
 use super::schedule::spontaneous;
 use super::{Event, MsgId, Packet, World};
@@ -64,7 +66,7 @@ pub struct RandomSchedule {
     pub crashed_max: u32,
     /// How often in a thousand steps a link is cut.
     pub cut: u32,
-    /// How often in a thousand steps a cut link is mended.
+    /// How often a cut link heals, per thousand steps.
     pub mend: u32,
     /// A timer may fire when it has run for this many steps.
     pub patience: u32,

@@ -1,4 +1,5 @@
-//! Rounds: messages that belong together. A round is a broadcast, or all replies to one.
+//! Groups messages into rounds: a broadcast, or all replies to one. Rounds are derived from the history and never
+//! stored.
 
 use super::{Event, History, Packet};
 use crate::protocol::{Act, MessageKind, NodeId};

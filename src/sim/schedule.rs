@@ -1,5 +1,7 @@
-//! Schedules: who chooses the next event when no person does. Each is a pure function of the world, so a schedule
-//! can be looked ahead of, stopped, and taken up again at any moment.
+//! Schedulers, which choose the next event during playback.
+//!
+//! Each is a pure function of the state and its own settings. The page can therefore preview the next event, and resume
+//! playback at any moment of any branch.
 
 use super::{Event, RandomSchedule, World, duel};
 use crate::protocol::{Link, NodeId, Timer};

@@ -1,4 +1,5 @@
-//! What was accepted for the slots of a log, as far as the properties need it.
+//! The ledger's record of acceptances for each log slot. Paxos Made Moderately Complex uses it, and so do the ladder's
+//! majority protocols, whose sequence numbers are slots.
 
 use crate::protocol::{Chunks, Map, NodeId, NodeSet, Proposal, Setup, Value};
 

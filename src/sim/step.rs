@@ -1,4 +1,4 @@
-//! What one event did to the world.
+//! The record of one event's effects, such as the rules applied and the messages sent or lost.
 
 use super::{Event, Packet};
 use crate::protocol::{NodeId, Rule};
@@ -68,10 +68,10 @@ pub enum Notice {
     Restarted,
     /// A link was cut.
     Cut,
-    /// A link was mended.
+    /// A link was healed.
     Mended,
     /// The network was split.
     Partitioned,
-    /// All links were mended.
+    /// All links were healed.
     Healed,
 }

@@ -1,4 +1,7 @@
-//! The same schedule on another cluster: what a person let happen on one rung of a ladder, tried on the next.
+//! Replays a schedule on another cluster, such as the next rung of the ladder.
+//!
+//! Nodes are matched by name, messages by sender, receiver, kind and request, and local steps by their request. Events
+//! that cannot happen on the other cluster are skipped and reported.
 
 use super::{Event, History, MsgId, Packet, Step, World};
 use crate::protocol::{Act, Link, Map, NodeId, NodeSet, Setup, Value};

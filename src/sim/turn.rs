@@ -1,5 +1,5 @@
-//! Whose turn it is, and which round: what schedules that go by turns need to know of the past. A world carries it,
-//! so that such a schedule is a pure function of the world and can be taken up at any moment.
+//! The current turn and round of turn-based schedulers. The world stores them, so these schedulers remain pure
+//! functions of the state.
 
 use super::{Event, MsgId};
 use crate::protocol::NodeId;

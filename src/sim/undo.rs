@@ -1,4 +1,4 @@
-//! What undo takes back: where the cursor was, and what was changed in the tree itself.
+//! The undo stack, which records cursor moves, branch deletions and changes of name.
 
 use super::MomentId;
 use std::rc::Rc;

@@ -1,4 +1,7 @@
-//! The world: nodes, messages in flight, timers, links; and the one function that changes it.
+//! The state of a cluster (nodes, messages in flight, timers and links) and its transition function.
+//!
+//! A cut link takes effect at send time: new messages are lost, but those already in flight may still arrive. A crash
+//! erases a node's volatile state and leaves its stable storage and the network unchanged.
 
 mod parts;
 

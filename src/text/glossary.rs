@@ -1,5 +1,5 @@
-//! The glossary: what each deck calls a notion, what that means, and where a text mentions it. Its one source is
-//! `static/text/<language>/glossary.ftl`.
+//! The glossary from `static/text/<language>/glossary.ftl`: each term's definition, its name in each deck, and its
+//! inflected forms. This module splits a text at those forms so that the page can link them.
 
 use super::catalogue::{has, own_word, say};
 use super::language::{in_english, spoken};

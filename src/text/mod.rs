@@ -1,6 +1,7 @@
-//! Words: the one catalogue of everything the page says, and the notation in which each deck writes numbers.
+//! The message catalogue and each deck's notation.
 //!
-//! Code elsewhere emits keys and facts; sentences live in `static/text/`, a folder for each language.
+//! Other modules supply keys and arguments. The sentences are Fluent files in `static/text/`, with one folder per
+//! language. A deck's own name for a message kind or a field is an attribute of the common message.
 
 mod catalogue;
 mod code;

@@ -1,4 +1,4 @@
-//! How numbers, proposals, messages and state are written: the deck's names, `8` or `(8,A)`, `((8,A), foo)`.
+//! Formats ballots, proposals, messages and state in a deck's notation: `8` or `(8,A)`, `((8,A), foo)`.
 
 use super::{Arg, say, say_as};
 use crate::protocol::{
@@ -37,8 +37,8 @@ impl Terms {
         ("krishnamurthy", Terms::Krishnamurthy),
     ];
 
-    /// The terms in which a construction is shown where nobody says otherwise: those of the deck that it comes from, if
-    /// its signs say more than the standard ones.
+    /// A protocol's default terms: those of its deck, if that notation is more informative than
+    /// the standard one.
     pub fn usual(setup: &Setup) -> Self {
         match setup {
             Setup::Ladder(_) => Terms::Meling,
@@ -239,7 +239,7 @@ impl Notation<'_> {
         format!("{}, {reported}", self.ballot(round))
     }
 
-    /// The same where there is little room.
+    /// The compact form.
     pub fn short_content(&self, message: &Message) -> String {
         match (message.ballot(), message.content()) {
             (_, Content::Order(_, value, _) | Content::Entry(_, value)) if self.terms.has_pvalues() => {

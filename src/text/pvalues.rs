@@ -1,4 +1,4 @@
-//! How pvalues and what goes with them are written, as the deck "Paxos Made Moderately Complex" does.
+//! Formats pvalues and related state in the notation of the deck "Paxos Made Moderately Complex".
 
 use super::notation::Notation;
 use super::states::braces;

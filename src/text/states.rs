@@ -1,4 +1,4 @@
-//! How the state of a server on the ladder is written: σ with what was executed, as the deck does.
+//! Formats a ladder server's state in the deck's notation: σ with the executed requests.
 
 use super::notation::{Notation, node_label};
 use crate::protocol::{Ballot, LearnEntry, NodeId, Sequence, SlotEntry, Value};

@@ -1,4 +1,4 @@
-//! What the tools do.
+//! Handles worker requests.
 
 use super::{
     Job, Picture, Reply, WorkerRequest, Writing, apply_locale, drafts, parse_request, read_run, write_reply,

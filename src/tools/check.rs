@@ -1,4 +1,4 @@
-//! The search as a tool: an errand that takes a while, and reports on the way.
+//! Runs a model-checking request in slices and reports its progress.
 
 use super::message::{Check, Reply, write_reply};
 use super::report::{Report, SearchState, write_report};
@@ -7,7 +7,7 @@ use crate::share::{LinkError, Run, RunError, parse_packed, write_packed};
 use crate::sim::History;
 use crate::text::{Terms, say};
 
-/// An errand that takes a while: it is done in slices.
+/// A long-running request, processed in slices.
 pub struct Job {
     id: u32,
     search: Finder,

@@ -43,7 +43,7 @@ pub struct Check<'a> {
     pub is_hint: bool,
     /// The bounds, as [`Bounds::write`](crate::check::Bounds::write) has them.
     pub bounds: &'a str,
-    /// The goals, separated by semicolons; empty for all properties of the construction.
+    /// The goals, separated by semicolons; empty for all properties of the protocol.
     pub goals: &'a str,
     /// The run, packed.
     pub run: &'a str,
@@ -138,7 +138,7 @@ pub fn write_request(id: u32, request: &WorkerRequest<'_>) -> String {
     frame::write(&(id, kind), texts)
 }
 
-/// Decodes a request: its id, and the errand if that is well formed.
+/// Decodes a request: its id, and its body if that is well formed.
 pub fn parse_request(request: &str) -> Option<(u32, Option<WorkerRequest<'_>>)> {
     let ((id, kind), texts) = frame::parse(request)?;
     let request = match (kind, &texts[..]) {

@@ -1,6 +1,7 @@
-//! Work that may take long, and so runs in a Web Worker: searching, exporting and reading files.
+//! Long-running work for a Web Worker: searching, exporting and reading files.
 //!
-//! The page sends an [`WorkerRequest`] and [`begin`] handles it. Both sides are pure, so host tests can play either.
+//! The page sets the worker's language and sends a [`WorkerRequest`], which [`begin`] handles. Neither side needs a
+//! browser, so host tests can exercise both.
 
 mod answer;
 mod check;

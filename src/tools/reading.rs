@@ -1,4 +1,4 @@
-//! Reading what somebody brought.
+//! Parses imported files.
 
 use crate::share::{FileError, Route, RouteError, Run, TraceError, parse_file, parse_itf, parse_route};
 

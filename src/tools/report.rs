@@ -1,4 +1,4 @@
-//! What a search reports: how far it has come, and how it ended.
+//! The progress and result of a search.
 
 use super::frame;
 use crate::check::{Goal, Limit, Outcome, Progress};

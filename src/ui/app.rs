@@ -1,4 +1,4 @@
-//! The page as a whole: state, address, storage, clock, keys; and which page is shown.
+//! The root component. It owns the state, installs the hooks and selects the page.
 
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{is_in_hall, page_key, place, slug, title, trail};
@@ -147,7 +147,7 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
     html! { <>{ page }<LiveRegion heard={deferred.aloud()} /></> }
 }
 
-/// The sheet that is open.
+/// The open dialog.
 fn sheet_html(state: &Store) -> Html {
     match (state.sheet, state.session()) {
         (Some(DialogKind::Help), _) => html! { <HelpDialog state={state.clone()} /> },

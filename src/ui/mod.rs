@@ -1,5 +1,8 @@
-//! The browser interface: Yew components that draw what `scene/` describes and send what a person does to `app/`.
-//! No decision is made here, and nothing outside this room touches the page.
+//! The browser interface. Yew components render the view models of `scene` and send intents to `app`, which holds the
+//! logic. No other module touches the DOM.
+//!
+//! A component with no content returns `nothing()`, which works around yew#4092. Text is formatted during rendering,
+//! and `use_language` renders a component again when the language changes.
 
 mod app;
 mod components;

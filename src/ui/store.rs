@@ -1,4 +1,4 @@
-//! The application's state as Yew keeps it, and the way for components to act on it.
+//! Holds the application state in Yew and lets components dispatch to the reducer.
 
 use crate::app::{AppState, Intent};
 use crate::scene::Target;

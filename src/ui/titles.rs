@@ -1,4 +1,4 @@
-//! The names of the current page.
+//! The title and heading of the current page.
 
 use crate::app::{AppState, Page, Sandbox};
 use crate::text::say;
@@ -40,7 +40,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
     }
 }
 
-/// The heading above all others of a run. The panel has the name of a start, which must not be heard twice.
+/// A run's top-level heading. The panel shows a scenario's name, which must not be announced twice.
 pub fn heading(state: &AppState) -> String {
     if matches!(&state.page, Page::Sandbox(sandbox) if sandbox.start.is_some()) {
         return say("nav-sandbox", &[]);
@@ -55,7 +55,7 @@ pub fn title(state: &AppState) -> String {
     }
 }
 
-/// Whether a run is shown to a hall.
+/// Whether a run is shown in presentation mode.
 pub fn is_in_hall(state: &AppState) -> bool {
     state.hall.is_seen() && state.session().is_some()
 }

@@ -1,4 +1,6 @@
-//! Runs the requests of [`crate::tools`]: in a Web Worker, or on the page's thread if the browser allows no worker.
+//! Runs the requests of [`crate::tools`] in a Web Worker, or on the page's thread if no worker can start.
+//!
+//! `static/worker.js` instantiates the same compiled WebAssembly module as the page.
 
 use crate::tools::{BUILD, Begun, Job, Reply, begin, write_reply};
 use gloo_events::EventListener;

@@ -1,5 +1,4 @@
-//! What whoever hears the page is told: of every step something, of the story everything once, of questions all that it takes
-//! to answer them.
+//! Screen reader announcements cover every step, read narration once, and give enough to answer each question.
 
 use paxoscope::app::{Action, Announcement, AppState, LessonPage, Page, Progress};
 use paxoscope::lesson::{Block, Item, index};

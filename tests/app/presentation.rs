@@ -1,4 +1,4 @@
-//! Presenting: what a lecturer does with what the hall sees, with a remote alone; and what a speaker's window is told.
+//! Presentation mode: the lecturer's actions, control by a remote alone, and reports to the speaker's window.
 
 use paxoscope::app::{
     Action, AppState, Course, KeyPress, LessonPage, Page, Pointer, PresentationAction, PresentationView,

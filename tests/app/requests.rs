@@ -1,4 +1,4 @@
-//! Errands: what the page asks its tools for, what it does with the answers, and how it goes on without them.
+//! Worker requests: sending them, applying the responses, and recovering from failures.
 
 use paxoscope::app::{
     Action, AppState, DialogKind, ExportFormat, Page, Problem, Progress, RunsAction, ToolsAction,

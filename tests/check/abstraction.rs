@@ -1,5 +1,4 @@
-//! The search that goes by what counts for its goals: it comes to the same end as the one that leaves nothing out, whatever
-//! rule is switched off and whatever is looked for.
+//! The reduced search agrees with the full search for every disabled rule and every goal.
 
 use paxoscope::check::{Bounds, Finder, Goal, Limit, Outcome, Progress, Property, Search};
 use paxoscope::protocol::synod::{Config, Switch};

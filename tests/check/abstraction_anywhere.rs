@@ -1,7 +1,6 @@
-//! The search by the gist of worlds may begin anywhere: in the middle of whatever a person has done by hand it comes to the same
-//! end as the one that leaves nothing out, within whatever bounds, whatever rules are switched off and whatever is looked for.
+//! The reduced search agrees with the full search from the middle of a run, across bounds, disabled rules and goals.
 //!
-//! Tens of thousands of beginnings run with `cargo xtask test --full`.
+//! `cargo xtask test --full` tries tens of thousands of initial states.
 
 use crate::common::fault_profile::Dice;
 use crate::common::{Run, cluster};

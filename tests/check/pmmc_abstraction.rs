@@ -1,5 +1,4 @@
-//! The search for two commands in a slot that goes by what counts for that: it comes to the same end as the one that leaves
-//! nothing out, whatever rule is switched off.
+//! The reduced search for two commands in one slot agrees with the full search for every disabled rule.
 
 use crate::common::pmmc::cluster;
 use paxoscope::check::{Bounds, Experiment, Finder, Goal, Limit, Outcome, Progress, Property, Search};

@@ -1,7 +1,7 @@
-//! Random runs by the hundred thousand, with exactly the faults that a cluster claims to survive.
+//! Generates random runs with exactly the faults that a cluster claims to tolerate.
 //!
-//! The page's own random schedule takes the first step that each node may take, and can't tell a failure detector that
-//! errs from one that does not. Here every step may be taken, and what may go wrong is said one by one.
+//! The page's random scheduler takes only each node's first enabled step, and cannot distinguish accurate from
+//! inaccurate failure detectors. This one can take any step and enables each kind of fault separately.
 
 use super::rungs::nodes;
 use paxoscope::protocol::{Link, NodeId, Role, Timer};

@@ -1,4 +1,4 @@
-//! The layers of the crate, and who may import whom. ARCHITECTURE.md explains the table.
+//! Enforces the import rules and the pure core that ARCHITECTURE.md describes.
 
 use crate::common::source::{File, code, code_and_literals, files, has_word};
 

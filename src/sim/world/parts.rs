@@ -1,4 +1,4 @@
-//! A world taken apart, and put together again: for a search through very many, which share most of what they are made of.
+//! Splits a world into parts and reassembles it, so that the model checker can share parts between states.
 
 use super::{Packet, PendingTimer, World};
 use crate::protocol::{Link, Node, NodeSet, Set, Setup};

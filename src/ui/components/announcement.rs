@@ -1,4 +1,7 @@
-//! The live region: what is said to whoever hears the page. A step is one announcement, and nothing is said twice.
+//! The live region for screen readers, shared by all pages, presentation mode and embedded frames.
+//!
+//! It speaks only the new parts of `app::Announcement`, once per step. Anything that a step or a key reveals belongs in
+//! that announcement, rather than in another live region.
 
 use crate::app::Announcement;
 use crate::ui::store::use_language;
@@ -9,7 +12,7 @@ pub struct LiveRegionProps {
     pub heard: Vec<Announcement>,
 }
 
-/// Says what is new in what is to be heard.
+/// Speaks the new parts of the announcement.
 #[component]
 pub fn LiveRegion(LiveRegionProps { heard }: &LiveRegionProps) -> Html {
     use_language();

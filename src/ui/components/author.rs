@@ -1,4 +1,4 @@
-//! The file of a lesson that somebody writes: what is typed is read and played at once, and the first mistake is said.
+//! The lesson editor. It parses and plays every edit and shows the first error.
 
 use super::words;
 use super::words::{button, leaf, phrase, word};

@@ -1,4 +1,4 @@
-//! The banner: brand, where we are, where one can go.
+//! The page header: brand, current location and navigation.
 
 use super::icons::{icon, logo};
 use super::words::{flag, leaf, phrase, word};

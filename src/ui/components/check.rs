@@ -1,4 +1,4 @@
-//! The panel that checks every schedule: what is looked for, within which bounds, and what has come of it.
+//! The model checker's panel: goals, bounds and results.
 
 use super::icons::icon;
 use super::words::{button, leaf, nothing, word};

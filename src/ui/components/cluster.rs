@@ -126,7 +126,7 @@ fn quorum_chart(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
     }
 }
 
-/// The fields of a construction whose settings are words: lists of members, choices, and text.
+/// The form fields for a protocol's key–value settings: member lists, choices and text.
 fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
     let field = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
         let set = change(draft, words, move |words, value| Draft::Words(words.with(key, &value)));
@@ -290,7 +290,7 @@ fn choice(name: &str, value: &str, options: &[&'static str], on: Callback<String
             on.emit(select.value());
         }
     });
-    // A construction is called the same wherever it is named.
+    // A protocol has the same name everywhere.
     let words = |option: &str| match name {
         "protocol" => say(&format!("protocol-{option}"), &[]),
         _ => say(&format!("option-{name}-{option}"), &[]),

@@ -1,4 +1,4 @@
-//! Modal dialogs: the browser keeps the focus in them and gives it back.
+//! Modal dialogs. The browser traps the focus and restores it on close.
 
 use super::icons::icon;
 use super::words::phrase;

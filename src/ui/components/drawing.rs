@@ -1,4 +1,4 @@
-//! A drawing as SVG: what its parts mean becomes classes, which the style sheets dress.
+//! Renders a drawing as SVG, with a CSS class for each shape's meaning.
 
 use crate::app::Action;
 use crate::picture::number as px;

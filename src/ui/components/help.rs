@@ -1,4 +1,4 @@
-//! The help sheet: the command table, and how to read the stage.
+//! The help dialog: keyboard shortcuts and a legend for the stage.
 
 use super::dialog::{sheet, use_modal};
 use super::offline::about;
@@ -9,7 +9,7 @@ use crate::text::{Terms, in_english, say};
 use crate::ui::store::{StateProps, send, use_dispatch};
 use yew::prelude::*;
 
-/// The help sheet.
+/// The help dialog.
 #[component]
 pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
     let session = state.session();

@@ -1,4 +1,4 @@
-//! The region In flight: own steps, messages and timers, each with what can be done.
+//! Lists local steps, messages in flight and timers, with their actions.
 
 use super::icons::icon;
 use super::words::{button, flag, leaf, phrase, unknown, word};

@@ -1,4 +1,4 @@
-//! The region Inspector: the selected node, link or message, or else the last step; and why.
+//! The inspector, which explains the selected node, link or message, or else the last step.
 
 use super::icons::icon;
 use super::links::{Links, link_list};

@@ -1,4 +1,4 @@
-//! Links and groups in the inspector: what is cut, and how to split the network.
+//! The inspector's controls for cutting links and partitioning the network.
 
 use super::words::{button, leaf, word};
 use crate::app::Action;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The links and nodes of a cluster.
 #[derive(Clone, PartialEq)]
 pub struct LinkList {
-    /// Cutting or mending each link, in words.
+    /// Labelled controls that cut or heal each link.
     pub links: Vec<(String, Event, bool)>,
     /// The nodes by name.
     pub nodes: Vec<(NodeId, String)>,

@@ -1,4 +1,4 @@
-//! The page Ladder of the region Space–time: the same schedule on the rung above or below, in two diagrams.
+//! The Ladder tab: two diagrams that compare one schedule on adjacent rungs.
 
 use super::paired::{framed, low};
 use super::words::{button, flag, leaf, phrase, word};

@@ -1,4 +1,4 @@
-//! The region Network: the stage with its controls, or the same state as tables.
+//! The network panel: the stage with its controls, or the same state as tables.
 
 use super::offers::menu;
 use super::rounds::RoundBar;

@@ -1,4 +1,4 @@
-//! What can be done with something, as buttons: on the stage's menu and in the inspector.
+//! Buttons for the available actions, in the stage's menu and the inspector.
 
 use super::words::phrase;
 use crate::app::Action;

@@ -1,6 +1,15 @@
-//! Words about use without a network, and about new versions. All of them are always in the page: what starts it
-//! (`static/start.js`) knows from the browser which are true, and style sheets show those. It also hears the buttons, by
-//! their `data-do`.
+//! Notices about offline use and updates.
+//!
+//! All notices are always in the DOM. `static/start.js` sets `data-offline` on the root element, from which CSS selects
+//! the visible ones, and handles the buttons by their `data-do` attribute. The Rust code has no offline state.
+//!
+//! The service worker (`static/offline.js`) gives each build its own cache. It verifies every file's digest, reuses
+//! unchanged files, and serves a build only once it is complete. An open page keeps its build until the user presses
+//! *Update*, and a build is deleted when no page uses it.
+//!
+//! Caching starts on a return visit, after five seconds, once the browser is idle. On a metered connection it waits for
+//! the user. Requesting it in the help dialog, or installing the page, starts it at once. Under `cargo xtask serve`,
+//! the worker removes earlier caches and unregisters itself.
 
 use super::words::{leaf, word};
 use crate::text::say;

@@ -1,4 +1,4 @@
-//! Diagrams that stand beside others: two runs that are compared, the rung above or below, the parts of a lesson on paper.
+//! Static diagrams for compared runs, adjacent rungs and printed lessons.
 
 use super::drawing::drawing;
 use super::timeline::{in_pieces, shifted};
@@ -37,7 +37,7 @@ pub fn framed(
     let mut sketch = scene::sketch(diagram, metrics);
     sketch.parts.iter_mut().for_each(|part| part.target = None);
     let (from, size) = (metrics.x(diagram.from), sketch.size);
-    // The sheet is wider than the run, so that it need not grow with each step; here are only the last words to have room.
+    // The canvas is wider than the run so that it need not grow each step. Here only the last labels must fit.
     let end = if diagram.to < diagram.length { 0.0 } else { 100.0 };
     let to = (metrics.x(diagram.to + 1) + end).min(size.width);
     html! {

@@ -9,8 +9,8 @@ use std::fmt::Display;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// The sheet over the picture on which the pointer draws, or which it lights up. With a new step comes a new sheet,
-/// and with another view or size.
+/// The overlay for the pen and the spotlight. It is cleared after each step
+/// and when the view or its size changes.
 pub fn ink(state: &AppState) -> Html {
     let moment = state.session().map(|session| session.history.cursor());
     match state.hall.pointer {

@@ -1,4 +1,4 @@
-//! What went wrong: a bar for what a person can put right, a card for what should never happen.
+//! Error messages: a bar for recoverable errors and a card for internal ones.
 
 use super::icons::icon;
 use super::words::{leaf, phrase};

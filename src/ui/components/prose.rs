@@ -1,4 +1,4 @@
-//! A lesson's prose as elements. What a lesson says is text: it never becomes HTML that it supplied.
+//! Renders a lesson's prose as elements. Its text is never interpreted as HTML.
 
 use super::words::leaf;
 use crate::lesson::{Block, Inline};

@@ -1,5 +1,4 @@
-//! Questions: the lesson's, and those that are made from the rules. Answered by tap, by key or by a count of hands, then
-//! explained.
+//! Lesson questions and generated questions, answered by pointer, key or show of hands, and their explanations.
 
 use super::icons::icon;
 use super::prose;
@@ -108,8 +107,8 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
     }
 }
 
-/// The answers keep the focus when they can't be given any more: whoever has pressed one goes on from there. What is to be
-/// heard of all this, the live region says.
+/// Disabled answers keep the focus, so a keyboard user continues from there.
+/// The live region announces the result.
 fn card(card: Card) -> Html {
     let Card { given, right, is_told, .. } = card;
     let is_closed = is_told || given.is_some();

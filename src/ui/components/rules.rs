@@ -1,4 +1,4 @@
-//! The page Rules of the region Space–time: the construction's pseudo-code beside that of the one it changes.
+//! The Rules tab: the protocol's pseudo-code beside that of the protocol it modifies.
 
 use super::words::{flag, phrase};
 use crate::scene::{RuleRow, RuleSheet};

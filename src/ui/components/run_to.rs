@@ -1,4 +1,4 @@
-//! The menu beside "next decision": what else a run can be run to.
+//! The menu of goals that playback can run to.
 
 use super::icons::icon;
 use super::words::{phrase, word};

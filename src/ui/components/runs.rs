@@ -1,4 +1,4 @@
-//! The region Runs: every branch with what can be done with it, names for moments, and two runs side by side.
+//! The runs panel: branches and their actions, named moments, and the comparison of two runs.
 
 use super::icons::icon;
 use super::words::{flag, leaf, phrase, word};

@@ -1,4 +1,4 @@
-//! The region Safety: every property with its verdict, what is chosen, and where the quorums meet.
+//! The safety panel: each property's verdict, the chosen values and the quorum intersections.
 
 use super::icons::icon;
 use super::words::{flag, leaf, nothing, phrase, word};

@@ -1,4 +1,4 @@
-//! The sandbox's panel: the start that it was opened from, the cluster, who plays, and the way back to the lesson.
+//! The sandbox panel: the scenario, the cluster and scheduler settings, and a link back to the lesson.
 
 use super::check::check_panel;
 use super::cluster::ClusterForm;

@@ -1,4 +1,4 @@
-//! Who plays: in order, by chance from a seed, or the duel.
+//! The scheduler settings, such as in-order delivery, a random seed or the duel.
 
 use super::words::{button, leaf, word};
 use crate::app::Action;

@@ -1,4 +1,4 @@
-//! The sheet Share: a link and its QR code, the run as a file, pictures for slides, traces for other tools.
+//! The share dialog: a link with its QR code, run files, pictures and traces.
 
 use super::dialog::{sheet, use_modal};
 use super::problem::problem_html;
@@ -16,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// What the sheet is about.
+/// The subject of the dialog.
 #[derive(Properties)]
 pub struct ShareProps {
     /// The run.
@@ -34,7 +34,7 @@ pub struct ShareProps {
 }
 
 impl PartialEq for ShareProps {
-    /// Behind the sheet the run stands still: it is the one that was there when the sheet was opened.
+    /// The run does not change while the dialog is open.
     fn eq(&self, other: &Self) -> bool {
         self.title == other.title
             && self.session.history.cursor() == other.session.history.cursor()
@@ -45,7 +45,7 @@ impl PartialEq for ShareProps {
     }
 }
 
-/// What picture is wanted, as the sheet has it.
+/// The picture options selected in the dialog.
 #[derive(Clone, Copy, PartialEq)]
 struct Choice {
     picture: Picture,
@@ -74,7 +74,7 @@ const FORMS: [(&str, Form); 5] = [
     ("mermaid", Form::Mermaid),
 ];
 
-/// The sheet Share.
+/// The share dialog.
 #[component]
 pub fn ShareDialog(props: &ShareProps) -> Html {
     use_language();
@@ -302,7 +302,7 @@ fn step_field(
     set: fn(&mut Choice, usize),
 ) -> Html {
     let choice = choice.clone();
-    // At every key: what comes for the sheet meanwhile draws it anew, with what is known by then.
+    // Update on every key, because a worker response may render the dialog again at any time.
     let oninput = Callback::from(move |event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Ok(typed) = input.value().trim().parse::<usize>() {

@@ -1,5 +1,5 @@
-//! The page Specification of the region Space–time: the TLA+ text, lit where the last step was, with what its conjuncts came
-//! to; and the actions that can be taken.
+//! The Specification tab: the TLA+ text with the last action highlighted, the values of its conjuncts, and the enabled
+//! actions.
 
 use super::words::{button, flag, leaf, phrase, word};
 use crate::app::{Action, CheckAction, ExportFormat, ToolsAction};

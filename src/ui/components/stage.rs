@@ -1,4 +1,8 @@
 //! The contents of the stage, on screen and on paper: wires, cards, message tokens and their labels.
+//!
+//! The scene gives each message's previous and current position, and CSS animates between them. A step therefore costs
+//! one render, an animation can be interrupted, and a paused page does no work. The stage and the diagram share one
+//! duration and easing curve (`--motion`), so they stay synchronized.
 
 use super::card::NodeCard;
 use super::wires::wires;

@@ -1,6 +1,6 @@
-//! The region Network as a table, for screen readers and for everybody who would rather read: nodes with their state,
-//! messages with what can be done with them. Every element says its role: on a phone rows are laid out as lines, and some
-//! browsers take them for no table then.
+//! The network as tables of nodes and messages, with the same actions as the stage, for screen readers and others who
+//! prefer text. Every element has an explicit ARIA role, because some browsers drop table semantics in the phone
+//! layout.
 
 use super::words::{flag, heard_by, leaf, phrase, unknown, word};
 use crate::app::Action;

@@ -1,4 +1,6 @@
-//! The space–time diagram in its scrolling window.
+//! The space–time diagram in a natively scrolling window.
+//!
+//! Only the visible steps are rendered. The window follows the current moment until the user scrolls.
 
 use super::drawing::{drawing, words_above};
 use super::offers::menu;
@@ -80,7 +82,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 return;
             };
             let left = window.scroll_left();
-            // Where the program has scrolled to: anywhere else it was a person. Or the sheet has become shorter, and the program is
+            // Any position that we did not set comes from the user, unless the diagram has shrunk and we are
             // about to scroll: on a busy machine the browser draws before that.
             if (left - *scrolled.borrow()).abs() <= 1 || *placed.borrow() != first {
                 return;

@@ -1,4 +1,4 @@
-//! The tour's hint: a few words beside the very thing to press, and a frame around that.
+//! The tour's hint, and the outline around the control that it describes.
 
 use super::words::{button, phrase, word};
 use crate::app::{Action, TourStop};

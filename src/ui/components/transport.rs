@@ -1,4 +1,4 @@
-//! The toolbar Transport: step, play, speed, the scrubber, and what comes next.
+//! The playback toolbar: step, play, speed, the scrubber and a preview of the next event.
 
 use super::icons::icon;
 use super::run_to::run_to_menu;

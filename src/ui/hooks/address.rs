@@ -1,4 +1,4 @@
-//! The address: what it asks for is shown, and what is shown it says.
+//! Keeps the URL and the application state synchronized.
 
 use super::focus::leave_field;
 use crate::app::{Action, AppState, LocaleSource, Problem};

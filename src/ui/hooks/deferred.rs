@@ -1,4 +1,5 @@
-//! Draws the stage first: after a step, the other regions follow one frame later.
+//! Draws the stage first. After a step, the other regions render the previous state for one more frame. Interacting
+//! with those regions, or opening another run, updates them at once.
 
 use super::focus::rescue;
 use crate::app::AppState;

@@ -1,4 +1,4 @@
-//! Where the focus goes when what had it is gone: whoever works by key goes on with the next thing of its kind.
+//! Moves the keyboard focus after navigation, or to the next similar element when the focused one disappears.
 
 use crate::app::{AppState, Page};
 use crate::text::say;
@@ -27,7 +27,7 @@ thread_local! {
 
 /// The next message, or the button that steps if there is none.
 const NEXT: &str = ".pill:not([disabled]), .next-step";
-/// The button that steps, here and before a hall.
+/// The step button, in normal and presentation mode.
 const STEP: &str = ".next-step, .hall-tools button + button";
 
 /// A message that is delivered, a menu that closes and a question that is put away take the focus with them. Whoever works

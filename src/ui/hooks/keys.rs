@@ -1,4 +1,4 @@
-//! Keys: every one goes through the command table, but those that only scroll a diagram.
+//! Handles keyboard input. All keys go through the command table, except those that scroll a diagram.
 
 use crate::app::{Action, Intent, KeyPress, PresentationAction, intent_for};
 use crate::protocol::is_letter_or_digit;
@@ -44,7 +44,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
             {
                 return;
             }
-            // A page that a link has opened before a hall fills the screen now: browsers want a key for that.
+            // A presentation opened by a link goes full screen now, because browsers require a user gesture.
             // The speaker's window can't be opened by the same key.
             let is_other = matches!(action, Action::Close | Action::Hall(PresentationAction::Speaker));
             let fills = store.0.hall.is_on && !is_other && browser::can_fill_screen();
@@ -76,8 +76,8 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     }
     let tag = element.tag_name();
     let kind = element.get_attribute("type").unwrap_or_default();
-    // A lecture remote sends these: whatever has the focus, they step. Only who writes a long text pages through it; a hall sees
-    // none.
+    // A presentation remote sends these keys, so they step wherever the focus is. The exception is a text editor,
+    // which presentation mode never shows.
     if matches!(press.key.as_str(), "PageUp" | "PageDown") && tag != "TEXTAREA" {
         return false;
     }

@@ -1,5 +1,7 @@
-//! Whoever looks on from outside: a speaker's window of ours, once it has asked, and a page that has this one in a frame. Both
-//! are told of every moment, and ask for steps, in the same words (`docs/embedding.md`).
+//! Communicates with the speaker's window and with a page that embeds this one.
+//!
+//! Both receive a report after every step and send the same commands (`docs/embedding.md`). The speaker's window must
+//! subscribe first. Only Paxoscope's own windows may send key presses.
 
 use crate::app::{
     Action, AppState, KeyPress, Page, PresentationAction, PresentationView, Report, intent_for,
@@ -49,10 +51,10 @@ impl Onlookers {
     }
 }
 
-/// Where a tab keeps what is large before a hall.
+/// The key under which a tab stores its presentation view.
 const PRESENTATION_KEY: &str = "paxoscope.hall";
 
-/// How the page is to be shown from the beginning: as its address says, or before a hall as until it was loaded anew.
+/// The initial display mode: the one in the URL, or presentation mode if it was on before a reload.
 pub fn first_look() -> Option<Action> {
     let kept = browser::load_of_tab(PRESENTATION_KEY);
     let action = if browser::is_framed() {
@@ -320,7 +322,7 @@ fn open_speaker() {
     browser::open_window(&address.concat(), "paxoscope-speaker");
 }
 
-/// Dresses the document for a hall: at once, since the stage is measured as soon as it is drawn.
+/// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.
 pub fn dress(state: &AppState) {
     let is_seen = state.hall.is_seen() && state.session().is_some();
     let hall = if state.hall.is_framed { "framed" } else { "on" };

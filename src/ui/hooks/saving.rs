@@ -1,4 +1,4 @@
-//! Keeping runs, and taking in runs that are dropped on the page.
+//! Saves runs and imports files that are dropped on the page.
 
 use crate::app::{Action, AppState, AuthorAction, Problem};
 use crate::ui::components::words::{button, word};

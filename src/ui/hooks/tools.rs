@@ -1,4 +1,4 @@
-//! What the page asks its tools for, and the files that come of it. If they can't be had, the page says so and goes on.
+//! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
 use crate::app::{Action, AppState, CheckAction, ExportFormat, ToolsAction};
 use crate::text::say;

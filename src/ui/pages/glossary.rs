@@ -1,5 +1,5 @@
-//! The glossary: a page with every term, and the terms in lessons, rules and properties, which explain themselves under
-//! pointer, focus and finger and lead there.
+//! The glossary page, and links to it from the first mention of each term in lessons, rules and properties. Shared
+//! listeners show a definition on hover, focus or touch.
 
 use crate::lesson::{Deck, decks};
 use crate::share::{Route, write_route};

@@ -1,4 +1,4 @@
-//! Where a visit starts: the catalogue.
+//! The home page, with the lesson catalogue.
 
 use crate::app::{
     Action, Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, first_sandbox, home,

@@ -1,4 +1,4 @@
-//! The page of all rungs of the ladder: what each changes, what that fixes, what still breaks it.
+//! The ladder overview: each rung's change, the problem it fixes and the failure that remains.
 
 use super::glossary::marked;
 use crate::lesson::{Entry, index};

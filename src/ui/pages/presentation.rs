@@ -1,4 +1,5 @@
-//! The page as a hall sees it: the picture large, what the lesson tells in a line below, the question over it.
+//! Presentation mode: a large picture with the current question over it. Short narration appears below the picture, and
+//! long narration beside it.
 
 use crate::app::{
     Action, AppState, LayoutChange, Page, Pointer, PresentationAction, PresentationState, Report, is_enabled,
@@ -19,7 +20,7 @@ use crate::ui::platform::browser;
 use crate::ui::store::{Dispatch, send, use_dispatch};
 use yew::prelude::*;
 
-/// What a hall sees of a run.
+/// A run in presentation mode.
 #[component]
 pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = &use_dispatch();
@@ -190,7 +191,7 @@ fn place(state: &AppState, report: &Report) -> Html {
     }
 }
 
-/// The question that the hall has before it, with a count of hands for each answer.
+/// The audience's current question, with a count of hands for each answer.
 fn question(dispatch: &Dispatch, state: &AppState) -> Html {
     let (card, item, counts) = if let Some(guess) = &state.guess {
         (quiz::of_guess(dispatch, guess, &Met::all()), None, guess.hands.clone())

@@ -1,4 +1,4 @@
-//! A lesson on paper: every part with its text, its questions, the diagram of its steps, and the stage after each of them.
+//! The printable lesson: each part's text, questions and diagram, and the stage after each step.
 
 use crate::app::LessonPage;
 use crate::lesson::Item;

@@ -1,4 +1,4 @@
-//! Puts a small note beside what it is about: hints of the tour, and what a term means.
+//! Positions tour hints and glossary definitions beside an element. It only sets styles and triggers no render.
 
 use super::browser;
 use crate::picture::number as px;

@@ -1,5 +1,5 @@
-//! The browser's own things: address bar, storage, theme, the size of an element. A browser that refuses one of
-//! them (storage in a private window) costs that feature, never the page.
+//! Wrappers for the URL, storage, the theme and element sizes. If the browser denies an API, such as storage in a
+//! private window, only that feature is lost.
 
 use super::storage::{load, save};
 use crate::app::{Progress, Theme, merge_changed, merge_drafts, merge_progress};
@@ -353,12 +353,12 @@ pub fn copy(text: &str, done: impl Fn(bool) + Clone + 'static) {
     }
 }
 
-/// Whether the system has a sheet of its own for sharing.
+/// Whether the system has a native share dialog.
 pub fn can_hand_on() -> bool {
     ability(&window().navigator(), "share").is_some()
 }
 
-/// Hands a link to the system's own sheet for sharing.
+/// Passes a link to the native share dialog.
 pub fn hand_on(link: &str) {
     let navigator = window().navigator();
     let data = js_sys::Object::new();

@@ -1,4 +1,4 @@
-//! Files that leave the page and come back.
+//! Downloads and reads files.
 
 use super::browser;
 use crate::app::{Action, Problem};

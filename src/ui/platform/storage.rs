@@ -1,5 +1,5 @@
-//! Texts that the browser keeps for whoever visits the page. Several tabs keep theirs under the same keys. A page in a frame of
-//! another has none: it begins as its address says, whatever the visitor has done before, and leaves nothing behind.
+//! Browser storage, shared by all tabs. An embedded page neither reads nor writes it, so its initial state depends only
+//! on its URL.
 
 use super::browser::{is_framed, window};
 use crate::protocol::Map;

@@ -1,4 +1,8 @@
-//! Sends pending requests to a Web Worker, which starts on first use. Without a worker they run on the page's thread.
+//! Sends pending requests to a Web Worker, which starts on first use. Without a worker they run on the page's thread, a
+//! search in slices of 8 ms.
+//!
+//! A search has its own worker, so that cancelling it, or finishing a large one, frees its memory. If a worker crashes,
+//! the page reports it and keeps the run.
 
 use crate::tools::{Reply, parse_reply, write_locale};
 use crate::worker::Runner;

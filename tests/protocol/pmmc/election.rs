@@ -1,4 +1,4 @@
-//! The chart of the lesson about running again at once: how many ballots it takes until something is decided, measured.
+//! Measures the data for the election chart: the number of ballots that each election policy needs for a decision.
 
 use crate::common::pmmc::cluster;
 use paxoscope::scene::{ELECTION_BOUNDS, ELECTION_COUNTS};

@@ -28,7 +28,7 @@ struct Model {
 const ROUNDS: usize = 3;
 
 const SPECIFICATION: Model = Model {
-    title: "the specification, 3 acceptors, 2 values, 3 ballots",
+    title: "Specification, 3 acceptors, 2 values, 3 ballots",
     arguments: "specification 3",
     target: 10.0,
     rounds: ROUNDS,
@@ -36,26 +36,26 @@ const SPECIFICATION: Model = Model {
 const MODELS: [Model; 6] = [
     SPECIFICATION,
     Model {
-        title: "single-decree Paxos, one ballot each, up to 16 steps",
+        title: "Synod, one ballot each, depth 16",
         arguments: "worlds 1 0 16",
         target: 2.0,
         rounds: ROUNDS,
     },
-    Model { title: "one ballot each, to the end", arguments: "worlds 1 0 99", target: 2.0, rounds: 1 },
+    Model { title: "Synod, one ballot each, full depth", arguments: "worlds 1 0 99", target: 2.0, rounds: 1 },
     Model {
-        title: "two ballots each, up to 11 steps",
+        title: "Synod, two ballots each, depth 11",
         arguments: "worlds 2 0 11",
         target: 2.0,
         rounds: ROUNDS,
     },
     Model {
-        title: "one ballot each, one message may be lost, up to 12 steps",
+        title: "Synod, one ballot each, one drop, depth 12",
         arguments: "worlds 1 1 12",
         target: 2.0,
         rounds: ROUNDS,
     },
     Model {
-        title: "two ballots each, two messages may be lost, up to 8 steps",
+        title: "Synod, two ballots each, two drops, depth 8",
         arguments: "worlds 2 2 8",
         target: 2.0,
         rounds: ROUNDS,
@@ -84,7 +84,7 @@ impl Found {
 /// Measures everybody, prints what comes out, and writes it into the report.
 pub fn measure(workspace: &Workspace) -> Result<()> {
     run(&mut workspace.cargo(&["build", "--profile", "release", "-p", "paxoscope-benches"]))?;
-    let mut table = String::from("| what | target | measured |\n|---|---|---|\n");
+    let mut table = String::from("| Model | Target | Result |\n|---|---|---|\n");
     let mut add = |row: String| {
         println!("{row}");
         table += &row;
@@ -93,9 +93,9 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
     for model in MODELS {
         add(beside_stateright(workspace, &model)?);
     }
-    let title = "the same search compiled to WebAssembly, in Chromium: 4 acceptors, 2 values, 2 ballots, 20,609 states";
+    let title = "Specification in WebAssembly (Chromium), 4 acceptors, 2 values, 2 ballots: 20,609 states";
     add(in_chromium(workspace, "release", title, "at least 0.6 of native")?);
-    let title = "the same, compiled for size, as the page is";
+    let title = "The same, optimized for size";
     add(in_chromium(workspace, "web", title, "")?);
     match beside_tlc(workspace)? {
         Some(row) => add(row),
@@ -152,7 +152,7 @@ fn beside_stateright(workspace: &Workspace, model: &Model) -> Result<String> {
     }
     let (ours, theirs) = (median(ours)?, median(theirs)?);
     Ok(format!(
-        "| {}: {} states | at least {} times Stateright | **{:.0} times**: {} states a second, and {}; {:.0} bytes a state |",
+        "| {}: {} states | at least {} times Stateright | **{:.0} times**: {} vs {} states/s; {:.0} bytes per state |",
         model.title,
         grouped(ours.distinct),
         model.target,
@@ -174,7 +174,7 @@ fn in_chromium(workspace: &Workspace, profile: &str, title: &str, target: &str) 
         there = there.min(module.shortest(workspace)?);
     }
     Ok(format!(
-        "| {title} | {target} | **{:.2}**: {} states a second, and {} |",
+        "| {title} | {target} | **{:.2}**: {} vs {} states/s |",
         here / there,
         rounded(distinct / there),
         rounded(distinct / here),
@@ -186,7 +186,7 @@ fn beside_tlc(workspace: &Workspace) -> Result<Option<String>> {
     let ours = search(workspace, &format!("ours {}", SPECIFICATION.arguments))?;
     let rate = ours.distinct / seconds;
     Ok(Some(format!(
-        "| the specification, beside TLC with one worker | at least 100 times | **{:.0} times**: TLC finds {} states a second |",
+        "| Specification, compared with TLC | at least 100 times | **{:.0} times**: TLC checks {} states/s |",
         ours.rate() / rate,
         rounded(rate),
     )))
@@ -198,7 +198,7 @@ fn memory(workspace: &Workspace) -> Result<String> {
     let access = search(workspace, "memory 128")?;
     let most = access.rate() / (ours.generated / ours.distinct);
     Ok(format!(
-        "| the specification, 4 ballots: {} states | what memory allows: {} states a second | **{:.0} %** of that: {} states a second; {:.0} bytes a state |",
+        "| Specification, 4 ballots: {} states | memory bound: {} states/s | **{:.0}%** of the bound: {} states/s; {:.0} bytes per state |",
         grouped(ours.distinct),
         rounded(most),
         100.0 * ours.rate() / most,

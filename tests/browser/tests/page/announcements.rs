@@ -1,4 +1,4 @@
-//! What a screen reader says: of every step one thing, of a question all that it takes to answer it, of nothing else a word.
+//! The live region announces each step once and each question in full, and is otherwise silent.
 
 use anyhow::{Result, ensure};
 

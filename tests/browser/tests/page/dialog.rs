@@ -1,5 +1,5 @@
-//! The sheet Share, beyond what everybody uses: the system's own sheet, a code for the back row, a part of a run as a dark
-//! picture, and traces of other tools.
+//! The share dialog's less common features: native sharing, the enlarged QR code, dark pictures of part of a run, and
+//! traces for other tools.
 
 use anyhow::{Result, ensure};
 use paxoscope::picture::{Form, Motif, Theme, Wanted};

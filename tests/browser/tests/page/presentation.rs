@@ -1,4 +1,4 @@
-//! Presenting to a hall, and the speaker's window.
+//! Presentation mode and the speaker's window.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::wd::WindowHandle;
