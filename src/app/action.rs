@@ -1,4 +1,4 @@
-//! Everything that a person, the clock or the address bar can do to the application.
+//! The actions that the user, the playback clock and the address bar dispatch.
 
 use super::{
     AuthorAction, CheckAction, DialogKind, Goal, LocaleSource, PresentationAction, Problem, Progress,
@@ -10,122 +10,122 @@ use crate::share::Route;
 use crate::sim::{Event, MomentId, Schedule};
 use std::rc::Rc;
 
-/// Something that the application is asked to do.
+/// A request to change the application state.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// Go to the page of an address.
+    /// Navigate to a route.
     Go(Route),
-    /// Read the address that stands behind the `#`, and go there.
+    /// Parse a URL fragment and navigate to it.
     Arrive(String),
-    /// Type what is looked for in the catalogue.
+    /// Focus the catalogue's search field.
     AskToSearch,
-    /// Look for this in the catalogue.
+    /// Set the catalogue's search query.
     Search(String),
-    /// Show that an address leads nowhere, and stay.
+    /// Report an invalid URL and stay on the current page.
     Fail(Problem),
-    /// One step forward.
+    /// Step forward.
     Step,
-    /// One step back.
+    /// Step back.
     Back,
-    /// To the start.
+    /// Go to the initial state.
     First,
-    /// To the end of what has been played.
+    /// Go to the last step played.
     Last,
-    /// On to a goal.
+    /// Run until a goal is reached.
     RunTo(Goal),
-    /// On until what is typed is true of a node's state.
+    /// Run until the typed condition on a node's state holds.
     RunToTyped(String),
-    /// Do something with the tree of runs.
+    /// Act on the tree of runs.
     Runs(RunsAction),
-    /// To the next part of the lesson.
+    /// Go to the next part of the lesson.
     NextPart,
-    /// To the start of this part of the lesson, or to the previous one.
+    /// Go to the start of this part of the lesson, or to the previous part.
     PreviousPart,
-    /// To a part of the lesson.
+    /// Go to a part of the lesson.
     Part(usize),
-    /// To a place on the scrubber.
+    /// Go to a position on the scrubber.
     Seek(usize),
-    /// To any moment.
+    /// Go to any moment in the history.
     Travel(MomentId),
-    /// To a place on the line, from wherever.
+    /// Go to a position on the current branch.
     TravelTo(usize),
-    /// Play, or pause.
+    /// Toggle playback.
     Play,
-    /// Time for the next step of playing.
+    /// Advance playback by one step.
     Tick,
     /// Play faster.
     Faster,
     /// Play slower.
     Slower,
-    /// Let an event happen.
+    /// Apply an event.
     Do(Event),
-    /// Let the n-th possible event happen, or give the n-th answer; the first is 1.
+    /// Apply the n-th enabled event, or give the n-th answer, counting from 1.
     Choose(usize),
-    /// Do something with what is focused or selected.
+    /// Apply a verb to the focused or selected target.
     Act(Verb, Option<Target>),
-    /// The pointer or the focus is at something now, or at nothing.
+    /// Set or clear the hovered or focused target.
     Highlight(Option<Target>),
-    /// Select something, or nothing.
+    /// Set or clear the selection.
     Select(Option<Target>),
-    /// Select something in the space–time diagram, which then shows what can be done with it.
+    /// Select a target in the space–time diagram and show its menu there.
     SelectInDiagram(Target),
-    /// Answer a question of the lesson's part that is shown.
+    /// Answer a question in the current part of the lesson.
     Answer {
-        /// Which item of the part it is.
+        /// The question's index among the part's items.
         item: usize,
-        /// The choice, the first being 0.
+        /// The answer's index, from 0.
         choice: usize,
     },
-    /// Count hands for an answer to a question of the part that is shown.
+    /// Adjust the count of raised hands for an answer.
     Hands {
-        /// Which item of the part it is; nothing for the question about the next step.
+        /// The question's index among the part's items, or `None` for a prediction question.
         item: Option<usize>,
-        /// The choice, the first being 0.
+        /// The answer's index, from 0.
         choice: usize,
-        /// How many more; fewer if negative.
+        /// The amount to add, which may be negative.
         by: i16,
     },
-    /// Write a lesson.
+    /// Act on the lesson editor.
     Author(AuthorAction),
-    /// Ask what the next step will do, or put that question away.
+    /// Toggle the prediction question about the next step.
     Guess,
-    /// Do something with what the hall sees.
+    /// Control presentation mode.
     Hall(PresentationAction),
-    /// Take the last action back.
+    /// Undo the last action.
     Undo,
-    /// Take the last undo back.
+    /// Redo the last undone action.
     Redo,
-    /// Go on from here in the sandbox.
+    /// Continue from this state in the sandbox.
     Explore,
-    /// Return from the sandbox, or from a side way, to where the lesson was left.
+    /// Return to the lesson from the sandbox or a side branch.
     Return,
     /// Start a new run with this cluster.
     Rebuild(Setup),
-    /// Go on with the same schedule on the rung above, or below.
+    /// Replay the schedule on an adjacent rung.
     Climb {
-        /// Whether above.
+        /// Whether to move up rather than down.
         is_above: bool,
     },
-    /// Let this player choose the steps.
+    /// Set the scheduler.
     SetPlayer(Schedule),
-    /// Let the two proposers keep overtaking each other.
+    /// Make the two proposers keep preempting each other.
     KeepDuelling,
-    /// The next theme: as the system, light, dark.
+    /// Cycle through the system, light and dark themes.
     NextTheme,
-    /// Have letters, digits and signs be keys, or not.
+    /// Toggle single-key shortcuts.
     Letters,
-    /// Open this sheet, or close it.
+    /// Open or close a dialog.
     Toggle(DialogKind),
-    /// Open the run in a text that somebody brought.
+    /// Import a run from text.
     OpenText(Rc<str>),
-    /// Do something with the tools, or hear from them.
+    /// Send a worker request or handle a worker event.
     Tools(ToolsAction),
-    /// Do something with the search through every schedule, or hear from it.
+    /// Control the model checker or handle its reply.
     Check(CheckAction),
     /// Ignored.
     #[deprecated(note = "nothing is loaded on demand")]
     Receive {
-        /// The lesson's name in addresses.
+        /// The lesson's slug.
         slug: String,
         /// The text.
         text: Option<String>,
@@ -141,7 +141,7 @@ pub enum Action {
     #[deprecated(note = "nothing is loaded on demand")]
     #[allow(deprecated, reason = "its type is deprecated too")]
     ReceiveRules(crate::text::Chapter, Option<String>),
-    /// Speak the language with this tag, for somebody.
+    /// Switch to the language with this tag, recording the source of the preference.
     Speak(String, LocaleSource),
     /// Ignored.
     #[deprecated(note = "nothing is loaded on demand")]
@@ -149,19 +149,19 @@ pub enum Action {
     /// Ignored.
     #[deprecated(note = "nothing is loaded on demand")]
     ReceiveContents(Option<String>),
-    /// Close what is open: help, message, menu.
+    /// Close the open dialog, error message or menu.
     Close,
-    /// Start the tour, or end it.
+    /// Start or end the tour.
     Tour(bool),
-    /// Show the stage as a table, or as a picture.
+    /// Switch the stage between its picture and table views.
     Table,
-    /// Ask a node what it knows, or nobody.
+    /// Show what a node knows, or leave that view with `None`.
     Know(Option<NodeId>),
-    /// Set how the region Space–time shows things.
+    /// Change the settings of the space–time panel.
     Time(TimeChange),
-    /// The stage has this size now.
+    /// Record the stage's new size.
     Resize(Size),
-    /// What was kept from earlier visits.
+    /// Restore the progress saved by earlier visits.
     Restore(Progress),
 }
 
@@ -180,7 +180,7 @@ impl Action {
         )
     }
 
-    /// Whether a person has gone on with this, so that what went wrong before is no longer news.
+    /// Whether this action means that the user has moved on, so the last error can be dismissed.
     pub(super) fn goes_on(&self) -> bool {
         !matches!(
             self,

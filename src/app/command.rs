@@ -1,4 +1,4 @@
-//! The one command table: toolbar, keys, help sheet and a lecturer's remote all read it, so they can't disagree.
+//! The command table. The toolbar, shortcuts, help dialog and presentation remote share it, so they stay consistent.
 
 use super::{
     Action, AppState, CheckAction, DialogKind, Fate, Goal, Intent, LayoutChange, Page, Pointer,
@@ -15,11 +15,11 @@ pub struct Command {
     pub id: &'static str,
     /// The keys that give it, as the browser names them; `Shift+` and `Ctrl+` stand before.
     pub keys: &'static [&'static str],
-    /// The keys as the help sheet shows them.
+    /// The keys as shown in the help dialog.
     pub shown: &'static str,
     /// Whether it makes sense now.
     enabled: fn(&AppState) -> bool,
-    /// What it does, to what is focused.
+    /// Builds the intent for the focused target.
     action: fn(Option<Target>, &KeyPress) -> Intent,
 }
 
@@ -35,7 +35,7 @@ pub struct KeyPress {
 }
 
 impl KeyPress {
-    /// Whether the key would write a letter, a digit or another sign. The space bar is none: no voice presses it by accident.
+    /// Whether the key types a character. Space is excluded because voice control does not press it by accident.
     fn types_a_sign(&self) -> bool {
         !self.ctrl && self.key != " " && self.key.chars().count() == 1
     }
@@ -60,7 +60,7 @@ const fn command(
 
 const DIGITS: &[&str] = &["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
-/// All commands, in the order of the help sheet.
+/// All commands, in help dialog order.
 static COMMANDS: &[Command] = &[
     command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", runs, |_, _| Action::Step.into()),
     command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", runs, |_, _| Action::Back.into()),
@@ -107,7 +107,7 @@ static COMMANDS: &[Command] = &[
     command("pen", &["i"], "I", is_in_hall, |_, _| {
         Action::Hall(PresentationAction::Point(Pointer::Pen)).into()
     }),
-    // The button of a remote that begins a slide show sends F5, which would load the page anew before the hall's eyes.
+    // A remote's "start slide show" button sends F5, which would reload the page during the presentation.
     command("stay", &["F5", "Shift+F5"], "F5", is_presented, |_, _| {
         Action::Hall(PresentationAction::Stay).into()
     }),
@@ -157,7 +157,7 @@ fn can_return(state: &AppState) -> bool {
     }
 }
 
-/// All commands, in the order of the help sheet.
+/// All commands, in help dialog order.
 pub fn commands() -> &'static [Command] {
     COMMANDS
 }
@@ -167,7 +167,7 @@ pub fn is_enabled(state: &AppState, id: &str) -> bool {
     COMMANDS.iter().any(|command| command.id == id && (command.enabled)(state))
 }
 
-/// What a key does now, to what is focused; nothing if it does nothing.
+/// The action that a key press triggers for the focused target, if any.
 pub fn command_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Action> {
     match intent_for(state, press, focused)? {
         Intent::Action(action) => Some(action),
@@ -180,7 +180,7 @@ pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -
     if state.progress.lacks_letters && press.types_a_sign() {
         return None;
     }
-    // Behind a sheet the page stands still; its own key and Escape close it.
+    // Dialogs are modal. A dialog's own shortcut and Escape close it.
     let closes = |sheet: DialogKind| match sheet {
         DialogKind::Help => "?",
         DialogKind::Share => "l",

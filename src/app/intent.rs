@@ -1,4 +1,4 @@
-//! Everything that the page can ask of the state. [`Action`] is a closed set, so other requests are listed here.
+//! The requests that components send to the reducer. [`Action`] is a closed set, so other requests are listed here.
 
 use super::{Action, AppState, ExportFormat, LayoutChange};
 use crate::scene::Target;

@@ -1,5 +1,7 @@
-//! The application without its interface: its state, everything that can be done to it, and the one command table
-//! that toolbar, keys, help sheet and a lecturer's remote share. No Yew, no browser.
+//! The application logic: state, actions, the reducer and the command table. It depends on neither Yew nor the browser.
+//!
+//! Components send an [`Intent`] to a single reducer, which updates the [`AppState`]. The toolbar, shortcuts, help
+//! dialog and presentation remote share one command table.
 
 mod action;
 mod catalogue;

@@ -1,4 +1,4 @@
-//! What can go wrong, said so that a person can put it right.
+//! User-facing errors, with messages that explain how to fix them.
 
 use crate::protocol::{ConfigWarning, Setup};
 use crate::share::{LinkError, LinkTooLong, RouteError, RunError, shortened, too_large_words};
@@ -77,7 +77,7 @@ pub enum Problem {
 }
 
 impl Problem {
-    /// What is wrong with the run of a link, if letting it happen has found it.
+    /// Attributes a replay error to the link that contained the run.
     pub(super) fn of_link(self) -> Self {
         match self {
             Problem::Run(error) => Problem::Route(RouteError::Link(LinkError::Run(error))),
@@ -157,7 +157,7 @@ impl Problem {
     }
 }
 
-/// What is unwise about a cluster, in sentences.
+/// Warnings about a cluster's configuration.
 pub fn warnings_of(setup: &Setup) -> Vec<String> {
     setup.cluster().validate().unwrap_or_default().into_iter().map(warning_words).collect()
 }

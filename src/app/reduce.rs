@@ -1,4 +1,4 @@
-//! The one function that changes the application's state.
+//! The reducer, through which every change to the application state passes.
 
 use super::{Action, AppState, Page, Problem, Sandbox, Session};
 use crate::lesson::Item;
@@ -248,7 +248,7 @@ impl AppState {
         {
             return self.act(&event);
         }
-        // A question that is open when playing waits for the hall.
+        // Playback waits at an unanswered question.
         let waits = matches!(&self.page, Page::Lesson(page) if is_tick && page.waits_for_answer());
         let has_stepped = !waits && self.page.step();
         while has_stepped && self.is_inside_round() && self.page.step() {}
@@ -302,7 +302,7 @@ impl AppState {
         {
             return self.answer(item, index);
         }
-        // Who presses a digit too often, before a hall as well, still has the answered question before him.
+        // An extra digit press must leave the answered question on screen, including in a presentation.
         if self.current_question().is_some() {
             return;
         }
@@ -380,7 +380,7 @@ impl AppState {
         }
     }
 
-    /// A lesson becomes the sandbox first: what is played from here on is not its script.
+    /// Starts the duel. A lesson moves to the sandbox first, because the duel departs from its script.
     fn keep_duelling(&mut self) {
         let is_possible = |session: &Session| Schedule::Duel.next(session.history.world()).is_some();
         if !self.session().is_some_and(is_possible) {

@@ -1,4 +1,7 @@
 //! The state of the whole application.
+//!
+//! Navigation preserves work: a page that the user leaves stays in [`AppState::kept`] with all its branches, and a new
+//! sandbox run keeps the previous one for undo.
 
 use super::{
     Author, Checker, Course, DialogKind, Guess, LessonCache, LessonPage, Locale, PresentationState, Problem,
@@ -13,29 +16,29 @@ use std::rc::Rc;
 /// The state of the whole application.
 #[derive(Clone, Debug)]
 pub struct AppState {
-    /// What is shown.
+    /// The current page.
     pub page: Page,
-    /// What is kept between visits.
+    /// The progress and preferences that persist between visits.
     pub progress: Progress,
-    /// How fast it plays: each step doubles or halves; 0 is normal.
+    /// The playback speed as a power of two; 0 is normal speed.
     pub speed: i8,
-    /// The sheet that is open, if one is.
+    /// The open dialog, if any.
     pub sheet: Option<DialogKind>,
-    /// What is looked for in the catalogue; empty for nothing.
+    /// The catalogue's search query, which may be empty.
     pub wanted: String,
-    /// How often somebody has asked to type that: the field takes the focus each time.
+    /// The number of requests to focus the search field. Each increment focuses it.
     pub asked_to_search: u32,
-    /// What went wrong last, until it is closed.
+    /// The latest error, until it is dismissed.
     pub problem: Option<Problem>,
-    /// What the pointer or the focus is at: it lights up wherever it is shown.
+    /// The hovered or focused target, which every view highlights.
     pub highlight: Option<Target>,
     /// The size of the stage.
     pub stage_size: Size,
-    /// How the region Space–time is set.
+    /// The settings of the space–time panel.
     pub time: TimeView,
-    /// Pages that were left.
+    /// Recently visited pages.
     pub kept: Kept,
-    /// What the browser keeps of runs.
+    /// The runs saved in browser storage.
     pub saved: Saved,
     /// The lessons that have been opened.
     pub shelf: LessonCache,
@@ -50,30 +53,30 @@ pub struct AppState {
     /// Unused.
     #[deprecated(note = "nothing is loaded on demand")]
     pub has_contents: bool,
-    /// What the tools are asked for.
+    /// The worker requests and their results.
     pub errands: RequestQueue,
-    /// Checking every schedule.
+    /// The model checker's state.
     pub checker: Checker,
-    /// The lesson that somebody writes.
+    /// The lesson editor's state.
     pub author: Author,
-    /// The question about a step that somebody has before them.
+    /// The open prediction question, if any.
     pub guess: Option<Guess>,
-    /// What a hall sees.
+    /// The state of presentation mode.
     pub hall: PresentationState,
-    /// Whether somebody is on the tour.
+    /// Whether the tour is active.
     pub is_touring: bool,
-    /// The language that somebody wants.
+    /// The preferred language.
     pub speech: Locale,
 }
 
-/// What is shown.
+/// A page of the application.
 #[derive(Clone, Debug)]
 pub enum Page {
-    /// Where a visit starts.
+    /// The home page.
     Home,
     /// All rungs of the ladder.
     Ladder,
-    /// The glossary, at a term; empty for none.
+    /// The glossary, with the selected term or an empty string.
     Glossary(String),
     /// A lesson.
     Lesson(LessonPage),
@@ -86,48 +89,48 @@ pub enum Page {
 pub struct Sandbox {
     /// The run.
     pub session: Session,
-    /// The lesson that it was opened from, as it was left.
+    /// The lesson page that the sandbox was opened from.
     pub origin: Option<Rc<LessonPage>>,
-    /// The sandbox before this run was started, which undo brings back.
+    /// The previous sandbox, which undo restores.
     pub previous: Option<Rc<Sandbox>>,
-    /// The run that undo took back, which redo brings back.
+    /// The undone sandbox, which redo restores.
     pub next: Option<Rc<Sandbox>>,
-    /// The start that it was opened from.
+    /// The scenario that the sandbox was opened from.
     pub start: Option<Rc<Course>>,
-    /// The run in the address that it was opened by: the address stays as it was.
+    /// The run in the link that opened the sandbox, retained so that the URL does not change.
     pub link: Option<Box<Run>>,
-    /// The run as somebody brought it in a file.
+    /// The run as originally imported from a file.
     pub brought: Option<History>,
 }
 
 impl Sandbox {
-    /// A start, at its end and with the run that led there.
+    /// Opens a scenario at its final state, with its history.
     pub(super) fn of_start(course: Course) -> Self {
         let session = Session::with_history(course.history.clone(), course.lesson.terms);
         Sandbox { start: Some(Rc::new(course)), ..Sandbox::new(session, None) }
     }
 
-    /// How many events were there when it was opened, in the start or the link that it was opened from.
+    /// The number of events supplied by the original scenario or link.
     pub fn given(&self) -> usize {
         let start = self.start.as_ref().map(|start| start.run.events.len());
         start.or_else(|| self.link.as_ref().map(|link| link.events.len())).unwrap_or(0)
     }
 
-    /// Whether somebody has brought this run in a file and only looked at it.
+    /// Whether the run was imported from a file and is unmodified.
     pub(super) fn is_as_brought(&self) -> bool {
         let now = &self.session.history;
         let is_same = |brought: &History| brought.len() == now.len() && brought.names().eq(now.names());
         self.brought.as_ref().is_some_and(is_same)
     }
 
-    /// A run that comes after no other.
+    /// Creates a sandbox with no previous run.
     pub(super) fn new(session: Session, origin: Option<Rc<LessonPage>>) -> Self {
         Sandbox { session, origin, previous: None, next: None, start: None, link: None, brought: None }
     }
 }
 
 impl Page {
-    /// The address of the page.
+    /// The page's route.
     pub fn route(&self) -> Route {
         match self {
             Page::Home => Route::Home,
@@ -145,7 +148,7 @@ impl Page {
         }
     }
 
-    /// The run that is looked at. Only lessons and the sandbox have one.
+    /// The open run. Only lessons and the sandbox have one.
     pub fn session(&self) -> Option<&Session> {
         match self {
             Page::Lesson(page) => Some(&page.session),
@@ -154,7 +157,7 @@ impl Page {
         }
     }
 
-    /// The run that is looked at, to be changed.
+    /// Mutable access to the open run.
     pub fn session_mut(&mut self) -> Option<&mut Session> {
         match self {
             Page::Lesson(page) => Some(&mut page.session),
@@ -163,7 +166,7 @@ impl Page {
         }
     }
 
-    /// Takes the next step of the lesson or the run, and says whether there was one.
+    /// Takes the next step of the lesson or run. Returns whether there was one.
     pub(super) fn step(&mut self) -> bool {
         match self {
             Page::Lesson(page) => page.step(),
@@ -172,20 +175,19 @@ impl Page {
     }
 }
 
-/// Pages that were left, with their runs: whoever comes back finds them as they were.
+/// Recently visited pages with their runs, restored when the user returns.
 #[derive(Clone, Debug, Default)]
 pub struct Kept(Vec<Page>);
 
 impl Kept {
-    /// More pages than this are not kept.
+    /// The maximum number of pages retained.
     const PAGES_MAX: usize = 8;
 
     pub(super) fn pages(&self) -> &[Page] {
         &self.0
     }
 
-    /// Keeps a page that is left. One without a run has nothing to keep, and somebody else's run that was only looked at
-    /// does not take the place of one's own.
+    /// Retains a page that the user leaves, if it has a run. An unmodified shared run never replaces the user's own.
     pub(super) fn put(&mut self, mut page: Page) {
         let route = page.route();
         let is_same = |kept: &Page| is_same_page(&kept.route(), &route);
@@ -201,10 +203,10 @@ impl Kept {
         self.0.push(page);
     }
 
-    /// The address of the run in the sandbox that was left last, and how many steps its line has.
+    /// The route of the most recently left sandbox run, and the length of its current branch.
     pub fn latest_run(&self) -> Option<(Route, usize)> {
         self.0.iter().rev().find_map(|page| match page {
-            // A start that was only looked at is nobody's run yet.
+            // An unmodified scenario does not count as the user's run.
             Page::Sandbox(Sandbox { start: Some(start), session, .. })
                 if session.history.len() == start.history.len() =>
             {
@@ -217,14 +219,14 @@ impl Kept {
         })
     }
 
-    /// The page that was left at this address, if it is kept. A lesson is at the stop at which it was.
+    /// Removes and returns the page retained for this route. A lesson keeps its stop.
     pub(super) fn take(&mut self, route: &Route) -> Option<Page> {
         let index = self.0.iter().position(|kept| is_same_page(&kept.route(), route))?;
         Some(self.0.remove(index))
     }
 }
 
-/// Whether two addresses are of one page: of a lesson at whichever stop, or of the same place in the sandbox.
+/// Whether two routes refer to the same lesson (at any stop) or the same sandbox.
 fn is_same_page(a: &Route, b: &Route) -> bool {
     match (a, b) {
         (Route::Lesson { slug: a, .. }, Route::Lesson { slug: b, .. }) => a == b,
@@ -233,9 +235,9 @@ fn is_same_page(a: &Route, b: &Route) -> bool {
 }
 
 impl AppState {
-    /// How many times the normal speed can be doubled: 64×.
+    /// The highest speed exponent: 64×.
     pub const SPEED_MAX: i8 = 6;
-    /// How many times it can be halved, as a negative number: 1/8×.
+    /// The lowest speed exponent: 1/8×.
     pub const SPEED_MIN: i8 = -3;
 
     /// The state at the start of a visit.
@@ -270,23 +272,23 @@ impl AppState {
         }
     }
 
-    /// The run that is looked at, if there is one.
+    /// The open run, if any.
     pub fn session(&self) -> Option<&Session> {
         self.page.session()
     }
 
-    /// The run that is looked at, to be changed.
+    /// Mutable access to the open run.
     pub fn session_mut(&mut self) -> Option<&mut Session> {
         self.page.session_mut()
     }
 
-    /// Whether a question waits for an answer: until then nothing else gives it away.
+    /// Whether a question is unanswered, in which case no view may reveal the answer.
     pub fn keeps_secret(&self) -> bool {
         let is_guessed = self.guess.as_ref().is_some_and(|guess| !guess.is_told);
         is_guessed || matches!(&self.page, Page::Lesson(page) if page.waits_for_answer())
     }
 
-    /// Until which step what is to come may be shown: it must not answer a question that is yet to be asked, either.
+    /// The last step that may be previewed without giving away a current or later question.
     pub fn open_until(&self) -> usize {
         match &self.page {
             _ if self.keeps_secret() => self.session().map_or(0, |session| session.history.position()),
@@ -295,23 +297,23 @@ impl AppState {
         }
     }
 
-    /// The moment that is looked at, if a run is.
+    /// The view of the current moment, if a run is open.
     pub fn view(&self) -> Option<View<'_>> {
         let view = self.session()?.view();
         Some(View { is_secret: self.keeps_secret(), ..view })
     }
 
-    /// What is selected, and what lights up.
+    /// The selected and highlighted targets.
     pub fn marks(&self) -> Marks {
         Marks { selected: self.session().and_then(|session| session.selection), lit: self.highlight }
     }
 
-    /// The address of what is shown.
+    /// The current page's route.
     pub fn route(&self) -> Route {
         self.page.route()
     }
 
-    /// How long a step lasts while playing, in milliseconds.
+    /// The duration of a playback step, in milliseconds.
     pub fn step_ms(&self) -> u32 {
         let factor = 2_f64.powi(i32::from(-self.speed));
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "between 12 and 6,400")]
@@ -319,7 +321,7 @@ impl AppState {
         ms
     }
 
-    /// The page of an address.
+    /// Builds the page for a route.
     pub(super) fn open(&self, route: &Route) -> Result<Page, Problem> {
         match route {
             // `AppState::go_to_own` opens a lesson that is not built in.
@@ -346,7 +348,7 @@ impl AppState {
     }
 }
 
-/// The address of the sandbox as it is first opened.
+/// The route of the default sandbox.
 pub fn first_sandbox() -> Route {
     Route::Sandbox(default_cluster())
 }

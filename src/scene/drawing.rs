@@ -1,5 +1,6 @@
-//! A drawing as plain shapes, each with what it means and not how it looks: the page styles them by its sheets,
-//! pictures for slides by tables of their own, and all of them show the same.
+//! Drawings as plain shapes, tagged with a meaning (`Ink`) instead of a style.
+//!
+//! The page styles them with CSS and the exporters with a style table, so every output shows the same content.
 
 use super::stage::place::{Point, Rect};
 use super::{Size, Target};

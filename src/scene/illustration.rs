@@ -1,4 +1,4 @@
-//! Figures of lessons that show no moment of a run: how majorities meet, what survives failures, who sends what.
+//! Lesson figures that are independent of a run: quorum intersection, fault tolerance and message flow.
 
 use super::drawing::{Anchor, Course, Drawing, Ink, Part, Shape};
 use super::stage::place::{Point, Rect};

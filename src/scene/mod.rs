@@ -1,4 +1,4 @@
-//! The view-model: what is to be seen, heard and read at a moment, as plain data. `ui/` draws it and decides nothing.
+//! The view model: the layout, labels and narration of a moment, as plain data. `ui/` only renders it.
 
 mod controls;
 mod diagram;
@@ -57,12 +57,12 @@ use crate::protocol::{Ballot, NodeId, NodeSet, Outcome, Setup, Value};
 use crate::sim::{Packet, World};
 use crate::text::{Notation, Terms};
 
-/// A moment as a scene needs it: the world, the one before it, and the words to use.
+/// The input to a scene: the current state, the previous state and the terminology.
 #[derive(Clone, Copy)]
 pub struct View<'a> {
-    /// The world that is looked at.
+    /// The current state.
     pub world: &'a World,
-    /// The world before the last step, if there was one.
+    /// The state before the last step, if any.
     pub before: Option<&'a World>,
     /// The last step.
     pub step: Option<&'a crate::sim::Step>,
@@ -72,7 +72,7 @@ pub struct View<'a> {
     pub hidden: NodeSet,
     /// Whether somebody came back to this moment: what its step sent does not set out again.
     pub is_back: bool,
-    /// Whether a question waits for an answer, which nothing else may give away: what is chosen, and what holds.
+    /// Whether chosen values and verdicts must be hidden because a question is unanswered.
     pub is_secret: bool,
 }
 
@@ -143,7 +143,7 @@ pub fn outcome_slot(outcome: Outcome) -> usize {
     }
 }
 
-/// How many owners the palette tells apart; then it begins anew.
+/// The number of owner colours before the palette repeats.
 const OWNERS: usize = 5;
 
 /// The place of a ballot's owner in the palette.

@@ -1,20 +1,20 @@
-//! Sentences: what an event would do, and what the last step did.
+//! Describes possible events and the last step in sentences.
 
 use super::View;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Choice, Event, MsgId, Notice, Packet, Step, World};
 use crate::text::{Arg, Notation, Terms, has, say};
 
-/// The rule that a setting of this cluster switches off, in words. None for any other setting: some constructions have one of the
-/// same name that means something else.
+/// The name of the rule that a setting disables in this cluster. Returns `None` for other settings, since protocols may
+/// use the same key for different purposes.
 pub fn rule_name(setup: &Setup, key: &str) -> Option<String> {
     let words = format!("cluster-switch-{key}");
     let is_rule = setup.cluster().rules().iter().any(|(rule, _)| *rule == key);
     (is_rule && has(&words)).then(|| say(&words, &[]))
 }
 
-/// Says of a cluster what is otherwise there than in this one, with one of three sentences: for a rule that is kept there, for a
-/// rule that is not, and for any other setting. A number is its own word.
+/// Describes a changed setting with one of three messages: rule enabled, rule disabled, or any other setting. Numeric
+/// values are not translated.
 pub(super) fn otherwise([kept, broken, set]: [&str; 3], setup: &Setup, key: &str, option: &str) -> String {
     if let Some(rule) = rule_name(setup, key) {
         let is_kept = setup.cluster().options(key).first() == Some(&option);

@@ -1,5 +1,6 @@
-//! What is wrong with what was brought here, in sentences. Links and clusters are read in the page, files and traces by
-//! the tools: the words of each are used where it is read.
+//! User-facing messages for import errors.
+//!
+//! The page parses links and clusters, and the worker parses files and traces. Each formats its own errors.
 
 use super::{
     BadMember, ClusterError, EVENTS_MAX, FILE_MAX, FileError, LINK_MAX, LinkError, LinkTooLong, NAMES_MAX,
@@ -8,7 +9,7 @@ use super::{
 use crate::protocol::ConfigError;
 use crate::text::{Arg, has, say};
 
-/// What somebody wrote, quoted so that it can be recognised: a whole novel in an address helps nobody.
+/// Truncates user input for quoting in an error message.
 pub fn shortened(text: &str) -> String {
     const LENGTH_MAX: usize = 60;
     match text.char_indices().nth(LENGTH_MAX) {
@@ -18,7 +19,7 @@ pub fn shortened(text: &str) -> String {
 }
 
 impl RouteError {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(&self) -> String {
         match self {
             RouteError::Page(page) => say("problem-page", &[("page", shortened(page).into())]),
@@ -35,7 +36,7 @@ fn lengths(length: usize, max: usize) -> [(&'static str, Arg); 2] {
 }
 
 impl LinkError {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(self) -> String {
         match self {
             LinkError::TooLong(length) => say("problem-link-long", &lengths(length, LINK_MAX)),
@@ -48,7 +49,7 @@ impl LinkError {
 }
 
 impl FileError {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(&self) -> String {
         match self {
             FileError::TooLarge(bytes) => too_large_words(*bytes),
@@ -70,7 +71,7 @@ impl FileError {
 }
 
 impl TraceError {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(&self) -> String {
         let at = |key: &str, index: usize| say(key, &[("index", index.to_string().into())]);
         match self {
@@ -101,7 +102,7 @@ fn member_words(event: Option<u32>, bad: &BadMember) -> String {
 }
 
 impl RunError {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(self) -> String {
         let event = |event: u32| ("event", Arg::from(event.to_string()));
         match self {
@@ -117,7 +118,7 @@ impl RunError {
 }
 
 impl ClusterError {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(&self) -> String {
         match self {
             ClusterError::Protocol(name) => say("problem-protocol", &[("name", shortened(name).into())]),
@@ -152,13 +153,14 @@ fn config_words(error: ConfigError) -> String {
 }
 
 impl LinkTooLong {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(self) -> String {
         say("problem-link-too-long", &lengths(self.length, LINK_MAX))
     }
 }
 
-/// That a file has so many bytes, more than [`FILE_MAX`]: in megabytes, rounded up, since it has more than it may.
+/// The error message for a file larger than [`FILE_MAX`]. The size in megabytes is rounded up so that it exceeds the
+/// limit.
 pub fn too_large_words(bytes: usize) -> String {
     let megabytes = |bytes: usize| bytes.div_ceil(1_000_000);
     say("problem-file-large", &lengths(megabytes(bytes), megabytes(FILE_MAX)))

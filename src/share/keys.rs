@@ -1,4 +1,4 @@
-//! The words by which addresses and files name the options of a cluster and what can happen in it.
+//! The names of cluster options and events in URLs and files.
 
 use crate::protocol::Numbering;
 use crate::protocol::synod::{Adoption, Learning, Rejections};

@@ -1,5 +1,7 @@
-//! What leaves the page and comes back: addresses, links to runs, files, and traces for other tools. Everything that
-//! is read here may have been written by anybody, so it is checked, and limited, before it is believed.
+//! Import and export: routes, links, run files and traces for other tools.
+//!
+//! A [`Run`] is a cluster and a tree of events; links, files and traces are encodings of it. All input is untrusted.
+//! The parsers enforce size limits before allocating and replay every event, reporting an invalid one by its number.
 
 mod errors;
 mod file;
@@ -30,7 +32,7 @@ pub use run::{Run, RunError};
 pub use trace::itf::{STATES_MAX, TraceError, parse_itf, write_itf};
 pub use trace::{write_events, write_shiviz, write_shiviz_file};
 
-/// The longest name of a node that is read, in characters.
+/// The maximum length of an imported node name, in characters.
 pub const NAME_MAX: usize = 24;
 
 #[expect(deprecated, reason = "released names")]

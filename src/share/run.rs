@@ -1,5 +1,6 @@
-//! A run as it is carried: the cluster, and every event with the moment that it followed. Worlds are never carried:
-//! whoever opens a run lets its events happen again, so that nothing can be smuggled in.
+//! The serializable form of a run: the cluster, and every event with its parent moment.
+//!
+//! States are never serialized. Opening a run replays its events, so input cannot introduce an unreachable state.
 
 use crate::protocol::{Role, Setup};
 use crate::sim::{Event, History, MomentId, NotEnabled, Schedule, Step, World};
@@ -12,57 +13,57 @@ use std::rc::Rc;
 pub struct Run {
     /// The cluster.
     pub setup: Rc<Setup>,
-    /// Whose words are used.
+    /// The terminology to display.
     pub terms: Terms,
-    /// Who chooses the next step, if that is carried.
+    /// The scheduler, if included.
     pub schedule: Option<Schedule>,
-    /// What happened, each event with the moment after which it did: an earlier one.
+    /// The events, each with its parent, which must be an earlier moment.
     pub events: Vec<(MomentId, Event)>,
-    /// The moments that somebody named.
+    /// The named moments.
     pub names: Vec<(MomentId, String)>,
-    /// The moment that is looked at. It is on the path from the start to [`Run::end`].
+    /// The current moment, on the path from the initial state to [`Run::end`].
     pub cursor: MomentId,
-    /// The moment at the end of the line.
+    /// The last moment of the current branch.
     pub end: MomentId,
 }
 
-/// Why a run can't have happened, or can't be opened.
+/// An error from replaying a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum RunError {
-    /// The event that leads to this moment is not enabled after the moment before it.
+    /// The event leading to this moment is not enabled in its parent state.
     NotEnabled {
         /// The moment, which is also the number of the event, from 1.
         moment: u32,
         /// Why the event can't happen.
         why: NotEnabled,
     },
-    /// This moment follows none that comes before it.
+    /// This moment's parent is not an earlier moment.
     Parent(u32),
-    /// There is no such moment, or it is not on the line.
+    /// This moment does not exist or is not on the current branch.
     Moment(u32),
-    /// The run takes more memory than a page has: up to this moment it could be opened.
+    /// Replay reached the memory limit at this moment.
     TooLarge(u32),
 }
 
-/// The most that all worlds of a run may hold together: messages in flight, and notes in the ledger that a step
-/// changed. A run made by hand has some millions; a file made to harm could ask for any amount.
+/// The limit on in-flight messages and changed ledger entries, summed over all states. A hand-made run reaches a few
+/// million; a malicious file could demand any amount.
 const WEIGHT_MAX: usize = 16_000_000;
 
 impl Run {
-    /// The run of a history.
+    /// Captures a history with all its branches.
     pub fn of(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
         let all = (0..u32::try_from(history.len()).expect("fewer than four billion moments")).map(MomentId);
         let all = all.filter(|&id| !history.glance(id).is_hidden);
         Self::carrying(history, all, terms, schedule)
     }
 
-    /// The part of a history that its line is: one branch, from the start to the end of the line.
+    /// Captures only the current branch of a history.
     pub fn of_line(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
         Self::carrying(history, history.line().iter().copied(), terms, schedule)
     }
 
-    /// Numbers these moments anew, in their order: the start comes first, and every moment after the one it follows.
+    /// Renumbers these moments in order. The initial moment comes first, and parents precede their children.
     fn carrying(
         history: &History,
         moments: impl Iterator<Item = MomentId>,
@@ -97,7 +98,7 @@ impl Run {
         }
     }
 
-    /// The history of the run: every event happens again.
+    /// Rebuilds the history by replaying every event.
     pub fn history(&self) -> Result<History, RunError> {
         self.check_moments()?;
         let mut growing = Growing::new(&self.setup);
@@ -114,14 +115,14 @@ impl Run {
         Ok(history)
     }
 
-    /// The events from the start to the end of the line.
+    /// The events of the current branch, in order.
     pub fn line(&self) -> Result<Vec<&Event>, RunError> {
         self.check_moments()?;
         Ok(self.path().into_iter().map(|at| &self.events[at.index() - 1].1).collect())
     }
 
-    /// Lets the events of the line happen, from the start, and shows the world and the step after each, as far as they
-    /// can happen. Returns the start.
+    /// Replays the current branch up to the first invalid event, calling `show` after each step. Returns the initial
+    /// state.
     pub(super) fn play(&self, mut show: impl FnMut(&World, &Step)) -> World {
         let start = World::new(Rc::clone(&self.setup));
         let mut world = start.clone();
@@ -132,7 +133,7 @@ impl Run {
         start
     }
 
-    /// Where on the line the cursor is; 0 is the start.
+    /// The cursor's position on the current branch; 0 is the initial state.
     pub fn position(&self) -> usize {
         self.path().iter().position(|&at| at == self.cursor).map_or(0, |index| index + 1)
     }
@@ -176,12 +177,12 @@ impl Growing {
         Growing { history: History::new(Rc::clone(setup)), weight: 0 }
     }
 
-    /// The world at a moment.
+    /// The state at a moment.
     pub fn world(&self, moment: MomentId) -> &World {
         &self.history.moment(moment).world
     }
 
-    /// Lets an event happen after a moment.
+    /// Applies an event after `parent`.
     pub fn grow(&mut self, parent: MomentId, event: &Event) -> Result<(), RunError> {
         let moment = u32::try_from(self.history.len()).unwrap_or(u32::MAX);
         let id = self.history.grow(parent, event).map_err(|why| RunError::NotEnabled { moment, why })?;
@@ -190,7 +191,7 @@ impl Growing {
     }
 }
 
-/// What a world adds to the memory that a history takes.
+/// A state's contribution to the history's memory use.
 fn weight_of(before: &World, event: &Event, after: &World) -> usize {
     let ledger = after.ledger();
     let notes = ledger.acceptances.len() + ledger.led.len() + ledger.learned.len() + ledger.proposed.len();

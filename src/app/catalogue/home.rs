@@ -1,4 +1,4 @@
-//! Where a visit starts: the catalogue of decks, lessons and starts, how far each was read, and what a search finds.
+//! The home page: the catalogue of decks, lessons and scenarios, with reading progress and search results.
 
 use super::search::Search;
 use crate::app::Progress;
@@ -62,7 +62,7 @@ pub struct Chapter {
     pub lessons: Vec<HomeEntry>,
 }
 
-/// A lesson or a start in the list.
+/// A lesson or scenario in the catalogue.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HomeEntry {
     /// Its title.
@@ -71,9 +71,9 @@ pub struct HomeEntry {
     pub summary: String,
     /// Where it begins.
     pub route: Route,
-    /// How far it was read; of a start there is nothing to say.
+    /// The reading progress, or `None` for a scenario.
     pub reading: Option<Reading>,
-    /// What is broken at its end, in words.
+    /// Descriptions of the violations in its final state.
     pub fails: Vec<String>,
     /// The part in which a search has found something that stands in neither title nor summary.
     pub part: Option<&'static str>,

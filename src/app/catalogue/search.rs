@@ -1,10 +1,10 @@
-//! Searching the catalogue: every word that is typed must be found, in whichever text.
+//! Catalogue search. Every word of the query must match, but the words may match different fields.
 
 use crate::lesson::{Deck, Entry};
 
 /// What somebody looks for.
 pub(crate) struct Search {
-    /// In small letters.
+    /// The query's words, in lower case.
     words: Vec<String>,
 }
 

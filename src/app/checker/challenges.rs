@@ -1,5 +1,8 @@
-//! "Break it": goals that somebody reaches by hand, in as few steps as the search says are needed, or finds to be impossible.
-//! The numbers are the search's own: `tests/app/challenges.rs` has it find every one of them again.
+//! The "Break it" challenges: reach a goal by hand in the fewest steps, or show that it is unreachable.
+//!
+//! A challenge consists of cluster settings, bounds and a goal. A run that exceeds the bounds does not count, and a
+//! hint searches only within the remaining budget. Only an exhaustive search of the full bounds certifies that a goal
+//! is unreachable. `tests/app/challenges.rs` recomputes every par with the model checker.
 
 use crate::app::AppState;
 use crate::check::{Bounds, Goal, Spent};
@@ -13,13 +16,13 @@ use std::rc::Rc;
 pub struct Challenge {
     /// Its key: in the catalogue behind `challenge-`, and in what the browser keeps.
     pub key: &'static str,
-    /// The construction.
+    /// The protocol's key.
     construction: &'static str,
     /// Its settings, as far as they are not the usual ones.
     settings: &'static [(&'static str, &'static str)],
     /// What may happen on the way: within these bounds the search looks, and a person must stay.
     pub bounds: &'static str,
-    /// What is to be reached.
+    /// The goal, in text form.
     pub(crate) goal: &'static str,
     /// In how many steps, at best; none if no schedule within the bounds gets there.
     pub par: Option<u32>,
@@ -76,7 +79,7 @@ impl Challenge {
         Some(setup)
     }
 
-    /// What is to be reached.
+    /// The parsed goal.
     pub fn goal(&self) -> Option<Goal> {
         Goal::parse(self.goal)
     }
@@ -128,7 +131,7 @@ pub struct ChallengeView {
     pub key: &'static str,
     /// Its name.
     pub title: String,
-    /// What is to be reached.
+    /// A description of the goal.
     pub lead: String,
     /// In how many steps, at best.
     pub par: String,

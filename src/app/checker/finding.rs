@@ -1,4 +1,4 @@
-//! What a search has found, in words and figures.
+//! Formats search results and statistics for display.
 
 use crate::app::{AppState, Finding};
 use crate::check::{Bounds, Contention, Goal, Limit, NoLivelock, Property, checks, properties};
@@ -203,7 +203,7 @@ fn label(property: Property) -> String {
     say(&format!("property-{}", property.key()), &[])
 }
 
-/// The chance that of so many worlds two have one fingerprint: n² in 2⁶⁵, as a power of ten.
+/// The probability of a fingerprint collision among n states, n² / 2⁶⁵, as a power of ten.
 fn chance(states: u64) -> String {
     let mut pairs = u128::from(states.max(2)).pow(2);
     let mut power = 0;

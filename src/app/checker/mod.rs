@@ -1,4 +1,6 @@
-//! Checking every schedule: what is searched for, within which bounds, and what has come of it.
+//! The state of the model checker panel: goal, bounds and result.
+//!
+//! A counterexample is added to the run as a branch.
 
 pub(crate) mod challenges;
 pub(crate) mod finding;
@@ -106,7 +108,7 @@ pub struct Finding {
     pub ms: u32,
     /// Its bounds.
     pub bounds: Bounds,
-    /// Whether worlds were told apart only by what counts for the goal.
+    /// Whether the search was reduced, merging states that are equivalent for the goal.
     pub is_brief: bool,
     /// Whether a livelock was looked for: only the bounds on the search itself count there.
     pub is_loop: bool,
@@ -126,12 +128,12 @@ impl Finding {
 }
 
 impl Checker {
-    /// What is to be told to the tools.
+    /// The pending worker request and its id.
     pub fn waiting(&self) -> Option<(u32, Rc<str>)> {
         self.search.as_ref().map(|search| (search.id, Rc::clone(&search.request)))
     }
 
-    /// How often they were called anew.
+    /// The number of worker restarts.
     pub fn calls(&self) -> u32 {
         self.worker.calls
     }
@@ -273,7 +275,7 @@ impl AppState {
         }
     }
 
-    /// Begins a search as the panel says; for a hint, as the challenge says, and of what is found only the first step is told.
+    /// Starts a search with the panel's settings. A hint uses the challenge's settings and reveals only the first step.
     fn begin_check(&mut self, is_from_now: bool, is_hint: bool) {
         self.checker.stop();
         self.checker.worker.try_again();
@@ -390,7 +392,7 @@ impl AppState {
         }
     }
 
-    /// Whoever has seen that a goal is impossible has met the challenge.
+    /// Completes a challenge whose goal was shown to be unreachable.
     fn note_certificate(&mut self, challenge: &'static Challenge) {
         self.note_solved(challenge, 0);
         if self.checker.challenge.as_ref().is_some_and(|taken_up| taken_up.challenge == challenge) {
@@ -419,7 +421,7 @@ impl AppState {
     }
 }
 
-/// What is looked for under this goal; without one, every property.
+/// The search goals for `goal`, defaulting to every property.
 fn goals_of(goal: &str, setup: &Setup) -> Vec<Goal> {
     let all = || properties(setup).iter().copied().map(Goal::Breaks).collect();
     Goal::parse(goal).map_or_else(all, |goal| vec![goal])

@@ -1,4 +1,7 @@
-//! A lesson, played to the end once, so that every stop of it is a moment of one history.
+//! A lesson and its history, computed once by playing the lesson to the end.
+//!
+//! Every stop is a moment of that history, and moment `n` is the state after `n` events. Testing whether the user is on
+//! the lesson's path is therefore a numeric comparison, and any deviation is a branch.
 
 use crate::lesson::{self, Entry, Lesson, LessonError, Run};
 use crate::share::link_consequences;

@@ -1,4 +1,7 @@
 //! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
+//!
+//! Drafts form a set of texts, in which an edit replaces only the draft it was made from. `merge_drafts` applies this
+//! rule both to edits and to drafts saved by other tabs.
 
 use crate::app::{AppState, Course, ExportFormat, Finished, LessonPage, Page, Problem};
 use crate::share::{OWN, OwnPlace, Route};
@@ -10,7 +13,7 @@ use std::rc::Rc;
 pub struct Author {
     /// The file of the lesson that is shown, as it was typed last; empty for none.
     pub source: Rc<str>,
-    /// What is wrong with it, as `line:column: words`; empty for nothing.
+    /// The error as `line:column: message`, or empty if there is none.
     pub mistake: Rc<str>,
     /// Whether its file is shown instead of what it tells.
     pub is_open: bool,
@@ -23,8 +26,8 @@ pub struct Author {
 /// What stands between two drafts: a sign that nobody types.
 const GAP: &str = "\u{1e}";
 
-/// What is kept of drafts next: those that are here, where the `last` ones were, and those that others have `kept` meanwhile.
-/// What was replaced here or there is not kept as it was.
+/// Merges this tab's drafts (`here`) with the stored ones (`kept`), using `last` as the common base. A draft that
+/// either side replaced is dropped.
 pub fn merge_drafts(here: &str, last: &str, kept: &str) -> String {
     let has = |all: &str, draft: &str| all.split(GAP).any(|other| other == draft);
     let ours = here.split(GAP).filter(|draft| has(kept, draft) || !has(last, draft));

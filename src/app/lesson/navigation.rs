@@ -1,14 +1,14 @@
-//! From one lesson to the next, as from slide to slide.
+//! Navigation between lessons: stepping past the end of one opens the next.
 
 use crate::app::{AppState, Page};
 use crate::lesson::{Entry, index};
 use crate::share::Route;
 
 impl AppState {
-    /// The lesson that the next step opens: at the end of one, that which is taught after it. Before a hall the way back leads
-    /// from the beginning to the one before, too: whoever has only a remote and pressed once too often has no other.
+    /// The lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping back from
+    /// the beginning opens the previous one, so that a presenter with only a remote can undo an extra press.
     ///
-    /// None in a frame of another page, which decides itself what comes next.
+    /// Returns `None` when embedded, because the host page controls navigation.
     pub fn neighbour(&self, is_ahead: bool) -> Option<Entry> {
         let Page::Lesson(page) = &self.page else { return None };
         let is_at_edge = if is_ahead {

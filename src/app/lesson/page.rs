@@ -1,4 +1,4 @@
-//! A lesson that is being stepped through, and the side ways that a person takes from it.
+//! The state of an open lesson, including the user's side branches.
 
 use crate::app::{Course, Session};
 use crate::lesson::{Item, Part, Question, Stop, Verdict};
@@ -19,7 +19,7 @@ pub struct LessonPage {
     pub answers: Map<(usize, usize), usize>,
     /// Hands counted for answers, by part, item and choice.
     pub hands: Map<(usize, usize, usize), u16>,
-    /// Whether the right answer to what is asked at this stop is shown, though nobody has given one.
+    /// Whether this stop's correct answer was revealed without the user answering.
     pub is_told: bool,
 }
 
@@ -49,12 +49,12 @@ impl LessonPage {
         &part.items[..self.at().items.min(part.items.len())]
     }
 
-    /// Whether what is looked at is the lesson's own run.
+    /// Whether the cursor is on the lesson's scripted run.
     pub fn is_on_path(&self) -> bool {
         self.course.is_on_path(self.session.history.cursor())
     }
 
-    /// Goes to a stop, past the end to the last one. What is asked there is open again, unless somebody has answered.
+    /// Goes to a stop, clamped to the last one. Its question reopens unless the user has answered it.
     pub fn go(&mut self, stop: usize) {
         self.is_told = false;
         self.stop = stop.min(self.course.last_stop());
@@ -62,9 +62,10 @@ impl LessonPage {
         self.session.drop_stale_selection();
     }
 
-    /// One step: along the lesson, or along the side way. False if there is none.
+    /// Steps along the lesson or the side branch. Returns `false` if there is no next step.
     ///
-    /// A question that the run does not answer is answered by a step of its own: nobody passes it unseen.
+    /// If the run does not answer a question, revealing the answer takes an extra step, so that the user cannot miss
+    /// it.
     pub fn step(&mut self) -> bool {
         if !self.is_on_path() {
             return self.session.step();
@@ -143,8 +144,7 @@ impl LessonPage {
         self.open_question().is_some_and(|(index, _)| self.is_news(index))
     }
 
-    /// Until which event of the lesson's run it can be shown what is to come: what follows the next question that has no answer yet
-    /// would give it away.
+    /// The last event that may be previewed without giving away the next unanswered question.
     pub fn open_until(&self) -> usize {
         let at = self.at();
         let asks = |stop: &&Stop| {
@@ -171,7 +171,7 @@ impl LessonPage {
         before.is_none_or(|before| before.part != self.at().part || before.items <= item)
     }
 
-    /// The right answer to a question of the part that is shown, whoever says so.
+    /// The correct answer to a question in the current part.
     pub fn right_answer(&self, item: usize) -> Option<usize> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         match self.verdict(item) {

@@ -1,7 +1,7 @@
-//! The tour: in the lesson that a first visit begins with, hints at the very thing to press next.
+//! The guided tour: hints in the first lesson that point at the next control to use.
 //!
-//! Where it stands follows from the run and from what is selected. So it goes on whenever the thing has been done, by
-//! hand, key or tap, goes back with a step back, and nobody can get stuck in it.
+//! The tour's position is derived from the run and the selection. It therefore advances with any input method, rewinds
+//! when the user steps back, and cannot get stuck.
 
 use crate::app::{AppState, DialogKind, FIRST_LESSON, LessonPage, Page};
 use crate::scene::{Target, Verb};
@@ -97,8 +97,8 @@ impl AppState {
         }
     }
 
-    /// After any action: the tour begins with the first lesson, unless somebody has been on it, and ends when a message has
-    /// been lost, something has happened after it, and whoever asked has an answer.
+    /// Updates the tour after an action. It starts with the first lesson unless already taken. It ends once a message
+    /// has been lost, another event has followed, and the requesting node has a reply.
     pub(crate) fn follow_tour(&mut self) {
         if self.progress.has_toured {
             return;
@@ -114,7 +114,7 @@ impl AppState {
     }
 }
 
-/// Whether a message has arrived at whoever asked. Nobody else begins anything in this lesson, so it is an answer.
+/// Whether the requesting node has received a message. No other node initiates in this lesson, so it is a reply.
 fn has_answer(steps: &[&Step]) -> bool {
     let asker =
         steps.iter().find_map(|step| if let Event::Act(node, _) = step.event { Some(node) } else { None });

@@ -1,4 +1,4 @@
-//! The tree of runs: naming a moment, deleting a branch, choosing two to compare.
+//! Actions on the tree of runs: naming a moment, deleting a branch and selecting two runs to compare.
 
 use crate::app::{AppState, Page, Problem, Session};
 use crate::sim::MomentId;
@@ -8,7 +8,7 @@ use crate::sim::MomentId;
 pub enum RunsAction {
     /// Names a moment; an empty name takes its name away.
     Name(MomentId, String),
-    /// Deletes the branch that begins with a moment; of the first one, what is no other's.
+    /// Deletes the branch that starts at this moment. For the first branch, deletes only the unshared part.
     Delete(MomentId),
     /// Chooses a moment for comparison, or no longer. With two, both runs are shown side by side.
     Compare(MomentId),

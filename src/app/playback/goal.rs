@@ -1,4 +1,4 @@
-//! What a run can be run to.
+//! The stop conditions of the "run to" command.
 
 use crate::check::{judge, properties};
 use crate::lesson::Predicate;

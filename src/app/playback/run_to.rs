@@ -1,4 +1,4 @@
-//! Running on to a goal, and back from there in one go.
+//! Plays until a goal is reached. The first step back then undoes the whole jump.
 
 use crate::app::{Action, AppState, Goal, Page, Problem};
 use crate::lesson::Predicate;

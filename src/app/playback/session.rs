@@ -1,4 +1,4 @@
-//! A run that is being looked at: its history, what is selected, and who chooses the next step.
+//! An open run: its history, selection and scheduler.
 
 use crate::app::Leap;
 use crate::protocol::{NodeId, Setup};
@@ -14,7 +14,7 @@ pub struct Session {
     pub history: History,
     /// Whose words are used.
     pub terms: Terms,
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Target>,
     /// The node that is asked what it knows, if one is.
     pub knower: Option<NodeId>,

@@ -1,4 +1,4 @@
-//! Taking back what somebody has done, a single step too.
+//! Undoing user actions, including single steps.
 
 use crate::app::{Action, AppState, Page, Sandbox};
 use std::rc::Rc;

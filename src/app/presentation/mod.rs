@@ -1,33 +1,36 @@
-//! Presenting: what a hall sees of the page.
+//! Presentation mode: the same stage and diagram, enlarged for an audience.
+//!
+//! A presentation must work with only a remote. For that reason `?present` opens the page in this mode, the mode
+//! survives a reload, and stepping alone reveals answers and opens the next lesson.
 
 pub(crate) mod report;
 
 use super::{Action, AppState, LessonPage, Page, TimeTab, TimeView};
 use crate::lesson::{Block, Item};
 
-/// What a hall sees of the page.
+/// The state of presentation mode.
 #[expect(clippy::struct_excessive_bools, reason = "each is a state of its own")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PresentationState {
-    /// Whether the page is presented: one or two regions large, the story in a line below.
+    /// Whether presentation mode is on: one or two enlarged views, with narration.
     pub is_on: bool,
-    /// Whether presenting was broken off by Escape: the button of a remote that ends a slide show also begins it again.
+    /// Whether Escape interrupted the presentation. A remote uses one button to end and to resume a slide show.
     pub is_broken_off: bool,
-    /// Whether the page stands in a frame of another page: it is shown as to a hall, for good.
+    /// Whether the page is embedded in a frame, where it always uses the presentation layout.
     pub is_framed: bool,
-    /// What is large.
+    /// The enlarged view.
     pub view: PresentationView,
     /// Whether the screen is blank.
     pub is_blank: bool,
-    /// What the pointer is.
+    /// The pointer tool.
     pub pointer: Pointer,
-    /// Whether the page is being put on paper.
+    /// Whether the page is being printed.
     pub is_on_paper: bool,
-    /// How often the speaker's window has been asked for.
+    /// The number of requests to open the speaker window.
     pub speakers: u32,
 }
 
-/// What is large.
+/// The view that a presentation enlarges.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PresentationView {
     /// The stage.
@@ -40,7 +43,7 @@ pub enum PresentationView {
 }
 
 impl PresentationView {
-    /// Its name in style sheets, and in what a tab keeps.
+    /// The name used in style sheets and tab storage.
     pub fn key(self) -> &'static str {
         match self {
             PresentationView::Stage => "stage",
@@ -49,7 +52,7 @@ impl PresentationView {
         }
     }
 
-    /// What has this name, or else the stage.
+    /// Parses a name, defaulting to the stage.
     pub fn of_key(key: &str) -> Self {
         [PresentationView::Diagram, PresentationView::Both]
             .into_iter()
@@ -58,62 +61,62 @@ impl PresentationView {
     }
 }
 
-/// What the pointer is.
+/// The presenter's pointer tool.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pointer {
-    /// It acts on what it is at, as ever.
+    /// The normal pointer.
     #[default]
     Hand,
-    /// It lights up a circle, and all else is dimmed.
+    /// Highlights a circle and dims everything else.
     Spotlight,
-    /// It draws on the picture, until the next step.
+    /// Draws on the picture. The next step clears the drawing.
     Pen,
 }
 
-/// Something that a lecturer does with what the hall sees.
+/// An action that controls presentation mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PresentationAction {
-    /// Presents the page, or ends that.
+    /// Toggles presentation mode.
     Present,
-    /// Presents the page from its beginning on, with this large.
+    /// Starts the page in presentation mode with this view.
     Begin(PresentationView),
-    /// Ends presenting: the browser has left the full screen.
+    /// Ends the presentation because the browser left full screen.
     Leave,
-    /// Shows something else large.
+    /// Switches to the next view.
     NextView,
-    /// Makes the screen blank, or shows it again.
+    /// Blanks or restores the screen.
     Blank,
-    /// Takes this pointer, or puts it away.
+    /// Toggles a pointer tool.
     Point(Pointer),
-    /// Opens the speaker's window. That is for the browser; nothing of ours changes but the count.
+    /// Requests the speaker window. This only increments a counter; the UI opens the window.
     Speaker,
-    /// Goes on presenting, where it was broken off; the key is kept from the browser.
+    /// Resumes an interrupted presentation and suppresses the key's default browser action.
     Stay,
-    /// The page stands in a frame of another page.
+    /// Marks the page as embedded in a frame.
     Frame,
-    /// The page is put on paper, or is back on the screen.
+    /// Records that printing has started or ended.
     Print(bool),
 }
 
 impl PresentationState {
-    /// Whether the page is laid out for a hall.
+    /// Whether the page uses the presentation layout.
     pub fn is_seen(self) -> bool {
         self.is_on || self.is_framed
     }
 
-    /// Whether the stage is to be seen.
+    /// Whether the stage is visible.
     pub fn has_stage(self) -> bool {
         self.view != PresentationView::Diagram
     }
 
-    /// Whether the diagram is to be seen.
+    /// Whether the diagram is visible.
     pub fn has_diagram(self) -> bool {
         self.view != PresentationView::Stage
     }
 }
 
 impl AppState {
-    /// Does something with what the hall sees.
+    /// Applies a presentation action.
     pub(super) fn present(&mut self, action: PresentationAction) {
         let hall = &mut self.hall;
         match action {
@@ -145,12 +148,12 @@ impl AppState {
         self.time.is_large = self.hall.is_seen();
     }
 
-    /// How the region Space–time is set for whoever looks: a hall sees a picture of it, whatever else was open.
+    /// The effective settings of the space–time panel. A presentation shows a picture, whichever tab was open.
     pub fn time_in_sight(&self) -> TimeView {
         let mut time = self.time;
         if self.hall.is_seen() {
             time.is_open = true;
-            // The specification is as much of a picture.
+            // The specification counts as a picture.
             if time.tab != TimeTab::Spec {
                 time.tab = TimeTab::Diagram;
             }
@@ -158,8 +161,8 @@ impl AppState {
         time
     }
 
-    /// On a blank screen whoever steps shows the screen again, and no more: a hall that looked away has missed nothing.
-    /// The answer is whether that was so.
+    /// On a blank screen, a step only restores the screen, so that the audience misses nothing. Returns whether the
+    /// action was consumed.
     pub(super) fn shows_again(&mut self, action: &Action) -> bool {
         let moves = matches!(
             action,
@@ -172,7 +175,7 @@ impl AppState {
         was_blank
     }
 
-    /// Closes what a lecturer has open, the pointer first, then presenting itself. The answer is whether anything was.
+    /// Closes the pointer tool first, then the presentation. Returns whether anything was closed.
     pub(super) fn close_in_presentation(&mut self) -> bool {
         if !self.hall.is_on {
             return false;
@@ -185,7 +188,7 @@ impl AppState {
         true
     }
 
-    /// What the lesson tells at this moment, in blocks; nothing beside its path.
+    /// The narration at this moment, or nothing when off the lesson's path.
     pub fn narration(&self) -> Vec<&Block> {
         match &self.page {
             Page::Lesson(page) if page.is_on_path() => page.story().0,
@@ -193,8 +196,7 @@ impl AppState {
         }
     }
 
-    /// The question that the hall has before it, by its place in the part: the one that waits for an answer, or the one
-    /// that the last step has answered.
+    /// The index in this part of the current question: one that awaits an answer or that the last step answered.
     pub fn current_question(&self) -> Option<usize> {
         let Page::Lesson(page) = &self.page else { return None };
         let items = page.visible();
@@ -203,7 +205,7 @@ impl AppState {
         (is_news && page.is_on_path()).then_some(last)
     }
 
-    /// Counts hands for an answer, so many more or fewer.
+    /// Adds `by` to the count of raised hands for an answer.
     pub(super) fn count_hands(&mut self, item: usize, choice: usize, by: i16) {
         let Page::Lesson(page) = &mut self.page else { return };
         let place = (page.at().part, item, choice);
@@ -213,20 +215,20 @@ impl AppState {
 }
 
 impl LessonPage {
-    /// What the lesson told last, all that came to sight together, and whether that was with this very stop.
+    /// The most recently revealed group of narration blocks, and whether this stop revealed it.
     pub fn story(&self) -> (Vec<&Block>, bool) {
         let part = self.at().part;
         let last = self.visible().iter().rposition(|item| prose(item).is_some());
         let earlier = self.course.run.stops[..self.stop].iter().rev().take_while(|stop| stop.part == part);
         let before = last.and_then(|last| earlier.map(|stop| stop.items).find(|&items| items <= last));
-        // What stands before the first part came with what that begins with.
+        // The introduction appears together with the beginning of the first part.
         let intro = if part == 0 && before.is_none() { &self.course.lesson.intro[..] } else { &[] };
         let told = self.visible()[before.unwrap_or(0)..].iter().filter_map(prose);
         let is_news = last.map_or(self.stop == 0, |last| self.is_news(last));
         (intro.iter().chain(told).collect(), is_news)
     }
 
-    /// Whether something has happened between the stop before and this one.
+    /// Whether any event occurred between the previous stop and this one.
     pub fn has_stepped(&self) -> bool {
         let before = self.course.run.stops[..self.stop].last();
         before.is_some_and(|before| before.events < self.at().events)

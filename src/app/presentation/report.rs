@@ -1,12 +1,14 @@
-//! What is told of the moment that is looked at, to a speaker's window and to a page around this one, and what they may
-//! ask for.
+//! Status reports for the speaker window and for embedding pages, and the requests that they may send.
+//!
+//! After its first request, a listener receives a report on every step. Only the application's own windows may send key
+//! presses. See `docs/embedding.md`.
 
 use crate::app::{Action, AppState, KeyPress, LessonPage, Page, PresentationAction, command_for, is_enabled};
 use crate::lesson::{Block, Inline, Item};
 use crate::scene;
 use crate::text::say;
 
-/// What is told of the moment that is looked at.
+/// A description of the current moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
     /// Where we are, from the general to the particular: the deck, the lesson, its part.
@@ -25,20 +27,20 @@ pub struct Report {
     pub next: Vec<String>,
     /// The lecturer's notes on this part.
     pub notes: Vec<String>,
-    /// The question that the hall has before it.
+    /// The question shown to the audience.
     pub question: Option<AudienceQuestion>,
     /// Whether the screen is blank.
     pub is_blank: bool,
 }
 
-/// A question that the hall has before it.
+/// A question shown to the audience.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AudienceQuestion {
-    /// What is asked.
+    /// The question's text.
     pub text: String,
     /// The answers, each with the hands that were counted for it.
     pub answers: Vec<(String, u16)>,
-    /// Of each answer, what would follow if it were right, or what whoever gives it has missed; empty for the right one.
+    /// For each answer, its consequence or the misconception behind it. Empty for the correct answer.
     pub consequences: Vec<String>,
     /// Which answer is right, the first being 0.
     pub right: Option<usize>,
@@ -47,7 +49,7 @@ pub struct AudienceQuestion {
 }
 
 impl Report {
-    /// What is told; nothing where no run is looked at.
+    /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
         let view = state.view()?;
         let (at, last) = state.step_and_last()?;

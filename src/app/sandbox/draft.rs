@@ -1,4 +1,4 @@
-//! A cluster that is being set up: text as it is typed, until it is applied.
+//! The cluster form's draft, which holds the input as typed until it is applied.
 
 use crate::protocol::synod::{Config, ProposerConfig, Switch};
 use crate::protocol::{Map, Member, SettingError, Setup, Value};
@@ -9,7 +9,7 @@ use crate::share::{ClusterError, escaped, parse_cluster, write_cluster};
 pub enum Draft {
     /// Of single-decree Paxos with roles apart.
     Apart(ApartDraft),
-    /// Of any other construction.
+    /// A draft for any other protocol.
     Words(WordsDraft),
 }
 
@@ -22,12 +22,12 @@ impl Draft {
         }
     }
 
-    /// The draft of a construction as it is first opened.
+    /// The default draft for a protocol.
     pub fn usual(key: &str) -> Self {
         Self::of(&Setup::usual(key).expect("every construction has a usual cluster"))
     }
 
-    /// The construction.
+    /// The protocol's key.
     pub fn protocol(&self) -> &'static str {
         match self {
             Draft::Apart(_) => Setup::KEYS[0],
@@ -35,7 +35,7 @@ impl Draft {
         }
     }
 
-    /// The cluster, or what is wrong with it in a sentence.
+    /// Builds the cluster, or returns an error message.
     pub fn build(&self) -> Result<Setup, String> {
         match self {
             Draft::Apart(draft) => draft.build(),

@@ -1,4 +1,4 @@
-//! Climbing the ladder with a run: the same schedule on the rung above or below.
+//! Moves a run to an adjacent rung of the ladder by replaying its schedule there.
 
 use crate::app::{AppState, Page, Sandbox, Session};
 use crate::scene::neighbour_setup;

@@ -1,5 +1,7 @@
-//! Guessing what a node will do, anywhere: with the message that is selected, or else in the next step, or else with any
-//! message in flight. The question is made from the rules (`scene/prediction.rs`).
+//! Asks the user to predict a node's behaviour at any point in a run.
+//!
+//! The question is about the selected message, falling back to the next step and then to any message in flight.
+//! `scene/controls/prediction.rs` generates it from the protocol's rules.
 
 use crate::app::{Action, AppState, Problem};
 use crate::scene::{Prediction, Target, consequence, prediction};

@@ -1,4 +1,4 @@
-//! The formats of what the browser stores between visits.
+//! The formats of the data in browser storage.
 
 pub(crate) mod progress;
 pub(crate) mod runs;

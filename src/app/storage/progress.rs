@@ -1,10 +1,10 @@
-//! What is kept in the browser between visits: how far each lesson was read, and the theme.
+//! Persistent reading progress and preferences, such as the theme.
 
 use crate::app::{AppState, Page};
 use crate::protocol::Map;
 use crate::share::{Signs, decode, encode};
 
-/// What is kept between visits.
+/// The progress and preferences that persist between visits.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// The furthest stop that was reached in each lesson, and whether it was the last one.
@@ -19,7 +19,7 @@ pub struct Progress {
     pub has_toured: bool,
     /// Whether the stage is read as a table.
     pub reads_tables: bool,
-    /// Whether letters, digits and signs are no keys of the page: who speaks to the machine types them by accident.
+    /// Whether single-key shortcuts are off. Voice control can trigger them by accident.
     pub lacks_letters: bool,
 }
 
@@ -50,8 +50,8 @@ pub enum Theme {
 }
 
 impl Progress {
-    /// As text, to be kept by the browser: numbers in bytes of seven bits, the smallest first; texts and lists after
-    /// their length. What is added later goes to the end, and the browser's key for it carries a version.
+    /// Serializes for browser storage. Integers use seven bits per byte, least significant first; strings and lists are
+    /// length-prefixed. New fields go at the end, and the storage key includes a version.
     pub fn to_text(&self) -> String {
         let mut bytes = Vec::new();
         write_number(&mut bytes, self.lessons.len());
@@ -103,8 +103,8 @@ impl Progress {
     }
 }
 
-/// What is kept of progress next: what was reached here and what others have `kept` meanwhile; what is set as it is here if it
-/// was changed since it was kept `last`, or else as others have it.
+/// Merges this tab's progress (`here`) with the stored progress (`kept`). A setting takes this tab's value if it
+/// changed since the `last` save, and the stored value otherwise.
 pub fn merge_progress(here: &str, last: &str, kept: &str) -> String {
     let [here, last, kept] = [here, last, kept].map(|text| Progress::from_text(text).unwrap_or_default());
     let set = |progress: &Progress| Progress {
@@ -141,7 +141,7 @@ fn write_text(bytes: &mut Vec<u8>, text: &str) {
     bytes.extend(text.as_bytes());
 }
 
-/// What is left to read.
+/// The unread input.
 struct Reader<'a>(&'a [u8]);
 
 impl Reader<'_> {

@@ -1,4 +1,7 @@
-//! The last few runs, as the browser keeps them: a closed tab loses nothing.
+//! Saves the last few runs in browser storage, so that closing a tab loses nothing.
+//!
+//! A run is restored when the user opens its page. Several runs of one page, from different tabs or from before a new
+//! run, are restored as branches of one history.
 
 use crate::app::{AppState, Page, Problem, Sandbox, Session};
 use crate::share::{
@@ -21,7 +24,7 @@ impl Page {
     /// Whether its run has something of one's own, which would be lost.
     pub(crate) fn is_own(&self) -> bool {
         let Some(session) = self.session() else { return false };
-        // The lesson's own steps are in the lesson, and those of a start, a link or a file in that.
+        // Steps supplied by a lesson, scenario, link or file can be recovered from that source.
         let given = match self {
             Page::Lesson(page) => page.course.run.events.len(),
             Page::Sandbox(sandbox) if sandbox.is_as_brought() => return false,
@@ -105,8 +108,8 @@ pub fn merge_runs(later: &str, earlier: &str) -> String {
     runs.join(GAP)
 }
 
-/// What the browser keeps next, where this tab knows the `last` runs: what is new in this tab, then what other tabs have
-/// `kept` meanwhile, then what is as it was. What one of them has gone on with, or put together, is not kept as it was.
+/// Merges saved runs, using `last` as the common base. This tab's new runs come first, then those that other tabs have
+/// stored (`kept`), then unchanged ones. The old version of an extended or merged run is dropped.
 pub fn merge_changed(runs: &str, last: &str, kept: &str) -> String {
     let select = |of: &str, is_wanted: &dyn Fn(&str) -> bool| {
         of.split(GAP).filter(|run| is_wanted(run)).collect::<Vec<_>>().join(GAP)

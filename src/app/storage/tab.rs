@@ -1,4 +1,4 @@
-//! What a browser tab keeps across a reload, besides its run: counted hands and the challenge in progress.
+//! Per-tab state that survives a reload, besides the run: hand counts and the active challenge.
 
 use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox};
 use crate::scene::Target;

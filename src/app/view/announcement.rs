@@ -1,4 +1,8 @@
-//! What is said to whoever hears the page instead of seeing it: of every moment what is new about it.
+//! Screen reader announcements.
+//!
+//! This module describes the current moment in full, and a single live region (`ui/components/announcement.rs`)
+//! announces the parts that changed. Anything that a step or key press reveals belongs here rather than in a view's own
+//! live region.
 
 use crate::app::{AppState, Guess, LessonPage, Page};
 use crate::lesson::{Block, Consequence, Inline, Item};
@@ -6,11 +10,11 @@ use crate::scene;
 use crate::sim::MomentId;
 use crate::text::{Arg, say};
 
-/// Words, with the moment that they tell of; those of no moment stay true for several. What was there before is not said again.
+/// A text and the moment it describes, or `None` if it spans several. Unchanged announcements are not repeated.
 pub type Announcement = (Option<MomentId>, String);
 
 impl AppState {
-    /// All that is to be known by ear of the moment that is looked at: the step and the story, then the question.
+    /// The announcements for the current moment: the step and narration, then the question.
     pub fn aloud(&self) -> Vec<Announcement> {
         let Some((session, view)) = self.session().zip(self.view()) else { return Vec::new() };
         let step = scene::spoken(&view);
@@ -33,7 +37,7 @@ impl AppState {
 }
 
 impl LessonPage {
-    /// The title of a part that begins, what has just happened, and what the lesson tells of it.
+    /// The title of a new part, the last step and its narration.
     fn told(&self, step: String) -> String {
         let is_at_stop = self.session.history.cursor() == self.course.moment(self.stop);
         if !self.is_on_path() || !is_at_stop {
@@ -51,7 +55,7 @@ impl LessonPage {
         told.join(" ")
     }
 
-    /// A question with its answers, or what came of it.
+    /// A question with its choices, or its outcome.
     fn question_words(&self, item: usize) -> Option<String> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         if !self.is_revealed(item) {
@@ -69,12 +73,12 @@ impl LessonPage {
         Some(words.join(" "))
     }
 
-    /// Whether everybody may know which answer is right.
+    /// Whether the correct answer may be shown.
     pub fn is_revealed(&self, item: usize) -> bool {
         !self.is_undecided(item) && (self.answer(item).is_some() || self.is_settled(item))
     }
 
-    /// What would follow if the mistake that is told of were none; with that answer, if nobody has given it.
+    /// The consequence of the wrong answer under discussion, with that answer's index if the user did not give it.
     pub fn consequence(&self, item: usize) -> Option<(Option<usize>, &Consequence)> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         let mistake = self.mistake(item)?;
@@ -85,7 +89,7 @@ impl LessonPage {
 }
 
 impl Guess {
-    /// The question, or what came of it; but for what the step has said already.
+    /// The question or its outcome, omitting anything that `step` already says.
     fn words(&self, step: &str) -> String {
         let about = &self.prediction;
         if !self.is_told {
@@ -102,13 +106,13 @@ impl Guess {
     }
 }
 
-/// A title as a sentence, so that a voice pauses after it.
+/// Punctuates a title so that a screen reader pauses after it.
 fn sentence(title: &str) -> String {
     let end = if title.ends_with(['.', '?', '!', '…']) { "" } else { "." };
     [title, end].concat()
 }
 
-/// A question, and its answers by the keys that give them.
+/// A question followed by its answers and their keys.
 fn asked(question: &str, answers: impl Iterator<Item = String>) -> String {
     let mut words = vec![say("quiz-predict", &[]), question.to_owned()];
     for (index, answer) in answers.enumerate() {

@@ -1,4 +1,4 @@
-//! Sheets over the page, and what one can do in the sheet Share.
+//! Modal dialogs, and the export formats of the Share dialog.
 
 use crate::app::Session;
 use crate::check::spec::TlcFile;
@@ -7,38 +7,38 @@ use crate::protocol::is_letter_or_digit;
 use crate::share::{LinkTooLong, Run, write_link, write_packed};
 use crate::tools::{Picture, WorkerRequest, Writing};
 
-/// A sheet over the page.
+/// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DialogKind {
-    /// The keys, and how to read the stage.
+    /// Keyboard shortcuts and a legend for the stage.
     Help,
     /// Links, files, pictures, traces.
     Share,
 }
 
-/// A file in which a run is taken away.
+/// A file format for exporting a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExportFormat {
-    /// The run with all its branches: what this page opens again.
+    /// The run with all its branches, which can be imported again.
     Run,
-    /// The line, for Apalache and Quint.
+    /// The current branch, for Apalache and Quint.
     Itf,
-    /// The line with vector clocks, for `ShiViz`.
+    /// The current branch with vector clocks, for `ShiViz`.
     ShiViz,
-    /// The line, event by event.
+    /// The current branch as a list of events.
     Events,
-    /// The specification of its cluster, for TLC.
+    /// The cluster's specification, for TLC.
     Tlc(TlcFile),
-    /// A lesson's file, which is here already.
+    /// A lesson's source, which needs no conversion.
     Lesson,
     /// A picture.
     Picture(Wanted),
-    /// A picture in pixels, which the page draws from the SVG.
+    /// A PNG image, which the page renders from the SVG.
     Png(Wanted),
 }
 
 impl ExportFormat {
-    /// The file's name: letters and digits of the title stay, all else becomes a dash. Those for TLC have names already.
+    /// The file name: the title with dashes in place of non-alphanumeric characters. TLC files have fixed names.
     pub fn file_name(self, title: &str) -> String {
         let end = match self {
             ExportFormat::Tlc(file) => return file.name().to_owned(),
@@ -57,7 +57,7 @@ impl ExportFormat {
         format!("{}.{end}", if name.is_empty() { "run" } else { &name })
     }
 
-    /// What the tools are asked for: a packed run as this file.
+    /// The worker request that converts a packed run to this format.
     pub(crate) fn request<'a>(self, title: &'a str, lanes: &'a str, run: &'a str) -> WorkerRequest<'a> {
         let draw = |wanted| WorkerRequest::Draw(Picture { wanted, lanes, title, run });
         match self {
@@ -73,22 +73,22 @@ impl ExportFormat {
 }
 
 impl Session {
-    /// The run with all its branches, as it is carried.
+    /// The run with all its branches, in serializable form.
     pub fn run(&self) -> Run {
         Run::of(&self.history, self.terms, Some(self.player.clone()))
     }
 
-    /// The line only.
+    /// The current branch only.
     fn line(&self) -> Run {
         Run::of_line(&self.history, self.terms, Some(self.player.clone()))
     }
 
-    /// The link to the line, from `#` on.
+    /// The link to the current branch, starting at `#`.
     pub fn link(&self) -> Result<String, LinkTooLong> {
         write_link(&self.line())
     }
 
-    /// What is packed of the run for a file: all of it for one that is opened here again, or else the line.
+    /// Packs the run for export: every branch for a run file, otherwise only the current one.
     pub(crate) fn packed(&self, parcel: ExportFormat) -> String {
         write_packed(&if parcel == ExportFormat::Run { self.run() } else { self.line() })
     }

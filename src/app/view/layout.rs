@@ -1,4 +1,4 @@
-//! Which parts of the page are shown, and how far a step goes.
+//! Panel visibility and step granularity.
 
 use crate::app::{AppState, Page, PresentationView, TimeTab};
 use crate::scene::GridKind;
@@ -19,7 +19,7 @@ pub struct Preferences {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Layout {
-    /// What is remembered.
+    /// The persistent preferences.
     pub preferences: Preferences,
     /// Whether the sandbox's settings are open.
     pub is_setup_open: bool,
@@ -91,7 +91,7 @@ impl AppState {
 
     /// Opens the companion view that the lesson asks for, or undoes what the previous lesson asked for.
     pub(crate) fn open_beside(&mut self, left: &Page) {
-        // The panel has the notes of a start.
+        // The panel contains the scenario's notes.
         self.time.layout.is_setup_open =
             matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
         let wanted = |page: &Page| page.lesson()?.course.lesson.beside.as_deref().map(TimeTab::named);

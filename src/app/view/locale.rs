@@ -1,28 +1,30 @@
-//! The language that the page speaks: who wants which, and what has to be said anew when it changes. The words themselves are
-//! the catalogue's (`text/language.rs`).
+//! Language selection. The translations are in the message catalogue (`text/language.rs`).
+//!
+//! A language chosen by the user or requested by a link appears in the URL (`?lang=de`); the browser's preference does
+//! not. Switching language regenerates any text stored in the state and replaces the lesson's text, but keeps the run.
 
 use crate::app::{AppState, Page, Problem, Sandbox};
 use crate::share::{with_language, write_route};
 use crate::text::{ENGLISH, languages, speak, spoken};
 use std::rc::Rc;
 
-/// The language that somebody wants.
+/// The preferred language and the source of that preference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Locale {
-    /// Its tag.
+    /// The language tag.
     pub wanted: &'static str,
-    /// Who wants it.
+    /// The source of the preference.
     pub by: LocaleSource,
 }
 
-/// Who wants a language.
+/// The source of a language preference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LocaleSource {
-    /// The browser is set to it. No link says so: whoever opens one has a browser of their own.
+    /// The browser's setting. Links omit it, so that each recipient's own setting applies.
     Browser,
-    /// A link asks for it, in this visit.
+    /// A link opened during this visit.
     Link,
-    /// Somebody has chosen it, now or earlier.
+    /// The user's choice, in this visit or an earlier one.
     Person,
 }
 
@@ -33,12 +35,12 @@ impl Default for Locale {
 }
 
 impl AppState {
-    /// The address of what is shown, in the language that somebody wants.
+    /// The current page's URL fragment, including any explicitly requested language.
     pub fn address(&self) -> String {
         self.in_language(write_route(&self.own_place().unwrap_or_else(|| self.route())))
     }
 
-    /// An address that says the language, too, if somebody wants one.
+    /// Adds the language to a URL fragment if it was explicitly requested.
     pub fn in_language(&self, address: String) -> String {
         match self.speech.by {
             LocaleSource::Browser => address,
@@ -46,7 +48,7 @@ impl AppState {
         }
     }
 
-    /// Switches the language. A tag that is more precise than ours does, too: `de-AT`.
+    /// Switches the language. More specific tags, such as `de-AT`, are accepted.
     pub(crate) fn want_language(&mut self, tag: &str, by: LocaleSource) {
         let general = tag.split('-').next().unwrap_or_default();
         let Some(language) = languages().find(|language| language.tag.eq_ignore_ascii_case(general)) else {
@@ -58,7 +60,7 @@ impl AppState {
         }
     }
 
-    /// Nearly everything is put into words when it is drawn. What is kept in words is put into them again here.
+    /// Regenerates the text stored in the state. All other text is translated at render time.
     fn say_anew(&mut self) {
         if self.problem.as_ref().is_some_and(Problem::is_in_words) {
             self.problem = None;

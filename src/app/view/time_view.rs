@@ -1,4 +1,4 @@
-//! How the region Space–time is set: what it shows, how wide a step is, which steps are in sight.
+//! The settings of the space–time panel: its tab, zoom level and visible range of steps.
 
 use crate::app::{AppState, Layout};
 use crate::protocol::{NodeId, Role};
@@ -21,9 +21,9 @@ pub struct TimeView {
     pub first: usize,
     /// The size of the diagram's window.
     pub size: Size,
-    /// Whether what is selected shows its menu here and not on the stage.
+    /// Whether the selection's menu appears here rather than on the stage.
     pub has_menu: bool,
-    /// Whether it is drawn for a hall.
+    /// Whether the panel is enlarged for a presentation.
     pub is_large: bool,
     /// Whether the schedule is tried on the rung above, or on the one below.
     pub looks_up: bool,
@@ -40,7 +40,7 @@ pub enum TimeTab {
     Log,
     /// The tree of runs.
     Runs,
-    /// The construction's rules.
+    /// The protocol's rules.
     Rules,
     /// The TLA+ specification; beside single-decree Paxos only.
     Spec,
@@ -99,7 +99,7 @@ impl TimeView {
 
     /// How wide a step is, in CSS pixels.
     pub fn column(&self) -> f32 {
-        // On a phone, which shows the same as a hall sees, a few wide steps would fill the screen.
+        // A phone can use the presentation layout too, but a few wide steps would fill its screen.
         Self::COLUMNS[self.zoom] * if self.is_large && self.size.width >= 600.0 { 2.5 } else { 1.0 }
     }
 

@@ -1,4 +1,6 @@
-//! The worker in which searches run: when it is ended, and whether there is one at all.
+//! The lifecycle and availability of the search worker.
+//!
+//! Searches have their own worker, so that terminating it frees their memory after a cancelled or large search.
 
 pub(crate) mod requests;
 
@@ -9,7 +11,7 @@ const LARGE: u64 = 64 << 20;
 /// What the page knows of it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Worker {
-    /// How often one was called anew.
+    /// The number of worker restarts.
     pub calls: u32,
     /// Whether the search runs on the page's own thread, since no worker can be had.
     pub is_missing: bool,

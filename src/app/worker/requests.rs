@@ -1,5 +1,7 @@
-//! What the page has asked its tools for. The state holds each wish until it is answered; `ui/tools.rs` sees it, asks the
-//! worker, and brings the answer, or the news that the worker is lost.
+//! The queue of worker requests.
+//!
+//! Each request stays in the state until it is answered. `ui/hooks/tools.rs` sends it to the worker and dispatches the
+//! reply, or reports that the worker failed. A failure does not affect the open run.
 
 use crate::app::{AppState, ExportFormat, Page, Problem, Sandbox, Session};
 use crate::picture::{Form, Subject, export_grid};
@@ -8,26 +10,26 @@ use crate::text::say;
 use crate::tools::{WorkerRequest, write_request};
 use std::rc::Rc;
 
-/// What has to do with the tools.
+/// A request for the worker, or an event from it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ToolsAction {
-    /// The QR code of a text is wanted.
+    /// Requests a QR code for this text.
     Code(Rc<str>),
-    /// The run is to be taken away in such a file; what it is called.
+    /// Exports the run with this format and title.
     Take(ExportFormat, Rc<str>),
-    /// The tools have answered: the errand's number, and what was asked for, or why it can't be had.
+    /// The worker's reply: the request id, and the result or an error message.
     Reply(u32, Result<Rc<str>, Rc<str>>),
-    /// They did not start, or have stopped.
+    /// The worker failed to start or has stopped.
     Lost,
-    /// They are of another build.
+    /// The worker belongs to a different build.
     Other,
-    /// Call them again.
+    /// Restarts the worker.
     Again,
-    /// The files up to that of this errand have been given to the browser.
+    /// The files up to this request id have been passed to the browser.
     Offered(u32),
 }
 
-/// What the tools are asked for, and what they have answered.
+/// Pending worker requests and their results.
 #[derive(Clone, Debug, Default)]
 pub struct RequestQueue {
     last: u32,
@@ -38,12 +40,12 @@ pub struct RequestQueue {
     calls: u32,
 }
 
-/// An errand that is not answered yet.
+/// A pending request.
 #[derive(Clone, Debug)]
 pub struct Waiting {
-    /// Its number.
+    /// The request id.
     pub id: u32,
-    /// What the tools are told.
+    /// The serialized request.
     pub request: Rc<str>,
     purpose: Purpose,
 }
@@ -51,51 +53,51 @@ pub struct Waiting {
 /// A file for the browser to save.
 #[derive(Clone, Debug)]
 pub struct Finished {
-    /// The number of the errand.
+    /// The request id.
     pub id: u32,
-    /// The file.
+    /// The file format.
     pub parcel: ExportFormat,
-    /// Its name.
+    /// The file name.
     pub name: String,
-    /// Its text.
+    /// The file contents.
     pub text: Rc<str>,
 }
 
-/// What is done with the answer.
+/// How to handle a reply.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Purpose {
-    /// It is shown beside the link.
+    /// Show the QR code beside the link.
     Code(Rc<str>),
-    /// It is saved under this name.
+    /// Save the file under this name.
     Save(ExportFormat, String),
-    /// It is the run in this text, and is opened.
+    /// Open the run parsed from this text.
     Open(Rc<str>),
-    /// It is what the browser kept of the page at this address.
+    /// Restore the saved run of the page at this URL.
     TakeUp(Rc<str>),
 }
 
 impl RequestQueue {
-    /// What is to be told to the tools, in this order; nothing while they are lost.
+    /// The requests to send, in order. Empty while the worker is unavailable.
     pub fn waiting(&self) -> &[Waiting] {
         if self.is_lost { &[] } else { &self.waiting }
     }
 
-    /// The files that are to be given to the browser.
+    /// The files that are ready for download.
     pub fn finished(&self) -> &[Finished] {
         &self.finished
     }
 
-    /// How often the tools have been called anew: what is waiting is to be told again.
+    /// The number of worker restarts. Pending requests must be resent after each one.
     pub fn calls(&self) -> u32 {
         self.calls
     }
 
-    /// The QR code of a text, if it is here.
+    /// The QR code for a text, if it is ready.
     pub fn code(&self, text: &str) -> Option<&Rc<Qr>> {
         self.code.as_ref().filter(|(of, _)| &**of == text).map(|(_, code)| code)
     }
 
-    /// What is being prepared, in a sentence.
+    /// A status message for the pending work.
     pub fn words(&self) -> Option<String> {
         self.waiting().iter().rev().find_map(|waiting| match &waiting.purpose {
             Purpose::Code(_) => Some(say("tools-code", &[])),
@@ -107,7 +109,7 @@ impl RequestQueue {
 
     pub(crate) fn add(&mut self, purpose: Purpose, request: &WorkerRequest<'_>) {
         if self.is_lost {
-            // Nobody waits any more for what was asked for before: only the code is still in sight.
+            // Drop abandoned requests. Only the QR code is still on screen.
             self.waiting.retain(|waiting| matches!(waiting.purpose, Purpose::Code(_)));
             self.call_again();
         }
@@ -116,7 +118,7 @@ impl RequestQueue {
         self.waiting.push(Waiting { id, request, purpose });
     }
 
-    /// The number of the next errand.
+    /// Allocates a request id.
     pub(crate) fn next_id(&mut self) -> u32 {
         self.last += 1;
         self.last
@@ -164,7 +166,7 @@ impl AppState {
         }
     }
 
-    /// Does what has to do with the tools.
+    /// Applies a worker action.
     pub(crate) fn use_tools(&mut self, action: &ToolsAction) {
         match action {
             ToolsAction::Code(text) => self.errands.want_code(text),
@@ -191,16 +193,16 @@ impl AppState {
         }
     }
 
-    /// Opens a run in a text that somebody brought, once the tools have read it.
+    /// Imports a run from text, opening it once the worker has parsed it.
     pub(crate) fn open_text(&mut self, text: &str) {
-        // A lesson's file begins with its head.
+        // A lesson file starts with front matter.
         if text.starts_with("---") {
             return self.bring_lesson(text, None);
         }
         self.errands.add(Purpose::Open(text.into()), &WorkerRequest::Open(text));
     }
 
-    /// Has the tools read what an earlier version of the page kept.
+    /// Asks the worker to parse a run saved by an earlier version.
     pub(crate) fn take_up_file(&mut self, address: &str, file: &str) {
         self.errands.add(Purpose::TakeUp(Rc::from(address)), &WorkerRequest::Open(file));
     }
@@ -232,7 +234,7 @@ impl AppState {
         }
     }
 
-    /// Shows a run that somebody brought. The run that is looked at is left, not lost.
+    /// Shows an imported run and retains the current one.
     fn show_run(&mut self, session: Session) {
         self.sheet = None;
         self.problem = None;
@@ -244,7 +246,7 @@ impl AppState {
     pub(crate) fn open_run(&mut self, mut next: Sandbox) {
         self.note_run();
         if let Page::Sandbox(sandbox) = &mut self.page {
-            // In the sandbox undo brings the run before it back.
+            // In the sandbox, undo restores the previous run.
             sandbox.session.is_playing = false;
             next.previous = Some(Rc::new(sandbox.clone()));
             self.page = Page::Sandbox(next);
@@ -254,17 +256,17 @@ impl AppState {
         }
     }
 
-    /// Without tools the page goes on. What was asked for waits until they are called again.
+    /// Handles a worker failure. The page keeps working, and requests wait for a restart.
     fn lose_tools(&mut self, problem: Problem) {
         self.errands.is_lost = true;
-        // What an earlier version kept is tried at the next visit; nobody is waiting for it.
+        // Runs saved by an earlier version are retried on the next visit; the user is not waiting for them.
         self.errands.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::TakeUp(_)));
         if !self.errands.waiting.is_empty() {
             self.problem = Some(problem);
         }
     }
 
-    /// Whoever has put the loss of the tools aside does not wait any more.
+    /// Drops pending requests once the user dismisses the worker failure.
     pub(crate) fn forget_lost_requests(&mut self) {
         if self.errands.is_lost && !matches!(self.problem, Some(Problem::ToolsLost)) {
             self.errands.waiting.clear();

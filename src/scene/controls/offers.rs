@@ -1,4 +1,4 @@
-//! What a person can do with a message, a node or a link: one list that menus, the inspector and keys share.
+//! The actions available on a message, node or link. Menus, the inspector and shortcuts share this list.
 
 use crate::protocol::{Act, Link, NodeId, Phase};
 use crate::scene::View;
@@ -16,10 +16,10 @@ pub enum Target {
     Link(Link),
 }
 
-/// What is marked wherever it is shown.
+/// The targets that every view marks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
-    /// What is selected.
+    /// The current selection.
     pub selected: Option<Target>,
     /// What the pointer or the focus is at.
     pub lit: Option<Target>,
@@ -72,7 +72,7 @@ pub enum Verb {
     Fire,
     /// Crash or restart a node.
     Crash,
-    /// Cut or mend a link.
+    /// Cut or heal a link.
     Cut,
 }
 
@@ -214,7 +214,7 @@ pub fn step_offers(view: &View<'_>) -> Vec<Offer> {
         .collect()
 }
 
-/// Cutting or mending a link.
+/// The actions that cut or heal a link.
 fn link_offers(view: &View<'_>, link: Link) -> Vec<Offer> {
     if view.world.cuts().contains(&link) {
         vec![offer(Verb::Cut, "offer-mend", Event::Mend(link))]

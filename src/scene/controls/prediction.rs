@@ -1,6 +1,7 @@
-//! Questions about the next step, made from the rules: what will this node do with that message? The right answer is
-//! what the core does. The wrong ones are what it would do under another rule, or in a state that the node was in
-//! before: each is what somebody thinks who has missed one thing.
+//! Generates questions about how a node will handle a message.
+//!
+//! The simulator supplies the correct answer. Each wrong answer models one misconception: it is the outcome with one
+//! rule or setting changed (`World::under`), or with the node in an earlier state (`World::with_node_of`).
 
 use crate::protocol::synod::Config;
 use crate::protocol::{NodeId, Setup};
@@ -14,7 +15,7 @@ use std::rc::Rc;
 pub struct Prediction {
     /// The event that it is about.
     pub event: Event,
-    /// What is asked.
+    /// The question's text.
     pub question: String,
     /// The answers, each different, between two and four.
     pub answers: Vec<PredictedAnswer>,
@@ -29,7 +30,7 @@ pub struct Prediction {
 pub struct PredictedAnswer {
     /// What the node does.
     pub words: String,
-    /// What whoever gives it has missed; nothing for the right one.
+    /// The misconception behind this answer. Empty for the correct one.
     pub missed: String,
     /// The cluster in which the node does that, if one does.
     pub setup: Option<Rc<Setup>>,
@@ -43,8 +44,8 @@ const WRONG_MAX: usize = 3;
 const PAST_MAX: usize = 60;
 /// What somebody has missed who thinks of another cluster.
 const MISSED: [&str; 3] = ["predict-missed-rule-kept", "predict-missed-rule", "predict-missed-setting"];
-/// What rules of single-decree Paxos can be instead without harm, where proposers share no numbers: the search has tried it
-/// (`check/switches.rs`).
+/// Rule variants of single-decree Paxos that are safe when proposers share no ballots, according to the searches in
+/// `check/experiments.rs`.
 const HARMLESS: [&str; 2] = ["keeps-highest", "promised"];
 
 /// The question about this event, which is the next one; nothing if nobody could think anything else of it, or no node
@@ -141,8 +142,7 @@ fn asked(world: &World, notation: &Notation<'_>, event: &Event) -> Option<(NodeI
     }
 }
 
-/// The same cluster with one rule or setting otherwise, for every one and every other way; with what whoever thinks of it
-/// has missed.
+/// Every variant of the cluster that differs in one rule or setting, with the misconception it represents.
 fn other_rules(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
     let mut others = Vec::new();
     let cluster = setup.cluster();
@@ -162,8 +162,8 @@ fn other_rules(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
     others
 }
 
-/// What a node does in a step, in words: what changes in its state, and what it sends. A change is one from what it is now
-/// and from what it was before the step, which is the same but for whoever thinks of another state.
+/// Describes a node's state changes and sent messages. Changes are relative to both its current state and the step's
+/// starting state, which differ only for answers that assume an earlier state.
 fn outcome(notation: &Notation<'_>, node: NodeId, before: [&World; 2], after: &World, step: &Step) -> String {
     let mut parts = Vec::new();
     let [now, then] = before.map(|world| world.fields(node));

@@ -1,4 +1,4 @@
-//! The rounds in flight, as they are offered for delivery.
+//! The rounds in flight that the user can deliver.
 
 use crate::protocol::MessageKind;
 use crate::scene::{View, message_slot};

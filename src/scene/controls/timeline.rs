@@ -1,4 +1,4 @@
-//! The scrubber: a tick for every step of the line, where branches leave it, and where a value was chosen.
+//! The scrubber: a tick per step of the current branch, with markers for forks and chosen values.
 
 use crate::scene::event_words;
 use crate::sim::{History, Mark, MomentId};

@@ -1,5 +1,5 @@
-//! A diagram as a picture of its own: the names of the lanes on the left, room for every message's words, and
-//! clean edges where a stretch was cut out of a longer run.
+//! A standalone diagram, with lane names on the left, space for every message label, and clipped edges when it shows
+//! part of a longer run.
 
 use super::sketch::{Pen, point};
 use super::{Diagram, Flight, Happening, Metrics};
@@ -9,8 +9,7 @@ use crate::scene::stage::place::{ON_IT, OR_NEAR, Point, Rect, Wish, place};
 
 /// The distance of lanes, in CSS pixels.
 const PITCH: f32 = 54.0;
-/// The narrowest and the widest step. Steps are as narrow as the words allow: on a slide, a narrow picture has large
-/// letters.
+/// The minimum and maximum step width. Steps are as narrow as their labels allow, so text scales up on a slide.
 const COLUMN: (f32, f32) = (24.0, 60.0);
 /// The widest where there are only a few.
 const FEW: f32 = 110.0;
@@ -26,7 +25,7 @@ const EDGES: (f32, f32) = (12.0, 7.0);
 const TOP: f32 = 46.0;
 /// The room on either side of the steps, in which arrows and marks end.
 const EDGE: f32 = 18.0;
-/// The width of a letter of a label, and of a name.
+/// The character widths of labels and names.
 const LETTER: (f32, f32) = (7.3, 9.2);
 /// The height of a label.
 const LABEL_HEIGHT: f32 = 16.0;
@@ -128,7 +127,7 @@ fn go_on(part: &mut Part, diagram: &Diagram, metrics: Metrics) {
 /// How far beyond the window a line is drawn: it may begin thousands of steps before, and TeX counts to 16383.
 const BEYOND: f32 = 60.0;
 
-/// Shortens what goes on outside of the window; false for what is not inside at all.
+/// Clips a shape to the window. Returns `false` if it lies entirely outside.
 fn cut(shape: &mut Shape, window: Rect) -> bool {
     let (low, high) = (window.x - BEYOND, window.x + window.width + BEYOND);
     let is_near = |point: &Point| (low..=high).contains(&point.x);
@@ -190,7 +189,7 @@ fn extent(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics) -> (Size, Rect) {
     (size, Rect { x, y: 0.0, width: size.width - x, height: size.height })
 }
 
-/// How wide so many letters are.
+/// The width of `count` characters.
 fn letters(count: usize, each: f32) -> f32 {
     #[expect(clippy::cast_precision_loss, reason = "labels are short")]
     let count = count as f32;
@@ -225,7 +224,7 @@ fn signs(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<(Point, &str,
         }
         let width = letters(sign.label.chars().count(), LETTER.0);
         let (x, lane) = (within(metrics.x(sign.at), width, window), metrics.y(sign.lane));
-        // Below the lane; above it what would lie on the words before, or in the way of what is sent downwards.
+        // Labels go below the lane, unless they would overlap the previous label or a downward message.
         let goes_down =
             |flight: &Flight| flight.sent == sign.at && flight.from == sign.lane && flight.to > flight.from;
         let covers = |y: f32| {

@@ -1,4 +1,4 @@
-//! The messages of a diagram: sent when, by whom, and what became of them.
+//! The messages in a diagram, each with its sender, send time and outcome.
 
 use super::{Lane, Scope, lane_of};
 use crate::protocol::{Map, MessageKind};

@@ -1,4 +1,6 @@
-//! The lanes: which nodes are shown, in which order.
+//! The order and visibility of lanes.
+//!
+//! Nodes can be hidden individually or by role. This affects the diagram and the stage, but not the message list.
 
 use super::Scope;
 use crate::protocol::{NodeId, NodeSet, Role, Setup};
@@ -15,7 +17,7 @@ pub struct Lane {
     pub owner: Option<usize>,
 }
 
-/// The order of the lanes as a person has set it, and what is hidden.
+/// The user's lane order and hidden nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lanes {
     /// The nodes that were moved, in their order; empty for the order of the cluster.

@@ -1,4 +1,4 @@
-//! How large a diagram is drawn, and where its steps and lanes are.
+//! A diagram's scale and the coordinates of its steps and lanes.
 
 use crate::scene::Size;
 
@@ -27,7 +27,7 @@ impl Metrics {
     pub fn fitting(column: f32, size: Size, lanes: usize) -> Self {
         #[expect(clippy::cast_precision_loss, reason = "at most 17 lanes")]
         let count = lanes.max(1) as f32;
-        // Where there is height to spare, as beside the stage in a hall, words may take more of the width.
+        // With spare height, as beside the stage in a presentation, labels may take more of the width.
         let width = size.width.max((2.4 * size.height).min(2.1 * size.width));
         let unit = (width / 820.0).min(size.height / 220.0).clamp(1.0, 2.4);
         // Large values must not reach up to the scale.

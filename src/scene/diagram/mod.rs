@@ -1,8 +1,9 @@
-//! The space–time diagram: a lane per node, time to the right, and every message from where it was sent to where it
-//! arrived, was lost, or still is on its way.
+//! The space–time diagram: one lane per node, time running right, and an arrow for each delivered, lost or in-flight
+//! message.
 //!
-//! Built in two steps: [`diagram`] says what is to be seen of a stretch of the line, in steps and lanes; [`sketch()`]
-//! says where, in pixels, and [`figure()`] the same for a picture that stands on its own.
+//! It is built in two passes. [`diagram`] computes the content in steps and lanes. [`sketch()`] then lays it out in
+//! pixels for the page, or [`figure()`] for a standalone picture. Only the visible range of steps is built, so long
+//! runs stay cheap to draw.
 
 mod figure;
 mod flights;
@@ -25,7 +26,7 @@ use crate::protocol::NodeId;
 use crate::sim::{History, MomentId, compare};
 use crate::text::{Notation, Terms};
 
-/// What is to be seen of a stretch of the line. Times are steps: a place on the line, from 0.
+/// The content of a range of steps. Times are positions on the current branch, from 0.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Diagram {
     /// The first step that is shown.

@@ -1,6 +1,7 @@
-//! A drawing of a diagram in pieces. A step changes what is near it: the message that arrives, those on their way,
-//! what holds until now. All else has come to rest, and what came to rest within the same few steps is one piece, which
-//! is the same in the next drawing, so that the page can pass over it as a whole.
+//! Splits a diagram's drawing into pieces for incremental rendering.
+//!
+//! A step changes only the arriving message, the messages in flight and the open spans. All other shapes are final.
+//! Shapes that became final within the same few steps form one piece, which the renderer can skip in later frames.
 
 use crate::scene::drawing::Part;
 

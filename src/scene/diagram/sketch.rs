@@ -1,4 +1,4 @@
-//! Where the parts of a diagram stand, in pixels.
+//! Lays out a diagram in pixels.
 
 mod arrows;
 
@@ -33,7 +33,7 @@ pub(super) struct Pen<'a> {
     metrics: Metrics,
     /// Whether each message's words stand where it was sent.
     pub(super) has_words: bool,
-    /// What is drawn so far.
+    /// The parts drawn so far.
     pub(super) parts: Vec<Part>,
     /// Where the lanes end.
     lanes_until: f32,

@@ -1,4 +1,4 @@
-//! What held of nodes over time, what happened at them, and when links were cut.
+//! Node states over time, local events, and the intervals during which links were cut.
 
 use super::{Lane, Scope, lane_of};
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};

@@ -1,4 +1,4 @@
-//! What a run or a verdict leaves out: rules that are switched off, and faults that a search does not try.
+//! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
 use crate::check::Bounds;
 use crate::protocol::Setup;

@@ -1,4 +1,4 @@
-//! What a run has cost, per request that was served.
+//! The cost of a run per request served.
 
 use crate::scene::View;
 use crate::scene::protocols::depiction;

@@ -1,7 +1,9 @@
-//! "What does it know?": what a node can know from the messages that it received, and what it can't. It knows what it did,
-//! and of each other node what that told it; and it forgets all of that when it crashes, but for what it keeps.
+//! The "What does it know?" panel: a node's local knowledge.
 //!
-//! That is less than its causal past (`sim::Causality`), which has everything that could have been told.
+//! A node knows its own actions and the last message it received from each other node. It knows that a value is chosen
+//! only if it was told so or can count a quorum of acceptances. A crash erases everything but stable storage.
+//!
+//! This is less than its causal past (`sim::Causality`), which includes everything it could have been told.
 
 use crate::protocol::{Ballot, Content, Map, Message, MessageKind, NodeId, NodeSet, Setup};
 use crate::scene::View;
@@ -59,7 +61,8 @@ impl Knowledge {
                 received.clear();
             }
             for packet in &step.sent {
-                // A copy tells of the step that sent its original. What is in flight from the start has none.
+                // A duplicate refers to the step that sent the original. Messages in the initial state have no such
+                // step.
                 let cause = packet.copy_of.map_or(Some(index), |original| sent_at.get(&original).copied());
                 cause.map(|cause| sent_at.insert(packet.id, cause));
             }

@@ -1,4 +1,4 @@
-//! The lists beside the stage: what is in flight, a node's state, the last step and why.
+//! The panels beside the stage: messages in flight, node state, and the last step with its explanation.
 
 pub(crate) mod caveats;
 pub(crate) mod costs;
@@ -153,7 +153,7 @@ pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
 pub struct MessagePanel {
     /// What it says.
     pub title: String,
-    /// What is known of it: name and content.
+    /// The fields, as name and value.
     pub fields: Vec<(String, String)>,
 }
 

@@ -1,14 +1,14 @@
-//! A construction's rules as pseudo-code, beside those of the construction that it changes, line by line.
+//! A protocol's pseudo-code, compared line by line with the base protocol that it modifies.
 
 use crate::protocol::Setup;
 use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::text::{code_lines, say, words_of};
 
-/// The rules of a construction and, where it changes another one, that one's.
+/// The rules of a protocol and of its base protocol, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleSheet {
-    /// What the construction is called.
+    /// The protocol's name.
     pub title: String,
     /// What the one that it changes is called, if it changes one.
     pub before: Option<String>,
@@ -35,7 +35,7 @@ struct CodeLine {
     keys: &'static str,
 }
 
-/// The rules of the construction that runs; none if there are none written down.
+/// The running protocol's rules, or `None` if it has no pseudo-code.
 pub fn rule_sheet(view: &View<'_>) -> Option<RuleSheet> {
     let (new, after) = sheet(view.setup())?;
     let old = after.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
@@ -54,12 +54,12 @@ pub fn rule_sheet(view: &View<'_>) -> Option<RuleSheet> {
     Some(RuleSheet { title, before: after.map(name), rows: rows.collect() })
 }
 
-/// The key of the construction that another one changes, if it changes one.
+/// The key of a protocol's base protocol, if any.
 pub(crate) fn changes(key: &str) -> Option<&'static str> {
     section(key)?.1
 }
 
-/// The lines that a construction adds to the one that it changes, each with true, and those that it removes, in order.
+/// The lines added (`true`) and removed (`false`) relative to the base protocol, in order.
 pub(crate) fn changed_lines(key: &str) -> Vec<(&'static str, bool)> {
     let Some((new, after)) = section(key) else { return Vec::new() };
     let old = after.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
@@ -71,7 +71,7 @@ pub(crate) fn changed_lines(key: &str) -> Vec<(&'static str, bool)> {
     side_by_side(&old, &new).into_iter().filter_map(changed).collect()
 }
 
-/// The lines of a cluster as it is set up, and the construction that it changes.
+/// The pseudo-code for a cluster's settings, and its base protocol.
 fn sheet(setup: &Setup) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
     let code = depiction(setup).pseudocode();
     let (mut lines, after) = section(code.section)?;
@@ -86,7 +86,7 @@ pub(crate) fn lines_of(key: &str) -> Vec<&'static str> {
     section(key).map(|(lines, _)| lines.into_iter().map(|line| line.text).collect()).unwrap_or_default()
 }
 
-/// The lines of a construction, and the one that it changes.
+/// A protocol's pseudo-code and its base protocol.
 fn section(key: &str) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
     let mut lines = code_lines().skip_while(|line| head(line).is_none_or(|(found, _)| found != key));
     let (_, after) = head(lines.next()?)?;
@@ -149,7 +149,7 @@ mod tests {
     const SEEDS_MIN: u64 = 12;
     const SEEDS_MAX: u64 = 400;
 
-    /// The keys of the rules that a construction's lines are about; none if it has no lines.
+    /// The keys of the rules cited by a protocol's pseudo-code, if it has any.
     fn cited_rules(setup: &Setup) -> Option<Vec<&'static str>> {
         let (lines, _) = sheet(setup)?;
         Some(lines.iter().flat_map(|line| line.keys.split_whitespace()).collect())
@@ -167,7 +167,7 @@ mod tests {
         }
     }
 
-    /// A construction as it is first opened, with some settings changed.
+    /// A protocol's default cluster with some settings overridden.
     fn setup(key: &str, settings: &[(&str, &str)]) -> Rc<Setup> {
         let mut setup = Setup::usual(key).expect("a construction");
         for (name, word) in settings {
@@ -176,7 +176,7 @@ mod tests {
         Rc::new(setup)
     }
 
-    /// The rules that are applied in a run in which a few requests are made by hand, and all else happens by chance.
+    /// The rules applied in a random run with a few scripted requests.
     fn applied(
         setup: &Rc<Setup>,
         mut requests: Vec<Event>,
@@ -207,7 +207,7 @@ mod tests {
             let cited = cited_rules(&setup).expect("it has rules");
             for seed in 0..60 {
                 let schedule = Schedule::Random(RandomSchedule::stormy(seed));
-                // Clients ask wherever they can, also for what is no command.
+                // Clients send requests wherever they can, including invalid commands.
                 let values = ["Withdraw $80", "Withdraw $30", "all"].map(Value::new);
                 let requests = values.map(|value| Event::Request(NodeId(1), value)).to_vec();
                 for rule in applied(&setup, requests, &schedule, 120) {

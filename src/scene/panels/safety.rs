@@ -1,4 +1,4 @@
-//! What holds, what is chosen, and by whom.
+//! The safety panel: property verdicts, chosen values and the nodes that chose them.
 
 use crate::check::{Lack, Property, Verdict, judge, lack, properties};
 use crate::protocol::{NodeId, NodeSet, Outcome, Quorums, Sequence, Value};
@@ -16,7 +16,7 @@ const CHOICES_MAX: usize = 8;
 pub struct Safety {
     /// The properties.
     pub properties: Vec<PropertyRow>,
-    /// What is chosen; none if nothing is.
+    /// The chosen values, if any.
     pub chosen: Vec<Choosing>,
     /// The same in a few words, for the stage; empty where nothing is voted on.
     pub chosen_words: String,
@@ -34,7 +34,7 @@ pub struct Safety {
     pub standstill: Option<Standstill>,
     /// Where the quorum of the latest leader and the one of the choice meet.
     pub meeting: Option<Meeting>,
-    /// Whether every property of what is chosen holds: all but that there is one leader, which says nothing of it.
+    /// Whether all properties of chosen values hold. This excludes leader uniqueness.
     pub choice_holds: bool,
     /// Whether more than one node leads.
     pub several_lead: bool,
@@ -107,7 +107,7 @@ pub fn safety(view: &View<'_>) -> Safety {
     }
 }
 
-/// What is chosen, in a few words; nothing where nothing is voted on.
+/// A summary of the chosen values. Empty for protocols without voting.
 fn chosen_words(view: &View<'_>) -> String {
     if depiction(view.setup()).style().summary == Summary::Slots {
         return slots_words(view);
@@ -137,7 +137,7 @@ fn slots_words(view: &View<'_>) -> String {
     say("chosen-slots", &[("count", u32::try_from(count).unwrap_or(u32::MAX).into())])
 }
 
-/// What is decided, in a few words.
+/// A summary of the decisions.
 fn decided_words(decided: &[Choosing]) -> String {
     match decided {
         [] => say("decided-nothing", &[]),
@@ -295,7 +295,7 @@ fn wait_args(notation: &Notation<'_>, waiting: NodeSet, away: NodeSet) -> [(&'st
     ]
 }
 
-/// What is decided, and by whom, where nodes decide without a quorum.
+/// The decisions and the nodes that made them, for protocols that decide without a quorum.
 fn decisions(view: &View<'_>) -> Vec<Choosing> {
     let notation = view.notation();
     let ledger = view.world.ledger();

@@ -1,4 +1,4 @@
-//! The labels beside message tokens: one for all tokens that say the same.
+//! The labels beside message tokens. Tokens with the same text share one label.
 
 use super::arrange::BUTTON;
 use super::measure::text_width;

@@ -1,4 +1,4 @@
-//! What a node's card on the stage says: its deck's words, shortened, with the marks that a hall can read.
+//! The content of a node's card: abbreviated state in the deck's notation, with marks that are legible on a projector.
 
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
 use crate::scene::protocols::depiction;

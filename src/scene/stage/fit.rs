@@ -1,4 +1,4 @@
-//! Shortens what a card says until it fits. Lengths are pixels at unit 1, and match `stage.css`.
+//! Shortens a card's text until it fits. Lengths are pixels at unit 1, and match `stage.css`.
 
 use super::card::{Card, Line};
 use super::frame::Frame;

@@ -1,8 +1,9 @@
-//! The stage: columns of cards by role, the wires between them, and the messages on their way.
+//! The stage: node cards grouped by role, the links between them and the messages in flight.
 //!
-//! Everything is laid out in CSS pixels for the stage's real size, so that type stays readable on a phone and
-//! grows on a projector. A message that the last step delivered or lost is part of the scene, at the place where
-//! it ended: the browser moves it there.
+//! Layout uses CSS pixels at the stage's actual size, so text stays readable on a phone and grows on a projector.
+//!
+//! The scene gives each message's position and origin, including the final position of one that the last step delivered
+//! or lost. CSS transitions animate the movement, so a step costs one render and can be interrupted at any time.
 
 pub(crate) mod arrange;
 pub(crate) mod captions;
@@ -280,7 +281,7 @@ fn resting(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>]) ->
     pills
 }
 
-/// Where no label may stand: what is beyond the stage, and its header.
+/// The areas that labels must avoid: the header and everything outside the stage.
 pub(super) fn edges(size: Size) -> [Rect; 4] {
     const FAR: f32 = 1000.0;
     let Size { width, height } = size;

@@ -1,4 +1,4 @@
-//! Where message labels stand so that they can be read: on their own line, clear of cards and of each other.
+//! Places message labels on their lines, clear of cards and of each other.
 
 /// A point on the stage, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -87,10 +87,10 @@ pub const OR_BESIDE: &[f32] = &[0.0, 0.9, -0.9];
 /// Further still, for a picture that has no other way to say what a message says.
 pub const OR_NEAR: &[f32] = &[0.0, 0.9, -0.9, 1.8, -1.8];
 
-/// Places labels in order. Older labels choose first, so that a new message does not push them about.
+/// Places labels oldest first, so that a new message does not displace them.
 ///
-/// Each label takes the place on its line that covers least of what is there already; nearer the middle of the line
-/// wins among equals. Only where none is free does it leave the line, as far as it may.
+/// Each label takes the position on its line with the least overlap, preferring the middle in a tie. It leaves the
+/// line, within the allowed offsets, only if no position is free.
 pub fn place(wishes: &[Wish], obstacles: &[Rect], aside: &[f32]) -> Vec<Point> {
     let mut taken: Vec<Rect> = Vec::with_capacity(wishes.len());
     let mut places = Vec::with_capacity(wishes.len());

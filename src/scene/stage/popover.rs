@@ -1,5 +1,4 @@
-//! Where a small note stands beside what it is about, such as a hint of the tour: near, in the window, and clear of what
-//! else somebody wants to see.
+//! Places a popover, such as a tour hint, near its target, inside the window and clear of other important content.
 
 use super::place::{Point, Rect, bounded};
 use crate::scene::Size;

@@ -1,4 +1,4 @@
-//! Why a node refused or ignored a message, in a few characters.
+//! Short labels explaining why a node rejected or ignored a message.
 
 use crate::protocol::{Fact, NodeId};
 use crate::scene::View;

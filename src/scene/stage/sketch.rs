@@ -1,4 +1,4 @@
-//! The stage as a drawing, for pictures: what style sheets lay out on the page has fixed places here.
+//! The stage as a drawing for export, with fixed coordinates in place of the page's CSS layout.
 
 use super::card::{Card, Line};
 use super::place::{Point, Rect};
@@ -8,7 +8,7 @@ use crate::scene::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, distance}
 use crate::scene::{Dots, Target};
 use crate::text::say;
 
-/// The width of a letter of a card's fields, and of a card's name; 1 is a pixel at unit 1.
+/// The character widths of a card's fields and name, in pixels at unit 1.
 const FIELD: f32 = 6.95;
 const NAME: f32 = 7.4;
 /// The height of a card's line, and of its head.
@@ -54,7 +54,7 @@ fn is_there(pill: &Pill) -> bool {
     matches!(pill.state, PillState::Flying | PillState::Held)
 }
 
-/// Words cut to so many letters, with a mark that there was more.
+/// Truncates text to `letters` characters and marks the cut.
 fn fitted(words: &str, letters: f32) -> String {
     #[expect(
         clippy::cast_possible_truncation,

@@ -1,4 +1,4 @@
-//! The journal: what happened, step by step, in words.
+//! The journal: a description of each step.
 
 use crate::scene::diagram::Stretch;
 use crate::scene::{Marks, Target, View, spoken};

@@ -22,9 +22,9 @@ pub struct Runs {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is shown in a way of its own")]
 pub struct RunRow {
-    /// The first moment of its own: what is named and deleted.
+    /// The branch's first unshared moment, used for naming and deletion.
     pub head: MomentId,
-    /// The last moment: what is gone to and compared.
+    /// The branch's last moment, used for navigation and comparison.
     pub leaf: MomentId,
     /// How many forks lie between it and the first branch.
     pub level: usize,

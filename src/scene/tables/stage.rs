@@ -1,4 +1,4 @@
-//! The stage as a table: the same nodes and messages as in the picture, in words, each with what can be done with it.
+//! An accessible table view of the stage, with the same nodes, messages and actions as the picture.
 
 use crate::protocol::{MessageKind, NodeId, Role};
 use crate::scene::controls::offers::{Offer, Target, offers};

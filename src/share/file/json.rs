@@ -5,7 +5,7 @@ use serde_json::Value;
 use serde_json::ser::{Formatter, Serializer};
 use std::io;
 
-/// Where JSON breaks off: the first line and column that can't be read, from 1.
+/// The position of the first JSON syntax error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid JSON at line {line}, column {column}")]
 pub struct NotJson {

@@ -1,4 +1,4 @@
-//! Files: a run with all its branches, as JSON that people can read. docs/files.md describes them.
+//! Run files: a run with all its branches as human-readable JSON. See `docs/files.md` for the format.
 
 pub(crate) mod json;
 pub(crate) mod lint;
@@ -15,47 +15,47 @@ use schema::{
 use serde_json::{Value as Json, json};
 use std::rc::Rc;
 
-/// The largest file that is read, in bytes.
+/// The maximum size of an imported file, in bytes.
 pub const FILE_MAX: usize = 16_000_000;
 
-/// The most events that a file may have.
+/// The maximum number of events in a file.
 pub const EVENTS_MAX: usize = 200_000;
 
-/// The longest name of a moment that is read, in characters.
+/// The maximum length of a moment's name, in characters.
 pub const MOMENT_NAME_MAX: usize = 80;
 
-/// The most moments that a file may name: on the page each name is a button.
+/// The maximum number of named moments in a file. Each becomes a button on the page.
 pub const NAMES_MAX: usize = 1_000;
 
 /// The version of files that this writes, and the highest that it reads.
 const VERSION: u32 = 1;
 
-/// Why a file can't be opened.
+/// An error from parsing a run file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum FileError {
-    /// It has this many bytes, more than [`FILE_MAX`].
+    /// The size in bytes exceeds [`FILE_MAX`].
     TooLarge(usize),
-    /// It has this many events, more than [`EVENTS_MAX`].
+    /// The number of events exceeds [`EVENTS_MAX`].
     TooManyEvents(usize),
-    /// It names this many moments, more than [`NAMES_MAX`].
+    /// The number of named moments exceeds [`NAMES_MAX`].
     TooManyNames(usize),
-    /// It is not JSON.
+    /// The file is not valid JSON.
     NotJson(NotJson),
-    /// It is JSON, but no run of this page.
+    /// The file is JSON but not a Paxoscope run.
     NotOurs,
-    /// It was written by a newer version of the page, of this number.
+    /// The file has this newer format version.
     Newer(u32),
-    /// A member is missing, or can't be what it is.
+    /// A member is missing or invalid.
     Member {
         /// The event that it stands in, from 1; none if it stands elsewhere.
         event: Option<u32>,
-        /// What is wrong.
+        /// The member at fault.
         bad: BadMember,
     },
-    /// The cluster can't be built.
+    /// The cluster configuration is invalid.
     Cluster(ConfigError),
-    /// What it tells can't have happened.
+    /// The run cannot be replayed.
     Run(RunError),
 }
 
@@ -65,7 +65,7 @@ impl From<BadMember> for FileError {
     }
 }
 
-/// Writes a run as a file. The same run is written the same way everywhere, byte for byte.
+/// Serializes a run as JSON. The output is byte-identical on every platform.
 pub fn write_file(run: &Run) -> String {
     let event = |(id, (parent, event)): (u32, &(MomentId, _))| {
         compact(&write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event))
@@ -88,7 +88,7 @@ pub(super) fn header(run: &Run) -> Document {
         .member("terms", &terms_json(run.terms))
 }
 
-/// Reads a file. Every event has been let happen, so [`Run::history`] will not fail.
+/// Parses a run file and replays every event, so [`Run::history`] will not fail on the result.
 pub fn parse_file(text: &str) -> Result<Run, FileError> {
     if text.len() > FILE_MAX {
         return Err(FileError::TooLarge(text.len()));

@@ -1,4 +1,4 @@
-//! Clusters, schedules and events in the words of files.
+//! The JSON representation of clusters, schedules and events.
 
 use super::json::{as_list, as_number};
 use crate::protocol::synod::{Config, Layout, ProposerConfig, Switch, Switches};
@@ -9,13 +9,13 @@ use crate::sim::{Event, Latency, MsgId, RandomSchedule, Schedule};
 use crate::text::Terms;
 use serde_json::{Value as Json, json};
 
-/// A member of an object is missing, or can't be what it is.
+/// A missing or invalid member of a JSON object.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("missing or invalid member {key:?}")]
 pub struct BadMember {
-    /// The member.
+    /// The member's name.
     pub key: &'static str,
-    /// What was found, cut short; none if nothing was.
+    /// The truncated value, or `None` if the member is missing.
     pub found: Option<String>,
 }
 
@@ -56,7 +56,7 @@ pub(crate) fn optional<'a, T>(
     }
 }
 
-/// An option by its word; what is left out is usual.
+/// Reads an option by name, using the default if it is absent.
 fn choice<T: Copy, const N: usize>(
     object: &Json,
     key: &'static str,
@@ -116,7 +116,7 @@ pub(crate) fn read_cluster(json: &Json) -> Result<Setup, BadMember> {
     }
 }
 
-/// Reads the settings in words of a construction; what is left out is usual.
+/// Reads a protocol's named settings, using defaults for absent ones.
 fn read_settings(json: &Json, mut setup: Setup) -> Result<Setup, BadMember> {
     let mut usual = setup.cluster().settings();
     usual.extend(setup.cluster().rules());
@@ -205,7 +205,7 @@ fn rates(random: &mut RandomSchedule) -> [(&'static str, &mut u32); 11] {
     ]
 }
 
-/// Reads a schedule. What is left out of a seeded one is as in calm play.
+/// Reads a schedule. A seeded schedule defaults to the calm fault profile.
 pub(crate) fn read_schedule(json: &Json) -> Result<Schedule, BadMember> {
     match json.get("play").and_then(Json::as_str) {
         Some("in-order") => Ok(Schedule::InOrder),
@@ -289,7 +289,7 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
     }
 }
 
-/// Reads an event. Whether it can happen is for the world to say.
+/// Reads an event without checking that it is enabled.
 pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
     let named = |value: &Json| setup.node_named(value.as_str()?);
     let node = || member(json, "node", named);

@@ -3,12 +3,12 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::{GeneralPurpose, STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 
-/// The two signs beside letters and digits.
+/// The Base64 alphabet, identified by its two non-alphanumeric characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Signs {
     /// `+` and `/`.
     Usual,
-    /// `-` and `_`, which mean nothing in addresses.
+    /// `-` and `_`, which are URL-safe.
     InAddresses,
 }
 

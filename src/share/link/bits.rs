@@ -1,4 +1,4 @@
-//! Bits, packed: what links are made of.
+//! The bit-level reader and writer for links.
 
 /// What a text is made of that takes five bits a character.
 const ALPHABET: &[u8; 32] = b"abcdefghijklmnopqrstuvwxyz -1234";
@@ -52,7 +52,7 @@ impl BitWriter {
         }
     }
 
-    /// Adds a text: its length, and five bits for each character if all are small letters or the like, else UTF-8.
+    /// Writes a length-prefixed string: five bits per character if all are in the compact alphabet, otherwise UTF-8.
     pub fn text(&mut self, text: &str) {
         let plain: Option<Vec<usize>> =
             text.bytes().map(|byte| ALPHABET.iter().position(|&b| b == byte)).collect();
@@ -64,7 +64,7 @@ impl BitWriter {
         }
     }
 
-    /// Adds a text of mixed signs: its length, then six bits for each small letter or the like, nine for any other byte.
+    /// Writes a length-prefixed string: six bits per character of the compact alphabet, nine for any other byte.
     pub fn mixed(&mut self, text: &str) {
         self.number(text.len() as u64, 2);
         for byte in text.bytes() {

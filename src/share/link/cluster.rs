@@ -1,4 +1,5 @@
-//! The cluster in a link: what is usual costs a bit, and every choice leaves room for later ones.
+//! The encoding of a cluster in a link. A default value takes one bit, and every option reserves codes for future
+//! values.
 
 use super::bits::{BitReader, BitWriter};
 use crate::protocol::synod::{Config, ProposerConfig, Switch};
@@ -13,16 +14,15 @@ use crate::text::Terms;
 pub(crate) struct Head {
     /// The cluster.
     pub setup: Setup,
-    /// Whose words are used.
+    /// The terminology to display.
     pub terms: Terms,
-    /// Who plays, if that is carried.
+    /// The scheduler, if included.
     pub schedule: Option<Schedule>,
 }
 
 /// Single-decree Paxos with roles apart, bit by bit.
 const SYNOD: u64 = 0;
-/// Any other construction: its settings in words, as in an address. Links that are older than 24 December 2026 have them
-/// so.
+/// Any other protocol, with its settings as a URL query. Older links use this encoding.
 const IN_ADDRESS: u64 = 1;
 /// The same in fewer bits: what only addresses need is left out.
 const IN_WORDS: u64 = 2;
@@ -66,7 +66,7 @@ pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> 
     Ok(Head { setup, terms, schedule: read_schedule(bits)? })
 }
 
-/// A construction that this version does not know, or that has a setting more, is a newer one's.
+/// Parses named settings. An unknown protocol or setting is attributed to a newer version.
 fn read_words(query: &str) -> Result<Setup, LinkError> {
     parse_cluster(query).map_err(|error| match error {
         ClusterError::Protocol(_) | ClusterError::Setting(_) => LinkError::Newer,

@@ -1,15 +1,15 @@
-//! The link to a lesson that is not built in: its source, compressed.
+//! Links to custom lessons. The link contains the lesson's compressed source.
 
 use super::LINK_MAX;
 use super::base64::{Signs, decode, encode};
 
-/// What such an address begins with.
+/// The prefix of a custom lesson's link.
 pub const OWN_LINK: &str = "#/own/";
 
-/// A place in a lesson that is not built in.
+/// A position in a custom lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnPlace {
-    /// The lesson's source, compressed. The tools read it.
+    /// The lesson's compressed source.
     pub code: String,
     /// The stop, from 0.
     pub stop: usize,
@@ -19,14 +19,14 @@ pub struct OwnPlace {
 /// memory.
 const SOURCE_MAX: usize = 100_000;
 
-/// Writes the link, from `#` on; nothing if the lesson is too long for one.
+/// Encodes a lesson as a link starting at `#`. Returns `None` if it is too long.
 pub fn write_own_link(source: &str) -> Option<String> {
     let packed = miniz_oxide::deflate::compress_to_vec(source.as_bytes(), 10);
     let link = [OWN_LINK, &encode(&packed, Signs::InAddresses)].concat();
     (link.len() <= LINK_MAX * 4).then_some(link)
 }
 
-/// Reads what stands behind [`OWN_LINK`]; nothing if it is not that.
+/// Decodes the text after [`OWN_LINK`]. Returns `None` if it is invalid.
 pub fn parse_own_link(code: &str) -> Option<String> {
     let packed = decode(code, Signs::InAddresses)?;
     let source = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, SOURCE_MAX).ok()?;

@@ -1,15 +1,16 @@
-//! Links: a run's line, packed into an address of some hundred characters.
+//! Links: a run's current branch, encoded in a URL of a few hundred characters.
 //!
-//! `#/run/` is followed by a symbol for the version, `1`, and by base64url of a checksum (24 bits) and of bits:
+//! `#/run/` is followed by the version character `1`, then the base64url encoding of a 24-bit checksum and these bits:
 //!
-//! 1. the cluster, in which what is usual costs a bit; whose words are used; who plays;
-//! 2. the number of events, and where the cursor is;
-//! 3. each event: `1` and a message in flight for a delivery, `01` for a node's own step, `00` and five bits for the
-//!    other kinds, of which there is room for twenty more. A message is its place among those in flight, in as many
-//!    bits as their number needs;
-//! 4. a `0`, where a later version may say that more follows.
+//! 1. The cluster (one bit per default value), the terminology and the scheduler.
+//! 2. The number of events and the cursor position.
+//! 3. Each event: `1` and a message for a delivery, `01` for a node's local step, or `00` and five bits for other
+//!    kinds, with room for twenty more. A message is its index among those in flight, in as many bits as their count
+//!    requires.
+//! 4. A `0`, which a later version may change to signal more data.
 //!
-//! What is unknown to this version is said to come from a newer one. A world is never carried: reading a link plays it.
+//! Codes never change meaning (`tests/share/links.rs` checks old links), and unknown codes are reported as coming from
+//! a newer version. A link contains no states: the parser replays its events.
 
 pub(crate) mod base64;
 pub(crate) mod bits;
@@ -27,7 +28,7 @@ use bits::{BadBits, BitReader, BitWriter, crc24};
 use cluster::{read_cluster, write_cluster};
 use std::rc::Rc;
 
-/// The longest link, in characters from `#` on: longer ones are cut off by some of the places that links go through.
+/// The maximum length of a link, in characters from `#`. Some applications truncate longer URLs.
 pub const LINK_MAX: usize = 2000;
 
 const PREFIX: &str = "#/run/";
@@ -35,19 +36,19 @@ const PREFIX: &str = "#/run/";
 /// The version's symbol; later ones are greater digits.
 const VERSION: u8 = b'1';
 
-/// Why a link can't be read.
+/// An error from parsing a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum LinkError {
-    /// It has this many characters, more than [`LINK_MAX`].
+    /// The length in characters exceeds [`LINK_MAX`].
     TooLong(usize),
-    /// It was cut off or altered: its checksum does not fit.
+    /// The checksum does not match: the link was truncated or altered.
     Damaged,
-    /// It comes from a newer version of the page.
+    /// The link was written by a newer version.
     Newer,
-    /// The cluster can't be built.
+    /// The cluster configuration is invalid.
     Cluster(ConfigError),
-    /// What it tells can't happen.
+    /// The run cannot be replayed.
     Run(RunError),
 }
 
@@ -57,7 +58,7 @@ impl From<BadBits> for LinkError {
     }
 }
 
-/// The line of a run is too long for a link.
+/// The run's current branch is too long for a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
 pub struct LinkTooLong {
@@ -65,8 +66,8 @@ pub struct LinkTooLong {
     pub length: usize,
 }
 
-/// Writes a link to a run's line, from `#` on. Other branches and the names of moments stay behind. Of a run that can't
-/// have happened, it has what comes before the first event that is not enabled.
+/// Encodes the current branch as a link starting at `#`, without other branches or moment names. An invalid run is
+/// truncated before the first event that is not enabled.
 pub fn write_link(run: &Run) -> Result<String, LinkTooLong> {
     let mut bits = BitWriter::default();
     write_cluster(&mut bits, run);
@@ -82,7 +83,7 @@ pub fn write_link(run: &Run) -> Result<String, LinkTooLong> {
     if link.len() > LINK_MAX { Err(LinkTooLong { length: link.len() }) } else { Ok(link) }
 }
 
-/// Reads a link, from `#` on.
+/// Parses a link starting at `#`.
 pub fn parse_link(link: &str) -> Result<Run, LinkError> {
     parse_payload(link.strip_prefix(PREFIX).unwrap_or_default())
 }
@@ -183,24 +184,24 @@ mod kind {
     pub const MEND: u64 = 9;
     pub const PARTITION: u64 = 10;
     pub const HEAL: u64 = 11;
-    /// The bits that a kind takes.
+    /// The width of a kind code, in bits.
     pub const WIDTH: u32 = 5;
 }
 
 /// The steps of a node's own, likewise.
 mod act {
-    /// Prepare with the number that the node would take by itself.
+    /// Prepare with the node's default next ballot.
     pub const PREPARE: u64 = 0;
     pub const SEND_ACCEPT: u64 = 1;
     pub const SEND_SUCCESS: u64 = 2;
-    /// Prepare with the number that follows.
+    /// Prepare with the ballot that follows.
     pub const PREPARE_WITH: u64 = 3;
     pub const SEND_CHECK: u64 = 4;
     pub const BEGIN: u64 = 5;
     pub const SEND_COMMIT: u64 = 6;
     pub const SEND_ABORT: u64 = 7;
     pub const ASK: u64 = 8;
-    /// With a place that follows, as the next three.
+    /// Followed by an index, as are the next three codes.
     pub const PROPOSE: u64 = 9;
     pub const RESEND: u64 = 10;
     pub const EXECUTE: u64 = 11;
@@ -218,7 +219,7 @@ fn timer_number(timer: Timer) -> u64 {
     }
 }
 
-/// Writes an event that is enabled in this world.
+/// Writes an event that is enabled in `world`.
 pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     let mut kind = |kind: u64| bits.bits(kind, 2 + kind::WIDTH);
     match event {

@@ -1,16 +1,16 @@
-//! Runs packed: the whole tree in the bits of links, some characters for ten events. So the browser keeps a run, and so
-//! it goes from the page to its tools and back.
+//! Packed runs: the whole tree in the link encoding, at a few characters per ten events. Browser storage and worker
+//! messages use this format.
 //!
-//! Version, checksum and base64url are those of a link; then come bits:
+//! The version, checksum and base64url encoding are the same as in a link. The bits are:
 //!
-//! 1. the cluster, whose words are used, who plays: as in a link;
-//! 2. the number of events, and each of them: `1` if it follows the one before it, or else `0` and the moment that it
-//!    follows; then the event as in a link;
-//! 3. the end of the line, and where the cursor is;
-//! 4. the number of names, and each of them: its moment and its text;
-//! 5. a `0`, where a later version may say that more follows.
+//! 1. The cluster, terminology and scheduler, as in a link.
+//! 2. The number of events, then for each: `1` if it follows the previous event, or `0` and its parent moment; then the
+//!    event as in a link.
+//! 3. The end of the current branch and the cursor position.
+//! 4. The number of names, then the moment and text of each.
+//! 5. A `0`, which a later version may change to signal more data.
 //!
-//! What was packed once is read by every later version, as links are: a browser may have kept it for years.
+//! Every later version must read this format, because a browser may store a run for years.
 
 use super::bits::{BitReader, BitWriter};
 use super::cluster::{read_cluster, write_cluster};
@@ -47,7 +47,7 @@ pub fn write_packed(run: &Run) -> String {
     seal(bits)
 }
 
-/// Unpacks a run. Every event has been let happen, so [`Run::history`] will not fail.
+/// Unpacks a run and replays every event, so [`Run::history`] will not fail on the result.
 pub fn parse_packed(text: &str) -> Result<Run, LinkError> {
     read_run(&mut BitReader::new(&unseal(text)?))
 }

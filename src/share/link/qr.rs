@@ -1,4 +1,4 @@
-//! A link as a QR code, large enough for the back row.
+//! QR codes for links, to be scanned from the back of a lecture room.
 
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
@@ -6,9 +6,9 @@ use std::fmt::Write as _;
 /// A QR code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Qr {
-    /// How many modules it is wide and high, without the quiet zone of [`Qr::QUIET`] modules around it.
+    /// The side length in modules, excluding the quiet zone of [`Qr::QUIET`] modules.
     pub size: i32,
-    /// The dark modules as an SVG path in modules, from the upper left one.
+    /// The dark modules as an SVG path, in module units from the top left.
     pub path: String,
 }
 
@@ -16,10 +16,10 @@ impl Qr {
     /// The quiet zone that readers need on every side, in modules (ISO/IEC 18004, 5.3.8).
     pub const QUIET: i32 = 4;
 
-    /// The largest size whose modules the back row can still tell apart where the code fills a screen: version 15.
+    /// The largest size (version 15) that can be scanned from the back row when it fills the screen.
     pub const COARSE_MAX: i32 = 77;
 
-    /// The code of a text; none if it is longer than the largest code holds (2,953 bytes).
+    /// Encodes a text. Returns `None` if it exceeds the maximum capacity of 2,953 bytes.
     pub fn of(text: &str) -> Option<Self> {
         // Low error correction: a projected code is not scratched, and larger modules reach further back.
         let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
@@ -47,7 +47,7 @@ impl Qr {
         format!("{} {}", self.size, self.path)
     }
 
-    /// Reads what [`Qr::write`] wrote.
+    /// Parses the output of [`Qr::write`].
     pub fn parse(text: &str) -> Option<Self> {
         let (size, path) = text.split_once(' ')?;
         Some(Qr { size: size.parse().ok()?, path: path.to_owned() })

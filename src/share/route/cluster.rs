@@ -1,14 +1,13 @@
-//! A cluster as the query of an address: `proposers=foo:1,bar:2&acceptors=3&learners=1&numbers=pairs…`.
+//! A cluster as a URL query: `proposers=foo:1,bar:2&acceptors=3&learners=1&numbers=pairs…`.
 //!
-//! What is left out is as in [`default_cluster`]; what is unknown is an error, so that a mistyped address is
-//! noticed.
+//! Omitted settings come from [`default_cluster`]. Unknown settings are errors, so that typos are noticed.
 
 use super::escape::{escaped, unescaped};
 use crate::protocol::synod::{Config, ProposerConfig, Switch};
 use crate::protocol::{ConfigError, SettingError, Setup, Value};
 use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, named, word_of};
 
-/// Why a cluster can't be read or built.
+/// An error from parsing or validating a cluster.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum ClusterError {
@@ -23,14 +22,14 @@ pub enum ClusterError {
         /// What it was to be.
         value: String,
     },
-    /// The cluster can't be built.
+    /// The cluster configuration is invalid.
     Config(ConfigError),
 }
 
 /// A quorum that grows with the acceptors, beside or instead of numbers.
 const MAJORITY: &str = "majority";
 
-/// The sandbox's first cluster: two proposers, three acceptors, one learner.
+/// The sandbox's default cluster: two proposers, three acceptors and one learner.
 pub fn default_cluster() -> Setup {
     Setup::Synod(usual_synod())
 }
@@ -40,7 +39,7 @@ pub(crate) fn usual_synod() -> Config {
     Config::apart(2, 3, 1)
 }
 
-/// Reads a cluster from the query of an address.
+/// Parses a cluster from a URL query.
 pub fn parse_cluster(query: &str) -> Result<Setup, ClusterError> {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
@@ -56,7 +55,7 @@ pub fn parse_cluster(query: &str) -> Result<Setup, ClusterError> {
     Ok(Setup::Synod(config))
 }
 
-/// Reads a cluster by its settings in words; what is left out is usual.
+/// Parses a cluster from named settings, using defaults for absent ones.
 fn parse_words<'a>(
     protocol: &str,
     pairs: impl Iterator<Item = (&'a str, &'a str)>,
@@ -119,15 +118,14 @@ fn parse_proposers(value: &str) -> Option<Vec<ProposerConfig>> {
     value.split(',').enumerate().map(parse).collect()
 }
 
-/// A construction and those of its settings that are not usual; `escape` writes what could mean something else there.
+/// Formats a protocol and its non-default settings. `escape` encodes reserved characters.
 pub(crate) fn in_words(setup: &Setup, escape: impl Fn(&str) -> String) -> String {
     let words = |(key, value): (&str, String)| ["&", key, "=", &escape(&value)].concat();
     let settings: String = setup.telling_settings().into_iter().map(words).collect();
     [setup.key(), &settings].concat()
 }
 
-/// Writes a cluster as the query of an address. Names of nodes whose roles are apart are not kept: the sandbox has its
-/// own.
+/// Formats a cluster as a URL query. Nodes with separate roles lose their names, because the sandbox assigns its own.
 pub fn write_cluster(setup: &Setup) -> String {
     let Some(config) = setup.apart() else {
         return ["protocol=", &in_words(setup, escaped)].concat();

@@ -1,4 +1,4 @@
-//! Addresses: what stands behind the `#` of the page's URL.
+//! Routes: parsing and formatting the URL fragment.
 
 pub(crate) mod cluster;
 pub(crate) mod escape;
@@ -8,14 +8,14 @@ use super::link::parse_payload;
 use super::{ClusterError, LinkError, Run, parse_cluster, write_cluster, write_link};
 use crate::protocol::Setup;
 
-/// A place to go to.
+/// A location in the application.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Route {
-    /// Where a visit starts.
+    /// The home page.
     Home,
     /// All rungs of the ladder from one server to Multi-Paxos.
     Ladder,
-    /// The glossary, at the term with this key; empty for none.
+    /// The glossary, with the selected term's key or an empty string.
     Glossary(String),
     /// A lesson, at one of its stops.
     Lesson {
@@ -24,14 +24,14 @@ pub enum Route {
         /// The stop, from 0.
         stop: usize,
     },
-    /// The sandbox that was opened from a lesson, at the state that the lesson has there.
+    /// The sandbox, opened from a lesson's state at one of its stops.
     Explore {
         /// The lesson's name in addresses.
         slug: String,
         /// The stop, from 0.
         stop: usize,
     },
-    /// The sandbox at the end of a prepared run.
+    /// The sandbox at the end of a scenario.
     Start {
         /// The start's name in addresses.
         slug: String,
@@ -40,12 +40,12 @@ pub enum Route {
     Sandbox(Setup),
     /// The sandbox with this run.
     Run(Box<Run>),
-    /// A lesson that is not built in, which the address brings along.
+    /// A custom lesson contained in the URL.
     Own(OwnPlace),
 }
 
 impl Route {
-    /// The name of the lesson or start whose text the place needs.
+    /// The slug of the lesson or scenario that this route needs.
     pub fn text(&self) -> Option<&str> {
         match self {
             Route::Lesson { slug, .. } | Route::Explore { slug, .. } | Route::Start { slug } => Some(slug),
@@ -62,21 +62,21 @@ impl Route {
 /// An address that is longer, in bytes, leads nowhere: none that this page writes is.
 const LENGTH_MAX: usize = 4000;
 
-/// Why an address leads nowhere.
+/// An error from parsing a route.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum RouteError {
     /// There is no such page.
     Page(String),
-    /// A stop is a number.
+    /// The stop is not a number.
     Stop(String),
-    /// The cluster can't be read or built.
+    /// The cluster is invalid.
     Cluster(ClusterError),
-    /// The run can't be read.
+    /// The encoded run is invalid.
     Link(LinkError),
 }
 
-/// Reads an address, with or without its `#`. Nothing at all is home.
+/// Parses a URL fragment, with or without its `#`. An empty fragment is the home page.
 pub fn parse_route(hash: &str) -> Result<Route, RouteError> {
     if hash.len() > LENGTH_MAX && !hash.starts_with("#/run/") && !hash.starts_with(OWN_LINK) {
         // What it was, from its beginning.
@@ -107,15 +107,15 @@ pub fn parse_route(hash: &str) -> Result<Route, RouteError> {
     }
 }
 
-/// What an address says of its language stands last among what is behind its question mark: `lang=de`.
+/// The language parameter, which comes last in the query: `lang=de`.
 const LANGUAGE: &str = "lang=";
 
-/// The tag of the language that an address asks for.
+/// The language tag in a URL fragment, if any.
 pub fn language_of(hash: &str) -> Option<&str> {
     hash.split_once('?')?.1.split('&').find_map(|pair| pair.strip_prefix(LANGUAGE))
 }
 
-/// An address that asks for a language.
+/// Adds a language tag to a URL fragment.
 pub fn with_language(hash: &str, tag: &str) -> String {
     [hash, if hash.contains('?') { "&" } else { "?" }, LANGUAGE, tag].concat()
 }
@@ -125,20 +125,20 @@ fn without_language(query: &str) -> String {
     pairs.collect::<Vec<_>>().join("&")
 }
 
-/// Whether two addresses lead to the same place, in whichever language, and however much they say that goes without saying.
+/// Whether two URL fragments refer to the same route, ignoring the language and explicit default settings.
 pub fn is_same_place(a: &str, b: &str) -> bool {
     let bare = |hash: &str| match hash.split_once('?') {
         Some((path, query)) => [path, "?", &without_language(query)].concat(),
         None => [hash, "?"].concat(),
     };
     let (a, b) = (bare(a), bare(b));
-    // Only where both name one construction is there anything to read; and whoever looks at it has all that this needs.
+    // Parsing is only needed when both fragments name the same protocol.
     let names_the_same = a.contains("protocol=") && a.split('&').next() == b.split('&').next();
     a == b || names_the_same && parse_route(&a).is_ok_and(|there| parse_route(&b).ok() == Some(there))
 }
 
-/// Whether an address may be of another construction than single-decree Paxos, as far as that can be seen without reading it.
-/// Lessons are known by their names.
+/// Whether a URL fragment may refer to a protocol other than single-decree Paxos, judged without parsing it. Lessons
+/// are recognized by their slugs.
 pub fn is_of_others(hash: &str) -> bool {
     let is_run = ["run/", "own/"].iter().any(|start| hash.trim_start_matches(['#', '/']).starts_with(start));
     is_run || hash.split_once("protocol=").is_some_and(|(_, key)| !key.starts_with("synod"))
@@ -148,7 +148,7 @@ fn parse_stop(text: &str) -> Result<usize, RouteError> {
     text.parse().map_err(|_| RouteError::Stop(text.to_owned()))
 }
 
-/// Writes an address, with its `#`. A run that is too long for a link has the address of its cluster.
+/// Formats a route, including the `#`. A run that is too long for a link falls back to its cluster's route.
 pub fn write_route(route: &Route) -> String {
     match route {
         Route::Home => "#/".to_owned(),

@@ -1,4 +1,4 @@
-//! A run as other tools read it: events one by one, and `ShiViz`'s text. docs/files.md describes both.
+//! Exports for other tools: event lists and `ShiViz` logs. See `docs/files.md` for the formats.
 
 pub(crate) mod itf;
 
@@ -11,8 +11,8 @@ use crate::sim::{Causality, Event, Packet, Step};
 use crate::text::Notation;
 use serde_json::{Value as Json, json};
 
-/// Writes the events of the line, with where each happened, which rules were applied and what was sent, as JSON. It is a file
-/// of the line with more in it, so the page opens it, too.
+/// Exports the current branch as JSON, with each event's node, applied rules and sent messages. The format extends the
+/// run file format, so it can also be imported.
 pub fn write_events(run: &Run) -> String {
     let setup = &*run.setup;
     let mut steps = Vec::new();
@@ -35,9 +35,9 @@ pub fn write_events(run: &Run) -> String {
     header(run).lines("events", (1..).zip(&steps).map(event)).finish()
 }
 
-/// Writes the events of the line in `ShiViz`'s format: a line with the node and its vector clock, a line with what
-/// happened. `ShiViz` reads it with the expression `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`. What happens at no node,
-/// such as the loss of a message, is not in it.
+/// Exports the current branch for `ShiViz`. Each event has a line with its node and vector clock, then a description.
+/// The parser expression is `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`.
+/// Events that occur at no node, such as message loss, are omitted.
 pub fn write_shiviz(run: &Run) -> String {
     let setup = &*run.setup;
     let mut steps = Vec::new();

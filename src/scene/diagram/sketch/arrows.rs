@@ -1,4 +1,4 @@
-//! Messages as a diagram draws them: lines from lane to lane, their ends, and their words.
+//! Draws messages as arrows between lanes, with end markers and labels.
 
 use super::{Pen, point};
 use crate::scene::Target;
@@ -6,7 +6,7 @@ use crate::scene::diagram::{End, Flight};
 use crate::scene::drawing::{Anchor, Course, Ink, Shape, distance};
 use crate::scene::stage::place::Point;
 
-/// How much of a message is known to whoever knows that it was sent, and not what has become of it, in pixels.
+/// The arrow length, in pixels, for a message that is known to be sent but whose outcome is unknown.
 const STUB: f32 = 26.0;
 
 impl Pen<'_> {
@@ -94,7 +94,7 @@ impl Pen<'_> {
 
     /// What a message says, above the lane of its sender, where there is room.
     fn words(&mut self, flight: &Flight) {
-        // What was sent before the stretch that is drawn would begin with its last letters.
+        // A message sent before the visible range would show only the end of its label.
         if flight.repeats || !self.has_words || flight.sent < self.diagram.from {
             return;
         }

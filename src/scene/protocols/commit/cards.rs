@@ -1,4 +1,4 @@
-//! The cards of an atomic commitment.
+//! The node cards for atomic commitment.
 
 use crate::protocol::{FieldKey, FieldValue, NodeState};
 use crate::scene::outcome_slot;

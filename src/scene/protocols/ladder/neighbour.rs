@@ -1,4 +1,4 @@
-//! The same schedule on the rung above or below: what happens there, and what could not.
+//! The outcome of replaying a schedule on an adjacent rung, including the events that had to be skipped.
 
 use crate::protocol::Setup;
 use crate::scene::diagram::{Diagram, Lanes, Stretch, diagram};

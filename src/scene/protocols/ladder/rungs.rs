@@ -1,5 +1,6 @@
-//! The rungs of the ladder from one server to Multi-Paxos, each with what it changes, what that fixes and what still
-//! breaks it.
+//! The overview of the ladder from one server to Multi-Paxos: each rung's change, benefit and remaining weakness.
+//!
+//! The differences between rungs are computed from the protocols and their pseudo-code.
 
 use crate::protocol::ladder::Rung;
 use crate::protocol::{FieldKey, MessageKind, NodeId, Setup};
@@ -23,7 +24,7 @@ pub struct RungRow {
     pub adds: String,
     /// Which problem that solves.
     pub fixes: String,
-    /// What still breaks it, or what is lost.
+    /// The rung's remaining weakness or cost.
     pub breaks: String,
     /// Whether clients can't be contradicted, as long as nothing fails that it does not claim to survive.
     pub is_safe: bool,
@@ -101,8 +102,8 @@ struct Parts {
 }
 
 impl Parts {
-    /// What the constructions themselves say: the fields are those of a server at the start. `tests/scene/ladder.rs` holds
-    /// the kinds against runs.
+    /// Derives the parts from the protocol, using the fields of a server's initial state. `tests/scene/ladder.rs`
+    /// checks the kinds against runs.
     fn of(key: &str) -> Parts {
         let Some(setup @ Setup::Ladder(_)) = Setup::usual(key) else { return Parts::default() };
         let fields = setup.start()[0].fields(&setup, NodeId(0)).into_iter().map(|field| field.key).collect();

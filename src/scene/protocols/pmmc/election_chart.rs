@@ -1,4 +1,4 @@
-//! The chart of the lesson about running for office again: how many ballots it takes until a command is decided.
+//! A chart comparing election policies by the number of ballots needed to decide a command.
 
 use crate::scene::drawing::{Anchor, Ink, Shape};
 use crate::scene::illustration::{Illustration, Pen};
@@ -8,9 +8,9 @@ use crate::text::{Arg, say};
 /// The most ballots that count for each bar but the last, which counts more than the last of these.
 pub const ELECTION_BOUNDS: [u32; 5] = [3, 4, 6, 9, 15];
 
-/// Of a thousand seeds, how many needed so many ballots until the first command was decided: leaders that run again at
-/// once, and leaders that ping. Three leaders, three acceptors, one client; messages take 1 to 12 steps. Measured, and held
-/// by `tests/protocol/pmmc/office.rs`.
+/// Histograms over 1,000 seeds of the ballots needed to decide the first command, for leaders that retry immediately
+/// and leaders that ping. There are three leaders, three acceptors and one client; messages take 1 to 12 steps.
+/// `tests/protocol/pmmc/election.rs` checks the counts.
 pub const ELECTION_COUNTS: [[u32; 6]; 2] = [[85, 162, 273, 227, 151, 102], [1000, 0, 0, 0, 0, 0]];
 
 /// The chart.

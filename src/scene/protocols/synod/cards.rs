@@ -66,7 +66,7 @@ impl CardBuilder<'_> {
             ..self.line(FieldKey::Learned, self.view.terms.field(FieldKey::Learned))
         }];
         if let (None, Some(FieldValue::Tally(tally))) = (learned, self.field(FieldKey::Votes)) {
-            // What it heard last is what the hall looks at: the highest-numbered proposal.
+            // Show the entry that matters most to the audience: the highest-numbered proposal.
             lines.extend(tally.last().map(|(proposal, count)| Line {
                 text: format!("{}/{}", count.have, count.of),
                 value: Some(self.pill(&proposal.value)),
@@ -96,7 +96,7 @@ impl CardBuilder<'_> {
         }
     }
 
-    /// For how long a process that elects has heard nothing from above.
+    /// The time since an electing process last heard from a higher-ranked one.
     fn silence_line(&self) -> Option<Line> {
         let dots = self.dots(FieldKey::Silence)?;
         let has_wish = matches!(self.field(FieldKey::Wants), Some(FieldValue::Value(Some(_))));

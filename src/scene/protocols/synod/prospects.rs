@@ -1,4 +1,4 @@
-//! Which values can still become chosen, and why, in words.
+//! Explains which values can still be chosen, and why.
 
 use crate::check::{Prospect, choosable, missing_rule};
 use crate::protocol::{NodeSet, Value};

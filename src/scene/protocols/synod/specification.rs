@@ -1,5 +1,7 @@
-//! The TLA+ specification beside the run: which action the last step was, the conjuncts that allowed it or the one that it
-//! breaks, what the variables hold, and the actions that some event would take now.
+//! The TLA+ specification panel.
+//!
+//! It shows the action matching the last step, the conjuncts that allowed it or the one it violated, the variables'
+//! values, and the actions that an event could take next. The mapping comes from `check/protocols/synod/refinement.rs`.
 
 use crate::check::{
     Breach, Idle, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, idle_actions,

@@ -152,7 +152,7 @@ impl CellState {
 pub enum Emphasis {
     /// It is the last one that changed.
     Latest,
-    /// It contradicts what is decided for its slot.
+    /// The entry contradicts its slot's decision.
     Conflict,
     /// It explains the selected ballot's value.
     Evidence,

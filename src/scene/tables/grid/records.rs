@@ -1,4 +1,4 @@
-//! What happened in each ballot of a single-decree run.
+//! The history of each ballot in a single-decree run.
 
 use crate::protocol::{Ballot, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
 use crate::sim::{History, Packet, World};

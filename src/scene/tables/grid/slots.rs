@@ -1,4 +1,4 @@
-//! The log grid: a row per node, a column per slot, and a last row for what is chosen.
+//! The log grid: a row per node, a column per slot, and a final row of chosen values.
 
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
 use crate::protocol::log_entry::{Entry, Status};
@@ -125,7 +125,7 @@ impl Cells<'_> {
             || entries.any(|it| it.status >= Status::Learned && it.command != *command)
     }
 
-    /// What is chosen for a slot, or else the votes of its highest ballot.
+    /// A slot's chosen value, or else the votes in its highest ballot.
     fn outcome(&self, slot: u32) -> Option<GridCell> {
         let page = self.view.world.ledger().slots.page(slot)?;
         if let Some(first) = page.chosen.first() {

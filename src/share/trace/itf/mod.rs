@@ -1,6 +1,7 @@
-//! Traces in the Informal Trace Format of Apalache and Quint (Apalache's ADR 015): the states along a line. One
-//! function says what of a world is in a state; what is read is explained by letting events happen until that
-//! function gives the state that was read.
+//! The states of one branch in the Informal Trace Format of Apalache and Quint (Apalache's ADR 015).
+//!
+//! One function projects a simulator state onto the trace's variables. The importer tries enabled events until that
+//! projection matches the next state in the trace.
 
 mod read;
 mod types;
@@ -30,8 +31,8 @@ fn variables(setup: &Setup) -> Vec<&'static str> {
 /// What only some messages hold. In a trace all have it, since all of a set are of one type.
 const CONTENTS: [&str; 5] = ["found", "answer", "state", "index", "value"];
 
-/// Writes the states of the line as a trace. The variable `action` says what led to each state, and `events` beside the states says
-/// it whole. Apalache's reader wants `varTypes`; that of `itf-rs` takes only texts in `#meta`.
+/// Exports the current branch as an ITF trace. The `action` variable summarizes each transition, and `events`, beside
+/// the states, records them in full. Apalache requires `varTypes`; `itf-rs` accepts only strings in `#meta`.
 pub fn write_itf(run: &Run) -> String {
     let names: Vec<&str> = variables(&run.setup).into_iter().chain(["action"]).collect();
     let mut types = vec![Type::Open; names.len()];
@@ -113,7 +114,7 @@ fn option(members: &Map<String, Json>) -> Option<std::option::IntoIter<&Json>> {
     }
 }
 
-/// A variable of a state: what of a world is in it.
+/// The value of a trace variable in `world`.
 fn variable(world: &World, name: &str) -> Json {
     let setup = &**world.setup();
     let text = |node: NodeId| json!(setup.name(node));

@@ -1,4 +1,4 @@
-//! Reading a trace: which events lead from state to state.
+//! Imports a trace by searching for the events that connect its states.
 
 use super::{CONTENTS, spelled, tagged, variable, variables};
 use crate::protocol::{Act, Link, NodeSet, Setup, Value};
@@ -12,38 +12,38 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The most states that are read.
+/// The maximum number of states in an imported trace.
 pub const STATES_MAX: usize = 20_000;
 
-/// The most work that is spent on explaining a trace: events tried, each with the messages in flight.
+/// The work limit for importing a trace: events tried, weighted by the messages in flight.
 const WORK_MAX: usize = 20_000_000;
 
-/// Why a trace can't be read.
+/// An error from importing a trace.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum TraceError {
-    /// It has this many bytes, more than [`FILE_MAX`].
+    /// The size in bytes exceeds [`FILE_MAX`].
     TooLarge(usize),
-    /// It has this many states, more than [`STATES_MAX`].
+    /// The number of states exceeds [`STATES_MAX`].
     TooManyStates(usize),
-    /// It is not JSON.
+    /// The input is not valid JSON.
     NotJson(NotJson),
-    /// It is JSON, but no trace: it has no list of states.
+    /// The JSON has no list of states.
     NotItf,
-    /// There is no cluster in it, or it is wrong.
+    /// The cluster is missing or invalid.
     Cluster(FileError),
-    /// The state of this index shows none of the variables that this page knows.
+    /// The state at this index has no known variables.
     Unknown(usize),
-    /// No event leads to the state of this index from the one before; of index 0: it is not the start.
+    /// No event leads to the state at this index. For index 0, it differs from the initial state.
     Unexplained(usize),
-    /// From the state of this index on, it takes too long to find out what happened.
+    /// The search reached its work limit at this state index.
     TooHard(usize),
-    /// What happened makes no run.
+    /// The reconstructed events do not form a valid run.
     Run(RunError),
 }
 
-/// Reads a trace: one that this page wrote, or any other that has a cluster, as file has it, in `#meta` or in a variable
-/// `cluster`, and states with some of our variables.
+/// Imports an ITF trace. It must describe a cluster in run file format, in `#meta` or a `cluster` variable, and its
+/// states must include some of the variables that Paxoscope exports.
 pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     if text.len() > FILE_MAX {
         return Err(TraceError::TooLarge(text.len()));
@@ -71,7 +71,7 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     Ok(run)
 }
 
-/// Whether a world is what a state shows, in all variables that we know.
+/// Whether a simulator state matches a trace state in every known variable.
 fn shows<'a>(
     setup: &Setup,
     state: &'a Json,
@@ -106,7 +106,7 @@ struct Explainer<'a> {
     hints: OnceCell<Hints<'a>>,
 }
 
-/// A point in the search: the world before the state at `index`, reached by the first `events` events.
+/// A search position: the simulator state before trace state `index`, reached by the first `events` events.
 struct Position {
     index: usize,
     world: World,

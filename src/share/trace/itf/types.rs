@@ -1,13 +1,13 @@
-//! The types of what a trace holds, in Apalache's notation (its ADR 002): Apalache reads only traces that say them.
+//! Type annotations for trace variables, which Apalache requires. Its ADR 002 defines the notation.
 
 use super::tagged;
 use serde_json::Value as Json;
 use std::fmt;
 
-/// What is known of the type of a place in a trace, from what stands there.
+/// A type inferred from the values in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Type {
-    /// Nothing: it is what would be in a set that is always empty.
+    /// Unknown: the element type of a set that is always empty.
     Open,
     Bool,
     Int,
