@@ -1,37 +1,39 @@
-//! What comes of switching a rule off: each rule with the smallest bounds in which something goes wrong, or with the word
-//! that nothing does. `tests/protocol/synod/switches.rs` plays a run that goes wrong for each, and many that don't for the others.
+//! Experiments that switch off one rule. Each gives the smallest bounds that expose a violation, or states that the
+//! change is harmless. `tests/protocol/synod/switches.rs` plays a failing run for each unsafe change and many passing
+//! runs for the others.
 
 use super::protocols::{checks, synod};
 use super::{Bounds, EXPERIMENTS, Goal, LOG_EXPERIMENTS, Property};
 use crate::protocol::{SettingError, Setup};
 
-/// A rule switched off, and what comes of it.
+/// A rule change and its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Experiment {
     /// Its key, in addresses and in the text catalogue.
     pub key: &'static str,
-    /// The construction, by its key.
+    /// The protocol, by its key.
     pub construction: &'static str,
-    /// What is set of its usual cluster, in words: key and value.
+    /// The keys and values that override the default cluster.
     pub settings: &'static [(&'static str, &'static str)],
-    /// Whether proposers use bare numbers and all begin at 1, so that they share them.
+    /// Whether all proposers use plain integer ballots starting at 1, so that their ballots collide.
     pub shares_numbers: bool,
-    /// What may happen at most in a search, so that it finds what goes wrong.
+    /// The event limits needed to find the violation.
     pub trouble: Trouble,
-    /// What breaks; nothing if the switch is harmless.
+    /// The violation, or `None` if the change is harmless.
     pub breaks: Option<Damage>,
 }
 
-/// What breaks, as the search finds it.
+/// The violation that the search finds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Damage {
     /// The property.
     pub property: Property,
-    /// After how many steps at the earliest: `tests/check/experiments.rs` and `tests/check/pmmc_experiments.rs` have it found again.
+    /// The length of the shortest counterexample, verified by `tests/check/experiments.rs` and
+    /// `tests/check/pmmc_experiments.rs`.
     pub steps: u32,
 }
 
-/// What may happen at most. Messages may always be left in flight.
+/// Limits on events. Messages may always be left in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trouble {
     /// How many times a proposer may prepare, all together.
@@ -58,18 +60,18 @@ impl Experiment {
         format!("experiment-{}", self.key)
     }
 
-    /// The key of the sentence why it goes wrong, or why it does not.
+    /// The catalogue key of the explanation.
     pub fn why_key(&self) -> String {
         format!("experiment-why-{}", self.key)
     }
 
-    /// The key of where that is from.
+    /// The catalogue key of the citation.
     pub fn source_key(&self) -> String {
         format!("experiment-source-{}", self.key)
     }
 
-    /// What is looked for in that search: what breaks; of a harmless one, two chosen values, or two commands in a slot. With
-    /// one acceptor there is time for every property, which is none here.
+    /// The search goal: the expected violation or, for a harmless change, a violation of agreement. `None` means all
+    /// properties, which is affordable with one acceptor.
     pub fn goal(&self) -> Option<Goal> {
         let choice = match self.construction {
             "synod" => Some(Property::Agreement),
@@ -79,7 +81,7 @@ impl Experiment {
         self.breaks.map(|damage| damage.property).or(choice).map(Goal::Breaks)
     }
 
-    /// The bounds of a search that finds what goes wrong: proposals are counted for each proposer or leader there.
+    /// The search bounds that expose the violation. They count proposals per proposer or leader.
     pub fn bounds(&self) -> Bounds {
         let proposers = self.setup().map_or(0, |setup| setup.proposers().count());
         let proposers = u32::try_from(proposers).unwrap_or(u32::MAX).max(1);
@@ -99,8 +101,8 @@ impl Experiment {
         EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS).find(|experiment| experiment.key == key)
     }
 
-    /// Its cluster, with the rule switched off. Of Paxos the smallest that shows it: two proposers, three acceptors, and a
-    /// learner only where something is to be learned.
+    /// The cluster with the rule switched off. For single-decree Paxos it is minimal: two proposers, three acceptors
+    /// and a learner only if needed.
     pub fn setup(&self) -> Result<Setup, SettingError> {
         let mut setup = match self.construction {
             "synod" => synod::experiments::cluster(self),

@@ -1,5 +1,8 @@
-//! Properties: what must hold in every run, judged live from what has happened so far; and the search over all schedules
-//! that proves them, within bounds, or finds the shortest run that breaks one.
+//! Property checking. Properties are evaluated live on the current run. A model checker explores all schedules within
+//! given bounds and either verifies the properties or finds a shortest counterexample.
+//!
+//! `properties/` defines the properties, `search/` explores simulator states, `spec/` explores the TLA+ specification,
+//! and `protocols/` holds the protocol-specific parts.
 
 mod experiments;
 mod properties;

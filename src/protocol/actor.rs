@@ -1,8 +1,8 @@
-//! What the author of a construction implements, and what a handler may do.
+//! The trait that every protocol's nodes implement, and the effects that a handler can produce.
 
 use super::{Act, Ballot, Field, NodeId, NodeSet, Outcome, Phase, Proposal, Sequence, Timer, Value};
 
-/// What a node knows from the start and never changes.
+/// A node's immutable context.
 #[derive(Debug)]
 pub struct Context<'a, C> {
     /// The cluster and its options.
@@ -19,20 +19,20 @@ impl<C> Clone for Context<'_, C> {
 
 impl<C> Copy for Context<'_, C> {}
 
-/// One node of a construction: a pure, deterministic state machine.
+/// One node of a protocol: a pure, deterministic state machine.
 ///
-/// Handlers change only `self` and write into [`Out`]; there is no clock and no chance.
+/// Handlers only modify `self` and write to [`Out`]. They use no clock and no randomness.
 pub trait Actor {
-    /// The cluster, as this construction sets it up.
+    /// The protocol's cluster configuration.
     type Config;
-    /// What the nodes of this construction tell each other.
+    /// The protocol's messages.
     type Message;
-    /// The rules of this construction, named by a handler when it applies one.
+    /// The rules of this protocol, named by a handler when it applies one.
     type Rule;
 
-    /// The node's own next steps that its state allows now, in a fixed order.
+    /// The local actions that are enabled, in a fixed order.
     fn acts(&self, context: Context<'_, Self::Config>) -> Vec<Act>;
-    /// Whether the node's state allows this step of its own. At least every step of [`Actor::acts`] is allowed.
+    /// Whether the node's state allows this local action. At least every step of [`Actor::acts`] is allowed.
     fn allows(&self, context: Context<'_, Self::Config>, act: Act) -> bool {
         self.acts(context).contains(&act)
     }
@@ -40,7 +40,7 @@ pub trait Actor {
     fn eager_act(&self, _context: Context<'_, Self::Config>) -> Option<Act> {
         None
     }
-    /// Takes a step of the node's own. The caller has checked [`Actor::allows`].
+    /// Performs a local action. The caller has checked [`Actor::allows`].
     fn on_act(
         &mut self,
         context: Context<'_, Self::Config>,
@@ -51,11 +51,11 @@ pub trait Actor {
     fn takes_requests(&self) -> bool {
         false
     }
-    /// Whether it understands being asked for this value.
+    /// Whether this value is a valid request for the node.
     fn understands(&self, _value: &Value) -> bool {
         true
     }
-    /// Is asked by a person or a client to propose a value.
+    /// Handles a request from the user or a client to propose a value.
     fn on_request(
         &mut self,
         _context: Context<'_, Self::Config>,
@@ -71,7 +71,7 @@ pub trait Actor {
         message: &Self::Message,
         out: &mut Out<Self::Message, Self::Rule>,
     );
-    /// One of its timers fires.
+    /// Handles a timer that has fired.
     fn on_timer(
         &mut self,
         _context: Context<'_, Self::Config>,
@@ -86,31 +86,31 @@ pub trait Actor {
     /// Its state as named fields, in the order in which a card shows them.
     fn fields(&self, context: Context<'_, Self::Config>) -> Vec<Field>;
 
-    /// How it stands to a decision that everybody makes; none if it has made it, or there is no such decision.
+    /// How the node can reach a commit decision; `None` if it has decided or the protocol has no such decision.
     fn standing(&self, _context: Context<'_, Self::Config>) -> Option<Standing> {
         None
     }
-    /// How far it is with a proposal.
+    /// The phase of the current proposal.
     fn phase(&self) -> Phase {
         Phase::Idle
     }
-    /// The last round that it prepared with, if it ever did.
+    /// The last round that it prepared with, if any.
     fn last_round(&self) -> Option<u32> {
         None
     }
-    /// The highest number that it promised, if it promises at all.
+    /// The highest ballot that it promised, if any.
     fn promised(&self) -> Option<Ballot> {
         None
     }
-    /// The proposal that it accepted last, if it accepts at all.
+    /// The proposal that it accepted last, if any.
     fn accepted(&self) -> Option<&Proposal> {
         None
     }
-    /// The proposal that it accepted last for a slot of a log, if it still knows.
+    /// The proposal that it accepted last for a slot of a log, if it is still stored.
     fn accepted_in(&self, _slot: u32) -> Option<Proposal> {
         None
     }
-    /// Whether a failure detector of its own would be right to speak, if it hears from these nodes and those lead.
+    /// Whether the node's failure detector would be right to fire, given the reachable nodes and the current leaders.
     fn suspects(&self, _context: Context<'_, Self::Config>, _hears: NodeSet, _leaders: NodeSet) -> bool {
         true
     }
@@ -118,7 +118,7 @@ pub trait Actor {
     fn leads(&self) -> bool {
         false
     }
-    /// The commands that it has executed, in the order in which it did, if it executes any.
+    /// The commands that it has executed, in order; `None` if it runs no state machine.
     fn executed(&self) -> Option<&Sequence> {
         None
     }
@@ -133,9 +133,9 @@ pub struct Out<M, R> {
     pub timers: Vec<TimerChange>,
     /// The rules applied, in order.
     pub rules: Vec<R>,
-    /// What the properties need to know of it.
+    /// Observations for the property checker.
     pub observations: Vec<Observation>,
-    /// How often it had to wait for stable storage.
+    /// The number of synchronous writes to stable storage.
     pub writes: u32,
 }
 
@@ -159,12 +159,12 @@ impl<M, R> Out<M, R> {
         self.sends.extend(to.map(|node| (node, message.clone())));
     }
 
-    /// Sets a timer; one that is set already starts anew.
+    /// Sets a timer, restarting it if it is already running.
     pub fn set_timer(&mut self, timer: Timer) {
         self.timers.push(TimerChange::Set(timer));
     }
 
-    /// Sets a timer when it is needed and was not, and cancels it when it no longer is. `is_set` remembers which.
+    /// Sets or cancels a timer when `is_needed` differs from `is_set`, and updates `is_set`.
     pub fn keep_timer(&mut self, timer: Timer, is_set: &mut bool, is_needed: bool) {
         if is_needed != std::mem::replace(is_set, is_needed) {
             if is_needed {
@@ -175,7 +175,7 @@ impl<M, R> Out<M, R> {
         }
     }
 
-    /// Takes over what another handler did, in the words of this one.
+    /// Appends another handler's effects, converting its messages and rules.
     pub fn absorb<N: Into<M>, S: Into<R>>(&mut self, other: Out<N, S>) {
         self.sends.extend(other.sends.into_iter().map(|(to, message)| (to, message.into())));
         self.timers.extend(other.timers);
@@ -194,12 +194,12 @@ impl<M, R> Out<M, R> {
         self.rules.push(rule);
     }
 
-    /// Writes to stable storage, and goes on when that is done.
+    /// Records a synchronous write to stable storage.
     pub fn write(&mut self) {
         self.writes += 1;
     }
 
-    /// Tells the properties what happened.
+    /// Reports an observation to the property checker.
     pub fn observe(&mut self, observation: Observation) {
         self.observations.push(observation);
     }
@@ -214,22 +214,22 @@ pub enum TimerChange {
     Cancel(Timer),
 }
 
-/// What a step means for the properties, in words that hold for every construction.
+/// A protocol-independent fact about a step, used to check properties.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Observation {
     /// A proposer set out to have this value chosen.
     Proposed(Value),
-    /// A proposer holds promises for this number from these nodes and goes on to phase 2.
+    /// A proposer holds promises for this ballot from these nodes and goes on to phase 2.
     Led(Ballot, NodeSet),
     /// A proposer asks acceptors to accept this proposal, for this slot where there is a log.
     Issued(Option<u32>, Proposal),
-    /// The node promised to accept nothing below this number.
+    /// The node promised to accept nothing below this ballot.
     Promised(Ballot),
     /// The node accepted this proposal.
     Accepted(Proposal),
     /// The node learned that this value is chosen.
     Learned(Value),
-    /// The node voted on a transaction: whether with yes.
+    /// The node voted on a transaction; `true` means yes.
     Voted(bool),
     /// The node decided how a transaction ends, by itself or because it heard so.
     Decided(Outcome),
@@ -237,9 +237,9 @@ pub enum Observation {
     Saw(Sequence),
     /// An acceptor accepted this proposal for this slot of a log.
     AcceptedIn(u32, Proposal),
-    /// The node takes this command for chosen for this slot of a log.
+    /// The node considers this command chosen for this slot.
     LearnedIn(u32, Value),
-    /// Somebody asked for this command, and what comes of it is not looked at as a result.
+    /// This command was requested, and its result is not checked.
     Asked(Value),
     /// A client asked for a command.
     Called(Value),
@@ -247,13 +247,13 @@ pub enum Observation {
     Answered(Value, Value),
 }
 
-/// How a node stands to a decision that it has not made.
+/// How an undecided node can reach a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Standing {
-    /// One of its own rules will let it decide sooner or later, if only by a time-out.
+    /// It can eventually decide on its own, possibly after a timeout.
     MayDecide,
-    /// It must hear of the decision, and has not asked for it yet.
+    /// It must learn the decision from another node and has not asked yet.
     MayAsk,
-    /// It must hear of the decision, and these nodes have told it that they know of none.
+    /// It must learn the decision from another node, and these nodes have replied that they do not know it.
     MustHear(NodeSet),
 }

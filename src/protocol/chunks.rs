@@ -1,4 +1,4 @@
-//! A list that is kept in many states at once: copies share whole chunks, and a change copies one.
+//! A persistent list. Clones share chunks, and a modification copies only the affected chunk.
 
 use std::rc::Rc;
 

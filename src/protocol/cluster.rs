@@ -1,23 +1,23 @@
-//! What everyone outside a construction asks about one of its clusters.
+//! The protocol-independent interface to a cluster configuration.
 
 use super::settings::{self, SettingError};
 use super::{MessageKind, NodeId, NodeSet, Numbering, Role, Value};
 
-/// A cluster of one construction: its nodes, who talks to whom, what counts as a quorum, and its settings.
+/// A cluster of one protocol: its nodes, who talks to whom, what counts as a quorum, and its settings.
 pub trait Cluster {
-    /// The construction's key, as lessons and addresses name it.
+    /// The protocol's key, as lessons and addresses name it.
     fn key(&self) -> &'static str;
-    /// How many nodes there are.
+    /// The number of nodes.
     fn size(&self) -> usize;
     /// A node's name.
     fn name(&self, node: NodeId) -> &str;
-    /// What a node is for.
+    /// A node's role.
     fn role(&self, node: NodeId) -> Role;
-    /// Whether a node has numbers of its own, and with them a colour.
+    /// Whether a node issues its own ballots and therefore has a colour.
     fn owns_numbers(&self, node: NodeId) -> bool {
         self.role(node).proposes()
     }
-    /// The roles, in the order in which their columns stand; one role alone stands in a ring.
+    /// The roles in column order. A cluster with a single role is drawn as a ring.
     fn roles(&self) -> Vec<Role>;
     /// Whether these two nodes exchange messages.
     fn talk(&self, a: NodeId, b: NodeId) -> bool;
@@ -25,9 +25,9 @@ pub trait Cluster {
     fn kinds(&self) -> Vec<MessageKind>;
     /// How proposal numbers are compared.
     fn numbering(&self) -> Numbering;
-    /// How many answers count; none where nothing is voted on.
+    /// The quorum sizes, or `None` if the protocol has no quorums.
     fn quorums(&self) -> Option<Quorums>;
-    /// Whether steps of a node's own that follow from its state are taken at once.
+    /// Whether nodes take follow-up actions immediately (eager mode).
     fn is_eager(&self) -> bool {
         false
     }
@@ -35,15 +35,15 @@ pub trait Cluster {
     fn votes_once(&self) -> bool {
         false
     }
-    /// Whether whoever accepts a proposal has promised its number as well.
+    /// Whether accepting a proposal also raises the promised ballot.
     fn accepting_promises(&self) -> bool {
         true
     }
-    /// Whether this command fills a slot of a log and does nothing, so that nobody need have asked for it.
+    /// Whether this command is a no-op that fills a slot, and so needs no client request.
     fn is_filler(&self, _command: &Value) -> bool {
         false
     }
-    /// Whether it is said of a run when something is chosen.
+    /// Whether the interface reports when a value is chosen.
     fn speaks_of_choices(&self) -> bool {
         true
     }
@@ -51,20 +51,20 @@ pub trait Cluster {
     fn elects(&self) -> bool {
         false
     }
-    /// The values that nodes are set up to want, in the order of the palette.
+    /// The values that nodes are configured to propose, in palette order.
     fn values(&self) -> Vec<&Value> {
         Vec::new()
     }
-    /// Checks the cluster: an error if it can't be built, else what is unwise about it.
+    /// Returns an error if the cluster is invalid, and otherwise any warnings about it.
     fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError>;
-    /// Every setting with its value in words: those of the form in which [`Cluster::set`] reads them.
+    /// Every setting with its value, in the text form that [`Cluster::set`] parses.
     fn settings(&self) -> Vec<(&'static str, String)>;
-    /// The rules that can be switched off, with their present words. Of [`Cluster::options`] the first is as it should be.
-    /// [`Cluster::settings`] has only those that are not.
+    /// The switchable rules with their current values. The first of a rule's [`Cluster::options`] is the correct one;
+    /// [`Cluster::settings`] includes only the rules that differ from it.
     fn rules(&self) -> Vec<(&'static str, String)> {
         Vec::new()
     }
-    /// Sets something. The result may still be a cluster that can't be built.
+    /// Changes a setting without validating the resulting cluster.
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError>;
     /// The values that a setting can have, if they are few.
     fn options(&self, key: &str) -> &'static [&'static str] {
@@ -72,14 +72,14 @@ pub trait Cluster {
     }
 }
 
-/// How many answers of how many count.
+/// The quorum sizes and the voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Quorums {
-    /// How many promises open phase 2.
+    /// The phase 1 quorum size.
     pub promise: u32,
-    /// How many acceptances of one proposal choose it.
+    /// The phase 2 quorum size.
     pub accept: u32,
-    /// Who votes.
+    /// The nodes that vote.
     pub voters: NodeSet,
 }
 
@@ -90,7 +90,7 @@ impl Quorums {
         Quorums { promise: need, accept: need, voters }
     }
 
-    /// Whether every set that opens phase 2 has a node in common with every set that chooses.
+    /// Whether every phase 1 quorum intersects every phase 2 quorum.
     pub fn meet(&self) -> bool {
         self.promise + self.accept > self.voters.len()
     }
@@ -124,13 +124,13 @@ pub enum ConfigError {
     /// More than 3 learners.
     #[error("a cluster has at most 3 learners, not {0}")]
     Learners(usize),
-    /// Not 2 to 9 servers, or whatever the construction calls its nodes.
+    /// Not 2 to 9 servers, or whatever the protocol calls its nodes.
     #[error("this protocol cannot run with {0} nodes")]
     Members(usize),
-    /// A quorum of no acceptor, or of more than there are.
+    /// A quorum size of 0, or above the number of acceptors.
     #[error("a quorum of {0} is empty or larger than the cluster")]
     Quorum(u32),
-    /// Two nodes have the same name, or one has none that can be seen as it is.
+    /// A node name is duplicated, empty or not displayable.
     #[error("node names must be distinct and printable")]
     Names,
     /// A first proposal number that is 0 or too high.
@@ -139,17 +139,17 @@ pub enum ConfigError {
     /// A value that is not sound ([`Value::is_sound`]).
     #[error("a value is too long or not printable")]
     Value,
-    /// This setting makes no sense as long as the others are as they are.
+    /// This setting conflicts with the others.
     #[error("the setting {0:?} conflicts with the others")]
     Switches(&'static str),
 }
 
-/// What is allowed, but unsafe or surprising: shown where the cluster is set up.
+/// A configuration that is allowed but unsafe or surprising. The cluster settings display these warnings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConfigWarning {
     /// A promise quorum and an accept quorum may have no acceptor in common.
     QuorumsDoNotMeet,
-    /// Bare numbers, and two proposers may use the same one.
+    /// Ballots are plain integers, and two proposers may use the same one.
     NumbersNotUnique,
     /// Proposers don't adopt what was accepted.
     NoAdoption,

@@ -1,4 +1,4 @@
-//! A node's state as named fields, as everyone outside a construction sees it.
+//! A protocol-independent view of a node's state as named fields.
 
 use super::{Ballot, NodeId, NodeSet, NodeState, Phase, Proposal, Sequence, Value};
 
@@ -30,7 +30,7 @@ pub enum FieldKey {
     Proposing,
     /// The acceptances that a proposer has heard of.
     Acceptances,
-    /// The highest number that an acceptor promised.
+    /// The highest ballot that an acceptor promised.
     Promised,
     /// The last proposal that an acceptor accepted.
     Accepted,

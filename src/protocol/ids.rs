@@ -1,4 +1,4 @@
-//! The nouns every construction shares: nodes, ballots, values, proposals.
+//! Basic types shared by all protocols: nodes, ballots, values and proposals.
 
 use super::is_plain;
 use std::cmp::Ordering;
@@ -16,7 +16,7 @@ impl NodeId {
     }
 }
 
-/// What a node is for. A construction may give one node several of these duties; the role names the main one.
+/// A node's role. A protocol may give one node several of these duties; the role names the main one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
     /// Sends prepare and accept (Paxos Made Simple §2.2).
@@ -143,33 +143,33 @@ impl FromIterator<NodeId> for NodeSet {
     }
 }
 
-/// A proposal's number, with the proposer that issued it.
+/// A ballot (proposal number): a round and the proposer that issued it.
 ///
-/// The derived order is by round, then proposer; whether the proposer counts is the construction's choice
-/// ([`Numbering`]), so handlers compare through it.
+/// The derived order compares the round, then the proposer. Not every protocol compares proposers, so handlers use
+/// [`Numbering`] instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// The number itself: the 8 of `(8,A)`.
+    /// The round: the 8 in `(8,A)`.
     pub round: u32,
     /// The proposer that issued it: the A of `(8,A)`.
     pub proposer: NodeId,
 }
 
 impl Ballot {
-    /// What stands in for the number where proposals have none.
+    /// The placeholder for protocols without ballots.
     pub const UNNUMBERED: Ballot = Ballot { round: 0, proposer: NodeId(0) };
 }
 
 /// How proposal numbers are compared and printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Numbering {
-    /// Bare numbers `n` (Marshall, Example 1). Unique only as long as proposers draw from disjoint sets.
+    /// Plain integers `n` (Marshall, Example 1). They are unique only if proposers draw from disjoint sets.
     Plain,
     /// Pairs `(n, proposer)`: the proposer breaks ties (Marshall, Example 2).
     Pairs,
-    /// The proposer's name alone, and proposers are ranked: a proposer has but one number (Meling, slides 55 to 60).
+    /// Ranked proposer names, so each proposer has exactly one ballot (Meling, slides 55 to 60).
     Named,
-    /// Proposals have no numbers at all (Helwer's first three attempts): two are the same if their values are.
+    /// Proposals have no ballots at all (Helwer's first three attempts): two are the same if their values are.
     Unnumbered,
 }
 
@@ -227,7 +227,7 @@ impl fmt::Display for Value {
 /// A numbered value: what is accepted, and what is chosen.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
-    /// The proposal's number.
+    /// The proposal's ballot.
     pub ballot: Ballot,
     /// The proposal's value.
     pub value: Value,

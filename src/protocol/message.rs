@@ -1,18 +1,18 @@
-//! Messages and rules of whichever construction, as everyone outside it sees them.
+//! Protocol-independent views of messages and rules.
 
 use super::{
     Ballot, Fact, Message, MessageKind, NodeId, NodeState, Outcome, Proposal, Rule, Sequence, Value,
 };
 
-/// What everyone outside a construction asks of one of its messages.
+/// The interface that every protocol's message type implements.
 pub trait ProtocolMessage {
     /// The kind of the message.
     fn kind(&self) -> MessageKind;
-    /// What it says besides its kind.
+    /// The payload.
     fn content(&self) -> Content<'_>;
 }
 
-/// What a message says besides its kind.
+/// The payload of a message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Content<'a> {
     /// Nothing.
@@ -21,27 +21,27 @@ pub enum Content<'a> {
     Number(Ballot),
     /// A proposal.
     Proposal(&'a Proposal),
-    /// A promise for a number, and the proposal that it reports.
+    /// A promise for a ballot, and the proposal that it reports.
     Report(Ballot, Option<&'a Proposal>),
-    /// The number in question, and the higher one that was promised.
+    /// The rejected ballot and the promised ballot.
     Refusal(Ballot, Ballot),
-    /// What somebody has accepted, if anything.
+    /// The accepted value, if any.
     Found(Option<&'a Value>),
     /// A yes or a no.
     Answer(bool),
-    /// The state that somebody is in.
+    /// A node's state.
     State(NodeState),
     /// An entry of a log.
     Entry(u32, &'a Value),
     /// A command for a log, or for a server.
     Command(&'a Value),
-    /// A request that is ordered: in which round, which, and under which sequence number, if that is said.
+    /// An ordered request: the ballot, the request and an optional slot.
     Order(Ballot, &'a Value, Option<u32>),
-    /// A promise for a number, and what it reports: sequence numbers, rounds, values.
+    /// A promised ballot, with the slot, ballot and value of each reported proposal.
     Reports(Ballot, Vec<(u32, Ballot, &'a Value)>),
     /// The state of a server.
     Sequence(&'a Sequence, NodeId),
-    /// The number that somebody obeys, as an answer about a slot.
+    /// The sender's current ballot, in a reply about a slot.
     Answered(Ballot, u32),
     /// A command and its result.
     Result(&'a Value, &'a Value),
@@ -55,12 +55,12 @@ impl Message {
         self.inner().kind()
     }
 
-    /// What it says besides its kind.
+    /// The payload.
     pub fn content(&self) -> Content<'_> {
         self.inner().content()
     }
 
-    /// The proposal number that the message is about, if it is about one.
+    /// The proposal number that the message is about, if any.
     pub fn ballot(&self) -> Option<Ballot> {
         match self.content() {
             Content::Number(ballot)
@@ -83,7 +83,7 @@ impl Message {
         }
     }
 
-    /// The place in a log that the message is about, if it is about one.
+    /// The slot that the message refers to, if any.
     pub fn index(&self) -> Option<u32> {
         match self.content() {
             Content::Entry(index, _) => Some(index),
@@ -93,7 +93,7 @@ impl Message {
         }
     }
 
-    /// The request that the message is about, if it is about one.
+    /// The request that the message is about, if any.
     pub fn request(&self) -> Option<&Value> {
         match self.content() {
             Content::Order(_, value, _)
@@ -105,7 +105,7 @@ impl Message {
         }
     }
 
-    /// The decision that the message tells of, if it tells of one.
+    /// The decision that the message announces, if any.
     pub fn outcome(&self) -> Option<Outcome> {
         match (self.kind(), self.content()) {
             (MessageKind::Commit, _) => Some(Outcome::Commit),
@@ -115,7 +115,7 @@ impl Message {
         }
     }
 
-    /// The promise that a rejection tells of.
+    /// The promised ballot that a rejection reports.
     pub fn promised(&self) -> Option<Ballot> {
         match self.content() {
             Content::Refusal(_, promised) => Some(promised),
@@ -130,7 +130,7 @@ impl Rule {
         self.inner().key()
     }
 
-    /// What the rule's sentence mentions.
+    /// The arguments for the rule's explanation.
     pub fn facts(&self) -> Vec<(&'static str, Fact)> {
         self.inner().facts()
     }

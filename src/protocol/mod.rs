@@ -1,8 +1,10 @@
-//! The rules: every construction as a pure, deterministic state machine.
+//! The protocols, each a pure, deterministic state machine.
 //!
-//! [`Setup`], [`Node`], [`Message`] and [`Rule`] list the constructions. World, history, lessons and the interface use
-//! these enums and stay concrete; a construction's author implements [`Cluster`], [`Actor`], [`ProtocolMessage`] and names
-//! rules with `rules!`. Nothing here imports another room, reads a clock or draws a random number.
+//! [`Setup`], [`Node`], [`Message`] and [`Rule`] have one variant per protocol, so the simulator, lessons and interface
+//! need no generics. A protocol implements [`Cluster`], [`Actor`] and [`ProtocolMessage`], and declares its rules with
+//! `rules!`. Its handlers write messages, timers, applied rules and observations to [`Out`].
+//!
+//! This module imports no other layer, reads no clock and uses no randomness.
 
 #[macro_use]
 mod rules;

@@ -1,14 +1,14 @@
-//! A node of whichever construction: what it is asked, and what happens to it.
+//! Protocol-independent queries and input handling for a node.
 
 use super::{
     Act, Actor, Ballot, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase, Proposal,
     Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
 };
 
-/// What happens to one node.
+/// An input to a node.
 #[derive(Clone, Debug)]
 pub enum Input<'a> {
-    /// It takes a step of its own.
+    /// It takes a local action.
     Act(Act),
     /// It is asked to propose a value.
     Request(Value),
@@ -22,26 +22,26 @@ pub enum Input<'a> {
     Start,
 }
 
-/// What a handler did, for whichever construction.
+/// The effects of a handler, in protocol-independent types.
 #[derive(Debug)]
 pub struct Effects {
     /// Messages to send, one entry per receiver, in order.
     pub sends: Vec<(NodeId, Message)>,
     /// Timers set or cancelled, in order.
     pub timers: Vec<TimerChange>,
-    /// What the properties need to know of it.
+    /// Observations for the property checker.
     pub observations: Vec<Observation>,
-    /// How often it had to wait for stable storage.
+    /// The number of synchronous writes to stable storage.
     pub writes: u32,
 }
 
 impl Node {
-    /// What the node may do by itself now.
+    /// The node's enabled local actions.
     pub fn acts(&self, setup: &Setup, me: NodeId) -> Vec<Act> {
         with_context!(self, setup, me, |node, context| node.acts(context))
     }
 
-    /// Whether the node's state allows this step of its own.
+    /// Whether the node's state allows this local action.
     pub fn allows(&self, setup: &Setup, me: NodeId, act: Act) -> bool {
         with_context!(self, setup, me, |node, context| node.allows(context, act))
     }
@@ -51,16 +51,16 @@ impl Node {
         with_context!(self, setup, me, |node, context| node.eager_act(context))
     }
 
-    /// The step that the node takes of its own accord, if there is one: what its state calls for, or a first prepare.
+    /// The action that the node would take unprompted, if any: a follow-up action or its first prepare.
     pub fn wish(&self, setup: &Setup, me: NodeId) -> Option<Act> {
-        // Asked for every event of a run, so it does not list what a node may do when only one step is in question.
+        // This runs for every event, so avoid listing all actions when only one is a candidate.
         with_context!(self, setup, me, |node, context| match node.phase() {
             Phase::Idle => node.acts(context).first().copied(),
             _ => node.eager_act(context),
         })
     }
 
-    /// Whether a failure detector of the node would be right to speak, if it hears from these nodes and those lead.
+    /// Whether the node's failure detector would be right to fire, given the reachable nodes and the current leaders.
     pub fn suspects(&self, setup: &Setup, me: NodeId, hears: NodeSet, leaders: NodeSet) -> bool {
         with_context!(self, setup, me, |node, context| node.suspects(context, hears, leaders))
     }
@@ -70,27 +70,27 @@ impl Node {
         with_node!(self, |node| node.takes_requests())
     }
 
-    /// How far the node is with a proposal; idle if it makes none.
+    /// The phase of the node's current proposal; idle if it has none.
     pub fn phase(&self) -> Phase {
         with_node!(self, |node| node.phase())
     }
 
-    /// The last number that the node prepared with, if it ever did.
+    /// The last ballot that the node prepared with, if any.
     pub fn last_ballot(&self, me: NodeId) -> Option<Ballot> {
         with_node!(self, |node| node.last_round()).map(|round| Ballot { round, proposer: me })
     }
 
-    /// The highest number that the node promised, if it promises at all.
+    /// The highest ballot that the node promised, if any.
     pub fn promised(&self) -> Option<Ballot> {
         with_node!(self, |node| node.promised())
     }
 
-    /// The proposal that the node accepted last, if it accepts at all.
+    /// The proposal that the node accepted last, if any.
     pub fn accepted(&self) -> Option<&Proposal> {
         with_node!(self, |node| node.accepted())
     }
 
-    /// The proposal that the node accepted last for a slot of a log, if it still knows.
+    /// The proposal that the node accepted last for a slot of a log, if it is still stored.
     pub fn accepted_in(&self, slot: u32) -> Option<Proposal> {
         with_node!(self, |node| node.accepted_in(slot))
     }
@@ -100,12 +100,12 @@ impl Node {
         with_node!(self, |node| node.leads())
     }
 
-    /// The commands that the node has executed, in the order in which it did, if it executes any.
+    /// The commands that the node has executed, in order; `None` if it runs no state machine.
     pub fn executed(&self) -> Option<&Sequence> {
         with_node!(self, |node| node.executed())
     }
 
-    /// The request that a step of its own is about, if it is about one of several.
+    /// The request that a local action is about, if it is about one of several.
     pub fn act_value(&self, setup: &Setup, me: NodeId, act: Act) -> Option<Value> {
         match (self, setup) {
             (Node::Ladder(node), Setup::Ladder(config)) => node.act_value(Context { config, me }, act),
@@ -128,13 +128,12 @@ impl Node {
         if let Node::Ladder(node) = self { node.server() } else { None }
     }
 
-    /// Whether the node can take part in a decision by itself, or must hear of it; none if it has decided, or there is
-    /// no such decision.
+    /// How the node can reach a commit decision; `None` if it has decided or the protocol has no such decision.
     pub fn standing(&self, setup: &Setup, me: NodeId) -> Option<Standing> {
         with_context!(self, setup, me, |node, context| node.standing(context))
     }
 
-    /// Whether the node understands being asked for this value.
+    /// Whether this value is a valid request for the node.
     pub fn understands(&self, value: &Value) -> bool {
         with_node!(self, |node| node.understands(value))
     }
@@ -144,7 +143,7 @@ impl Node {
         with_context!(self, setup, me, |node, context| node.fields(context))
     }
 
-    /// Runs one input of the node, adds the rules that it applied, in order, and returns what else it did.
+    /// Handles one input, appends the applied rules in order and returns the other effects.
     pub fn handle(
         &mut self,
         setup: &Setup,
@@ -156,7 +155,7 @@ impl Node {
     }
 }
 
-/// Runs one input of a node and puts what it did into the words of all constructions.
+/// Handles one input and converts the effects to protocol-independent types.
 fn drive<R: Actor>(
     node: &mut R,
     context: Context<'_, R::Config>,

@@ -1,4 +1,7 @@
-//! How a construction names its rules: each once, with its key and what its sentence mentions.
+//! Declaration of a protocol's rules, each with a key and the arguments for its explanation.
+//!
+//! The text catalogue holds the explanation under `rule-<key>` and the citation under `source-<key>`. Lines of
+//! pseudocode in `static/rules.txt`, and in each translation's `code.txt`, name the rules they implement.
 
 use super::Fact;
 
@@ -21,7 +24,7 @@ pub(super) fn note<T: Clone>(
     facts.push((name, kind(fact.clone())));
 }
 
-/// Declares a construction's rules with their catalogue keys and the facts their sentences mention, in one place.
+/// Declares a protocol's rules with their catalogue keys and the facts their sentences mention, in one place.
 macro_rules! rules {
     ($($(#[$doc:meta])* $name:ident { $($fact:ident: $kind:ident($type:ty)),* } = $key:literal;)*) => {
         /// A rule that a handler applied, with what its sentence mentions.

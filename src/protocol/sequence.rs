@@ -1,4 +1,5 @@
-//! What a state machine has executed: the state that a client is told, as a sequence that shares its past.
+//! The commands that a state machine has executed. Sequences share their prefixes, so a reply can cheaply carry the
+//! state of a server that has executed thousands of requests.
 
 use super::Value;
 use std::cmp::Ordering;
@@ -65,7 +66,7 @@ impl Sequence {
         None
     }
 
-    /// The first so many values.
+    /// The first this many values.
     #[must_use]
     pub fn first(&self, length: u32) -> Sequence {
         let mut rest = self;

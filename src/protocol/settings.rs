@@ -1,11 +1,12 @@
-//! Settings in words: the one form in which lessons, addresses, files and the form in the sandbox speak of a cluster.
+//! Cluster settings as text keys and values. Lessons, URLs, files and the sandbox form all use this representation, so
+//! they need no code for a new protocol's settings.
 
 use super::{ConfigError, Set, Value, is_letter, is_letter_or_digit, is_plain};
 
 /// Why a setting can't be set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum SettingError {
-    /// The construction has no such setting.
+    /// The protocol has no such setting.
     #[error("unknown setting")]
     Unknown,
     /// It can't be read.

@@ -1,10 +1,10 @@
-//! The list of constructions, and what is asked of whichever one runs.
+//! Protocol-independent queries on a cluster configuration.
 
 use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, synod};
 
 impl Setup {
-    /// The settings of single-decree Paxos with roles apart, if that is what runs. Its addresses, links and files are
-    /// older than the settings in words that all others have, and shorter.
+    /// The configuration, if this is single-decree Paxos with separate roles. Its URLs, links and files use a dedicated
+    /// format that is shorter than the generic settings.
     pub fn apart(&self) -> Option<&synod::Config> {
         match self {
             Setup::Synod(config) if config.layout == synod::Layout::Apart => Some(config),
@@ -12,24 +12,24 @@ impl Setup {
         }
     }
 
-    /// This construction's key.
+    /// This protocol's key.
     pub fn key(&self) -> &'static str {
         self.cluster().key()
     }
 
-    /// The settings that have to be told, so that [`super::Cluster::set`] makes the same cluster of the usual one. What is as it was
-    /// when the construction was opened says nothing, so addresses and links stay short.
+    /// The settings to pass to [`super::Cluster::set`] to rebuild this cluster from the default one. Omitting defaults
+    /// keeps URLs and links short.
     pub fn telling_settings(&self) -> Vec<(&'static str, String)> {
         let usual = Setup::usual(self.key()).map(|usual| usual.cluster().settings()).unwrap_or_default();
         self.cluster().settings().into_iter().filter(|setting| !usual.contains(setting)).collect()
     }
 
-    /// The nodes between which a network can be split: all but clients.
+    /// The nodes that a partition can separate: all except clients.
     pub fn splittable(&self) -> impl Iterator<Item = NodeId> {
         self.nodes().filter(|&node| self.role(node) != Role::Client)
     }
 
-    /// How many nodes there are.
+    /// The number of nodes.
     pub fn size(&self) -> usize {
         self.cluster().size()
     }
@@ -59,7 +59,7 @@ impl Setup {
         settings
     }
 
-    /// What a node is for.
+    /// A node's role.
     pub fn role(&self, node: NodeId) -> Role {
         self.cluster().role(node)
     }
@@ -87,17 +87,17 @@ impl Setup {
         self.cluster().numbering()
     }
 
-    /// How many answers count; none where nothing is voted on.
+    /// The quorum sizes, or `None` if the protocol has no quorums.
     pub fn quorums(&self) -> Option<Quorums> {
         self.cluster().quorums()
     }
 
-    /// Whether these nodes, having accepted one proposal, choose it.
+    /// Whether these nodes form a phase 2 quorum.
     pub fn chooses(&self, acceptances: NodeSet) -> bool {
         self.quorums().is_some_and(|quorums| acceptances.len() >= quorums.accept)
     }
 
-    /// Whether steps of a node's own that follow from its state are taken at once.
+    /// Whether nodes take follow-up actions immediately (eager mode).
     pub fn is_eager(&self) -> bool {
         self.cluster().is_eager()
     }

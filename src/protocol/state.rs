@@ -1,4 +1,4 @@
-//! The states that have names, and how a transaction can end.
+//! Named node states and transaction outcomes.
 
 /// A state of a node that has states with names: those of atomic commitment, as the literature calls them (Gray; Skeen),
 /// and what a server considers itself to be (Meling).

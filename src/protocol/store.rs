@@ -1,4 +1,4 @@
-//! What replicas run: a key–value store, and the bank account of the other deck; and how commands get their names.
+//! The replicated applications (a key–value store and Helwer's bank account) and the naming of their commands.
 
 use super::{Value, bank};
 
@@ -149,7 +149,8 @@ fn place_of(name: &str) -> Option<u32> {
     Some((round - 1) * 26 + (u32::from(letter) - u32::from('A')))
 }
 
-/// The operation that a command's name stands for, one of the list in turn; none for what is no name, or if there is no list.
+/// The operation that a command's name stands for, one of the list in turn; `None` for what is no name, or if there is
+/// no list.
 pub fn written<'a>(application: Application, list: &'a str, command: &Value) -> Option<&'a str> {
     let list = if list.is_empty() { application.usual() } else { list };
     let place = place_of(command.as_str()).filter(|_| !list.is_empty())?;

@@ -1,8 +1,8 @@
-//! The words by which everyone outside a construction speaks of it: kinds of messages, steps, timers, facts.
+//! Types that describe any protocol to the other layers: message kinds, actions, timers and facts.
 
 use super::{Ballot, NodeId, NodeState, Proposal, Sequence, Value};
 
-/// The kind of a message. The interface knows kinds, never one construction's message types.
+/// The kind of a message. The interface knows kinds, never one protocol's message types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MessageKind {
     /// Phase 1a: asks for a promise.
@@ -128,9 +128,9 @@ impl MessageKind {
 /// A step that a node takes by itself, when its state allows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Act {
-    /// A proposer opens phase 1 with this number.
+    /// A proposer opens phase 1 with this ballot.
     Prepare {
-        /// The number, higher than any it used before.
+        /// The round, higher than any that the proposer has used.
         round: u32,
     },
     /// A proposer with a quorum of promises opens phase 2.
@@ -172,7 +172,7 @@ pub enum Act {
 /// A timer that a node may have running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A proposer loses patience and prepares again with a higher number.
+    /// A proposer times out and prepares a higher ballot.
     Retry,
     /// A node has waited too long for what it needs next. Whether it has really failed to come, nobody can tell.
     Timeout,

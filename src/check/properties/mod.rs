@@ -1,5 +1,8 @@
-//! What must hold in every run: the safety properties of consensus (Paxos Made Simple §2.1) and the promise that carries
-//! them, Helwer's requirements, and those of atomic commitment.
+//! The checked properties: consensus safety (*Paxos Made Simple* §2.1) and its supporting invariants, Helwer's
+//! requirements, and those of atomic commitment.
+//!
+//! Most are evaluated on the simulator's ledger, which nodes cannot read. A value is *chosen* when a quorum has
+//! accepted it in the same ballot. One value per ballot and P2c together imply agreement.
 
 pub(crate) mod quorums;
 pub(crate) mod standstill;
@@ -22,10 +25,10 @@ pub enum Property {
     LearnedIsChosen,
     /// No acceptor accepts below what it promised (P1a).
     PromisesKept,
-    /// No two values are proposed, or accepted, under one number.
+    /// No two values are proposed, or accepted, under one ballot.
     OneValue,
-    /// What is proposed is safe at its number (P2c): below it nothing else is or will be chosen. `sim/issued.rs` says how
-    /// that is judged.
+    /// Every proposal is safe at its ballot (P2c): no other value is or will be chosen in a lower one. See
+    /// `sim/issued.rs`.
     SafeProposals,
     /// Helwer's first requirement: only one value can be chosen.
     Consistency,
@@ -37,24 +40,24 @@ pub enum Property {
     SameDecision,
     /// Atomic commitment: nobody commits unless all participants voted yes (AC3).
     UnanimousCommit,
-    /// Atomic commitment: whoever is up can decide without those who are not (Skeen).
+    /// Atomic commitment: running nodes can decide without the crashed ones (Skeen).
     NonBlocking,
-    /// At no moment does more than one node consider itself leader. Judged of the moment that is looked at.
+    /// At no moment does more than one node consider itself leader. Evaluated on the current state only.
     OneLeader,
     /// Of any two states that clients were told, one is a prefix of the other (Meling, slides 4 to 8).
     ClientsAgree,
-    /// The same of the states of all servers that are up. Judged of the moment that is looked at.
+    /// Of any two running servers' states, one is a prefix of the other. Evaluated on the current state only.
     ServersAgree,
     /// Replicas that have executed equally many commands have executed the same ones, and have the same state.
     SameState,
     /// If a value is chosen for a slot on a ballot, any value accepted for that slot on a higher ballot is the same
     /// (Krishnamurthy, slide "Acceptors").
     SlotAgreement,
-    /// Of any two replicas that are up, one has executed a prefix of what the other has. Judged of the moment that is
-    /// looked at.
+    /// Of any two replicas that are up, one has executed a prefix of what the other has. Evaluated on the current state
+    /// only.
     LogsAgree,
-    /// What clients were told is what one copy of the application could have told them, which serves each of their commands
-    /// at some moment between the question and the answer (Herlihy and Wing).
+    /// Responses match a single copy of the application that executes each command at some point between its invocation
+    /// and its response (Herlihy and Wing).
     Linearizable,
     /// A server executes only what has been chosen for its place in the log.
     ExecutedIsChosen,
@@ -146,7 +149,7 @@ impl Property {
     }
 }
 
-/// Whether a property holds of a run so far, and if not, what breaks it.
+/// Whether a property holds so far, with a witness if it is violated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// It holds.
@@ -159,32 +162,32 @@ pub enum Verdict {
     LearnedUnchosen(NodeId, Value),
     /// A node accepted below its promise: what it had promised, what it accepted.
     PromiseBroken(NodeId, Ballot, Ballot),
-    /// Two values have one number.
+    /// Two values have one ballot.
     TwoValues(NumberBreach),
-    /// A proposal is not safe at its number.
+    /// A proposal is not safe at its ballot.
     Unsafe(NumberBreach),
     /// A value was chosen after another one.
     Replaced(Choice, Choice),
-    /// These acceptors are up and enough; no value can get as many as it needs any more.
+    /// These running acceptors form a quorum, but no value can still get the required number of votes.
     Stuck(NodeSet, u32),
     /// Two nodes decided differently.
     Split(Decision, Decision),
     /// A node committed, and this participant had not voted yes.
     CommitWithoutYes(Decision, NodeId),
-    /// These nodes are up and can decide nothing until they hear from one of those, which are down. If there are
-    /// none, everybody is up and the rules still let nobody decide.
+    /// The first nodes are blocked waiting for the second, which are down. If the second set is empty, all nodes are up
+    /// and still none can decide.
     WaitForDown(NodeSet, NodeSet),
-    /// The same, where some of those are up, but cut off.
+    /// The first nodes are blocked waiting for the second, some of which are up but unreachable.
     WaitForCutOff(NodeSet, NodeSet),
     /// These nodes lead at once.
     SeveralLead(NodeSet),
-    /// These two replicas differ in what they have executed, or in their state, after so many commands.
+    /// These two replicas differ in what they have executed, or in their state, after this many commands.
     Diverged(NodeId, NodeId, u32),
     /// Neither of these states, of these nodes or told to them, is a prefix of the other.
     NoPrefix((Sequence, NodeId), (Sequence, NodeId)),
-    /// Something else was accepted for a slot than what was chosen on a lower ballot.
+    /// A value accepted for a slot differs from the one chosen in a lower ballot.
     SlotBroken(SlotBreach),
-    /// The answer to the command at this place among all calls fits to no order.
+    /// No linearization explains the response to the call at this index.
     NoOrder(usize),
 }
 
@@ -195,7 +198,7 @@ impl Verdict {
     }
 }
 
-/// Judges one property of the run that led to this world. The verdict means something only if the property
+/// Judges one property of the run that led to this state. The verdict means something only if the property
 /// [applies](Property::applies_to) to the cluster.
 pub fn judge(property: Property, world: &World) -> Verdict {
     let ledger = world.ledger();
@@ -250,7 +253,7 @@ fn first_difference(a: &Sequence, b: &Sequence) -> u32 {
     (1..=length).find(|&length| a.first(length) != b.first(length)).unwrap_or(length)
 }
 
-/// One client that sees the contradiction by itself is the better witness: it was told both states.
+/// Prefers a witness in which a single client saw both conflicting states.
 fn clients_agree(world: &World) -> Verdict {
     let Some((first, second)) = &world.ledger().contradiction else { return Verdict::Holds };
     let told = world.setup().nodes().find_map(|node| {
@@ -336,7 +339,7 @@ fn promises_kept(ledger: &Ledger) -> Verdict {
 mod tests {
     use super::*;
 
-    /// No rule that can be switched off leads there, so the notebook is written by hand.
+    /// No switch causes this violation, so the ledger is built by hand.
     #[test]
     fn a_value_that_nobody_proposed_must_not_be_accepted() {
         let [foo, bar] = ["foo", "bar"].map(Value::new);

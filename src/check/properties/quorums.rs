@@ -1,18 +1,18 @@
 //! Flexible quorums: which sizes are safe together (Howard, Malkhi and Spiegelman, *Flexible Paxos*, 2016).
 
-/// How many promises open phase 2 and how many acceptances choose, and whether that is safe.
+/// A pair of quorum sizes, and whether it is safe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QuorumPair {
-    /// How many promises open phase 2.
+    /// The phase 1 quorum size.
     pub promise: u32,
-    /// How many acceptances choose.
+    /// The phase 2 quorum size.
     pub accept: u32,
-    /// Whether every set of promises meets every set that chooses. Two sets of promises need not meet, nor two that choose:
-    /// that is what the paper shows. Unique numbers are needed whatever the sizes are, also where numbers are bare.
+    /// Whether every phase 1 quorum intersects every phase 2 quorum. The paper shows that quorums of the same phase
+    /// need not intersect. Ballots, including plain integers, must be unique for any sizes.
     pub is_safe: bool,
 }
 
-/// All pairs of sizes among so many acceptors, by rows of one number of promises.
+/// All pairs of sizes for this many acceptors, grouped by phase 1 size.
 pub fn quorum_pairs(acceptors: u32) -> Vec<QuorumPair> {
     let pair = move |promise| {
         (1..=acceptors).map(move |accept| {

@@ -1,21 +1,21 @@
-//! Whether nothing that is proposed from now on can be chosen, until a node restarts or a link works.
+//! Detects when no new proposal can be chosen until a node restarts or a link heals.
 
 use crate::check::protocols::{NeededQuorum, checks};
 use crate::protocol::{Link, NodeId, NodeSet};
 use crate::sim::World;
 
-/// What a choice lacks for now.
+/// The reason that no new proposal can be chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lack {
-    /// Only so many of those who vote are up.
+    /// Only this many voters are up.
     Voters(u32),
-    /// No proposer reaches more than so many of them.
+    /// No proposer reaches more than this many of them.
     Links(u32),
-    /// Nobody who proposes is up.
+    /// All proposers are down.
     Proposers,
 }
 
-/// What a new proposal would lack to become chosen, and how many it needs; none if it lacks nothing, or nothing is voted on.
+/// The obstacle to a new proposal and the required quorum size; `None` if there is no obstacle or no quorum.
 pub fn lack(world: &World) -> Option<(Lack, u32)> {
     let setup = world.setup();
     let quorums = setup.quorums()?;

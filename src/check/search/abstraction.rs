@@ -1,10 +1,11 @@
-//! What of a world counts for what a search looks for: its gist.
+//! State abstraction: the part of a state that is relevant to a search's goals.
 //!
-//! Such a search need neither tell all worlds apart nor try everything that can happen in them. Worlds with one gist go on
-//! alike, so whatever is looked for is as many steps away from the one as from the other; and what has no part in any
-//! shortest run is not tried. So it finds runs as short as any, and finds nothing only where there is nothing. Why that is
-//! so, and of which worlds a search may begin in, each construction says for itself; `tests/check/abstraction.rs`,
-//! `tests/check/gist_anywhere.rs` and `tests/check/pmmc_gist.rs` hold it against the search that leaves nothing out.
+//! States with the same abstraction are equally far from any goal, so the search merges them. It also skips events that
+//! occur in no shortest run. It therefore still finds a shortest run whenever one exists.
+//!
+//! Each protocol documents why its abstraction is sound and from which states a search may start.
+//! `tests/check/abstraction.rs`, `tests/check/abstraction_anywhere.rs` and `tests/check/pmmc_abstraction.rs` compare
+//! the results with the full search.
 
 use super::bounds::{Bounds, Spent};
 use super::goal::Goal;
@@ -14,20 +15,20 @@ use foldhash::quality::FixedState;
 use std::hash::{BuildHasher, Hash};
 use std::rc::Rc;
 
-/// Reads the gist of a world.
+/// The abstract view of one state.
 pub(crate) trait Abstraction {
-    /// Whether an event may as well happen at once.
+    /// Whether an event can be taken immediately without exploring alternatives.
     fn is_free(&self, _: &Event) -> bool {
         false
     }
 
-    /// Whether an event can have a part in a shortest run from here.
+    /// Whether an event can occur in a shortest run from here.
     fn has_part(&self, event: &Event) -> bool;
 
-    /// All of it in 64 bits, with what is used up of the bounds.
+    /// A fingerprint of the abstract state and the budget spent.
     fn fingerprint(&self) -> u64;
 
-    /// Of the moves, each with its place among all, those that can have a part in a shortest run from here.
+    /// The moves that can occur in a shortest run from here, with their original indices.
     fn choose(&self, moves: Vec<Event>) -> Vec<(u16, Event)> {
         let mut moves: Vec<(u16, Event)> = (0..).zip(moves).collect();
         if let Some(free) = moves.iter().position(|(_, event)| self.is_free(event)) {

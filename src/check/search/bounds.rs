@@ -1,4 +1,7 @@
-//! How far a search may go: what may happen how often, and how much of the machine it may use.
+//! Search bounds: limits on each kind of event, on depth and on memory.
+//!
+//! Identical messages to one node count as one move. Deliveries to crashed nodes are skipped, because leaving a message
+//! in flight allows everything that losing it does.
 
 use crate::protocol::{Act, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Event, MsgId, Packet, World};
@@ -7,21 +10,21 @@ use std::rc::Rc;
 /// How far a search may go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// How often each node may open something: a proposal, a transaction, a client's request.
+    /// How many proposals, transactions or client requests each node may start.
     pub proposals: u8,
     /// How many crashes there may be in all.
     pub crashes: u8,
     /// How many restarts.
     pub restarts: u8,
-    /// How many messages are lost for good. Any message may be late for ever all the same, which is as good for everything
-    /// but the question whether something still moves.
+    /// How many messages may be dropped. Any message may also be delayed forever, which is equivalent except when
+    /// checking progress.
     pub drops: u8,
     /// How many messages are duplicated.
     pub duplicates: u8,
     /// How many timers fire, those of failure detectors included.
     pub timers: u8,
-    /// How often the cluster is cut into two sides; it may be healed again each time. In a cluster of more than 16 nodes it
-    /// is not: there would be too many ways.
+    /// How many two-way partitions may occur; each may heal. Clusters of more than 16 nodes have too many and are never
+    /// partitioned.
     pub partitions: u8,
     /// How many steps a run may have.
     pub depth: u32,
@@ -35,7 +38,7 @@ pub enum BoundsError {
     /// There is no such bound.
     #[error("unknown bound {0:?}")]
     Unknown(String),
-    /// It is no number, or too large: the bound, what was written, and the largest that is taken.
+    /// The value is not a number or is too large. Holds the key, the input and the maximum.
     #[error("{0} must be a number from 0 to {2}, not {1:?}")]
     Bad(&'static str, String, u32),
 }
@@ -65,7 +68,7 @@ impl Bounds {
         (2..=Self::SPLIT_MAX as usize).contains(&setup.splittable().count())
     }
 
-    /// The bounds by their keys, with the largest that is taken of each.
+    /// The key and maximum of each bound.
     pub const KEYS: [(&'static str, u32); 9] = [
         ("proposals", 9),
         ("crashes", 9),
@@ -78,12 +81,12 @@ impl Bounds {
         ("memory", 2_048),
     ];
 
-    /// The keys of those that say what may happen. The others say how far a search goes.
+    /// The keys of the bounds on events, as opposed to depth and memory.
     pub fn of_events() -> impl Iterator<Item = &'static str> {
         Self::KEYS.into_iter().map(|(key, _)| key).filter(|key| !matches!(*key, "depth" | "memory"))
     }
 
-    /// Whether within these all may happen that may happen within the others.
+    /// Whether these bounds allow every event that `others` allows.
     pub fn allow(&self, others: &Bounds) -> bool {
         Self::of_events().all(|key| self.get(key) >= others.get(key))
     }
@@ -104,7 +107,7 @@ impl Bounds {
         })
     }
 
-    /// Sets a bound to a number in words.
+    /// Parses and sets one bound.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), BoundsError> {
         let unknown = || BoundsError::Unknown(key.to_owned());
         let (key, most) = Self::KEYS.into_iter().find(|(other, _)| *other == key).ok_or_else(unknown)?;
@@ -126,13 +129,13 @@ impl Bounds {
         Ok(())
     }
 
-    /// The bounds in words, as [`Bounds::parse`] reads them.
+    /// Formats the bounds for [`Bounds::parse`].
     pub fn write(&self) -> String {
         let word = |(key, _): &(&str, u32)| format!("{key}={}", self.get(key).unwrap_or(0));
         Self::KEYS.iter().map(word).collect::<Vec<_>>().join(" ")
     }
 
-    /// Reads `proposals=2 crashes=1`; what is not named is as it usually is.
+    /// Parses text such as `proposals=2 crashes=1`. Omitted bounds keep their defaults.
     pub fn parse(text: &str) -> Result<Self, BoundsError> {
         let mut bounds = Bounds::default();
         for word in text.split_whitespace() {
@@ -143,7 +146,7 @@ impl Bounds {
     }
 }
 
-/// What of the bounds has been used up on the way to a world.
+/// The event budget spent on the path to a state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Spent {
     proposals: [u8; 32],
@@ -173,7 +176,7 @@ impl Spent {
         events.into_iter().fold(Spent::default(), spend)
     }
 
-    /// The first bound of which more is used up than there is.
+    /// The first bound that is exceeded.
     pub fn beyond(&self, bounds: &Bounds) -> Option<&'static str> {
         let used = Bounds {
             proposals: self.proposals.into_iter().max().unwrap_or(0),
@@ -188,16 +191,16 @@ impl Spent {
         Bounds::of_events().find(|key| used.get(key) > bounds.get(key))
     }
 
-    /// How often a node has opened something.
+    /// How many proposals a node has started.
     pub(crate) fn proposals(&self, node: NodeId) -> u8 {
         self.proposals[node.index()]
     }
 
-    /// What is used up after an event; none if a bound forbids it.
+    /// What is used up after an event; `None` if a bound forbids it.
     pub(super) fn after(mut self, event: &Event, bounds: &Bounds) -> Option<Spent> {
         let (count, most) = match event {
             Event::Act(node, act) if opens(*act) => (&mut self.proposals[node.index()], bounds.proposals),
-            // A client's or a person's request opens something as well.
+            // A request counts as a proposal.
             Event::Request(node, _) => (&mut self.proposals[node.index()], bounds.proposals),
             Event::Crash(_) => (&mut self.crashes, bounds.crashes),
             Event::Restart(_) => (&mut self.restarts, bounds.restarts),
@@ -213,12 +216,12 @@ impl Spent {
     }
 }
 
-/// Whether a step opens something new, rather than going on with what is open.
+/// Whether an action counts against the proposal bound.
 fn opens(act: Act) -> bool {
     matches!(act, Act::Prepare { .. } | Act::SendCheck | Act::Begin | Act::Ask)
 }
 
-/// The events that a search considers in a world, in a fixed order. Arrivals at nodes that are down are left out: a
+/// The events that a search considers in a state, in a fixed order. Arrivals at nodes that are down are left out: a
 /// message that stays where it is can do all that a lost one can.
 pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     let arrives = |event: &Event| match event {
@@ -251,7 +254,7 @@ pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     moves
 }
 
-/// The ways to cut the cluster into two sides; of one that is cut, to heal it.
+/// All two-way partitions, or the heal event if the cluster is partitioned.
 pub(super) fn splits(world: &World) -> Vec<Event> {
     if !world.cuts().is_empty() {
         return vec![Event::Heal];
@@ -279,7 +282,7 @@ pub(super) fn splits(world: &World) -> Vec<Event> {
     sides.filter(cuts_something).map(|sides| Event::Partition(sides.to_vec())).collect()
 }
 
-/// What replicas are asked for where no clients are there to do it: each one for a value of its own.
+/// One request per replica, each with a distinct value, for clusters without clients.
 fn requests(world: &World) -> Vec<Event> {
     let setup = world.setup();
     let values = setup.cluster().values();
@@ -289,7 +292,7 @@ fn requests(world: &World) -> Vec<Event> {
     asks.map(|(node, value)| Event::Request(node, value.clone())).collect()
 }
 
-/// Whether an older message in flight says the same to the same node: then it is enough to move that one.
+/// Whether an identical older message is in flight, making this one redundant as a move.
 fn is_repeated(world: &World, id: MsgId) -> bool {
     let Some(packet) = world.packet(id) else { return false };
     let same = |other: &&Rc<Packet>| {

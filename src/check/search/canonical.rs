@@ -1,14 +1,16 @@
-//! Worlds up to an order-preserving renaming of numbers: numbers only grow, so no world comes twice as it was, but it may
-//! come again with higher ones.
+//! Ballot canonicalization. Ballots only grow, so a livelock repeats a state only up to an order-preserving renaming of
+//! ballots.
 //!
-//! The renaming is a bisimulation, as long as all that rules do with numbers is to compare them and to go on to the next
-//! one. What is next depends on a node's own last number, on what it has heard, and on its step, not on what is free. So
-//! numbers from the lowest that a node may still go on from keep their distances, moved by whole steps. Lower ones are only
-//! compared any more: they become 1, 2, …, and gaps are closed. Nodes stay who they are, since they break ties. It would be
-//! none for a rule that adds two numbers or asks for a certain one, nor where a number must not exceed a bound: the greatest
-//! that a proposer may use is left out of account.
+//! The renaming is a bisimulation as long as the rules only compare ballots and advance to the next one. A node's next
+//! round depends on its last round, the rounds it has seen and its stride, not on which rounds are unused. Rounds at or
+//! above the lowest from which a node may still advance therefore keep their distances and shift by whole strides.
+//! Lower rounds are only compared, so they are renumbered consecutively. Node ids are preserved because they break
+//! ties.
 //!
-//! What else of a world counts, each construction says for itself.
+//! It would not be a bisimulation for a rule that adds ballots, tests for a specific ballot or imposes an upper bound.
+//! The maximum round that a proposer may use is ignored.
+//!
+//! Each protocol's `canonical.rs` defines which other state is relevant.
 
 use crate::check::checks;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Setup};
@@ -16,21 +18,21 @@ use crate::sim::{Event, World};
 use foldhash::quality::FixedState;
 use std::hash::{BuildHasher, Hash};
 
-/// What a search for livelocks must know of a construction in which nodes compete for a choice.
+/// What a search for livelocks must know of a protocol in which nodes compete for a choice.
 pub(crate) trait Contention {
     /// Whether a livelock needs failure detectors that keep suspecting a live leader.
     fn needs_false_suspicion(&self) -> bool {
         false
     }
 
-    /// A world's fingerprint up to renumbering. Left out is what has no influence on whether something will be chosen, as
-    /// long as nothing fails and no timer is needed.
+    /// A state's fingerprint up to ballot renaming. It omits whatever cannot affect whether a value is chosen, assuming
+    /// no faults and no need for timers.
     fn fingerprint(&self, world: &World) -> u64;
 
-    /// Something that can happen at any time with the same effect, if there is something.
+    /// An enabled event that commutes with all others, if any.
     fn free(&self, world: &World) -> Option<Event>;
 
-    /// Who goes on to a new number by an event, if somebody does.
+    /// The node that starts a new ballot in this event, if any.
     fn bidder(&self, _: &World, event: &Event) -> Option<NodeId> {
         match event {
             Event::Act(node, Act::Prepare { .. }) => Some(*node),
@@ -38,21 +40,21 @@ pub(crate) trait Contention {
         }
     }
 
-    /// Whether a node's number may still lead somewhere, so that the node does not give it up.
+    /// Whether a node's ballot can still make progress, so that the node does not abandon it.
     fn is_busy(&self, world: &World, node: NodeId) -> bool {
         let is_its = |ballot: Ballot| ballot.proposer == node;
         world.in_flight().iter().any(|packet| packet.message.ballot().is_some_and(is_its))
             || world.acts(node).iter().any(|act| !matches!(act, Act::Prepare { .. }))
     }
 
-    /// Whether a loop may begin in a world, in which this can happen: somebody waits for a choice, and no message is on its
-    /// way, so that what is sent in the loop arrives in it.
+    /// Whether a cycle may start here, given the enabled events. By default, a choice must be outstanding and the
+    /// network empty, so that everything sent in the cycle is delivered in it.
     fn begins(&self, world: &World, _: &[Event]) -> bool {
         world.in_flight().is_empty()
     }
 
-    /// Whose messages are on their way, where loops may begin all the same: they have arrived when the node tries again, so
-    /// it must do that in the loop.
+    /// The nodes with messages in flight at the start of a cycle. Each must retry within the cycle, which ensures that
+    /// its messages have arrived.
     fn open(&self, _: &World) -> NodeSet {
         NodeSet::default()
     }
@@ -67,7 +69,7 @@ pub(super) fn contention(setup: &Setup) -> Option<&dyn Contention> {
     checks(setup).livelock.ok()
 }
 
-/// A world's fingerprint up to renumbering; none where there are no rivals.
+/// A state's fingerprint up to ballot renaming, or `None` if the protocol has no contention.
 pub fn fingerprint(world: &World) -> Option<u64> {
     contention(world.setup()).map(|contention| contention.fingerprint(world))
 }
@@ -80,26 +82,26 @@ pub(crate) fn sum(parts: &mut dyn Iterator<Item = u64>) -> u64 {
     parts.fold(0, u64::wrapping_add)
 }
 
-/// The new numbers.
+/// An order-preserving renaming of rounds.
 pub(crate) struct CanonicalBallots {
-    /// The numbers that are only compared any more, in order.
+    /// The rounds that are only used in comparisons, sorted.
     low: Vec<u32>,
-    /// What the first of them becomes.
+    /// The canonical value of the first round in `low`.
     first: u32,
-    /// The lowest number that a node may still go on from.
+    /// The lowest round from which a node may still advance.
     level: u32,
-    /// What is taken from it and from all above.
+    /// The amount subtracted from rounds at or above `level`.
     shift: u32,
 }
 
 impl CanonicalBallots {
-    /// Given are the numbers in a world, the lowest that there is at all, the lowest that a node may still go on from, by how
-    /// much that may sink at most, and the step in which it must.
+    /// Builds the renaming from a state's rounds (`low`), the minimum round (`first`) and the lowest round from which a
+    /// node may advance (`level`). The shift is a multiple of `step` and at most `room`.
     pub(crate) fn new(mut low: Vec<u32>, first: u32, level: u32, room: u32, step: u32) -> Self {
         low.retain(|round| *round < level);
         low.sort_unstable();
         low.dedup();
-        // What is higher does not come below what is lower.
+        // Shifted rounds must stay above the renumbered low rounds.
         let canonical = u32::try_from(low.len()).unwrap_or(u32::MAX);
         let room = room.min(level.saturating_sub(canonical.saturating_add(first)));
         let step = step.max(1);

@@ -1,15 +1,15 @@
-//! Worlds as lists of numbers, and those that a search has still to look beyond.
+//! States encoded as lists of interned ids, and the search frontier.
 
-/// A world in numbers, under which [`Interner`](super::interner::Interner) knows what it is made of.
+/// A state, as the ids of its parts in the [`Interner`](super::interner::Interner).
 #[derive(Clone, Debug, Default)]
 pub(super) struct Code {
     /// The sum of the fingerprints of all its parts.
     pub(super) fingerprint: u64,
-    /// What has happened so far.
+    /// The ledger.
     pub(super) ledger: u32,
     /// The links that are cut.
     pub(super) cuts: u32,
-    /// What of the bounds has been used up.
+    /// The budget spent.
     pub(super) spent: u32,
     /// The state of each node.
     pub(super) nodes: Vec<u32>,
@@ -17,10 +17,10 @@ pub(super) struct Code {
     pub(super) messages: Vec<u32>,
 }
 
-/// The worlds that a search has found and not yet looked beyond, level by level, each about a hundred bytes in one list.
+/// The unexpanded states, stored in one flat list per level at about a hundred bytes each.
 #[derive(Default)]
 pub(super) struct Frontier {
-    /// The worlds of the level that is looked beyond now, and where the next of them begins.
+    /// The current level, and the offset of its next state.
     now: Vec<u32>,
     at: usize,
     /// Those of the next level.
@@ -30,7 +30,7 @@ pub(super) struct Frontier {
 }
 
 impl Frontier {
-    /// Adds a world to the next level, with its place among all.
+    /// Adds a state and its index to the next level.
     pub(super) fn push(&mut self, index: u32, code: &Code) {
         let messages = u32::try_from(code.messages.len()).unwrap_or(u32::MAX);
         let [low, high] = halves(code.fingerprint);
@@ -40,7 +40,7 @@ impl Frontier {
         self.len += 1;
     }
 
-    /// Takes the next world out, as long as there is one, and says its place among all.
+    /// Pops the next state into `code` and returns its index.
     pub(super) fn pop(&mut self, code: &mut Code) -> Option<u32> {
         if self.at == self.now.len() {
             std::mem::swap(&mut self.now, &mut self.next);
@@ -61,17 +61,17 @@ impl Frontier {
         Some(index)
     }
 
-    /// How many worlds there are.
+    /// The number of states.
     pub(super) fn len(&self) -> usize {
         self.len
     }
 
-    /// How many steps the worlds are away that it gives out now.
+    /// The depth of the current level.
     pub(super) fn depth(&self) -> u32 {
         self.depth.saturating_sub(1)
     }
 
-    /// How many bytes it takes.
+    /// Memory use in bytes.
     pub(super) fn bytes(&self) -> usize {
         (self.now.capacity() + self.next.capacity()) * size_of::<u32>()
     }

@@ -1,4 +1,7 @@
-//! The search itself: breadth first, so that what it finds is as short as can be.
+//! The full search. It is breadth-first, so counterexamples are as short as possible.
+//!
+//! For each visited state it keeps a fingerprint, the parent and the transition from it. A counterexample is rebuilt by
+//! replaying those transitions from the root.
 
 use super::bounds::{Bounds, Spent};
 use super::code::{Code, Frontier};
@@ -8,7 +11,7 @@ use super::livelock::LoopSearch;
 use super::visited::VisitedSet;
 use crate::sim::{Event, World};
 
-/// A search through the worlds that can be reached from one, within bounds, in slices as long as the caller likes.
+/// A bounded search of the reachable states, which the caller can advance in slices.
 pub struct Search {
     root: World,
     bounds: Bounds,
@@ -16,8 +19,7 @@ pub struct Search {
     seen: VisitedSet<u64>,
     origins: Vec<Origin>,
     frontier: Frontier,
-    /// The world that is looked beyond now, one that comes next, what can lead on, and what comes of it. They are kept from
-    /// one world to the next for the room that they have.
+    /// Scratch buffers for the current state, its transitions and its successors, reused to avoid allocation.
     code: Code,
     next: Code,
     causes: Vec<Cause>,
@@ -33,9 +35,9 @@ pub struct Search {
 /// How a search ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// A goal is reached by these events from the start, and by no fewer.
+    /// These events are a shortest path to the goal.
     Found(Goal, Vec<Event>),
-    /// Every world within the bounds on events was looked at, and no goal is reached in any.
+    /// No state within the event bounds satisfies a goal.
     Complete,
     /// This bound stopped it before it had seen everything.
     Stopped(Limit),
@@ -50,22 +52,22 @@ pub enum Limit {
     Memory,
 }
 
-/// How far a search has come.
+/// Search statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Progress {
-    /// How many different worlds it has found.
+    /// The number of distinct states found.
     pub states: u64,
-    /// How many it came to in all, those that it knew already included; the start counts.
+    /// The number of states generated, including duplicates and the root.
     pub generated: u64,
-    /// How many steps the worlds are away that it looks at now.
+    /// The current depth.
     pub depth: u32,
-    /// How many worlds it has found, but not yet looked beyond.
+    /// The number of states found but not yet expanded.
     pub frontier: u64,
-    /// How many bytes it uses, about.
+    /// Approximate memory use in bytes.
     pub bytes: u64,
 }
 
-/// By which cause from which world a world was first reached.
+/// The parent and transition by which a state was first reached.
 #[derive(Clone, Copy)]
 struct Origin {
     parent: u32,
@@ -73,12 +75,12 @@ struct Origin {
 }
 
 impl Search {
-    /// A search from a world for the first of these goals. A livelock is looked for alone, in the whole graph of worlds.
+    /// Starts a search from `root` for any of these goals. A livelock is searched for alone, on the whole state graph.
     pub fn new(root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
         Self::after(Spent::default(), root, bounds, goals)
     }
 
-    /// The same, from a world on the way to which so much of the bounds was used up. A livelock uses up nothing.
+    /// Like [`Self::new`], with part of the budget already spent. A livelock search spends none.
     pub(super) fn after(spent: Spent, root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
         let (interner, code) = Interner::new(&root, bounds, spent, goals);
@@ -106,7 +108,7 @@ impl Search {
         search
     }
 
-    /// Looks beyond so many worlds; how the search ended, if it has.
+    /// Expands up to this many states. Returns the outcome if the search has ended.
     pub fn advance(&mut self, worlds: u32) -> Option<&Outcome> {
         if let Some(loops) = self.loops.as_mut().filter(|_| self.outcome.is_none()) {
             self.outcome = loops.advance(worlds);
@@ -138,12 +140,12 @@ impl Search {
         (self.outcome.unwrap_or(Outcome::Complete), progress)
     }
 
-    /// How it ended, if it has.
+    /// The outcome, if the search has ended.
     pub fn outcome(&self) -> Option<&Outcome> {
         self.outcome.as_ref()
     }
 
-    /// How far it has come.
+    /// The statistics so far.
     pub fn progress(&self) -> Progress {
         if let Some(loops) = &self.loops {
             return loops.progress();
@@ -186,7 +188,7 @@ impl Search {
         (self.causes, self.ways, self.next) = (causes, ways, next);
     }
 
-    /// Takes up a new world, and ends if a goal is reached in it.
+    /// Records a new state, and ends the search if it satisfies a goal.
     fn find(&mut self, parent: u32, cause: Cause, code: &Code) {
         let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
         self.origins.push(Origin { parent, cause });
@@ -199,7 +201,7 @@ impl Search {
         }
     }
 
-    /// The events that lead to a world: its causes, made to happen again from the start.
+    /// Rebuilds the events leading to a state by replaying its transitions from the root.
     fn way_to(&self, index: u32) -> Vec<Event> {
         let mut causes = Vec::new();
         let mut at = index;
@@ -218,7 +220,7 @@ impl Search {
         events
     }
 
-    /// Ends the search, and gives back what it was still to look at.
+    /// Ends the search and frees the frontier.
     fn end(&mut self, outcome: Outcome) {
         self.outcome = Some(outcome);
         self.frontier = Frontier::default();

@@ -1,22 +1,22 @@
-//! What a search looks for.
+//! Search goals.
 
 use super::canonical::contention;
 use crate::check::{Property, judge, lack};
 use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, NodeSet, Numbering, Role, Setup, Value};
 use crate::sim::{Event, World};
 
-/// What a search looks for. It ends at the first world in which one of its goals is reached.
+/// A search goal. The search ends at the first state that satisfies any of its goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// A property is broken.
+    /// A property is violated.
     Breaks(Property),
-    /// This value is chosen; without one, any.
+    /// This value is chosen; `None` matches any value.
     Chosen(Option<Value>),
-    /// A client waits, or where there are none, nothing is chosen or decided; and nothing moves any more unless something
-    /// fails, restarts or is mended, or somebody asks again. Who can only propose in vain does not move.
+    /// A client is waiting (or, without clients, nothing is chosen or decided), and no progress is possible without a
+    /// fault, restart, healed link or new request. Proposals that cannot succeed are not progress.
     Stuck,
-    /// A fair loop in which nothing is ever chosen. Once it is found, with the number of steps after which it begins; from
-    /// there on the run goes once around it.
+    /// A fair cycle in which nothing is chosen. In a result, it holds the step at which the cycle starts; the rest of
+    /// the run is one iteration.
     Livelock(Option<u32>),
 }
 
@@ -56,7 +56,7 @@ impl Goal {
         }
     }
 
-    /// Whether it asks for nothing but what has happened: then equal ledgers answer alike, whatever the nodes are like.
+    /// Whether the goal depends only on the ledger.
     pub(super) fn is_of_ledger(&self) -> bool {
         match self {
             Goal::Chosen(_) => true,
@@ -80,7 +80,7 @@ impl Goal {
         }
     }
 
-    /// Whether it is reached in a world; a livelock never is, since it takes more than one.
+    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states.
     pub fn is_reached(&self, world: &World) -> bool {
         match self {
             Goal::Breaks(property) => !judge(*property, world).holds(),
@@ -101,17 +101,17 @@ fn is_stuck(world: &World) -> bool {
     let is_moving = |event: &Event| match event {
         Event::Deliver(id) => world.packet(*id).is_some_and(|packet| !world.is_down(packet.to)),
         Event::Fire(..) => false,
-        // Without numbers there is nothing that could be gone on with.
+        // Without ballots, there is no attempt in progress to continue.
         Event::Act(_, act) => !is_in_vain || has_numbers && !matches!(act, Act::Prepare { .. }),
         _ => true,
     };
     !judge(Property::Durability, world).holds() || !world.progress().iter().any(is_moving)
 }
 
-/// Whether nobody who begins anew can get a value chosen, until a node restarts or a link works.
+/// Whether every new proposal must fail until a node restarts or a link heals.
 fn is_in_vain(world: &World, has_numbers: bool) -> bool {
     let Some(quorums) = world.setup().quorums() else { return false };
-    // Without numbers, what a node has accepted that is down now counts for whoever sends the same value again.
+    // Without ballots, a crashed node's vote still counts for a new proposal of the same value.
     let is_enough = |accepted: &NodeSet| {
         let counts = |&node: &NodeId| accepted.contains(node) || !world.is_down(node);
         quorums.voters.iter().filter(counts).collect::<NodeSet>().len() >= quorums.accept

@@ -1,9 +1,8 @@
-//! What the worlds of a search are made of, each thing once and under a number; and what comes of it.
+//! Interns the parts of states and memoizes their transitions.
 //!
-//! What an event does to a node follows from the state of that node alone, and what it adds to the ledger from the ledger.
-//! Millions of worlds are made of some hundred states, messages and ledgers. So the simulator is asked once what an event
-//! does to a state, and once what that adds to a ledger; every other time the answer is known. All rules are the
-//! simulator's: nothing here knows any.
+//! Millions of states are built from a few hundred node states, messages and ledgers. Handlers are pure, so an event's
+//! effect on a node depends only on that node's state, and the resulting ledger only on that effect and the old ledger.
+//! The simulator computes each combination once. The search contains no protocol rules.
 
 use super::bounds::{Bounds, Spent, moves, splits};
 use super::code::Code;
@@ -16,11 +15,10 @@ use crate::sim::{
 };
 use std::rc::Rc;
 
-/// Stands for what can't be.
+/// Marks an impossible transition.
 pub(super) const NEVER: u32 = u32::MAX;
 
-/// What leads from one world to the next: an event that is about no message, or what becomes of a message, which two bits
-/// say.
+/// A transition label: a non-message event or an operation on a message, distinguished by a two-bit tag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Cause(pub(super) u32);
 
@@ -32,15 +30,15 @@ pub(super) enum Kind {
     Copy,
 }
 
-/// What comes of a cause in a world.
+/// The result of a transition.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct After {
-    /// The fingerprint of the world that it leads to.
+    /// The successor's fingerprint.
     pub(super) fingerprint: u64,
     pub(super) ledger: u32,
     pub(super) cuts: u32,
     pub(super) spent: u32,
-    /// What it does to a node, if it is about one.
+    /// What it does to a node, if any.
     pub(super) reaction: Option<u32>,
 }
 
@@ -51,24 +49,24 @@ pub(super) struct State {
     pub(super) timers: Vec<Timer>,
     pub(super) is_down: bool,
     pub(super) fingerprint: u64,
-    /// What it may do by itself; and what else may happen to it but messages.
+    /// The node's local actions, and its other non-message events.
     pub(super) acts: Vec<u32>,
     pub(super) others: Vec<u32>,
 }
 
-/// A message, whenever it was sent.
+/// A message, without regard to its send time.
 pub(super) struct InternedPacket {
     pub(super) packet: Rc<Packet>,
     pub(super) fingerprint: u64,
 }
 
-/// What has happened so far.
+/// An interned ledger.
 pub(super) struct Record {
     pub(super) ledger: Rc<Ledger>,
     pub(super) fingerprint: u64,
-    /// The first of the goals that ask for nothing else, if one is reached.
+    /// The first ledger-only goal that is satisfied, if any.
     pub(super) reached: Option<usize>,
-    /// How many steps it took at least: it must know what came before what.
+    /// A lower bound on the steps taken, which keeps the ledger's entries ordered.
     pub(super) steps: u32,
 }
 
@@ -79,34 +77,34 @@ pub(super) struct Cuts {
     pub(super) changes: Vec<u32>,
 }
 
-/// An event that is about no message.
+/// An event that involves no message.
 pub(super) struct Happening {
     pub(super) event: Event,
-    /// The node that it happens to; none if it is about links.
+    /// The node that it happens to; `None` if it is about links.
     pub(super) node: Option<NodeId>,
     /// Whether it uses up nothing of the bounds.
     pub(super) is_free: bool,
 }
 
-/// What comes of an event for a node in one of its states.
+/// The effect of an event on one node state.
 pub(super) struct Reaction {
     pub(super) id: NodeId,
     pub(super) state: u32,
     /// The messages that it sends, in order.
     pub(super) sends: Vec<u32>,
-    /// By how much the fingerprint grows if all of them are on their way.
+    /// The fingerprint increment if all sent messages enter the network.
     pub(super) growth: u64,
-    /// Whether the ledger hears of it.
+    /// Whether it updates the ledger.
     pub(super) is_noted: bool,
 }
 
-/// What of the bounds has been used up.
+/// An interned record of the budget spent.
 pub(super) struct Paid {
     pub(super) spent: Spent,
     pub(super) fingerprint: u64,
 }
 
-/// What the worlds of a search are made of.
+/// The interned parts of all states in a search.
 pub(super) struct Interner {
     pub(super) setup: Rc<Setup>,
     pub(super) bounds: Bounds,
@@ -118,16 +116,16 @@ pub(super) struct Interner {
     pub(super) spent: Vec<Paid>,
     pub(super) happenings: Vec<Happening>,
     pub(super) reactions: Vec<Reaction>,
-    /// The number of everything that has a fingerprint.
+    /// Ids by fingerprint.
     pub(super) numbers: Memo,
-    /// What came of a state and a cause; of a ledger and a reaction; of what was spent and a happening.
+    /// Memoized results for (node state, cause), (ledger, reaction) and (budget, event).
     pub(super) reacted: Memo,
     pub(super) noted: Memo,
     pub(super) paid: Memo,
 }
 
 impl Cause {
-    /// That of the first world, which has none.
+    /// The placeholder for the root, which has no incoming transition.
     pub(super) const START: Cause = Cause(0);
 
     pub(super) fn new(kind: Kind, number: u32) -> Self {
@@ -144,7 +142,7 @@ impl Cause {
 }
 
 impl Interner {
-    /// Of what is found from a world, on the way to which so much of the bounds was used up, with its code.
+    /// Creates an interner and encodes `root`, with part of the budget already spent.
     pub(super) fn new(root: &World, bounds: Bounds, spent: Spent, goals: Vec<Goal>) -> (Self, Code) {
         let mut interner = Interner {
             setup: Rc::clone(root.setup()),
@@ -196,7 +194,7 @@ impl Interner {
             + memos.into_iter().map(Memo::bytes).sum::<usize>()
     }
 
-    /// The number of a part with this fingerprint, and whether it is new.
+    /// The id of the part with this fingerprint, and whether it is new.
     fn number(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
         if let Some(known) = self.numbers.get(fingerprint) {
             return (known, false);
@@ -212,7 +210,7 @@ impl Interner {
         let (number, is_new) = self.number(fingerprint, self.states.len());
         if is_new {
             let (mut acts, mut others) = (Vec::new(), Vec::new());
-            // What may become of links and messages is looked at for all nodes together.
+            // Link and message faults are enumerated globally, not per node.
             let own = Bounds { partitions: 0, drops: 0, duplicates: 0, ..self.bounds };
             for event in moves(world, &own) {
                 let is_act = matches!(event, Event::Act(..));
@@ -280,7 +278,7 @@ impl Interner {
         number
     }
 
-    /// The world that has this code. Its messages are numbered by their places.
+    /// Decodes a state. Its messages are numbered by position.
     pub(super) fn world(&self, code: &Code) -> World {
         let states = || code.nodes.iter().map(|&state| &self.states[state as usize]);
         let record = &self.ledgers[code.ledger as usize];
@@ -303,12 +301,12 @@ impl Interner {
         World::of_parts(Rc::clone(&self.setup), parts)
     }
 
-    /// The first of the goals that is reached in the world that has this code.
+    /// The first goal that the encoded state satisfies.
     pub(super) fn reached(&self, code: &Code) -> Option<Goal> {
         let of_ledger = self.ledgers[code.ledger as usize].reached;
         let before = &self.goals[..of_ledger.unwrap_or(self.goals.len())];
         let mut others = before.iter().filter(|goal| !goal.is_of_ledger()).peekable();
-        // Most searches ask for nothing that a ledger can't tell, and need no world.
+        // Most goals depend only on the ledger, so decoding is rarely needed.
         let other = others.peek().is_some().then(|| self.world(code));
         let other = other.and_then(|world| others.find(|goal| goal.is_reached(&world)));
         other.or_else(|| of_ledger.map(|goal| &self.goals[goal])).cloned()

@@ -1,13 +1,13 @@
-//! Livelock: a loop in which everything goes on and nothing is ever chosen.
+//! The search for a livelock: a fair cycle in which nothing more is chosen.
 //!
-//! What is looked for is a loop that is fair: every message that is sent arrives, and every step of a node's own that is
-//! possible again and again is taken again and again. Nothing fails. Proposers are patient: who has sent something waits
-//! until all that belongs to its number has arrived, and takes the step that is open to it before it tries again. (Else one
-//! proposer alone could keep itself busy.) Worlds are the same up to renumbering (`canonical.rs`), so a loop can be gone around
-//! for ever.
+//! A cycle is fair if every message sent is delivered and every local action that is enabled infinitely often is taken
+//! infinitely often. There are no faults. Proposers are patient: before retrying, they wait for all messages of their
+//! ballot and take any enabled follow-up action. Otherwise a single proposer could livelock alone. States are compared
+//! up to ballot renaming (`canonical.rs`), so a cycle can repeat forever.
 //!
-//! First all worlds are found in which nothing is chosen. Then loops are looked for in which all that is sent arrives, usually
-//! those that begin and end with no message on its way: the shortest of them, and of those one that begins earliest.
+//! The search first builds the graph of states in which nothing more is chosen. It then looks for cycles that deliver
+//! all their messages, usually those that start and end with an empty network. It returns the shortest, breaking ties
+//! by the earliest start. It does not apply if nodes do not compete, or compete only through timers.
 
 use super::bounds::{Bounds, moves};
 use super::canonical::{self, contention};
@@ -18,30 +18,29 @@ use crate::protocol::{Act, NodeId, Role};
 use crate::sim::{Event, World};
 use std::collections::{BTreeMap, VecDeque};
 
-/// About what a fingerprint takes in a map, and a world that is yet to be looked beyond.
+/// Approximate bytes per map entry and per unexpanded state.
 const OF_MAP: usize = 24;
 const OF_WORLD: usize = 1_000;
 
-/// What looking for loops may take in any case: when the memory was used up by finding worlds, those that were found are
-/// looked through all the same.
+/// Memory always granted to cycle detection, so that it can run even after exploration has exhausted the limit.
 const OF_LOOPS: u64 = 16 << 20;
 
 /// A search for a livelock.
 pub(super) struct LoopSearch {
     root: World,
     bounds: Bounds,
-    /// The worlds in which nothing is chosen, by their fingerprints up to renumbering.
+    /// The states in which nothing is chosen, by their fingerprints up to renumbering.
     places: BTreeMap<u64, u32>,
     states: Vec<State>,
-    /// Where the moves of each state lead to, state after state.
+    /// The outgoing edges, grouped by state.
     ways: Vec<Way>,
     frontier: VecDeque<World>,
-    /// How many states have been looked beyond, and then from how many loops have been looked for.
+    /// The number of states expanded, and the number tried as the start of a cycle.
     expanded: usize,
     started: usize,
     /// The most bytes that looking for a loop has taken so far.
     tables: usize,
-    /// No loop of at most so many moves was missed for want of memory.
+    /// No loop of at most this many moves was missed for want of memory.
     sure: usize,
     best: Option<Found>,
     /// The bound that kept it from looking at everything.
@@ -49,27 +48,27 @@ pub(super) struct LoopSearch {
     generated: u64,
 }
 
-/// A world that was found.
+/// A state that was found.
 struct State {
     fingerprint: u64,
     parent: u32,
     depth: u32,
-    /// Its steps that are possible, a bit for each.
+    /// The enabled local actions, as a bit set.
     open: u32,
     /// Whether a loop may begin here.
     is_start: bool,
-    /// Where its ways begin among all.
+    /// The index of its first outgoing edge.
     first: u32,
 }
 
-/// A move: where it leads to, and the bit of the step that it takes; none if it is an arrival.
+/// An edge: the target state and the action's bit, or no bit for a delivery.
 #[derive(Clone, Copy)]
 struct Way {
     to: u32,
     taken: u32,
 }
 
-/// A loop: the states that it goes through, from the one after its begin to its begin.
+/// A cycle, listed from the start's successor back to the start.
 struct Found {
     start: u32,
     around: Vec<u32>,
@@ -98,7 +97,7 @@ impl LoopSearch {
         search
     }
 
-    /// Looks beyond so many worlds, or for loops from so many; how it ended, if it has.
+    /// Expands, or seeks cycles from, up to this many states. Returns the outcome if the search has ended.
     pub(super) fn advance(&mut self, worlds: u32) -> Option<Outcome> {
         for _ in 0..worlds {
             if let Some(world) = self.frontier.pop_front() {
@@ -124,7 +123,7 @@ impl LoopSearch {
             states: self.states.len() as u64,
             generated: self.generated,
             depth,
-            // What is missing for a shorter loop is still to be looked beyond.
+            // A shorter cycle that may have been missed counts as unexplored.
             frontier: (self.states.len() - self.expanded + usize::from(self.most() > self.sure)) as u64,
             bytes: bytes as u64,
         }
@@ -139,7 +138,7 @@ impl LoopSearch {
         u64::from(self.bounds.memory) << 20
     }
 
-    /// The place of a world, which may be a new one.
+    /// The index of a state, which is added if new.
     fn place(&mut self, world: World, parent: u32, depth: u32) -> Option<u32> {
         let fingerprint = canonical::fingerprint(&world)?;
         if let Some(&place) = self.places.get(&fingerprint) {
@@ -180,7 +179,7 @@ impl LoopSearch {
         }
     }
 
-    /// The memory is used up. There may be a loop among the worlds that have been looked beyond.
+    /// Stops exploring when memory runs out. The expanded states may still contain a cycle.
     fn stop_expanding(&mut self) {
         self.cut = Some(Limit::Memory);
         self.frontier = VecDeque::new();
@@ -206,8 +205,8 @@ impl LoopSearch {
         }
     }
 
-    /// The shortest fair loop from a state, of at most so many moves. If that takes more bytes than there is room for, longer
-    /// ones are missed, and noted to be.
+    /// The shortest fair cycle from `start` with at most `most` moves. If it needs more than `room` bytes, records that
+    /// longer cycles may have been missed.
     fn fair_loop(&mut self, start: u32, most: usize, room: u64) -> Option<Vec<u32>> {
         struct Step {
             state: u32,
@@ -246,7 +245,7 @@ impl LoopSearch {
                         at = steps[at].before;
                     }
                     around.reverse();
-                    // Where nothing changes, everything stands still.
+                    // A cycle that never changes state is a standstill, not a livelock.
                     if around.iter().any(|state| *state != start) {
                         return Some(around);
                     }
@@ -263,7 +262,7 @@ impl LoopSearch {
         Outcome::Found(Goal::Livelock(Some(begin)), events)
     }
 
-    /// How many events lead to a loop, and the events, once around it.
+    /// The length of the prefix, and the events up to the end of the cycle's first iteration.
     fn events(&self, found: &Found) -> Option<(u32, Vec<Event>)> {
         let mut way = Vec::new();
         let mut at = found.start;
@@ -278,7 +277,7 @@ impl LoopSearch {
         let mut events = Vec::new();
         for place in way {
             let fingerprint = self.states[place as usize].fingerprint;
-            // Worlds that were taken for one have the same moves but for their numbers.
+            // Merged states have the same moves up to renaming.
             let (event, after) = fair_moves(&world, &self.bounds).into_iter().find_map(|event| {
                 let (after, _) = world.step(&event).ok()?;
                 (canonical::fingerprint(&after) == Some(fingerprint)).then_some((event, after))
@@ -297,11 +296,11 @@ fn choices(world: &World) -> usize {
     slots.max(ledger.chosen.len().min(1))
 }
 
-/// What can happen where nothing fails and proposers are patient. If something can happen that goes with everything else
-/// in any order, it happens at once: every loop can be put into such an order, and is as long then.
+/// The moves with no faults and patient proposers. An event that commutes with all others is taken immediately, since
+/// any cycle can be reordered that way at equal length.
 fn fair_moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     let Some(contention) = contention(world.setup()) else { return Vec::new() };
-    // Nobody is restarted here: what is on its way to a node that is down is lost, whenever it arrives.
+    // Nobody is restarted here: what is in flight to a node that is down is lost, whenever it arrives.
     if let Some(lost) = world.in_flight().iter().find(|packet| world.is_down(packet.to)) {
         return vec![Event::Deliver(lost.id)];
     }
@@ -313,7 +312,7 @@ fn fair_moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     all.retain(|event| match (contention.bidder(world, event), event) {
         (Some(node), _) => !contention.is_busy(world, node),
         (None, Event::Fire(..)) => false,
-        // Where there are clients, they ask. Who is asked again for what it knows does nothing.
+        // Clients issue the requests if there are any. Repeating a known request has no effect.
         (None, Event::Request(node, _)) => {
             !world.setup().cluster().roles().contains(&Role::Client)
                 && world.step(event).is_ok_and(|(after, _)| after.node(*node) != world.node(*node))
@@ -323,11 +322,10 @@ fn fair_moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     all
 }
 
-/// Stands for all steps that are taken once for all, so that no loop has them: one in which such a step stays open is not
-/// fair.
+/// The bit for one-time actions. No cycle contains one, so a cycle that leaves one enabled is unfair.
 const ONCE: u32 = 1 << 31;
 
-/// The bit of a step of a node's own; none for an arrival, nor for a detector that speaks, which it need not.
+/// The bit for a local action. Deliveries have none, nor do failure detectors, which need never fire.
 fn bit(event: &Event) -> u32 {
     match event {
         Event::Request(..)
@@ -346,7 +344,7 @@ fn bit_of_try(node: NodeId) -> u32 {
     1 << (node.0 * 2 % 32)
 }
 
-/// The same of one that tries again as soon as an answer arrives.
+/// The retry bit for a node that retries as soon as this reply arrives.
 fn bit_of_answer(world: &World, event: &Event) -> u32 {
     let bidder = contention(world.setup()).and_then(|contention| contention.bidder(world, event));
     bidder.filter(|_| matches!(event, Event::Deliver(_))).map_or(0, bit_of_try)
@@ -372,7 +370,7 @@ mod tests {
         let after = search.progress();
         assert!(after.bytes > before.bytes && after.frontier > 0, "{after:?}");
         assert_eq!(search.outcome(), Outcome::Stopped(Limit::Memory));
-        // From other worlds there is room again. What they lead to need not be the shortest loop.
+        // Other start states fit in memory, but their cycles need not be the shortest.
         let outcome = search.advance(u32::MAX);
         assert!(matches!(outcome, Some(Outcome::Found(..))) && search.progress().frontier > 0, "{outcome:?}");
     }

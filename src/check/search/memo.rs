@@ -1,10 +1,10 @@
-//! Numbers under keys: what a search has found out already.
+//! A hash map for memoized search results.
 
 use super::packed::PackedState;
 
-/// Numbers under keys, by open addressing: a key stands where its hash says, or behind.
+/// An integer map using open addressing with linear probing.
 pub(super) struct Memo {
-    /// Each key plus one, with what stands under it. Nought stands for an empty place.
+    /// Pairs of key plus one and value. A zero key marks an empty slot.
     slots: Vec<(u64, u32)>,
     len: usize,
 }
@@ -16,16 +16,16 @@ impl Default for Memo {
 }
 
 impl Memo {
-    /// What stands under a key.
+    /// The value for a key.
     #[inline]
     pub(super) fn get(&self, key: u64) -> Option<u32> {
         let (found, value) = self.slots[self.place(key.wrapping_add(1))];
         (found != 0).then_some(value)
     }
 
-    /// Puts something under a key under which nothing stands yet.
+    /// Inserts a key, which must not be present.
     pub(super) fn insert(&mut self, key: u64, value: u32) {
-        // Fuller than half, it would be slow.
+        // Probing slows down above a load factor of one half.
         if (self.len + 1) * 2 > self.slots.len() {
             let larger = vec![(0, 0); self.slots.len() * 2];
             for (key, value) in std::mem::replace(&mut self.slots, larger) {
@@ -41,12 +41,12 @@ impl Memo {
         self.len += 1;
     }
 
-    /// How many bytes it takes.
+    /// Memory use in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.slots.capacity() * size_of::<(u64, u32)>()
     }
 
-    /// Where a key stands, or where it would.
+    /// The slot that holds the key, or the one where it would be inserted.
     #[inline]
     fn place(&self, key: u64) -> usize {
         let mask = self.slots.len() - 1;

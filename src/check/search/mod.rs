@@ -1,7 +1,8 @@
-//! The search over all schedules: breadth first, within bounds that a person sets.
+//! Bounded breadth-first search over all schedules.
 //!
-//! It goes through what [`World::progress`](crate::sim::World::progress) offers and through faults, as far as the bounds
-//! allow, and knows where it has been by 64-bit fingerprints ([`world_fingerprint`](crate::sim::world_fingerprint)).
+//! The search explores the events of [`World::progress`](crate::sim::World::progress) and the faults that the bounds
+//! allow. It recognises visited states by 64-bit fingerprints ([`world_fingerprint`](crate::sim::world_fingerprint)). A
+//! fingerprint is a sum over a state's parts; it omits message ids, times and ledger details that no property uses.
 
 pub(crate) mod abstraction;
 mod bounds;

@@ -1,8 +1,8 @@
-//! Words that a search stores: fingerprints, or whole states in few bits.
+//! The integers that a search stores: fingerprints or bit-packed states.
 
 use std::ops::{BitOr, Shl, Shr};
 
-/// A word of bits.
+/// An integer that holds a packed state or a fingerprint.
 pub trait PackedState:
     Copy + Ord + From<u32> + BitOr<Output = Self> + Shl<u32, Output = Self> + Shr<u32, Output = Self>
 {
@@ -10,7 +10,7 @@ pub trait PackedState:
     const ZERO: Self;
     /// The lowest bit is set.
     const ONE: Self;
-    /// The bits well mixed, in 64: the higher half says where the word stands in a table.
+    /// A 64-bit hash whose upper half selects the slot in the visited set.
     fn spread(self) -> u64;
     /// The lowest 32 bits.
     fn low(self) -> u32;

@@ -1,5 +1,8 @@
-//! The search that goes by the gist of worlds: where that is enough for what is asked, it looks at a small part of all worlds,
-//! and comes to the same end.
+//! The reduced search, which merges states with the same abstraction. It reaches the same verdict as the full search
+//! while visiting a small fraction of the states, so the experiments fit in a browser's memory.
+//!
+//! `Finder` uses it when the protocol has a sound abstraction for the goals, and the full search otherwise. Standstill
+//! and livelock goals are never reduced.
 
 use super::abstraction::{Reduction, reduction};
 use super::bounds::{Bounds, Spent, moves};
@@ -10,24 +13,24 @@ use crate::sim::{Event, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// About what a world has for itself that waits to be looked beyond: from 1,400 bytes to 2,600 were measured in the experiments.
+/// Approximate unshared bytes per frontier state. The experiments measure 1,400 to 2,600.
 const OF_WORLD: usize = 2_000;
 
-/// A search for whatever is asked: by the gist of worlds, where that is enough, and else through all of them.
+/// Runs the reduced search where it is sound, and the full search otherwise.
 pub enum Finder {
-    /// By the gist.
+    /// The reduced search.
     Brief(Box<ReducedSearch>),
-    /// Through all worlds.
+    /// The full search.
     Whole(Box<Search>),
 }
 
 impl Finder {
-    /// A search from a world for the first of these goals.
+    /// A search from a state for the first of these goals.
     pub fn new(root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
         Self::after(Spent::default(), root, bounds, goals)
     }
 
-    /// The same, from a world on the way to which so much of the bounds was used up.
+    /// Like [`Self::new`], with part of the budget already spent.
     pub fn after(spent: Spent, root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
         match reduction(&root, &bounds, &goals) {
             Some(reduction) => {
@@ -37,12 +40,12 @@ impl Finder {
         }
     }
 
-    /// Whether the gist is enough to look for these goals from a world.
+    /// Whether the reduced search is sound for this root, bounds and goals.
     pub fn is_reduced(root: &World, bounds: &Bounds, goals: &[Goal]) -> bool {
         reduction(root, bounds, goals).is_some()
     }
 
-    /// Looks beyond so many worlds; how the search ended, if it has.
+    /// Expands up to this many states. Returns the outcome if the search has ended.
     pub fn advance(&mut self, worlds: u32) -> Option<&Outcome> {
         match self {
             Finder::Brief(search) => search.advance(worlds),
@@ -57,7 +60,7 @@ impl Finder {
         (self.outcome().cloned().unwrap_or(Outcome::Complete), self.progress())
     }
 
-    /// How it ended, if it has.
+    /// The outcome, if the search has ended.
     pub fn outcome(&self) -> Option<&Outcome> {
         match self {
             Finder::Brief(search) => search.outcome.as_ref(),
@@ -65,7 +68,7 @@ impl Finder {
         }
     }
 
-    /// How far it has come.
+    /// The statistics so far.
     pub fn progress(&self) -> Progress {
         match self {
             Finder::Brief(search) => search.progress(),
@@ -74,14 +77,14 @@ impl Finder {
     }
 }
 
-/// A breadth-first search through worlds of which each gist is looked beyond once.
+/// A breadth-first search that expands each abstract state once.
 pub struct ReducedSearch {
     root: World,
     bounds: Bounds,
     goals: Vec<Goal>,
     reduction: Rc<dyn Reduction>,
     seen: VisitedSet<u64>,
-    /// Of each world that was found, from which one, and by which of its moves.
+    /// The parent and move index of each state.
     origins: Vec<(u32, u16)>,
     frontier: VecDeque<Reached>,
     progress: Progress,
@@ -89,7 +92,7 @@ pub struct ReducedSearch {
     outcome: Option<Outcome>,
 }
 
-/// A world that was found, and not yet looked beyond.
+/// A state in the frontier.
 struct Reached {
     world: World,
     spent: Spent,
@@ -159,7 +162,7 @@ impl ReducedSearch {
                 self.is_cut = true;
                 return;
             }
-            // What can't happen after all leads nowhere.
+            // An event that the simulator refuses has no successor.
             let Ok((world, _)) = reached.world.step(&event) else { continue };
             self.progress.generated += 1;
             self.find(world, spent, (reached.index, choice), depth + 1);
@@ -169,7 +172,7 @@ impl ReducedSearch {
         }
     }
 
-    /// Takes up a world, if its gist is new, and ends if a goal is reached in it.
+    /// Records a state if its abstraction is new, and ends the search if it satisfies a goal.
     fn find(&mut self, world: World, spent: Spent, origin: (u32, u16), depth: u32) {
         if !self.seen.insert(self.reduction.read(&world, &self.bounds, &spent).fingerprint()) {
             return;
@@ -185,7 +188,7 @@ impl ReducedSearch {
         }
     }
 
-    /// The events that lead to a world: its choices, made again from the start.
+    /// Rebuilds the events leading to a state by replaying its moves from the root.
     fn way_to(&self, mut index: u32) -> Vec<Event> {
         let mut choices = Vec::new();
         while index != 0 {
@@ -203,7 +206,7 @@ impl ReducedSearch {
         events
     }
 
-    /// Ends the search, and gives back what it was still to look at.
+    /// Ends the search and frees the frontier.
     fn end(&mut self, outcome: Outcome) {
         self.outcome = Some(outcome);
         self.frontier = VecDeque::new();

@@ -1,4 +1,4 @@
-//! How a search goes from one world to the next, in numbers.
+//! Successor computation on interned states. A test checks the state counts against a search of plain simulator states.
 
 use super::code::Code;
 use super::interner::{After, Cause, Interner, Kind, NEVER, Reaction};
@@ -6,8 +6,8 @@ use crate::protocol::{Link, NodeId};
 use crate::sim::{Event, MsgId, World, packet_fingerprint};
 
 impl Interner {
-    /// What can lead on from a world, in a fixed order: what nodes may do by themselves, what can arrive, what else can
-    /// happen. As everywhere in the search, of two equal messages one is enough, and none arrives at a node that is down.
+    /// The transitions from a state, in a fixed order: local actions, deliveries, then other events. Identical messages
+    /// count once, and deliveries to crashed nodes are skipped.
     pub(super) fn causes(&self, code: &Code, causes: &mut Vec<Cause>) {
         causes.clear();
         let states = || code.nodes.iter().map(|&state| &self.states[state as usize]);
@@ -29,7 +29,7 @@ impl Interner {
         causes.extend(self.cuts[code.cuts as usize].changes.iter().map(event));
     }
 
-    /// What comes of a cause in a world, and of what is spent after it, if it can be.
+    /// The result of a transition, if it is possible. `spent` is the budget spent afterwards.
     #[inline]
     pub(super) fn after(&mut self, code: &Code, cause: Cause, spent: u32) -> Option<After> {
         let paid =
@@ -86,17 +86,17 @@ impl Interner {
         Some(After { fingerprint, ledger, reaction: Some(number), ..same })
     }
 
-    /// Asks the simulator what a cause does to a node, and what that adds to the ledger. Returns the number of the reaction.
+    /// Runs the simulator to memoize a transition's effect on a node and the ledger. Returns the reaction's id.
     #[cold]
     fn learn(&mut self, code: &Code, cause: Cause, id: NodeId) -> u32 {
         let before = self.world(code);
         let state = code.nodes[id.index()];
         let Ok((after, step)) = before.step(&self.event(cause, &before)) else {
-            // What can't happen after all leads nowhere.
+            // An event that the simulator refuses has no successor.
             self.reacted.insert(pair(state, cause.0), NEVER);
             return NEVER;
         };
-        // Whoever hears of something copies the ledger, which the world before still has.
+        // The ledger is copy-on-write and `before` still holds it, so an update changes the pointer.
         let is_noted = !std::ptr::eq(before.ledger(), after.ledger());
         let parts = after.clone().into_parts();
         let number = self.reacted.get(pair(state, cause.0)).unwrap_or_else(|| {
@@ -163,7 +163,7 @@ impl Interner {
         (after != NEVER).then_some(after)
     }
 
-    /// The code of the world that a cause leads to.
+    /// Encodes the successor state into `next`.
     pub(super) fn next(&self, code: &Code, cause: Cause, after: &After, next: &mut Code) {
         next.nodes.clone_from(&code.nodes);
         next.messages.clone_from(&code.messages);
@@ -186,7 +186,7 @@ impl Interner {
         }
     }
 
-    /// The event that a cause is in a world.
+    /// Converts a transition label to an event in `world`.
     pub(super) fn event(&self, cause: Cause, world: &World) -> Event {
         let id = || {
             let fingerprint = self.messages[cause.place()].fingerprint;
@@ -214,7 +214,7 @@ mod tests {
     use crate::sim::{World, fingerprint_of, world_fingerprint};
     use std::rc::Rc;
 
-    /// How many worlds there are within so many steps, and how often the search comes to one: by worlds, and not by numbers.
+    /// The distinct and generated state counts, computed without interning.
     fn counted(root: &World, bounds: &Bounds) -> [u64; 2] {
         let mut seen = VisitedSet::<u64>::default();
         let mut is_new = |world: &World, spent: &Spent| {

@@ -1,8 +1,8 @@
-//! A set of words: what a search has seen.
+//! The set of visited states.
 
 use super::packed::PackedState;
 
-/// A set of words by open addressing: a word stands where its hash says, or behind.
+/// A set of packed states using open addressing with linear probing.
 pub struct VisitedSet<W> {
     slots: Vec<W>,
     len: usize,
@@ -16,14 +16,14 @@ impl<W: PackedState> Default for VisitedSet<W> {
 }
 
 impl<W: PackedState> VisitedSet<W> {
-    /// Adds a word; whether it is new.
+    /// Inserts a state and returns whether it is new.
     #[inline]
     pub fn insert(&mut self, word: W) -> bool {
         if word == W::ZERO {
-            // Nought stands for an empty place.
+            // Zero marks an empty slot.
             return !std::mem::replace(&mut self.has_zero, true);
         }
-        // Fuller than three quarters, it would be slow.
+        // Probing slows down above a load factor of three quarters.
         if (self.len + 1) * 4 > self.slots.len() * 3 {
             self.grow();
         }
@@ -32,32 +32,32 @@ impl<W: PackedState> VisitedSet<W> {
         is_new
     }
 
-    /// Brings the places of these words into the cache. Nothing waits for what is read here, so they come side by side; where
-    /// words are added one by one, each would wait for the one before.
+    /// Prefetches the slots for these states. The loads are independent, so their cache misses overlap, unlike those of
+    /// successive insertions.
     #[inline]
     pub fn approach(&self, words: impl Iterator<Item = W>) {
         let mask = self.slots.len() - 1;
         std::hint::black_box(words.filter(|word| self.slots[home(*word, mask)] == W::ZERO).count());
     }
 
-    /// Adds these words, and notes those that are new.
+    /// Inserts these states and appends the unseen ones to `new`.
     pub fn insert_all(&mut self, words: &[W], new: &mut Vec<W>) {
         self.approach(words.iter().copied());
         new.extend(words.iter().copied().filter(|&word| self.insert(word)));
     }
 
-    /// Takes all words out, and keeps the place for as many.
+    /// Empties the set, keeping its capacity.
     pub fn clear(&mut self) {
         self.slots.fill(W::ZERO);
         (self.len, self.has_zero) = (0, false);
     }
 
-    /// How many words it has.
+    /// The number of states.
     pub fn len(&self) -> usize {
         self.len + usize::from(self.has_zero)
     }
 
-    /// How many bytes it takes.
+    /// Memory use in bytes.
     pub fn bytes(&self) -> usize {
         self.slots.capacity() * size_of::<W>()
     }
@@ -72,7 +72,7 @@ impl<W: PackedState> VisitedSet<W> {
     }
 }
 
-/// Where a word stands if nothing else does.
+/// The first slot to probe.
 #[inline]
 fn home<W: PackedState>(word: W, mask: usize) -> usize {
     usize::try_from(word.spread() >> 32).unwrap_or(0) & mask

@@ -1,4 +1,4 @@
-//! The specification `static/spec/Paxos.tla`, searched state by state.
+//! An explicit-state model checker for `static/spec/Paxos.tla`. `tests/external/tlc.rs` compares it with TLC.
 
 mod model;
 mod search;

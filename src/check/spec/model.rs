@@ -1,26 +1,26 @@
-//! The specification's model for TLC, for whoever wants more than fits here: TLC runs on many machines.
+//! Exports the model for TLC, which can distribute larger searches over several machines.
 
 use super::shape::Constants;
 use super::{Broken, SPECIFICATION};
 use crate::protocol::{Quorums, Setup};
 use std::fmt::Write as _;
 
-/// A file that TLC wants. It also wants `-deadlock`, since a behaviour may end.
+/// An input file for TLC. Run TLC with `-deadlock`, since behaviours may terminate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum TlcFile {
     /// The specification.
     Specification,
     /// The module `MC`, which says what the constants are.
     Model,
-    /// What is to be checked of it.
+    /// The configuration, which lists the properties to check.
     Configuration,
 }
 
 impl TlcFile {
-    /// All of them: TLC finds each other one by its name.
+    /// All the files. TLC locates them by name.
     pub const ALL: [TlcFile; 3] = [TlcFile::Specification, TlcFile::Model, TlcFile::Configuration];
 
-    /// What it must be called.
+    /// The required file name.
     pub fn name(self) -> &'static str {
         ["Paxos.tla", "MC.tla", "MC.cfg"][self as usize]
     }
@@ -105,7 +105,7 @@ fn configuration(constants: &Constants, symmetry: bool) -> String {
         let _ = writeln!(configuration, "  {constant} <- MC{constant}");
     }
     configuration.push_str("INVARIANTS TypeOK Consistency\n");
-    // TLC judges no temporal formula under symmetry.
+    // TLC cannot check temporal formulas under symmetry.
     configuration.push_str(if symmetry { "SYMMETRY MCSymmetry\n" } else { "PROPERTY Stays\n" });
     configuration
 }

@@ -1,28 +1,31 @@
-//! The breadth-first search through the specification: every state, in one word each.
+//! Breadth-first search of the specification, storing each state as one integer.
+//!
+//! The message set only grows, so duplicates can occur only within a level. No parents are stored: a trace is rebuilt
+//! by scanning the levels backwards.
 
 use super::shape::{Constants, ConstantsError};
 use super::steps::{Action, Broken, Steps};
 use crate::check::search::{PackedState, VisitedSet};
 
-/// What is searched, and how.
+/// Options for a search of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SpecOptions {
     /// The constants.
     pub constants: Constants,
-    /// Whether states that differ by the names of acceptors and values only count as one.
+    /// Whether to merge states that differ only by a permutation of acceptors and values.
     pub symmetry: bool,
-    /// What is left out.
+    /// The deliberate bug to introduce.
     pub broken: Broken,
     /// How many states are stored at most.
     pub states_max: usize,
 }
 
-/// What a search through the specification came to.
+/// The result of a search of the specification.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpecReport {
     /// How many different states there are.
     pub distinct: u64,
-    /// How many it came to in all, the first one included: TLC's "generated".
+    /// The number of states generated, including the initial one, as TLC counts them.
     pub generated: u64,
     /// How many states the longest of the shortest runs has: TLC's "depth".
     pub depth: u32,
@@ -30,11 +33,11 @@ pub struct SpecReport {
     pub bytes: u64,
     /// The steps to a state in which two values are chosen, if there is one.
     pub trace: Option<Vec<Action>>,
-    /// Whether it was stopped since it may store no more.
+    /// Whether the search stopped at the state limit.
     pub is_stopped: bool,
 }
 
-/// So many states are looked beyond at a time: enough for the processor to wait for many places in memory at once.
+/// States expanded per batch: enough to overlap many cache misses.
 const AT_ONCE: usize = 32;
 
 /// The search lists every quorum. This many acceptors have 2.5 million.
@@ -43,7 +46,7 @@ const SEARCHED_ACCEPTORS_MAX: u32 = 24;
 /// A state has a successor for each quorum and value, mostly duplicates. They are merged in batches of this size.
 const BATCH_MAX: usize = 1 << 16;
 
-/// Searches the specification: until two values are chosen, or there is nothing more to look at, or it is full.
+/// Searches until two values are chosen, all states are explored or the state limit is reached.
 pub fn explore_spec(options: &SpecOptions) -> Result<SpecReport, ConstantsError> {
     explore_spec_with_progress(options, |_| ())
 }
@@ -64,8 +67,8 @@ pub fn explore_spec_with_progress(
     })
 }
 
-/// Every step that changes something sends one message more, and none is ever taken back: so a state's level is how many
-/// messages there are, and only those of the level that is being found must be compared with each other.
+/// Every non-stuttering step adds exactly one message. A state's level is therefore its message count, and only states
+/// of the same level need comparing.
 fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> SpecReport {
     let steps = Steps::new(options.constants, options.broken);
     let named = |state: W| if options.symmetry { steps.canonical(state) } else { state };
@@ -75,7 +78,7 @@ fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64))
     let mut levels = vec![0];
     let mut report =
         SpecReport { distinct: 1, generated: 1, depth: 1, bytes: 0, trace: None, is_stopped: false };
-    // What comes of a vote, which alone can choose something, and of all other steps.
+    // Successors by a vote are kept separate, because only a vote can choose a value.
     let (mut votes, mut others) = (Vec::new(), Vec::new());
     let mut next = 0;
     let mut bad = None;
@@ -121,7 +124,7 @@ fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64))
     report
 }
 
-/// The steps that lead to a state: one level back after the other, whichever state there leads on.
+/// Rebuilds a trace by finding a predecessor in each earlier level.
 fn trace<W: PackedState>(
     steps: &Steps,
     named: &impl Fn(W) -> W,

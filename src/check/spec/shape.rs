@@ -1,20 +1,21 @@
-//! How a state of the specification is packed into a word.
+//! The bit layout of a specification state.
 //!
-//! Everything in a state follows from which messages were sent, and of those from few bits:
+//! The sent messages determine the whole state, and they need few bits:
 //!
-//! - an acceptor answers (1b) at most once in a ballot, and what it reports is the vote (2b) of the highest ballot below, for
-//!   after its answer it votes in no ballot below any more: one bit;
-//! - it votes in a ballot for the one value that was proposed there: one bit;
-//! - a ballot has begun (1a) or not: one bit; and one value was proposed in it (2a), or none.
+//! - One bit per acceptor and ballot for the promise (1b). An acceptor promises a ballot at most once and never votes
+//!   below it afterwards, so the report is always its highest vote in a lower ballot.
+//! - One bit per acceptor and ballot for the vote (2b), since a ballot has only one proposed value.
+//! - One bit per ballot for whether it has started (1a), and a field for its proposed value (2a), if any.
 //!
-//! `maxBal` is the highest ballot in which an acceptor has answered or voted, `maxVBal` that in which it voted.
+//! `maxBal` is the highest ballot in which an acceptor has promised or voted; `maxVBal` is the highest in which it has
+//! voted.
 
 use crate::protocol::Setup;
 
 /// The constants of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Constants {
-    /// How many acceptors there are.
+    /// The number of acceptors.
     pub acceptors: u32,
     /// How many values.
     pub values: u32,
@@ -25,32 +26,32 @@ pub struct Constants {
 /// Why constants can't be searched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ConstantsError {
-    /// There is none of this.
+    /// This constant is zero.
     #[error("the number of {0} must be at least 1")]
     Nothing(&'static str),
-    /// There are more of this than can be searched, which are so many.
+    /// This constant exceeds the given maximum.
     #[error("the number of {0} must be at most {1}")]
     Crowded(&'static str, u32),
-    /// A state has so many bits, and at most 128 can be stored.
+    /// A state has this many bits, and at most 128 can be stored.
     #[error("a state needs {0} bits; the limit is 128")]
     TooLarge(u64),
 }
 
 impl Constants {
-    /// The largest number of acceptors: a set of them is a number of 32 bits.
+    /// The maximum number of acceptors. A set of acceptors must fit in a `u32`.
     pub const ACCEPTORS_MAX: u32 = u32::BITS - 1;
-    /// The largest number of values: each that may be proposed is a step of its own, and all steps from a state are held at once.
+    /// The maximum number of values. Each adds a successor, and all successors of a state are held at once.
     pub const VALUES_MAX: u32 = 1_000_000;
 
-    /// As many acceptors as a cluster has, a value for each proposer, and a ballot: two of each at least, since with fewer there
-    /// is nothing to disagree about.
+    /// The cluster's acceptor count, with one value and one ballot per proposer. There are at least two values and
+    /// ballots, since fewer cannot conflict.
     pub fn of(setup: &Setup) -> Self {
         let proposers = u32::try_from(setup.proposers().count()).unwrap_or(u32::MAX).max(2);
         let acceptors = setup.quorums().map_or(0, |quorums| quorums.voters.len()).max(2);
         Constants { acceptors, values: proposers, ballots: proposers }
     }
 
-    /// Checks that the specification has these constants and states fit.
+    /// Checks that the constants are valid and that a state can be packed.
     pub fn check(&self) -> Result<(), ConstantsError> {
         let all = [("acceptors", self.acceptors), ("values", self.values), ("ballots", self.ballots)];
         if let Some((name, _)) = all.into_iter().find(|(_, count)| *count == 0) {
@@ -63,7 +64,7 @@ impl Constants {
         if self.bits() > 128 { Err(ConstantsError::TooLarge(self.bits())) } else { Ok(()) }
     }
 
-    /// How many bits a state has: more than a `u32` counts, if there are too many ballots.
+    /// The number of bits per state, which can exceed `u32::MAX` with many ballots.
     pub fn bits(&self) -> u64 {
         let of_ballot = u64::from(self.acceptors) * 2 + 1 + u64::from(self.value_bits());
         u64::from(self.ballots) * of_ballot
@@ -84,17 +85,17 @@ impl Constants {
         u32::BITS - self.values.leading_zeros()
     }
 
-    /// Where the bits of an acceptor begin.
+    /// The offset of an acceptor's bits.
     pub(super) fn column(&self, acceptor: u32) -> u32 {
         acceptor * self.column_bits()
     }
 
-    /// Where the bits begin that say which ballots have begun.
+    /// The offset of the bits that mark started ballots.
     pub(super) fn begun(&self) -> u32 {
         self.acceptors * self.column_bits()
     }
 
-    /// Where the bits begin that say which value was proposed in a ballot, from 1.
+    /// The offset of a ballot's proposed value, which is numbered from 1.
     pub(super) fn value(&self, ballot: u32) -> u32 {
         self.begun() + self.ballots + ballot * self.value_bits()
     }

@@ -34,21 +34,21 @@ pub enum Action {
     },
 }
 
-/// A rule of the specification that is left out, to see what it is for.
+/// A change to the specification that shows why a rule is needed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Broken {
-    /// None: it is the specification.
+    /// The unmodified specification.
     #[default]
     Nothing,
     /// Phase 2a proposes any value, whatever the quorum reports.
     FreeChoice,
-    /// Half of the acceptors are a quorum, so two quorums need not meet.
+    /// Half of the acceptors form a quorum, so quorums need not intersect.
     HalfQuorums,
-    /// So many acceptors promise a ballot before phase 2, and so many votes choose, instead of a majority each.
+    /// Explicit quorum sizes instead of majorities.
     Quorums {
-        /// How many promise.
+        /// The phase 1 quorum size.
         promise: u32,
-        /// How many choose.
+        /// The phase 2 quorum size.
         accept: u32,
     },
     /// Phase 2b does not look at what was promised.
@@ -56,7 +56,7 @@ pub enum Broken {
 }
 
 impl Broken {
-    /// What can be left out, by name; the sizes of quorums are beside.
+    /// The named bugs. Quorum sizes are set separately.
     pub const ALL: [(&'static str, Broken); 3] = [
         ("free-choice", Broken::FreeChoice),
         ("half-quorums", Broken::HalfQuorums),
@@ -93,8 +93,7 @@ impl Steps {
         Steps { constants, broken, quorums, votes: votes as usize }
     }
 
-    /// Shows every step that the state allows, with the state after it; one that can be taken for several reasons is shown for
-    /// each, as TLC counts.
+    /// Calls `show` with every enabled action and its successor, once per witness, to match TLC's counts.
     #[inline]
     pub fn each<W: PackedState>(&self, state: W, mut show: impl FnMut(Action, W)) {
         let c = &self.constants;
@@ -136,7 +135,7 @@ impl Steps {
                 continue;
             }
             let value = self.value(state, highest - 1) - 1;
-            // As many reasons as members report that ballot.
+            // Each member that reports this ballot is a witness.
             for _ in members(quorum).filter(|&acceptor| votes_of(acceptor) >> (highest - 1) & 1 == 1) {
                 show(Action::Phase2a { ballot, value }, next(value));
             }
@@ -168,7 +167,7 @@ impl Steps {
     pub fn is_inconsistent<W: PackedState>(&self, state: W) -> bool {
         let c = &self.constants;
         let mut first = 0;
-        // A vote without a value there is none.
+        // Only ballots with a proposed value can have votes.
         for ballot in members(self.proposed(state)) {
             let votes = (0..c.acceptors).filter(|&a| self.column(state, a)[1] >> ballot & 1 == 1).count();
             if votes >= self.votes {
@@ -204,7 +203,7 @@ impl Steps {
     }
 }
 
-/// So many ones.
+/// A mask of the lowest `bits` bits.
 #[inline]
 fn mask(bits: u32) -> u32 {
     !from(bits)

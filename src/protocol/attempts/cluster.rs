@@ -1,4 +1,4 @@
-//! A cluster of an attempt as everyone else asks about it, and its settings in words.
+//! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Attempt, Config};
 use crate::protocol::{

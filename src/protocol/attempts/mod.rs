@@ -1,14 +1,14 @@
-//! The attempts before Paxos that have no proposal numbers: Andrew Helwer's deck, slides 10 to 12. Each is real, and
-//! each fails; lessons show how.
+//! Three failed attempts at consensus without ballots (Andrew Helwer's deck, slides 10 to 12). Each is runnable, and
+//! the lessons show how it fails.
 //!
-//! A server is proposer and acceptor at once and writes to itself as to any other. The attempts differ in what an
-//! acceptor does with a second value, and in whether a proposer looks first:
+//! Every server is both proposer and acceptor, and sends messages to itself as to any other server. The attempts differ
+//! in how an acceptor treats a second value and in whether a proposer reads first:
 //!
-//! 1. acceptors keep the first value that they receive;
-//! 2. acceptors take every value that they receive;
-//! 3. as 2, but a proposer first asks a majority whether anything has been accepted.
+//! 1. Acceptors keep the first value they receive.
+//! 2. Acceptors accept every value they receive.
+//! 3. Like 2, but a proposer first asks a majority whether anything has been accepted.
 //!
-//! Attempt #4 brings numbers, and with them single-decree Paxos: [`super::synod`], played by servers.
+//! Attempt 4 adds ballots, which leads to single-decree Paxos: [`super::synod`] with combined roles.
 
 mod cluster;
 mod rule;
@@ -39,7 +39,7 @@ pub enum Attempt {
     Check,
 }
 
-/// What the servers of an attempt tell each other. Proposals have no numbers.
+/// The messages between servers. Proposals have no ballots.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// Have you accepted a value?

@@ -1,4 +1,4 @@
-//! The rules of the attempts, as handlers name them.
+//! The rules of the attempts, which handlers report to explain each step.
 
 use crate::protocol::{NodeId, Value};
 

@@ -1,4 +1,4 @@
-//! A server of an attempt: what it does as a proposer, and what as an acceptor.
+//! A server's proposer and acceptor handlers.
 
 use super::{Attempt, Config, Message, Rule};
 use crate::protocol::{

@@ -1,4 +1,4 @@
-//! A cluster of replicas as everyone else asks about it, and its settings in words.
+//! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::command::dollars;
 use super::{Config, Order};
@@ -14,7 +14,7 @@ const ORDERS: [&str; 2] = ["log", "arrival"];
 const NAMES: [&str; 9] = ["R1", "R2", "R3", "R4", "R5", "R6", "R7", "R8", "R9"];
 
 impl Config {
-    /// The construction under this key as it is first opened, if it is this one.
+    /// The default cluster, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
         (key == "bank").then_some(Config { replicas: 5, balance: 100, order: Order::Log })
     }

@@ -1,13 +1,13 @@
-//! What a client can ask of the bank.
+//! The commands that clients send to the bank.
 
 use super::Value;
 
 /// What a client can ask of the bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Take so many dollars from the account, if they are there.
+    /// Take this many dollars from the account, if they are there.
     Withdraw(u32),
-    /// Put so many dollars on it.
+    /// Put this many dollars on it.
     Deposit(u32),
 }
 
@@ -26,7 +26,7 @@ impl Command {
         }
     }
 
-    /// The balance after the command; none if it is refused, because there is not that much on the account.
+    /// The balance after the command; `None` if it is refused, because there is not that much on the account.
     pub fn apply(self, balance: u32) -> Option<u32> {
         match self {
             Command::Withdraw(amount) => balance.checked_sub(amount),

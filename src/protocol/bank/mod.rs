@@ -1,16 +1,15 @@
-//! A bank account whose balance is replicated: Andrew Helwer's deck, slides 3 and 6.
+//! A replicated bank account (Andrew Helwer's deck, slides 3 and 6).
 //!
-//! Every replica is the same deterministic state machine: it starts with the same balance and executes commands, and a
-//! withdrawal beyond the balance is refused by all of them alike. So replicas that execute the same commands in the same
-//! order have the same balance. The order is that of a log, whose entries are numbered from 0.
+//! Every replica runs the same deterministic state machine from the same initial balance and refuses overdrafts.
+//! Replicas that execute the same commands in the same order therefore have the same balance. A log, with slots
+//! numbered from 0, defines that order.
 //!
-//! Who numbers the entries? In a real bank the replicas must agree on every entry even if some of them fail, and that is
-//! what Paxos is for, one run of it for each entry. Here the first replica numbers them by itself: the log is taken for
-//! granted, and what is shown is what it is good for. While that replica is down nothing is numbered, and an entry that a
-//! replica misses stays missing.
+//! A fault-tolerant system would run one instance of Paxos per slot. This model only shows why a log is useful, so the
+//! first replica acts as a sequencer and assigns slots alone. No slots are assigned while it is down, and a replica
+//! never recovers an entry that it missed.
 //!
-//! With [`Order::Arrival`] the replicas execute what reaches them as it comes, and don't look at the numbers: not the
-//! deck's rule, but the one that it is there to replace.
+//! With [`Order::Arrival`], replicas ignore slots and execute commands on arrival. This demonstrates the problem that
+//! the deck's rule solves.
 
 mod cluster;
 mod command;
@@ -37,7 +36,7 @@ pub struct Config {
 /// In which order replicas execute commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Order {
-    /// By their numbers in the log; one that is missing is waited for.
+    /// In slot order, waiting at any gap.
     Log,
     /// As they arrive. Not the deck's rule: replicas diverge.
     Arrival,
@@ -46,7 +45,7 @@ pub enum Order {
 /// What the replicas tell each other.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// A client asked the sender for this: give it a number.
+    /// Asks the sequencer to assign a slot to a client's command.
     Forward(Value),
     /// The log has this command at this place, counted from 0.
     Learn(u32, Value),

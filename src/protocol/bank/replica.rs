@@ -15,7 +15,7 @@ pub struct Replica {
     pub executed: Sequence,
     /// What is on the account, in dollars.
     pub balance: u32,
-    /// The next free place in the log; only the replica that numbers counts.
+    /// The next free place in the log; only the sequencer counts.
     pub next: u32,
 }
 
@@ -91,7 +91,7 @@ impl crate::protocol::Actor for Replica {
         true
     }
 
-    /// A client's command goes to the replica that numbers.
+    /// A client's command goes to the sequencer.
     fn on_request(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         let to = Config::FIRST;
         if Command::parse(&value).is_none() {
@@ -104,8 +104,7 @@ impl crate::protocol::Actor for Replica {
         }
     }
 
-    /// A command that is duplicated on its way to the replica that numbers is a command twice: telling a client's
-    /// requests apart is not in the deck.
+    /// A duplicated forward gets two slots: the deck does not deduplicate client requests.
     fn on_message(&mut self, ctx: Context<'_>, _: NodeId, message: &Message, out: &mut Out) {
         match message {
             Message::Forward(command) => self.number(ctx, command, out),

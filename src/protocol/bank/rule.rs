@@ -1,13 +1,13 @@
-//! The rules of the replicated account, as handlers name them.
+//! The rules of the replicated account, which handlers report to explain each step.
 
 use crate::protocol::{NodeId, Value};
 
 rules! {
     /// A replica is asked for something that is no command.
     NotACommand { value: Value(Value) } = "not-a-command";
-    /// A replica passes a client's command on to the one that numbers.
+    /// A replica passes a client's command on to the sequencer.
     ForwardCommand { command: Value(Value), to: Node(NodeId) } = "forward-command";
-    /// The replica that numbers gives a command the next place in the log.
+    /// The sequencer gives a command the next place in the log.
     NumberCommand { command: Value(Value), index: Count(u32) } = "number-command";
     /// A replica notes an entry of the log.
     LogEntry { command: Value(Value), index: Count(u32) } = "log-entry";

@@ -1,4 +1,4 @@
-//! A cluster of an atomic commitment as everyone else asks about it, and its settings in words.
+//! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Config, Phases};
 use crate::protocol::settings::{NO_YES, option};

@@ -1,4 +1,4 @@
-//! The coordinator: asks for votes, decides, tells.
+//! The coordinator collects votes, decides and announces the decision.
 
 use super::{Config, Context, Message, Out, Phases, Rule, Site};
 use crate::protocol::{Act, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, NodeState, Outcome};
@@ -17,7 +17,7 @@ pub struct Coordinator {
 }
 
 impl Coordinator {
-    /// Its next step of its own.
+    /// Its next local action.
     pub(super) fn act(&self) -> Option<Act> {
         match self.site.outcome() {
             None => (self.site.state == NodeState::Init).then_some(Act::Begin),

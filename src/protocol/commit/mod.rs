@@ -1,12 +1,13 @@
-//! Atomic commitment before Paxos: two-phase commit (Gray, "Notes on Data Base Operating Systems", 1978) with the
-//! cooperative termination protocol, and three-phase commit (Skeen, "Nonblocking Commit Protocols", 1981).
+//! Atomic commitment: two-phase commit (Gray, "Notes on Data Base Operating Systems", 1978) with the cooperative
+//! termination protocol, and three-phase commit (Skeen, "Nonblocking Commit Protocols", 1981).
 //!
-//! A coordinator asks participants to vote on one transaction, and all are to end in the same way. States are named as in
-//! that literature. In two-phase commit whoever has voted yes must wait for the decision; in our simplified three-phase commit it
-//! decides alone when it times out, which one crash can make unsafe. `termination.rs` has Skeen's full protocol.
+//! A coordinator asks the participants to vote on one transaction, and all must reach the same outcome. State names
+//! follow the literature. In two-phase commit, a participant that voted yes must wait for the decision. In the
+//! simplified three-phase commit, it decides alone after a timeout, which a single crash can make unsafe.
+//! `termination.rs` implements Skeen's full protocol.
 //!
-//! To decide and to tell is two steps here, since a coordinator can crash in between; all else follows at once. A crash
-//! leaves the log: a participant's yes, a pre-commit and the decision.
+//! Deciding and announcing are separate steps because the coordinator can crash between them; all other reactions are
+//! immediate. The log survives a crash and holds the yes vote, the pre-commit and the decision.
 
 mod cluster;
 mod coordinator;

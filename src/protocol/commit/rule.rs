@@ -1,4 +1,4 @@
-//! The rules of two-phase and three-phase commit, as handlers name them.
+//! The rules of two-phase and three-phase commit, which handlers report to explain each step.
 
 use crate::protocol::{NodeId, NodeState, Value};
 

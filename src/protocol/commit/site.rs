@@ -1,4 +1,4 @@
-//! What coordinator and participants have in common: a state, a log, and questions to the others.
+//! The parts shared by the coordinator and participants: state, log and queries to other nodes.
 
 use super::{Context, Message, Out, Rule};
 use crate::protocol::{

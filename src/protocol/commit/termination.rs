@@ -144,7 +144,7 @@ impl Terminating {
         out.rule(rule);
         self.node.site_mut().decide(outcome, out);
         self.stage = Stage::Idle;
-        // The coordinator announces its decision in a step of its own.
+        // The coordinator announces its decision in a local action.
         if ctx.me != Config::COORDINATOR {
             out.broadcast(
                 ctx.config.participant_ids().filter(|&node| node != ctx.me),

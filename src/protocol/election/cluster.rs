@@ -1,4 +1,4 @@
-//! A cluster of processes as everyone else asks about it, and its settings in words.
+//! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Config, Drives};
 use crate::protocol::settings::option;
@@ -11,7 +11,7 @@ use crate::protocol::{
 const DRIVES: [&str; 2] = ["nothing", "paxos"];
 
 impl Config {
-    /// The construction under this key as it is first opened, if it is this one.
+    /// The default cluster, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
         let wishes = [None, None, Some("Withdraw $20"), None, Some("Deposit $50")];
         let servers = Member::numbered('S', 5, &wishes);

@@ -1,14 +1,14 @@
-//! Leader election by heartbeats: Andrew Helwer's deck, slide 8.
+//! Leader election by heartbeats (Andrew Helwer's deck, slide 8).
 //!
-//! Processes are numbered from 1 to n. Each sends a heartbeat to every other one every T seconds; one that has heard
-//! nothing from any higher-numbered process for 2T considers itself leader. T is a timer here, [`Timer::Heartbeat`]:
-//! whoever lets it fire decides how the clocks of the processes run, and nothing keeps them in step.
+//! Processes are numbered from 1 to n, and each sends a heartbeat to all others every T seconds. A process considers
+//! itself leader after 2T without a heartbeat from a higher-numbered process. T is modelled by [`Timer::Heartbeat`], so
+//! the schedule controls the clocks and nothing synchronises them.
 //!
-//! The deck says when a process becomes leader, and not when it stops. That it steps down when it hears a higher one is
-//! implied; so is that it forgets its leadership in a crash. At the start nobody leads for 2T.
+//! The deck does not say when leadership ends. Here a leader steps down when it hears from a higher process or crashes.
+//! There is no leader for the first 2T.
 //!
-//! Two may lead at once. What leaders then do must bear that, and single-decree Paxos does: with [`Drives::Paxos`] the
-//! processes are its servers, and a leader proposes.
+//! Two processes may lead at once, so any protocol built on the election must tolerate that. Single-decree Paxos does:
+//! with [`Drives::Paxos`], the processes are Paxos servers and leaders propose.
 //!
 //! [`Timer::Heartbeat`]: super::Timer::Heartbeat
 
@@ -39,7 +39,7 @@ pub enum Drives {
     Paxos,
 }
 
-/// After so many ticks, 2T, without a word from any higher process, a process considers itself leader.
+/// After this many ticks, 2T, without a word from any higher process, a process considers itself leader.
 pub const SILENCE_MAX: u32 = 2;
 
 /// What the processes tell each other.

@@ -1,4 +1,4 @@
-//! A process: what it does at each tick of its clock, and at each heartbeat that it hears.
+//! A process's handlers for clock ticks and heartbeats.
 
 use super::{Config, Drives, ElectionRule, Message, Rule, SILENCE_MAX};
 use crate::protocol::{
@@ -87,7 +87,7 @@ impl Process {
         if self.leads {
             self.leads = false;
             out.rule(ElectionRule::StepDown { from }.into());
-            // It serves no more requests, so it does not try again; what it sent is still on its way.
+            // It serves no more requests, so it does not try again; what it sent is still in flight.
             out.cancel_timer(Timer::Retry);
         } else {
             out.rule(ElectionRule::HearHigher { from }.into());

@@ -53,7 +53,7 @@ mod own {
     rules! {
         /// A process starts, for the first time or after a crash, and sends its first heartbeat.
         FirstBeat {} = "first-beat";
-        /// A tick of a process that does not lead: it has heard no higher one for so many ticks.
+        /// A tick of a process that does not lead: it has heard no higher one for this many ticks.
         Beat { silence: Count(u32), need: Count(u32) } = "beat";
         /// A tick of a leader.
         BeatAsLeader {} = "beat-as-leader";

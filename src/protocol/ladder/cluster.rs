@@ -1,4 +1,4 @@
-//! A cluster on the ladder as everyone else asks about it, and its settings in words.
+//! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Config, Executes, Gaps, Leaders, Rung, Takeover};
 use crate::protocol::settings::{NO_YES, option};

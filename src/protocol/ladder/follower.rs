@@ -1,4 +1,4 @@
-//! Accepts as they arrive.
+//! A follower's handling of accept messages.
 
 use super::{Accepted, Context, Gaps, Leaders, Message, Out, Request, Rule, Server};
 use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal};
@@ -84,7 +84,7 @@ impl Server {
         self.accepted.set(slot, entry);
     }
 
-    /// The last accept wins: what it ordered itself under this number is off, and it leads no more.
+    /// The last accept wins: the server abandons its own proposal for this slot and stops leading.
     fn give_up(&mut self, ctx: Context<'_>, held: &Accepted) {
         if held.by == ctx.me {
             self.duty = NodeState::Follower;

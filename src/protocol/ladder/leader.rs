@@ -1,4 +1,4 @@
-//! Ordering requests: accepts, their retransmission, learns, commits.
+//! The leader orders requests, retransmits accepts, counts learns and commits.
 
 use super::{Accepted, Context, Executes, Learned, Message, Out, Request, Rule, Server};
 use crate::protocol::{Ballot, NodeId, NodeSet};
@@ -188,7 +188,7 @@ impl Server {
             (self.told_until + 1..=self.done).filter_map(|slot| Some((slot, self.accepted.get(slot)?)));
         let is_learned =
             |slot: u32, entry: &Accepted| self.learned(ctx, slot, entry.round) + 1 >= ctx.config.majority();
-        // In the order of their numbers: what is under way in its round is waited for.
+        // Proceed in slot order, waiting for slots that are pending in this round.
         executed
             .filter(|(_, entry)| entry.by == ctx.me)
             .find(|(slot, entry)| entry.round == self.round || is_learned(*slot, entry))

@@ -1,4 +1,4 @@
-//! What clients and servers tell each other.
+//! The messages between clients and servers.
 
 use super::Accepted;
 use crate::protocol::{Ballot, Content, MessageKind, NodeId, ProtocolMessage, Sequence, Slots, Value};

@@ -1,19 +1,27 @@
-//! The stepwise construction of Multi-Paxos from a single server, and of Paxos from that: Hein Meling and Leander Jehl,
-//! "Paxos Explained from Scratch" (OPODIS 2013), and the paper of that name.
+//! The step-by-step derivation of Multi-Paxos from a single server, and of Paxos from Multi-Paxos. It follows Hein
+//! Meling and Leander Jehl's deck and paper "Paxos Explained from Scratch" (OPODIS 2013).
 //!
-//! Clients send requests to all servers; servers execute them and reply with the state that they are in then. A [`Rung`]
-//! changes as little as it can about the one before it, and `rungs.rs` says what. Every such change is an option of its
-//! own, so that a person can change anything on any rung; the pseudo-code of each rung is in `static/rules.txt`.
+//! Clients send requests to all servers, which execute them and reply with the resulting state. Each [`Rung`] is a
+//! minimal change to the configuration of the previous one. Handlers test individual options and never the rung, so any
+//! option can be changed on any rung. The pseudocode is in `static/rules.txt`.
 //!
-//! | file | what |
+//! Executing, replying, choosing the next request and re-proposing reported values are separate steps. An action
+//! identifies its request by a list index, which keeps links short; `Node::act_value` resolves the index. Logs share
+//! unchanged chunks because the history keeps every state.
+//!
+//! On rungs that use majorities, the ledger records proposals and votes per slot, so the checker can verify P2c and
+//! that only chosen requests are executed. The interface follows the deck and reports execution instead of choice
+//! (`Cluster::speaks_of_choices`).
+//!
+//! | File | Contents |
 //! |---|---|
-//! | `rungs.rs` | the rungs, each as a change of the one before |
-//! | `cluster.rs` | the cluster as everyone else asks about it, its settings in words |
-//! | `client.rs` | sends requests, hears replies |
-//! | `server.rs` | a server's state, and which handler does what |
-//! | `requests.rs` | hearing requests, executing and replying |
-//! | `leader.rs` | ordering requests, retransmitting, counting learns, committing |
-//! | `follower.rs` | accepts as they arrive |
+//! | `rungs.rs` | the change that each rung makes |
+//! | `cluster.rs` | topology and settings |
+//! | `client.rs` | sending requests and receiving replies |
+//! | `server.rs` | server state and dispatch |
+//! | `requests.rs` | receiving, executing and answering requests |
+//! | `leader.rs` | ordering, retransmitting, counting learns and committing |
+//! | `follower.rs` | handling accepts |
 //! | `takeover.rs` | failure detection, prepare and promise |
 
 mod client;
@@ -185,8 +193,8 @@ impl Config {
         Ballot { round, proposer: NodeId(u8::try_from(owner).expect("at most 9 servers")) }
     }
 
-    /// The number with which a server takes over that obeys this one: its lowest round above it, or its own name, if
-    /// that is not outranked.
+    /// The ballot with which a server takes over from `above`: its lowest higher round, or its name unless that is
+    /// outranked.
     fn next_round(&self, me: NodeId, above: Ballot) -> Option<Ballot> {
         match self.leaders {
             Leaders::Alike => None,
@@ -198,7 +206,7 @@ impl Config {
         }
     }
 
-    /// The request that a client sends after so many others: C1 of two has m1, m3, m5, and C2 has m2, m4, m6.
+    /// The request that a client sends after this many others: C1 of two has m1, m3, m5, and C2 has m2, m4, m6.
     fn request(&self, client: NodeId, sent: u32) -> Value {
         let number = u32::from(client.0 - self.servers) + 1 + sent * u32::from(self.clients);
         Value::new(&format!("m{number}"))

@@ -1,5 +1,5 @@
-//! Hearing requests, executing them, replying. Executing and replying are steps of their own: a server can crash between
-//! the two (slides 26 to 29).
+//! Receiving, executing and answering requests. Executing and replying are separate steps because a server can crash
+//! between them (slides 26 to 29).
 
 use super::{Accepted, Context, Executes, Message, Out, Request, Rule, Server};
 use crate::protocol::{NodeState, Observation, Value};

@@ -1,4 +1,4 @@
-//! The rules of the ladder, as handlers name them.
+//! The rules of the ladder, which handlers report to explain each step.
 
 use crate::protocol::{Ballot, NodeId, Sequence, Value};
 
@@ -49,9 +49,9 @@ rules! {
     DiscardOrder { value: Value(Value), slot: Count(u32), expected: Count(u32) } = "discard-order";
     /// A follower has this accept already.
     KnowOrder { value: Value(Value), slot: Count(u32) } = "know-order";
-    /// A follower has another request under that number, and keeps it.
+    /// A follower keeps the different request that it holds for the slot.
     RefuseOrder { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "refuse-order";
-    /// A follower had another request under that number, and takes the new one.
+    /// A follower replaces the request that it held for the slot.
     ReplaceOrder { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "replace-order";
     /// A follower accepts in a later round what it has executed.
     AcceptExecuted { value: Value(Value), slot: Count(u32) } = "accept-executed";

@@ -1,4 +1,4 @@
-//! The rungs of the ladder: each is the one before it and one change (lessons of the deck, slides 4 to 92).
+//! The rungs of the ladder. Each makes one change to the previous rung (slides 4 to 92).
 
 use super::{Config, Executes, Gaps, Leaders, Takeover};
 
@@ -11,7 +11,7 @@ pub enum Rung {
     TwoServers,
     /// A leader decides the order and tells it (slides 10 to 12).
     SendAccept,
-    /// Accepts are numbered, and nobody looks at the numbers (slide 13).
+    /// Accepts carry sequence numbers, which receivers ignore (slide 13).
     SequenceNumbers,
     /// What is out of order is discarded (slides 14, 15, 17).
     Discard,

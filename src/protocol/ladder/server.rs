@@ -1,4 +1,4 @@
-//! A server: its state, and which handler does what.
+//! A server's state and the dispatch to its handlers.
 
 use super::{Config, Context, Executes, Leaders, Message, Out, Request, Takeover};
 use crate::protocol::{
@@ -100,7 +100,7 @@ impl Server {
         resends.chain(proposals).chain(executions).chain(commit).chain(replies).collect()
     }
 
-    /// The request that a step of its own is about.
+    /// The request that a local action is about.
     pub(super) fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
         let request = match act {
             Act::Propose { place } => self.proposable(ctx).into_iter().nth(place as usize),
@@ -112,7 +112,7 @@ impl Server {
         request.map(|request| request.value)
     }
 
-    /// Takes a step of its own; [`Server::acts`] has offered it.
+    /// Takes a local action; [`Server::acts`] has offered it.
     pub(super) fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
         match act {
             Act::Propose { place } => self.propose(ctx, place as usize, out),

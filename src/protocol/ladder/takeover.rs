@@ -1,4 +1,4 @@
-//! Failure detection, and what follows from it: going on alone, leading, or prepare and promise.
+//! Failure detection and the responses to it: continuing alone, becoming leader or running phase 1.
 
 use super::{Accepted, Context, Leaders, Message, Out, Request, Rule, Server, Takeover};
 use crate::protocol::{Ballot, NodeId, NodeState, Slots, Timer};

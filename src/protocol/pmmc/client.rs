@@ -1,4 +1,4 @@
-//! A client: it sends one command after the other to all replicas, and takes the first response to each.
+//! A client sends one command at a time to all replicas and takes the first response to each.
 
 use super::acceptor::SHOWN_MAX;
 use super::{Command, Context, Message, Out, Rule, field};

@@ -1,4 +1,4 @@
-//! A cluster as everyone else asks about it.
+//! The `Cluster` implementation: nodes, topology and quorums.
 
 use super::options::Choice;
 use super::{Answers, Command, Config, ElectionPolicy, Guard, Keeps};
@@ -15,12 +15,12 @@ const ACCEPTORS: [&str; 27] = [
     "a17", "a18", "a19", "a20", "a21", "a22", "a23", "a24", "a25", "a26", "a27",
 ];
 const CLIENTS: [&str; 6] = ["C1", "C2", "C3", "C4", "C5", "C6"];
-/// A set of nodes has room for so many.
+/// A set of nodes has room for this many.
 const NODES_MAX: usize = 32;
 
 impl Config {
-    /// The construction under this key as it is first opened, if it is this one: the deck's two leaders and three acceptors,
-    /// with a client, and two replicas for one failure.
+    /// The default cluster, if `key` names this protocol: the deck's two leaders and three acceptors, with a client,
+    /// and two replicas for one failure.
     pub fn usual(key: &str) -> Option<Self> {
         (key == "pmmc").then(|| Config {
             replicas: 2,

@@ -1,4 +1,4 @@
-//! When a leader runs for office: the deck's "When to run for office", and section 3 of the paper.
+//! Election policies, which decide when a leader starts phase 1 (slide "When to run for office"; paper, section 3).
 
 use super::{Context, ElectionPolicy, Leader, Message, Out, Rule};
 use crate::protocol::{Ballot, NodeId, NodeSet, Timer};

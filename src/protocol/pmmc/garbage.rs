@@ -1,5 +1,5 @@
-//! Garbage (paper, section 4.2): replicas say how far they have executed, and a leader that has heard it from all of them
-//! tells acceptors and replicas what is needed no more.
+//! Garbage collection (paper, section 4.2). Replicas report how far they have executed. Once all have reported, a
+//! leader tells acceptors and replicas which slots they can discard.
 
 use super::{Context, Leader, Message, Out, Rule};
 use crate::protocol::{Map, NodeId};

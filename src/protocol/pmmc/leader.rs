@@ -22,7 +22,7 @@ pub struct Leader {
     pub ballot: Ballot,
     /// Whether a scout has gone out with that ballot.
     pub is_ballot_used: bool,
-    /// The higher ballot that preempted it, until it runs for office again.
+    /// The higher ballot that preempted it, until it starts phase 1 again.
     pub seen: Option<Ballot>,
     /// `proposals`, by slots.
     pub proposals: Logged<Proposal>,

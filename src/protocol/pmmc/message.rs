@@ -1,11 +1,11 @@
-//! What the nodes tell each other.
+//! The messages of Paxos Made Moderately Complex.
 
 use super::Pvalues;
 use crate::protocol::store::Store;
 use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, ProtocolMessage, Sequence, Value};
 
-/// A command ⟨κ, cid, operation⟩: who waits for its result, its number among that client's commands, and what it is called.
-/// (What the name stands for, the cluster's settings say.)
+/// A command ⟨κ, cid, operation⟩: the client, its sequence number and the operation's name. The cluster settings map
+/// names to operations.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Command {
     /// Its name, or an operation written out.
@@ -58,8 +58,8 @@ pub enum Message {
     Propose(u32, Command),
     /// ⟨p1a, b⟩: a scout asks to adopt a ballot.
     P1a(Ballot),
-    /// ⟨p1b, b, accepted⟩: the ballot that the acceptor has adopted and what it has accepted; slots below the last number
-    /// are executed everywhere and forgotten.
+    /// ⟨p1b, b, accepted⟩: the acceptor's ballot and pvalues. Slots below the last field have been executed everywhere
+    /// and discarded.
     P1b(Ballot, Pvalues, u32),
     /// ⟨p2a, ⟨b, s, c⟩⟩: a commander asks to accept a pvalue.
     P2a(Ballot, u32, Command),

@@ -1,25 +1,28 @@
-//! "Paxos Made Moderately Complex": Arvind Krishnamurthy's deck (UW CSE 452) and the paper of that name by Robbert van
-//! Renesse and Deniz Altinbuken (ACM Computing Surveys 47, 2015).
+//! "Paxos Made Moderately Complex", following Arvind Krishnamurthy's deck (UW CSE 452) and the paper by Robbert van
+//! Renesse and Deniz Altinbuken (ACM Computing Surveys 47, 2015). Options select among readings and rule changes.
 //!
-//! Clients send commands to replicas. A replica proposes a command for a slot of its log to the leaders. A leader gets
-//! elected by a *scout*, who asks the acceptors to adopt its ballot, and then lets a *commander* for each slot ask them to
-//! accept a *pvalue*: ballot, slot, command. What a majority accepts is decided; replicas execute decisions in slot order
-//! and respond. Scouts and commanders are part of their leader here: what they tell it, `adopted` and `preempted`, takes
-//! effect in the step in which the message that they waited for arrives.
+//! Clients send commands to replicas, which propose them to the leaders for slots of the log. A leader's *scout* asks
+//! the acceptors to adopt its ballot. One *commander* per slot then asks them to accept a *pvalue*: a ballot, slot and
+//! command. A pvalue accepted by a majority is decided. Replicas execute decisions in slot order and respond.
 //!
-//! | file | what |
+//! Scouts and commanders are part of their leader's state. `adopted` and `preempted` are therefore rules instead of
+//! messages, and take effect in the step that delivers the triggering reply. Replicas have the lowest node ids, so no
+//! leader's ballot equals `Ballot::UNNUMBERED`. Handlers mark writes to stable storage with `Out::write`, which the
+//! cost figures count. The replicated application is in `protocol/store.rs`.
+//!
+//! | File | Contents |
 //! |---|---|
-//! | `cluster.rs` | the cluster as everyone else asks about it |
-//! | `options.rs` | its settings in words |
-//! | `client.rs` | sends commands, hears responses |
-//! | `replica.rs` | proposes commands for slots, executes decisions, responds |
-//! | `leader.rs` | proposals, scouts, commanders, preemption |
-//! | `scout.rs` | what scouts and commanders have heard |
-//! | `keeps.rs` | what is on stable storage |
-//! | `office.rs` | when a leader runs for office |
-//! | `acceptor.rs` | adopts ballots and accepts pvalues |
-//! | `pvalues.rs` | what acceptors accepted, by slots |
-//! | `waste.rs` | who has executed how far, and what may be forgotten |
+//! | `cluster.rs` | topology and quorums |
+//! | `options.rs` | textual settings |
+//! | `client.rs` | sending commands and receiving responses |
+//! | `replica.rs` | proposing, executing and responding |
+//! | `leader.rs` | proposals, scouts, commanders and preemption |
+//! | `scout.rs` | scout and commander state |
+//! | `storage.rs` | stable storage |
+//! | `election.rs` | when a leader starts phase 1 |
+//! | `acceptor.rs` | adopting ballots and accepting pvalues |
+//! | `pvalues.rs` | accepted pvalues by slot |
+//! | `garbage.rs` | garbage collection |
 
 mod acceptor;
 mod client;
@@ -82,9 +85,9 @@ pub struct Config {
     pub adopts_every: bool,
     /// Whether leaders are content with one answer less than a majority. Not the deck's rule: quorums may miss each other.
     pub is_quorum_short: bool,
-    /// How many answers a scout waits for; none for what `is_quorum_short` says.
+    /// How many answers a scout waits for; `None` for what `is_quorum_short` says.
     pub promise_quorum: Option<u32>,
-    /// How many answers a commander waits for; none for the same.
+    /// How many answers a commander waits for; `None` for the same.
     pub accept_quorum: Option<u32>,
     /// What commanders count.
     pub answers: Answers,
@@ -93,9 +96,9 @@ pub struct Config {
     pub adoption: Adoption,
     /// Whether a scout waits for a majority. Not the deck's rule: it is content with the first answer.
     pub waits: bool,
-    /// When a leader runs for office.
+    /// When a leader starts phase 1.
     pub office: ElectionPolicy,
-    /// Whether a leader runs for office anew for every slot: single-decree Paxos, once for each slot.
+    /// Whether a leader starts phase 1 again for every slot: single-decree Paxos, once for each slot.
     pub elects_per_slot: bool,
     /// What is on stable storage.
     pub keeps: Keeps,
@@ -124,7 +127,7 @@ pub enum Guard {
     Any = 2,
 }
 
-/// When a leader runs for office.
+/// When a leader starts phase 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ElectionPolicy {
     /// When it is told to, or its failure detector speaks.
@@ -194,7 +197,8 @@ impl Config {
         Ballot { round, proposer: me }
     }
 
-    /// The command that a client sends after so many others, as one letter or a letter and a number: A, B, …, Z, A2, B2.
+    /// The command that a client sends after this many others, as one letter or a letter and a number: A, B, …, Z, A2,
+    /// B2.
     fn command(&self, client: NodeId, sent: u32) -> Value {
         let place = sent * u32::from(self.clients) + u32::from(client.0 - self.first_client());
         store::command_name(place)

@@ -1,4 +1,4 @@
-//! The settings in words.
+//! Parsing and formatting of the settings.
 
 use super::{Answers, Config, ElectionPolicy, Guard};
 use crate::protocol::SettingError;
@@ -144,7 +144,7 @@ impl Config {
 
     pub(super) fn read_setting(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
         let count = |max: u32| value.parse().ok().filter(|count| *count <= max).ok_or(SettingError::Bad);
-        // Without a number, as many as are usual.
+        // An empty value selects the default size.
         let quorum = || if value.is_empty() { Ok(None) } else { count(9).map(Some) };
         let few = |max: u8| Ok(u8::try_from(count(u32::from(max))?).expect("at most 9"));
         match key {

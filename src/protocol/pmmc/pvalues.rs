@@ -1,5 +1,5 @@
-//! What acceptors accepted, by slots, counted from 0. Copies share what they have in common, since a history keeps every
-//! state and every promise carries all of it.
+//! Accepted pvalues, indexed by slot from 0. Clones share structure because the history keeps every state and every
+//! promise carries the whole set.
 
 use super::Command;
 use crate::protocol::{Ballot, Proposal, Slots};

@@ -1,4 +1,4 @@
-//! The rules, as handlers name them.
+//! The rules, which handlers report to explain each step.
 
 use crate::protocol::{Ballot, NodeId, Value};
 
@@ -55,7 +55,7 @@ rules! {
     TakeState { slot: Count(u32) } = "take-state";
     /// The state of somebody who has not executed more.
     KnowState { slot: Count(u32) } = "know-state";
-    /// A leader runs for office: it sends out a scout.
+    /// A leader starts phase 1: it sends out a scout.
     Run { ballot: Ballot(Ballot) } = "run-for-office";
     /// The scout asks those again that have not answered.
     ScoutAgain { ballot: Ballot(Ballot) } = "scout-again";

@@ -1,4 +1,4 @@
-//! What a leader's scout and its commanders have heard so far (paper, figure 6).
+//! The state of a leader's scout and commanders (paper, figure 6).
 
 use super::{Command, Config, Logged, Pvalues, Vote};
 use crate::protocol::synod::Adoption;

@@ -1,4 +1,4 @@
-//! What is on stable storage.
+//! The options that select which state survives a crash.
 
 /// What is on stable storage, field by field.
 #[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]

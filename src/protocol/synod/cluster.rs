@@ -1,4 +1,4 @@
-//! A cluster of single-decree Paxos as everyone else asks about it, and its settings in words.
+//! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections, Switch, Switches};
 use crate::protocol::settings::{NO_YES, option};
@@ -14,7 +14,7 @@ const MAJORITY: &str = "majority";
 const REJECTIONS: [&str; 2] = ["answered", "silent"];
 
 impl Config {
-    /// The construction under this key as it is first opened, if it is one of these.
+    /// The default cluster, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
         let wishes = [Some("Withdraw $20"), None, Some("Deposit $10")];
         let servers = |adoption| Config::servers(&Member::numbered('S', 3, &wishes), adoption);
@@ -71,7 +71,7 @@ impl Config {
 
 /// The rules in words: how to adopt, the quorums of servers, and the switches.
 impl Config {
-    /// What a rule can be, the rule of Paxos first; nothing if it is a number, or no rule.
+    /// A rule's options, with the correct one first. Empty for numeric settings and other keys.
     pub fn rule_options(key: &str) -> &'static [&'static str] {
         if key == "adoption" { &Adoption::WORDS } else { Switch::named(key).map_or(&[], Switch::options) }
     }
@@ -87,7 +87,7 @@ impl Config {
         rules
     }
 
-    /// The rules that are not as the construction's key says already.
+    /// The rules that differ from the defaults for the protocol's key.
     pub fn unusual_rules(&self) -> impl Iterator<Item = (&'static str, String)> {
         self.all_rules().into_iter().filter(|(key, word)| match *key {
             "adoption" => self.adoption as usize > 1,

@@ -8,29 +8,29 @@ use crate::protocol::{
 /// A cluster of single-decree Paxos, and which of the decks' variants it runs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// Whether the roles are played by nodes of their own.
+    /// Whether roles run on separate nodes.
     pub layout: Layout,
-    /// The proposers, 1 to 5; of servers, all.
+    /// The proposers, 1 to 5. With combined roles, every server is listed.
     pub proposers: Vec<ProposerConfig>,
-    /// The names of the acceptors, 1 to 9; of servers, the same as those of the proposers.
+    /// The names of the acceptors, 1 to 9. With combined roles, these are the proposers' names.
     pub acceptors: Vec<String>,
     /// The names of the learners, 0 to 3.
     pub learners: Vec<String>,
     /// How proposal numbers are compared.
     pub numbering: Numbering,
-    /// Whether an acceptor answers what it refuses.
+    /// Whether acceptors send rejections.
     pub rejections: Rejections,
-    /// How learners find out.
+    /// How learners learn the chosen value.
     pub learning: Learning,
     /// Which value a proposer with a quorum of promises proposes.
     pub adoption: Adoption,
-    /// How many promises open phase 2; `None` is a majority.
+    /// The phase 1 quorum size; `None` is a majority.
     pub promise_quorum: Option<u32>,
-    /// How many acceptances choose; `None` is a majority.
+    /// The phase 2 quorum size; `None` is a majority.
     pub accept_quorum: Option<u32>,
     /// Which other rules are switched off.
     pub switches: Switches,
-    /// Whether a proposer's accept and success are sent at once, without a step of their own.
+    /// Whether a proposer sends accept and success messages immediately instead of in separate steps.
     pub eager: bool,
 }
 
@@ -39,27 +39,27 @@ pub struct Config {
 pub struct ProposerConfig {
     /// Its name on the page and in lessons.
     pub name: String,
-    /// The value it wants, if somebody asked it for one.
+    /// The value it is initially asked to propose, if any.
     pub wants: Option<Value>,
-    /// The number of its first proposal.
+    /// The round of its first ballot.
     pub first: u32,
 }
 
-/// Who plays the roles.
+/// How roles are assigned to nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Layout {
     /// Each node has one role (Marshall, Javed).
     Apart,
-    /// Servers: each is proposer and acceptor at once, and writes to itself as to any other (Helwer).
+    /// Each server is both proposer and acceptor, and sends messages to itself as to any other (Helwer).
     Together,
 }
 
 /// What an acceptor does with a prepare or an accept that it refuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Rejections {
-    /// Nothing: the proposer must find out by itself (Marshall).
+    /// It ignores the request (Marshall).
     Silent,
-    /// It says so and tells its promise: an optimisation (Paxos Made Simple §2.2, last paragraphs).
+    /// It replies with its promised ballot. This is an optimisation (Paxos Made Simple §2.2, last paragraphs).
     Answered,
 }
 
@@ -77,19 +77,19 @@ pub enum Learning {
 pub enum Adoption {
     /// The value of the highest-numbered proposal reported, or its own if there is none (P2c).
     Highest = 0,
-    /// Always its own. Not Paxos: the deck of the failing attempts shows what this breaks.
+    /// Deliberate bug: always its own value, as in Helwer's failed attempts.
     Own = 1,
-    /// Wrongly, the value of the report that came first.
+    /// Deliberate bug: the first value reported.
     First = 2,
-    /// Wrongly, the value that most acceptors report; of equally many, the one that came first.
+    /// Deliberate bug: the most frequently reported value, with ties going to the earliest.
     MostFrequent = 3,
 }
 
 impl Adoption {
-    /// All of them.
+    /// Every adoption rule.
     pub const ALL: [Adoption; 4] =
         [Adoption::Highest, Adoption::Own, Adoption::First, Adoption::MostFrequent];
-    /// What settings call them, in the same order.
+    /// Their names in settings, in the same order.
     pub const WORDS: [&'static str; 4] = ["highest", "own", "first", "most-frequent"];
 }
 
@@ -98,14 +98,14 @@ impl Config {
     pub const PROPOSERS_MAX: usize = 5;
     /// The largest number of acceptors.
     pub const ACCEPTORS_MAX: usize = 9;
-    /// The largest first number of a proposer.
+    /// The largest initial round.
     pub const FIRST_MAX: u32 = 999_999;
-    /// The largest number that a proposer may prepare with: far above what any run reaches, and far below overflow.
+    /// The largest round that a proposer may use: far above what any run reaches, and far below overflow.
     pub const ROUND_MAX: u32 = 1_000_000_000;
     /// The largest number of learners.
     pub const LEARNERS_MAX: usize = 3;
 
-    /// Servers that are proposer and acceptor at once; each wants a value, or none.
+    /// A cluster of servers that are both proposer and acceptor, each with an optional value to propose.
     pub fn servers(members: &[Member], adoption: Adoption) -> Self {
         let mut config = Config {
             layout: Layout::Together,
@@ -136,13 +136,13 @@ impl Config {
         self.acceptors = members.iter().map(|member| member.name.clone()).collect();
     }
 
-    /// The servers with what they want.
+    /// The servers and their initial values.
     pub fn members(&self) -> Vec<Member> {
         let member = |p: &ProposerConfig| Member { name: p.name.clone(), wants: p.wants.clone() };
         self.proposers.iter().map(member).collect()
     }
 
-    /// Checks the cluster: an error if it can't be built, else what is unwise about it.
+    /// Returns an error if the cluster is invalid, and otherwise any warnings about it.
     pub fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError> {
         self.check_sizes()?;
         self.check_words()?;
@@ -215,7 +215,7 @@ impl Config {
             .chain(self.learners.iter().map(String::as_str))
     }
 
-    /// The id of the first acceptor: servers are acceptors from the first one on.
+    /// The id of the first acceptor; 0 with combined roles.
     fn first_acceptor(&self) -> usize {
         match self.layout {
             Layout::Apart => self.proposers.len(),
@@ -238,44 +238,43 @@ impl Config {
         ids(self.first_acceptor() + self.acceptors.len(), self.learners.len())
     }
 
-    /// How many acceptors there are.
+    /// The number of acceptors.
     pub fn acceptor_count(&self) -> u32 {
         u32::try_from(self.acceptors.len()).expect("at most 9 acceptors")
     }
 
-    /// How many promises open phase 2.
+    /// The phase 1 quorum size.
     pub fn promise_quorum(&self) -> u32 {
         self.promise_quorum.unwrap_or(self.acceptor_count() / 2 + 1)
     }
 
-    /// How many acceptances of one proposal choose it.
+    /// The phase 2 quorum size.
     pub fn accept_quorum(&self) -> u32 {
         self.accept_quorum.unwrap_or(self.acceptor_count() / 2 + 1)
     }
 
-    /// Whether every set that opens phase 2 has an acceptor in common with every set that chooses.
+    /// Whether every phase 1 quorum intersects every phase 2 quorum.
     pub fn quorums_meet(&self) -> bool {
         self.promise_quorum() + self.accept_quorum() > self.acceptor_count()
     }
 
-    /// Whether these promises open phase 2.
+    /// Whether these acceptors form a phase 1 quorum.
     pub fn may_lead(&self, promises: NodeSet) -> bool {
         promises.len() >= self.promise_quorum()
     }
 
-    /// Whether a rule is another than that of Paxos.
+    /// Whether this rule departs from the default.
     pub fn is_off(&self, switch: Switch) -> bool {
         self.switches.is_off(switch)
     }
 
-    /// Whether these acceptances of one proposal choose it.
+    /// Whether these acceptors form a phase 2 quorum.
     pub fn chooses(&self, acceptances: NodeSet) -> bool {
         acceptances.len() >= self.accept_quorum()
     }
 
-    /// The distance between two numbers of one proposer: as many as there are proposers, so that proposers which
-    /// start at neighbouring numbers never use the same one. A server, whose numbers are its own by its name, takes
-    /// the next.
+    /// The gap between a proposer's successive rounds. It equals the number of proposers, so proposers with consecutive
+    /// initial rounds never collide. Servers step by 1, since their names make their ballots unique.
     pub fn stride(&self) -> u32 {
         match self.layout {
             Layout::Apart => u32::try_from(self.proposers.len()).expect("at most 5 proposers"),
@@ -283,7 +282,7 @@ impl Config {
         }
     }
 
-    /// The proposer's smallest own number above `floor`; none if that would be above [`Config::ROUND_MAX`].
+    /// The proposer's lowest round above `floor`, or `None` if that exceeds [`Config::ROUND_MAX`].
     pub fn next_round(&self, proposer: NodeId, floor: u32) -> Option<u32> {
         let first = self.proposers[proposer.index()].first;
         let next =
@@ -291,7 +290,7 @@ impl Config {
         (next <= Self::ROUND_MAX).then_some(next)
     }
 
-    /// Whether number `a` is higher than `b`; every number is higher than none.
+    /// Whether ballot `a` is higher than `b`. Every ballot is higher than `None`.
     pub fn is_above(&self, a: Ballot, b: Option<Ballot>) -> bool {
         b.is_none_or(|b| self.numbering.compare(a, b).is_gt())
     }

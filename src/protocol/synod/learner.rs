@@ -1,14 +1,14 @@
-//! The learner: finds out what was chosen (Paxos Made Simple §2.3).
+//! The learner, which finds out the chosen value (*Paxos Made Simple* §2.3).
 
 use super::{Config, Message, Out, Rule, Switch};
 use crate::protocol::{
     Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value,
 };
 
-/// A learner. It has no stable storage: what it forgets in a crash it can be told again.
+/// A learner. It needs no stable storage because it can learn the value again after a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Learner {
-    /// Who told it that they accepted which proposal.
+    /// The acceptors known to have accepted each proposal.
     pub votes: Map<Proposal, NodeSet>,
     /// The first value that it learned.
     pub learned: Option<Value>,
@@ -27,7 +27,7 @@ impl Learner {
     }
 
     fn count(&mut self, config: &Config, from: NodeId, proposal: &Proposal, out: &mut Out) {
-        // Acceptances of equal values under different numbers are different votes: chosen is said of a proposal.
+        // Count votes per proposal: votes for the same value in different ballots do not add up to a quorum.
         let mut ballot = config.numbering.canonical(proposal.ballot);
         let known = |(other, _): &(&Proposal, &NodeSet)| other.value == proposal.value;
         if config.is_off(Switch::Choice)
@@ -52,7 +52,7 @@ impl Learner {
             Some(learned) if learned == value => {
                 return out.rule(Rule::KnowAlready { value: value.clone() });
             }
-            // What it learned stands; that both were learned is for the properties to judge.
+            // Keep the first value, but report both so that the checker detects the violation.
             Some(learned) => {
                 out.rule(Rule::LearnContradiction { learned: learned.clone(), value: value.clone() });
             }

@@ -1,21 +1,21 @@
-//! What the nodes of single-decree Paxos tell each other (Paxos Made Simple §2.2, §2.3).
+//! The messages of single-decree Paxos (*Paxos Made Simple* §2.2, §2.3).
 
 use crate::protocol::{Ballot, Content, MessageKind, Proposal, ProtocolMessage};
 
 /// A message of single-decree Paxos.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Phase 1a: promise not to accept anything below this number, and tell what you accepted.
+    /// Phase 1a: asks an acceptor to promise to accept no lower ballot, and to report its accepted proposal.
     Prepare(Ballot),
     /// Phase 1b: the promise, with the highest-numbered proposal that the sender accepted, if any.
     Promise(Ballot, Option<Proposal>),
-    /// Phase 2a: accept this proposal.
+    /// Phase 2a: asks an acceptor to accept this proposal.
     Accept(Proposal),
-    /// Phase 2b: accepted.
+    /// Phase 2b: the sender has accepted this proposal.
     Accepted(Proposal),
-    /// This proposal is chosen.
+    /// Tells a learner that this proposal is chosen.
     Success(Proposal),
-    /// The number in question is too low: the sender has promised the second one.
+    /// Rejects the first ballot because the sender has promised the second.
     Reject(Ballot, Ballot),
 }
 

@@ -1,4 +1,7 @@
-//! Single-decree Paxos: *Paxos Made Simple* §2, with the variants that the decks need as options of one construction.
+//! Single-decree Paxos (*Paxos Made Simple* §2). The lecture decks' variants are configuration options.
+//!
+//! Read `acceptor.rs`, `proposer.rs` and `learner.rs` beside the paper. Deliberate acceptor and proposer bugs are in
+//! `variants/`.
 
 mod acceptor;
 mod cluster;
@@ -25,10 +28,10 @@ pub use switches::{Switch, Switches};
 
 use super::{Act, Actor, Ballot, Field, NodeId, Phase, Proposal, Timer, Value};
 
-/// What a handler of single-decree Paxos did.
+/// The effects of a handler.
 pub type Out = super::Out<Message, Rule>;
 
-/// What a node of single-decree Paxos knows from the start.
+/// A node's immutable context.
 pub type Context<'a> = super::Context<'a, Config>;
 
 /// A node of single-decree Paxos.
@@ -45,7 +48,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The nodes of a cluster at the start, by id.
+    /// The initial nodes of a cluster, indexed by id.
     pub fn start(config: &Config) -> Vec<Node> {
         if config.layout == Layout::Together {
             return config.proposers.iter().map(|p| Node::Server(Server::new(p.wants.clone()))).collect();
@@ -56,7 +59,7 @@ impl Node {
         proposers.chain(acceptors).chain(learners).collect()
     }
 
-    /// Its part as a proposer, if it has one.
+    /// The node's proposer state, if it has that role.
     pub fn proposer(&self) -> Option<&Proposer> {
         match self {
             Node::Proposer(proposer) | Node::Server(Server { proposer, .. }) => Some(proposer),

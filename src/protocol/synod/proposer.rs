@@ -1,4 +1,4 @@
-//! The proposer: phases 1a and 2a (Paxos Made Simple §2.2), and the word to the learners.
+//! The proposer: phases 1a and 2a (*Paxos Made Simple* §2.2), and announcing the chosen value to the learners.
 
 use super::{Config, Context, Message, Out, Rule};
 use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Timer, Value};
@@ -6,30 +6,30 @@ use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Tim
 /// A proposer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposer {
-    /// The last number it used. On stable storage, so that it never uses one twice (§2.5), unless that is switched off.
+    /// The last round used. By default it is on stable storage, so that no ballot is used twice (§2.5).
     pub last: Option<u32>,
-    /// The value that it was asked for.
+    /// The value to propose if no promise reports an accepted proposal.
     pub wants: Option<Value>,
-    /// The highest number of others that it heard of in rejections.
+    /// The highest round reported in a rejection.
     pub heard: u32,
-    /// How far it is with its number.
+    /// The phase of the current ballot.
     pub phase: Phase,
-    /// Who promised its number.
+    /// The acceptors that have promised the current ballot.
     pub promises: NodeSet,
-    /// The accepted proposals among those promises as they came, where that matters.
+    /// The reported proposals in arrival order. Only variants that need them record them.
     pub reports: Vec<Proposal>,
-    /// The highest-numbered of them, or whichever is adopted instead.
+    /// The proposal whose value will be adopted: in Paxos, the highest-numbered one reported.
     pub reported: Option<Proposal>,
-    /// What it asked acceptors to accept under its number.
+    /// The proposal sent in phase 2a.
     pub proposal: Option<Proposal>,
-    /// Who told it that they accepted that.
+    /// The acceptors known to have accepted `proposal`.
     pub acceptances: NodeSet,
-    /// Whether it told the learners.
+    /// Whether the chosen value has been announced to the learners.
     pub announced: bool,
 }
 
 impl Proposer {
-    /// A proposer that wants this value and has done nothing yet.
+    /// An idle proposer with an optional value to propose.
     pub fn new(wants: Option<Value>) -> Self {
         Proposer {
             last: None,
@@ -45,13 +45,13 @@ impl Proposer {
         }
     }
 
-    /// The number of the proposal under way, if there is one.
+    /// The current ballot, or `None` while idle.
     pub(super) fn ballot(&self, ctx: Context<'_>) -> Option<Ballot> {
         let round = self.last.filter(|_| self.phase != Phase::Idle)?;
         Some(Ballot { round, proposer: ctx.me })
     }
 
-    /// Phase 1a.
+    /// Phase 1a: abandons any earlier ballot and sends a prepare request for `n` to the acceptors.
     pub(super) fn prepare(&mut self, ctx: Context<'_>, n: Ballot, rule: Rule, out: &mut Out) {
         *self = Proposer {
             last: Some(n.round),
@@ -157,7 +157,7 @@ impl Proposer {
         }
     }
 
-    /// Remembers the higher number, so that the next one of its own is above it; giving up is left to the timer.
+    /// Records the promised round so that the next ballot exceeds it. The retry timer decides when to give up.
     pub(super) fn on_reject(&mut self, ctx: Context<'_>, n: Ballot, promised: Ballot, out: &mut Out) {
         if self.ballot(ctx) != Some(n) {
             return out.rule(Rule::StaleRejection { n });

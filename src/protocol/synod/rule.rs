@@ -1,5 +1,5 @@
-//! The rules of single-decree Paxos, as handlers name them. Sentences and sources are in the text catalogue,
-//! under `rule-<key>` and `source-<key>`.
+//! The rules of single-decree Paxos, which handlers report to explain each step. Sentences and sources are in the text
+//! catalogue, under `rule-<key>` and `source-<key>`.
 
 use crate::protocol::{Ballot, NodeId, Proposal, Value};
 
@@ -8,7 +8,7 @@ rules! {
     Want { value: Value(Value) } = "want";
     /// A proposer opens phase 1 for the first time.
     Prepare { n: Ballot(Ballot) } = "prepare";
-    /// A proposer opens phase 1 again with a higher number.
+    /// A proposer opens phase 1 again with a higher ballot.
     PrepareAgain { n: Ballot(Ballot) } = "prepare-again";
     /// A proposer's timer runs out, so it prepares again.
     Retry { n: Ballot(Ballot) } = "retry";
@@ -16,11 +16,11 @@ rules! {
     PromiseFresh { n: Ballot(Ballot) } = "promise-fresh";
     /// An acceptor promises and reports what it accepted.
     PromiseReport { n: Ballot(Ballot), accepted: Proposal(Proposal) } = "promise-report";
-    /// An acceptor promises although it promised this number or a higher one: not Paxos.
+    /// An acceptor promises although it promised this ballot or a higher one: not Paxos.
     PromiseAnyway { n: Ballot(Ballot), promised: Ballot(Ballot) } = "promise-anyway";
-    /// An acceptor promises the number that it promised once more.
+    /// An acceptor promises the same ballot again.
     PromiseAgain { n: Ballot(Ballot) } = "promise-again";
-    /// An acceptor ignores a prepare: it promised this number or a higher one.
+    /// An acceptor ignores a prepare: it promised this ballot or a higher one.
     IgnorePrepare { n: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-prepare";
     /// The same, and it says so.
     RejectPrepare { n: Ballot(Ballot), promised: Ballot(Ballot) } = "reject-prepare";
@@ -28,7 +28,7 @@ rules! {
     CountPromise { n: Ballot(Ballot), have: Count(u32), need: Count(u32) } = "count-promise";
     /// A proposer has a quorum of promises.
     PromiseQuorum { n: Ballot(Ballot), have: Count(u32), need: Count(u32) } = "promise-quorum";
-    /// A promise for a number that the proposer has given up, or forgot in a crash.
+    /// A promise for a ballot that the proposer has given up, or forgot in a crash.
     StalePromise { n: Ballot(Ballot) } = "stale-promise";
     /// A promise that comes after the accept was sent.
     LatePromise { n: Ballot(Ballot) } = "late-promise";
@@ -66,11 +66,11 @@ rules! {
     StaleAccepted { n: Ballot(Ballot) } = "stale-accepted";
     /// A second copy of an acceptance.
     RepeatedAccepted { n: Ballot(Ballot), from: Node(NodeId) } = "repeated-accepted";
-    /// A proposer hears that its number is refused: this or a higher one was promised.
+    /// A proposer hears that its ballot is refused: this or a higher one was promised.
     HearRejection { n: Ballot(Ballot), promised: Ballot(Ballot) } = "hear-rejection";
-    /// A proposer hears that a second copy of its prepare was refused, which says nothing about its number.
+    /// A proposer hears that a second copy of its prepare was refused, which says nothing about its ballot.
     HearRepeat { n: Ballot(Ballot) } = "hear-repeat";
-    /// A proposer hears so about a number that it has given up.
+    /// A proposer receives a rejection of a ballot that it has abandoned.
     StaleRejection { n: Ballot(Ballot) } = "stale-rejection";
     /// A proposer tells the learners.
     Announce { proposal: Proposal(Proposal) } = "announce";

@@ -1,4 +1,4 @@
-//! A server: proposer and acceptor in one (Helwer). It writes to itself as to any other.
+//! A server is both proposer and acceptor (Helwer). It sends messages to itself as to any other server.
 
 use super::{Acceptor, Context, Message, Out, Proposer, variants};
 use crate::protocol::{Field, NodeId, Value};
@@ -6,14 +6,14 @@ use crate::protocol::{Field, NodeId, Value};
 /// A server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// Its part as a proposer.
+    /// The proposer state.
     pub proposer: Proposer,
-    /// Its part as an acceptor.
+    /// The acceptor state.
     pub acceptor: Acceptor,
 }
 
 impl Server {
-    /// A server that wants this value and has done nothing yet.
+    /// An idle server with an optional value to propose.
     pub fn new(wants: Option<Value>) -> Self {
         Server { proposer: Proposer::new(wants), acceptor: Acceptor::default() }
     }
@@ -34,7 +34,7 @@ impl Server {
         self.compare_notes();
     }
 
-    /// As a proposer it knows what it promised as an acceptor, and would not prepare below that.
+    /// Passes the acceptor's promised ballot to the proposer, so that it does not prepare a lower one.
     fn compare_notes(&mut self) {
         let promised = self.acceptor.promised.map_or(0, |promised| promised.round);
         self.proposer.heard = self.proposer.heard.max(promised);

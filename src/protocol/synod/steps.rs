@@ -1,4 +1,7 @@
-//! The steps that a proposer can take on its own. The schedule decides when it takes them.
+//! A proposer's local actions. The schedule decides when they happen.
+//!
+//! Sending accept requests is a separate step from reaching a quorum of promises, because the proposer may crash or
+//! receive another promise in between. Eager mode takes that step immediately.
 
 use super::{Config, Context, Learning, Out, Proposer, Rule, variants};
 use crate::protocol::{Act, Ballot, Phase, Timer, Value};
@@ -15,10 +18,10 @@ impl Proposer {
 
     pub(super) fn allows(&self, ctx: Context<'_>, act: Act) -> bool {
         match act {
-            // Any number will do that is higher than its own last one: uniqueness lies in the pair, or in the
-            // disjoint sequences from which a bare number is offered. A bare one that is written out may be another
-            // proposer's, which §2.5 forbids. That is not refused, as sequences that meet only give a warning: the
-            // experiment `shared-numbers` shows what may go wrong then, and the properties notice it.
+            // Any round above the proposer's last one is allowed. Ballots are unique because they include the proposer
+            // or, for plain integers, come from disjoint sequences. An explicitly given integer may belong to another
+            // proposer, which §2.5 forbids. Like overlapping sequences, this is allowed: the `shared-numbers`
+            // experiment shows the consequences, and the checker detects them.
             Act::Prepare { round } => {
                 self.wants.is_some() && (self.last.unwrap_or(0) + 1..=Config::ROUND_MAX).contains(&round)
             }
@@ -63,7 +66,7 @@ impl Proposer {
                     self.prepare(ctx, n, Rule::Retry { n }, out);
                 }
             }
-            // Votes of a commitment and the clock of an election are none of its business.
+            // These timers belong to other protocols.
             Timer::Timeout | Timer::Heartbeat | Timer::Retransmit | Timer::Detector => {}
         }
     }

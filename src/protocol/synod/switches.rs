@@ -1,35 +1,38 @@
-//! The rules of single-decree Paxos that can be switched off, to see what each is for. `check/switches.rs` says what comes
-//! of it.
+//! Rules of single-decree Paxos that can be switched off to show their purpose. `check/protocols/synod/experiments.rs`
+//! lists the consequences.
 
 use crate::protocol::SettingError;
 use crate::protocol::settings::option;
 use strum::{FromRepr, IntoStaticStr, VariantNames};
 
-/// A rule that can be switched off. What it can be instead is among [`Switch::options`].
+/// A rule that can be switched off. [`Switch::options`] lists the alternatives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Switch {
-    /// What an acceptor looks at before it promises and accepts: `keep` its promise; its promise in phase 1 only
-    /// (`prepare-only`, so that it accepts below its promise); or nothing (`none`).
+    /// When an acceptor honours its promise: in both phases (`keep`), in phase 1 only (`prepare-only`, so it accepts
+    /// lower ballots), or never (`none`).
     Promises = 0,
-    /// What accepting does beside: it is a promise too (`promises`). Or it is none, and the acceptor reports the highest
-    /// proposal that it ever accepted (`keeps-highest`). That is harmless: it is what Paxos Made Simple §2.2 asks, where
-    /// only responding to a prepare binds. Whoever promised n reports from then on a proposal at least as high as any
-    /// that it accepted before, so P2c can be shown by induction over time. Or the last one (`keeps-last`): without the
-    /// promise that may be a lower one than before, so what was chosen can be forgotten.
+    /// How accepting a proposal updates the acceptor.
+    ///
+    /// - `promises`: accepting also raises the promised ballot.
+    /// - `keeps-highest`: the promise is unchanged, and the acceptor reports its highest accepted proposal. This is the
+    ///   rule in *Paxos Made Simple* §2.2, and it is safe: each promise reports a proposal at least as high as any
+    ///   accepted earlier, so P2c follows by induction over time.
+    /// - `keeps-last`: the promise is unchanged, and the acceptor reports its latest accepted proposal. That may be
+    ///   lower than an earlier one, so a chosen value can be forgotten.
     Accepting = 1,
-    /// Whether a prepare of the very number that was promised is left alone (`ignored`) or promised once more
-    /// (`promised`). The latter is harmless as long as numbers are unique: nobody else has this number.
+    /// Whether a prepare for the ballot already promised is `ignored` or `promised` again. Promising again is safe as
+    /// long as no two proposers share a ballot.
     Repeats = 2,
     /// Whether a proposer waits for a quorum of promises.
     Waits = 3,
-    /// Whether acceptances count for a proposal (`proposals`) or for a value, under whatever numbers (`values`).
+    /// Whether votes are counted per proposal (`proposals`) or per value across ballots (`values`).
     Choice = 4,
     /// Whether an acceptor's promise is on stable storage (§2.5).
     KeepPromise = 5,
-    /// Whether what an acceptor accepted is on stable storage (§2.5).
+    /// Whether an acceptor's accepted proposal is on stable storage (§2.5).
     KeepAcceptance = 6,
-    /// Whether a proposer's last number is on stable storage (§2.5).
+    /// Whether a proposer's last ballot is on stable storage (§2.5).
     KeepNumber = 7,
 }
 
@@ -58,7 +61,7 @@ const COUNT: usize = 8;
 const YES_NO: [&str; 2] = ["yes", "no"];
 
 impl Switch {
-    /// All of them. Links name them by their places: new ones come at the end.
+    /// Every switch. Links encode switches by index, so add new ones at the end.
     pub const ALL: [Switch; COUNT] = [
         Switch::Promises,
         Switch::Accepting,
@@ -80,7 +83,7 @@ impl Switch {
         Switch::ALL.into_iter().find(|switch| switch.key() == key)
     }
 
-    /// What it can be; the first is the rule of Paxos. Links name them by their places, too.
+    /// The switch's options, with the Paxos rule first. Links encode options by index.
     pub fn options(self) -> &'static [&'static str] {
         match self {
             Switch::Promises => Promises::VARIANTS,
@@ -92,7 +95,7 @@ impl Switch {
     }
 }
 
-/// How the switches stand: of each the place among its options.
+/// The selected option of each switch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Switches([u8; COUNT]);
 
@@ -105,22 +108,22 @@ impl Switches {
         Accepting::from_repr(self.place(Switch::Accepting).into()).expect("`turn` stores valid codes")
     }
 
-    /// The place of a switch among its options; 0 is the rule of Paxos.
+    /// The index of the selected option; 0 is the Paxos rule.
     pub fn place(self, switch: Switch) -> u8 {
         self.0[switch as usize]
     }
 
-    /// Whether a rule is another than that of Paxos.
+    /// Whether this rule departs from the default.
     pub fn is_off(self, switch: Switch) -> bool {
         self.place(switch) != 0
     }
 
-    /// The word of a switch.
+    /// The name of the selected option.
     pub fn word(self, switch: Switch) -> &'static str {
         switch.options()[usize::from(self.place(switch))]
     }
 
-    /// Turns a switch to one of its words.
+    /// Selects an option by name.
     pub fn turn(&mut self, switch: Switch, word: &str) -> Result<(), SettingError> {
         let place = option(switch.options(), word)?;
         self.0[switch as usize] = u8::try_from(place).map_err(|_| SettingError::Bad)?;
@@ -132,7 +135,7 @@ impl Switches {
         Switch::ALL.into_iter().filter(move |&switch| self.is_off(switch))
     }
 
-    /// The switches that let something go wrong by themselves.
+    /// The switches whose current setting is unsafe on its own.
     pub(super) fn unsafe_ones(self) -> impl Iterator<Item = Switch> {
         self.off().filter(move |&switch| match switch {
             Switch::Repeats => false,

@@ -1,5 +1,5 @@
-//! The attempts before Paxos: whoever has no answers any more to wait for may ask everybody again. There are no numbers, so a
-//! world may come again just as it was.
+//! Livelock support for the attempts. A server with no outstanding replies may retry. There are no ballots, so a state
+//! can recur exactly.
 
 use crate::check::search::canonical::{Contention, of, sum};
 use crate::protocol::attempts::Config;

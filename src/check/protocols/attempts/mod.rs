@@ -1,4 +1,4 @@
-//! What the checker knows about the attempts without ballots.
+//! Checker support for the attempts without ballots.
 
 pub(crate) mod canonical;
 

@@ -1,4 +1,4 @@
-//! What the checker knows about the replicated bank account.
+//! Checker support for the replicated bank account.
 
 use super::{Checks, NeededQuorum, NoLivelock};
 use crate::check::Property;

@@ -1,4 +1,4 @@
-//! What the checker knows about atomic commitment.
+//! Checker support for atomic commitment.
 
 pub(crate) mod properties;
 
@@ -6,7 +6,7 @@ use super::{Checks, NeededQuorum, NoLivelock};
 use crate::check::Property;
 use crate::protocol::commit::Config;
 
-/// What is demanded of atomic commitment.
+/// The properties of atomic commitment.
 const PROPERTIES: [Property; 3] = [Property::SameDecision, Property::UnanimousCommit, Property::NonBlocking];
 
 pub(super) fn checks(_: &Config) -> Checks<'_> {

@@ -1,5 +1,8 @@
-//! The properties of atomic commitment (Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database
-//! Systems*, chapter 7), for every construction whose nodes vote and decide.
+//! The properties of atomic commitment (Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in
+//! Database Systems*, chapter 7).
+//!
+//! The ledger records votes and decisions. Each node's `Standing` tells whether it can decide alone, which determines
+//! who is waiting for whom.
 
 use crate::check::Verdict;
 use crate::protocol::{Link, NodeId, NodeSet, Outcome, Role, Standing};
@@ -29,9 +32,8 @@ pub(crate) fn unanimous_commit(world: &World) -> Verdict {
     Verdict::Holds
 }
 
-/// Nobody who is up is blocked. A node is blocked if it may not decide by its own rules,
-/// has asked all whom it reaches and got no decision, when nobody to whom it is connected may decide either and no
-/// message to any of them brings a decision.
+/// No running node is blocked. A node is blocked if it has asked every reachable node without result, neither it nor
+/// any connected node can decide alone, and no message to them carries a decision.
 pub(crate) fn non_blocking(world: &World) -> Verdict {
     let mut seen = NodeSet::default();
     for node in world.setup().nodes().filter(|&node| !world.is_down(node)) {
@@ -54,8 +56,7 @@ pub(crate) fn non_blocking(world: &World) -> Verdict {
     Verdict::Holds
 }
 
-/// The nodes of a connected group that have asked all around and are none the wiser; nobody if somebody in the group can
-/// still come by a decision.
+/// The nodes of a connected group that have asked all others without result. Empty if any member can still decide.
 fn waiting(world: &World, group: NodeSet) -> NodeSet {
     let standing = |node: NodeId| world.node(node).standing(world.setup(), node);
     let is_in_doubt = |node: NodeId| matches!(standing(node), Some(Standing::MayAsk | Standing::MustHear(_)));
@@ -75,7 +76,7 @@ fn waiting(world: &World, group: NodeSet) -> NodeSet {
     group.iter().filter(has_asked_all).collect()
 }
 
-/// The nodes that are up and connected to this one, by whatever way, itself among them.
+/// The running nodes transitively connected to this one, including itself.
 fn connected(world: &World, node: NodeId) -> NodeSet {
     let mut group: NodeSet = [node].into_iter().collect();
     loop {

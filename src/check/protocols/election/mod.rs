@@ -1,10 +1,10 @@
-//! What the checker knows about leader election.
+//! Checker support for leader election.
 
 use super::{Checks, NeededQuorum, NoLivelock};
 use crate::check::Property;
 use crate::protocol::election::{Config, Drives};
 
-/// The same where leaders propose: the first may break, and the others must hold all the same.
+/// The properties when leaders run Paxos. The others must hold even if the first is violated.
 const WITH_PAXOS: [Property; 4] =
     [Property::OneLeader, Property::Consistency, Property::Immutability, Property::Durability];
 

@@ -1,6 +1,6 @@
-//! The ladder, where a majority decides: its worlds up to renumbering, and when a server has done what it can with its round.
+//! Livelock support for rungs that use majorities: ballot canonicalization, and when a server may abandon its round.
 //!
-//! Whoever takes over there does so because its failure detector speaks, and a detector may always be wrong.
+//! A server takes over when its failure detector fires, and a detector may always be wrong.
 
 use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
 use crate::protocol::ladder::{Accepted, Config, Leaders, Learned, Message, Node, Request, Server};
@@ -12,8 +12,8 @@ impl Contention for Config {
         true
     }
 
-    /// Left out is, beside timers, in which order requests were heard, since a leader may order any; who has promised to one
-    /// that leads already; and learns that will never be enough.
+    /// Omits timers, the arrival order of requests (a leader may pick any), promises to an established leader, and
+    /// learns that can never reach a quorum.
     fn fingerprint(&self, world: &World) -> u64 {
         let canonical = canonical(world, self);
         let of_node = |id: NodeId| match node(world, id)? {
@@ -48,7 +48,7 @@ impl Contention for Config {
 
     fn bidder(&self, world: &World, event: &Event) -> Option<NodeId> {
         match event {
-            // Who leads has no reason to take over.
+            // A leader has no reason to take over.
             Event::Fire(node, Timer::Detector) if !world.node(*node).leads() => Some(*node),
             _ => None,
         }
@@ -76,7 +76,7 @@ fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
     })
 }
 
-/// Who has ever accepted what an accept asks for.
+/// The servers that have ever accepted this message's proposal.
 fn voters(world: &World, message: &Message) -> NodeSet {
     let Message::Accept(round, request, slot) = message else { return NodeSet::default() };
     let page = world.ledger().slots.page(*slot);
@@ -85,8 +85,8 @@ fn voters(world: &World, message: &Message) -> NodeSet {
     own.map(|(_, nodes)| *nodes).unwrap_or_default()
 }
 
-/// The new numbers in a world. A server goes on from the round that it obeys, in steps as long as there are servers. Names
-/// are no numbers: there are but as many as servers.
+/// The ballot renaming for a state. A server advances from its current round in strides of the cluster size. Named
+/// ballots are finite and need no renaming.
 fn canonical(world: &World, config: &Config) -> CanonicalBallots {
     if config.leaders != Leaders::Rounds {
         return CanonicalBallots::new(Vec::new(), 0, 0, 0, 1);
@@ -125,8 +125,8 @@ fn canonical(world: &World, config: &Config) -> CanonicalBallots {
     CanonicalBallots::new(low, 0, floors.into_iter().min().unwrap_or(0), u32::MAX, config.servers.into())
 }
 
-/// The learns that a server has heard and that count: enough to execute, or about what it has accepted last, or about what
-/// may still be accepted or learned.
+/// The received learns that still matter: those that suffice to execute, concern the last accepted proposal, or concern
+/// one that may still be accepted or learned.
 fn counting<'a>(world: &World, config: &Config, server: &'a Server) -> Vec<(u32, &'a Learned)> {
     let is_under_way = |slot: u32, round: Ballot| {
         messages(world).any(|(_, message)| match message {
@@ -157,7 +157,7 @@ impl CanonicalBallots {
         let learns = counting(world, config, server).into_iter();
         let learns =
             sum(&mut learns.map(|(slot, it)| of(&(slot, self.ballot(it.round), &it.request, it.by))));
-        // Of promises that nobody counts any more nothing is left but how far everybody had executed.
+        // Once promises are no longer counted, only the execution progress they reported matters.
         let is_open = !server.promises.is_empty();
         let is_counting = is_open && server.duty != NodeState::Leader;
         let promised = is_counting.then(|| (server.promises, self.entries(&server.reports)));

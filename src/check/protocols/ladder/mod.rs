@@ -1,4 +1,4 @@
-//! What the checker knows about the ladder to Multi-Paxos.
+//! Checker support for the ladder to Multi-Paxos.
 
 pub(crate) mod canonical;
 
@@ -7,8 +7,8 @@ use crate::check::Property;
 use crate::protocol::Cluster;
 use crate::protocol::ladder::{Config, Rung};
 
-/// What is demanded of servers that tell clients their state; the first of it only if there are clients, the last four from
-/// the rung on where promises tell what was accepted. Below, a new leader knows nothing of it, and is not asked to mind it.
+/// The ladder's properties. The first needs clients. The last four apply once promises report accepted values; on lower
+/// rungs a new leader cannot know those values.
 const PROPERTIES: [Property; 6] = [
     Property::ClientsAgree,
     Property::ServersAgree,

@@ -1,15 +1,16 @@
-//! Paxos Made Moderately Complex: what of a world counts for whether two commands get into a slot, where each replica is asked
-//! once at most, each leader runs once at most, and nothing fails or is collected.
+//! State abstraction for slot agreement in Paxos Made Moderately Complex.
 //!
-//! - Only the first slot counts. Replicas propose for a later one once they have heard a decision; whatever happens there
-//!   could have happened in the first one, and sooner. So decisions need not arrive, nor what makes a leader decide:
-//!   acceptors choose.
-//! - Nobody runs again, so whoever is preempted is out, and need not hear of it.
-//! - Replicas may as well be asked, and leaders be told of commands and run, before an acceptor hears anything: nothing that
-//!   acceptors say is needed for it, and what is sent can wait. So every run can be put into that order, and is as long then.
-//! - A promise may as well arrive at once or never, if its place among the others makes no difference: its leader is elected no
-//!   later then.
-//! - Acceptors are counted and not called by name, so they may change places.
+//! It applies to searches from the initial state in which each replica gets at most one request, each leader starts
+//! phase 1 at most once, and there are no faults and no garbage collection. It is sound for these reasons:
+//!
+//! - Only the first slot matters. Replicas propose for later slots after receiving a decision, and anything that
+//!   happens there could happen sooner in the first. Acceptors' votes determine what is chosen, so neither decisions
+//!   nor the replies that cause them need be delivered.
+//! - A preempted leader never retries, so it need not learn of the preemption.
+//! - Requests, proposals to leaders and the start of phase 1 can all precede the first delivery to an acceptor. They
+//!   depend on no acceptor's reply and their messages can wait, so any run can be reordered this way at equal length.
+//! - A promise whose arrival order is irrelevant can be delivered immediately or never. Its leader is elected no later.
+//! - Acceptors are symmetric, because leaders only count them.
 
 use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
 use crate::check::{Bounds, Goal, Property, Spent};
@@ -19,7 +20,7 @@ use crate::protocol::{self, NodeId, NodeSet};
 use crate::sim::{Event, Packet, World};
 use std::rc::Rc;
 
-/// Whether the gist is enough to look for these goals from a world.
+/// Whether the abstraction is sound to look for these goals from a state.
 fn is_enough(config: &Config, root: &World, bounds: &Bounds, goals: &[Goal]) -> bool {
     let is_asked = |goal: &Goal| *goal == Goal::Breaks(Property::SlotAgreement);
     let fails = [bounds.crashes, bounds.duplicates, bounds.timers].iter().any(|&count| count > 0);
@@ -111,7 +112,7 @@ impl State<'_> {
         }
     }
 
-    /// Whether it makes a difference when a scout hears of this, before or after what others have accepted.
+    /// Whether the order in which a scout receives this report matters.
     fn has_place(&self, accepted: &Pvalues) -> bool {
         matches!(self.config.adoption, Adoption::First | Adoption::MostFrequent) && !accepted.is_empty()
     }
@@ -123,8 +124,7 @@ impl State<'_> {
             && matches!(message(packet), Some(Message::P2a(ballot, ..)) if adopted != Some(*ballot))
     }
 
-    /// What there is to know of an acceptor, who has counted its promise, what it has accepted that is not chosen, and what
-    /// is on its way to it and from it.
+    /// Fingerprints an acceptor's state, the scouts that counted it, its unchosen votes and its messages in flight.
     fn acceptor(&self, id: NodeId, live: &[&Packet]) -> u64 {
         let own = self.acceptor_of(id).map(|own| (own.ballot, reports(&own.accepted)));
         let has_counted = |&leader: &NodeId| {
@@ -145,7 +145,7 @@ impl State<'_> {
         of(&(own, counted, votes.collect::<Vec<_>>(), sum(messages)))
     }
 
-    /// What a leader knows while its scout waits. Once it is elected, its messages say all that counts.
+    /// Fingerprints a leader whose scout is waiting. After election, its messages capture everything relevant.
     fn scout(&self, id: NodeId) -> Option<u64> {
         let leader = self.leader(id)?;
         let scout = leader.scout.as_ref()?;
@@ -175,7 +175,7 @@ fn message(packet: &Packet) -> Option<&Message> {
     }
 }
 
-/// What a scout makes of what an acceptor has accepted.
+/// Fingerprints the part of a report that a scout uses.
 fn reports(accepted: &Pvalues) -> u64 {
     of(&accepted.highest().collect::<Vec<_>>())
 }

@@ -1,4 +1,4 @@
-//! Paxos Made Moderately Complex: its worlds up to renumbering, and when a leader has done what it can with its ballot.
+//! Livelock support for Paxos Made Moderately Complex: ballot canonicalization, and when a leader may retry.
 
 use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
 use crate::protocol::pmmc::{Answers, Command, Config, ElectionPolicy, Leader, Message, Node, Pvalues, Vote};
@@ -6,10 +6,9 @@ use crate::protocol::{self, Act, Ballot, NodeId, NodeSet, Role};
 use crate::sim::{Event, Packet, World};
 
 impl Contention for Config {
-    /// Acceptors of one configuration may change places: with each goes all that is on its way to it and from it, and all that
-    /// others know of it. Of what it has accepted the highest for each slot counts, as in a promise; and nothing of the only
-    /// command that there is, since all leaders propose it, whoever reports it. How long a leader would wait for its rival is
-    /// a matter of timers.
+    /// Acceptors of one configuration are symmetric, together with their messages and others' records of them. Only the
+    /// highest pvalue per slot matters, as in a promise. Pvalues for a sole command are omitted because every leader
+    /// proposes it regardless. Backoff is omitted because it only affects timers.
     fn fingerprint(&self, world: &World) -> u64 {
         let only = self.only_command(world);
         let canonical = canonical(world, only);
@@ -63,7 +62,7 @@ impl Contention for Config {
         free.or_else(|| self.client_ids().filter(|_| is_alone).find_map(ask))
     }
 
-    /// Where leaders run again at once when they are preempted, by hearing of it.
+    /// If leaders retry immediately on preemption, delivering the preempting reply starts a new ballot.
     fn bidder(&self, world: &World, event: &Event) -> Option<NodeId> {
         match event {
             Event::Act(node, Act::Prepare { .. }) => Some(*node),
@@ -77,8 +76,8 @@ impl Contention for Config {
         }
     }
 
-    /// It waits for all that its scout and its commanders have asked for. Who runs again at once can't wait for more than one
-    /// refusal; the others come too late then.
+    /// A leader waits for all replies to its scout and commanders. If it retries immediately, the first rejection makes
+    /// the remaining ones stale.
     fn is_busy(&self, world: &World, leader: NodeId) -> bool {
         messages(world).any(|(packet, message)| {
             is_about(leader, packet, message)
@@ -86,8 +85,8 @@ impl Contention for Config {
         })
     }
 
-    /// Who is elected asks for acceptances at once, so there is always a message on its way while leaders compete: a loop begins
-    /// when somebody tries again. Other messages have arrived by then, since nobody sends them twice.
+    /// An elected leader starts phase 2 immediately, so the network is never empty while leaders compete. A cycle
+    /// starts at a retry instead. Other messages must have arrived by then, since they are never resent.
     fn begins(&self, world: &World, moves: &[Event]) -> bool {
         commands(world).next().is_some()
             && messages(world).all(|(_, message)| is_voting(message))
@@ -105,7 +104,7 @@ fn is_voting(message: &Message) -> bool {
     matches!(message, Message::P1a(_) | Message::P1b(..) | Message::P2a(..) | Message::P2b(..))
 }
 
-/// Whether it does, and the scout or the commander is this leader's.
+/// Whether a message is to or from this leader's scout or commanders.
 fn is_about(leader: NodeId, packet: &Packet, message: &Message) -> bool {
     is_voting(message) && (packet.from == leader || packet.to == leader)
 }
@@ -122,8 +121,7 @@ fn preempts(world: &World, packet: &Packet, message: &Message) -> bool {
     }
 }
 
-/// Whether an answer comes too late for a leader, which hears all of them before it runs again; or is one of those that are
-/// only counted.
+/// Whether a reply is merely counted, or is stale for a leader that receives all replies before retrying.
 fn changes_nothing(config: &Config, leader: &Leader, message: &Message, only: Option<&Command>) -> bool {
     let is_enough = |heard: NodeSet| heard.len() + 1 >= config.quorum();
     match message {
@@ -140,7 +138,7 @@ fn changes_nothing(config: &Config, leader: &Leader, message: &Message, only: Op
     }
 }
 
-/// What a promise tells that makes a difference.
+/// The relevant pvalues in a promise.
 fn reported<'a>(accepted: &'a Pvalues, only: Option<&'a Command>) -> impl Iterator<Item = (u32, &'a Vote)> {
     accepted.highest().filter(move |(_, vote)| Some(&vote.command) != only)
 }
@@ -188,7 +186,7 @@ impl Config {
     }
 }
 
-/// The ballot with which a leader would run now; none if it would not.
+/// The ballot with which a leader would run now; `None` if it would not.
 fn next(world: &World, leader: NodeId) -> Option<Ballot> {
     world.acts(leader).into_iter().find_map(|act| match act {
         Act::Prepare { round } => Some(Ballot { round, proposer: leader }),
@@ -209,7 +207,7 @@ fn heard_by(world: &World, acceptor: NodeId) -> Vec<(NodeId, Option<u32>)> {
     all
 }
 
-/// What an acceptor has ever accepted of what is still on its way to somebody.
+/// An acceptor's past votes for proposals that are still in flight.
 fn voted(world: &World, canonical: &CanonicalBallots, acceptor: NodeId) -> u64 {
     let is_asked = |slot: u32, ballot: Ballot| {
         messages(world)
@@ -222,7 +220,7 @@ fn voted(world: &World, canonical: &CanonicalBallots, acceptor: NodeId) -> u64 {
     sum(&mut own.map(|(slot, proposal, _)| of(&(slot, canonical.ballot(proposal.ballot), &proposal.value))))
 }
 
-/// The new numbers in a world. A leader goes on from its ballot, or if it would run now, from the next one.
+/// The ballot renaming for a state. A leader advances from its ballot, or from the next if it is about to retry.
 fn canonical(world: &World, only: Option<&Command>) -> CanonicalBallots {
     let (mut low, mut floors) = (Vec::new(), Vec::new());
     let mut note = |ballot: Ballot| low.push(ballot.round);
@@ -263,7 +261,7 @@ impl CanonicalBallots {
         of(&(slot, self.ballot(vote.ballot), &vote.command))
     }
 
-    /// What is accepted, as far as a promise counts.
+    /// Fingerprints the accepted pvalues that matter in a promise.
     fn highest(&self, accepted: &Pvalues, only: Option<&Command>) -> u64 {
         sum(&mut reported(accepted, only).map(|entry| self.vote(entry)))
     }

@@ -2,7 +2,7 @@
 
 use crate::check::{Damage, Experiment, Property, Trouble};
 
-/// Two replicas whose commands compete for a slot, and no clients; and as few acceptors and leaders as show what goes wrong.
+/// Two replicas competing for a slot, no clients, and the fewest acceptors and leaders that expose the violation.
 macro_rules! logged {
     ($key:literal, [$($setting:expr),*], $trouble:expr, $breaks:expr) => {
         Experiment {
@@ -21,8 +21,8 @@ const fn slot_twice(steps: u32) -> Damage {
     Damage { property: Property::SlotAgreement, steps }
 }
 
-/// The same of Paxos Made Moderately Complex. Impatient scouts, and the first or the most frequent pvalue, take three acceptors
-/// to go wrong, as the usual cluster has; the pvalues also take a third leader, since nobody need be preempted then.
+/// The experiments for Paxos Made Moderately Complex. Impatient scouts and adopting the first or most frequent pvalue
+/// need the default three acceptors to fail. The pvalue bugs also use a third leader, to avoid needing a preemption.
 pub const LOG_EXPERIMENTS: [Experiment; 18] = [
     logged!(
         "no-ballot-check",

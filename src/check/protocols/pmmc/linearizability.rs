@@ -1,8 +1,7 @@
-//! Whether what clients were told is linearizable.
+//! Checks that the client history is linearizable.
 //!
-//! The order in which replicas executed is the first order that is tried: if it explains every answer, and no command that
-//! was answered before another was asked stands behind it, that settles it. Only if it does not is every order tried, by
-//! the algorithm of Wing, Gong and Lowe.
+//! The replicas' execution order is tried first. It is a linearization if it explains every response and respects
+//! real-time order. Otherwise, the algorithm of Wing, Gong and Lowe searches all orders.
 
 use crate::check::Verdict;
 use crate::protocol::pmmc::Config;
@@ -13,7 +12,7 @@ use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History};
 use todc_utils::specifications::Specification;
 
-/// More calls than this are not tried in every order: that can take for ever. The order of execution is.
+/// Longer histories are checked against the execution order only, because the full search can take too long.
 const CALLS_MAX: usize = 200;
 
 /// Judges the calls of a run so far.
@@ -28,7 +27,7 @@ pub(crate) fn judge(world: &World) -> Verdict {
     Verdict::NoOrder(first_odd(config, &calls))
 }
 
-/// The place of the first call whose answer makes the history one that no order explains.
+/// The index of the first call whose response makes the history non-linearizable.
 fn first_odd(config: &Config, calls: &[&Call]) -> usize {
     let mut answered: Vec<(usize, u32)> =
         calls.iter().enumerate().filter_map(|(place, call)| Some((place, call.answer.as_ref()?.1))).collect();
@@ -65,7 +64,7 @@ fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
         }
     }
     placed.sort_by_key(|(at, _)| *at);
-    // From behind: nobody may have been answered before somebody asked who stands further in front.
+    // Real-time order: no call may return before a call ordered ahead of it is invoked.
     let mut latest_question = 0;
     placed.iter().all(|(_, call)| {
         latest_question = latest_question.max(call.asked);
@@ -73,19 +72,19 @@ fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
     }) && has_each_once(&placed)
 }
 
-/// Two calls of the same words are told apart by nothing that was executed, so their order is for the search to find.
+/// The execution order cannot distinguish identical commands, so those need the full search.
 fn has_each_once(placed: &[(usize, &Call)]) -> bool {
     placed.windows(2).all(|pair| pair[0].0 != pair[1].0)
 }
 
-/// A command as the search asks about it: what it means, and what its client was told, if it was.
+/// An operation and its response, if any.
 #[derive(Clone, Debug)]
 struct Told {
     operation: Operation,
     result: Option<Value>,
 }
 
-/// The application as the search asks about it.
+/// The application's sequential specification.
 struct Application;
 
 impl Specification for Application {
@@ -103,8 +102,8 @@ impl Specification for Application {
     }
 }
 
-/// Whether some order explains every answer. A command without an answer may have been served at any time, or never: it is
-/// answered at the end, by whatever it gives.
+/// Whether a linearization exists. A pending call may take effect at any time or never, so it is completed at the end
+/// with an unconstrained result.
 fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
     if calls.is_empty() || calls.len() > CALLS_MAX {
         return true;
@@ -113,7 +112,7 @@ fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
         operation: config.operation(&call.command),
         result: call.answer.as_ref().map(|(result, _)| result.clone()),
     };
-    // Each call is a process of its own: a client that asks by hand may not wait.
+    // Each call is a separate process, because manual requests from one client can overlap.
     let mut actions: Vec<(u32, usize, Action<Told>)> = Vec::new();
     for (process, call) in calls.iter().enumerate() {
         let end = call.answer.as_ref().map_or(u32::MAX, |(_, step)| *step);
@@ -132,7 +131,7 @@ mod tests {
     use super::*;
     use crate::protocol::NodeId;
 
-    /// A call of an operation written out: by whom, what, when, and what it was told when.
+    /// Builds a call from its client, command, invocation time and optional timed response.
     fn call(client: u8, command: &str, asked: u32, answer: Option<(&str, u32)>) -> Call {
         let answer = answer.map(|(result, step)| (Value::new(result), step));
         Call { client: NodeId(client), command: Value::new(command), asked, answer }

@@ -1,4 +1,4 @@
-//! What the checker knows about Paxos Made Moderately Complex.
+//! Checker support for Paxos Made Moderately Complex.
 
 pub(crate) mod abstraction;
 pub(crate) mod canonical;
@@ -10,7 +10,7 @@ use crate::check::Property;
 use crate::protocol::Cluster;
 use crate::protocol::pmmc::Config;
 
-/// What is demanded of a replicated log; the first of it only if there are clients.
+/// The properties of a replicated log. The first needs clients.
 const PROPERTIES: [Property; 8] = [
     Property::Linearizable,
     Property::SlotAgreement,

@@ -1,26 +1,26 @@
-//! Single-decree Paxos: what of a world counts for what is chosen, learned, promised or proposed. A search may begin anywhere,
-//! also in the middle of what a person has done by hand.
+//! State abstraction for goals about what is chosen, learned, promised or proposed in single-decree Paxos. The search
+//! may start from any state, including the middle of a manual run.
 //!
-//! **Letters that count no more** are not there: what will be refused, what comes too late, who has heard of a choice. What a
-//! letter can still do is read off the nodes as they are and what they may still forget, never off how the run began.
-//! Acceptors are counted and not called by name, so they may change places, with the links that are cut from them.
+//! **Irrelevant messages are omitted**: those that will be refused, are stale or only spread news of a choice.
+//! Relevance depends on the nodes' current state and what they may still forget, never on how the run began. Acceptors
+//! are only counted, so they are symmetric, together with their cut links.
 //!
-//! **Steps that only stand in the way** are not tried: a promise that nobody counts, a crash in which nothing is forgotten that
-//! matters, a partition. Whatever follows them could follow without them, so no shortest run has any. A proposer forgets in a
-//! crash what it was asked for by hand, and which numbers refusals have told it, so it may then do what it could not do before.
+//! **Steps that enable nothing are skipped**: uncounted promises, crashes that lose nothing relevant, and partitions.
+//! Whatever can follow them can happen without them, so no shortest run contains one. A proposer's crash can enable new
+//! behaviour, because it loses manually requested values and the ballots learned from rejections.
 //!
-//! **A promise that is counted may as well arrive at once**, if it was given in the search. In a shortest run every promise
-//! that is given is counted: a promise opens nothing but its proposer's phase 2, so whoever promises in vain need not have
-//! promised, and the run would be shorter. Until it is counted, its proposer does nothing with its number but count others. So
-//! it can be counted first, and the run is as long then, if
+//! **A promise sent during the search can be delivered immediately.** A promise only enables its proposer's phase 2, so
+//! a shortest run counts every promise it sends: removing an uncounted one would shorten the run. Until the promise is
+//! counted, the proposer does nothing in that ballot but count other promises. Delivering it first therefore preserves
+//! the run's length, provided that:
 //!
-//! - the proposer makes the same of all that it is told, in whatever order: of the highest report, if no two values have one
-//!   number; of the first one, once there is one; and of no report at all;
-//! - it keeps its number meanwhile;
-//! - what it sends at once after its last promise arrives as well if it is sent sooner: no link is cut that may be mended.
+//! - the order of reports is irrelevant, which holds when adopting the highest report if each ballot has one value,
+//!   when adopting the first report once there is one, and when there is no report;
+//! - the proposer keeps its ballot in the meantime;
+//! - messages sent immediately after the last promise still arrive if sent earlier, so no cut link may heal.
 //!
-//! Of a promise that was on its way when the search began this is not true: the run has spent no step on it, and it may be late
-//! for ever. That is how a proposer comes to a quorum that knows nothing of what another acceptor has accepted.
+//! This argument does not cover promises already in flight when the search starts. They cost the run no step and may be
+//! delayed forever, which lets a proposer form a quorum that is unaware of another acceptor's vote.
 
 use super::canonical::proposer;
 use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
@@ -32,7 +32,7 @@ use crate::protocol::{self, Ballot, NodeId, NodeSet, Numbering, Phase, Proposal,
 use crate::sim::{Event, Packet, World};
 use std::rc::Rc;
 
-/// What beside choices a search asks for.
+/// The information that the goals depend on, besides the chosen values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Interest {
     /// What learners learn.
@@ -46,9 +46,9 @@ struct Interest {
 }
 
 impl Interest {
-    /// What these goals ask for; none if the gist is not enough for them.
+    /// The information that these goals need, or `None` if the abstraction is unsound for them.
     fn of(config: &Config, root: &World, goals: &[Goal]) -> Option<Self> {
-        // Where refusals are answered, a promise that nobody counts may still tell somebody of a number.
+        // With rejections enabled, an uncounted promise can still reveal its ballot to another proposer.
         let promises = config.rejections == Rejections::Answered;
         let mut interest = Interest { promises, begun: root.steps(), ..Interest::default() };
         for goal in goals {
@@ -99,7 +99,7 @@ struct State<'a> {
     spent: &'a Spent,
 }
 
-/// What a proposer makes of an acceptance that a promise reports.
+/// The part of a reported proposal that a proposer uses.
 type Report<'a> = Option<(Option<Ballot>, &'a Value)>;
 
 impl Abstraction for State<'_> {
@@ -161,7 +161,7 @@ impl State<'_> {
         self.config.is_off(switch) && (self.spent.crashes < self.bounds.crashes || self.world.is_down(id))
     }
 
-    /// Whether a proposer may begin once more.
+    /// Whether a proposer may start another ballot.
     fn goes_on(&self, id: NodeId) -> bool {
         self.spent.proposals(id) < self.bounds.proposals || self.spent.timers < self.bounds.timers
     }
@@ -213,7 +213,7 @@ impl State<'_> {
         self.world.node(id).promised().is_some_and(|promised| self.config.is_above(promised, Some(n)))
     }
 
-    /// Whether a proposer can still learn from a refusal which number to take next.
+    /// Whether a proposer can still learn from a refusal which ballot to take next.
     fn hears_refusal(&self, id: NodeId, n: Ballot) -> bool {
         let is_its = || {
             proposer(self.world, id).is_some_and(|own| own.phase != Phase::Idle && own.last == Some(n.round))
@@ -223,19 +223,19 @@ impl State<'_> {
             && (is_its() || self.comes_again(id, n))
     }
 
-    /// Whether a proposer may come to use a number again, since it has forgotten it or may yet do so.
+    /// Whether a proposer may come to use a ballot again, since it has forgotten it or may yet do so.
     fn comes_again(&self, id: NodeId, n: Ballot) -> bool {
         let last = proposer(self.world, id).and_then(|proposer| proposer.last);
         self.goes_on(id) && (self.may_forget(id, Switch::KeepNumber) || last.unwrap_or(0) < n.round)
     }
 
-    /// The next number of a proposer that hears of this one.
+    /// The proposer's next round after it learns of round `heard`.
     fn next_round(&self, id: NodeId, heard: u32) -> Option<u32> {
         let proposer = proposer(self.world, id)?;
         self.config.next_round(id, proposer.last.unwrap_or(0).max(proposer.heard).max(heard))
     }
 
-    /// Whether a proposer would count an acceptor's promise, now or once it uses the number again.
+    /// Whether a proposer would count an acceptor's promise, now or once it uses the ballot again.
     fn is_counted(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
         self.is_counted_now(id, acceptor, n) || self.comes_again(id, n)
     }
@@ -248,7 +248,7 @@ impl State<'_> {
         })
     }
 
-    /// Whether a message that has arrived already can do something again.
+    /// Whether delivering this message a second time can have an effect.
     fn counts_twice(&self, packet: &Packet) -> bool {
         let protocol::Message::Synod(message) = &packet.message else { return false };
         let forgets = |switch| self.may_forget(packet.to, switch);
@@ -271,13 +271,13 @@ impl State<'_> {
         packet.sent_at > self.interest.begun && packet.copy_of.is_none()
     }
 
-    /// Whether a message is a promise that may as well be counted at once. Where promises themselves are asked for, one may be
-    /// given only to be broken, and need not arrive.
+    /// Whether this is a promise that can be delivered immediately. If the goal concerns promises, one may be made only
+    /// to be violated and need not arrive.
     fn may_come_first(&self, packet: &Packet) -> bool {
         let protocol::Message::Synod(Message::Promise(n, accepted)) = &packet.message else { return false };
         let has_report = || proposer(self.world, packet.to).is_some_and(|it| it.reported.is_some());
         let changes_nothing = match self.config.adoption {
-            // A number that is forgotten may be given to another value.
+            // A forgotten ballot may be reused with another value.
             Adoption::Highest => {
                 self.config.numbering == Numbering::Pairs && !self.config.is_off(Switch::KeepNumber)
             }
@@ -328,7 +328,7 @@ impl State<'_> {
         !self.world.ledger().chosen.iter().any(|choice| choice.proposal.value == *value)
     }
 
-    /// What an acceptor has ever accepted: if nothing else is asked for, of values that are not chosen yet.
+    /// Fingerprints an acceptor's past votes, only for unchosen values unless the goals need all votes.
     fn voted(&self, id: NodeId) -> u64 {
         let votes = self.world.ledger().acceptances.iter().filter(|(proposal, nodes)| {
             nodes.contains(id) && (self.interest.votes || self.is_open(&proposal.value))
@@ -336,7 +336,7 @@ impl State<'_> {
         sum(votes.map(|(proposal, _)| of(proposal)))
     }
 
-    /// What learners have heard of an acceptor, of values that are not chosen yet.
+    /// Fingerprints this acceptor's votes for unchosen values, as received by learners.
     fn heard_of(&self, id: NodeId) -> u64 {
         let learners = self.config.learner_ids().filter(|_| self.interest.learners);
         sum(learners.map(|learner| match self.world.node(learner) {

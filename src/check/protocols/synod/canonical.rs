@@ -1,4 +1,4 @@
-//! Single-decree Paxos: its worlds up to renumbering, and when a proposer has done what it can with its number.
+//! Livelock support for single-decree Paxos: ballot canonicalization, and when a proposer may retry.
 
 use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
 use crate::protocol::synod::{Acceptor, Config, Layout, Message, Node, Proposer};
@@ -20,8 +20,8 @@ impl Contention for Config {
     }
 }
 
-/// Whether a message can arrive at any time with the same effect: one to a learner; of those to a proposer, whose number is
-/// not given up before, all but a promise that reports something, which may be among those that are waited for or not.
+/// Whether the delivery time is irrelevant. This holds for messages to learners and to proposers, which keep their
+/// ballot until delivery. The exception is a promise that reports a proposal, since it may or may not join the quorum.
 fn is_free(world: &World, config: &Config, packet: &Packet) -> bool {
     let protocol::Message::Synod(message) = &packet.message else { return false };
     if config.layout != Layout::Apart || config.eager {
@@ -36,11 +36,11 @@ fn is_free(world: &World, config: &Config, packet: &Packet) -> bool {
     }
 }
 
-/// A world's fingerprint. Acceptors that are nodes of their own may change places.
+/// A state's fingerprint. Acceptors on separate nodes are symmetric.
 ///
-/// Left out is what has no influence on whether something will be chosen: learners, who tell nobody; whom a proposer that
-/// asks for acceptance has heard of; timers, since giving up is a step of a proposer's own as well; the past, but for who
-/// has accepted what is still on its way.
+/// It omits everything that cannot affect whether a value is chosen: learners, which send nothing; the replies counted
+/// by a proposer in phase 2; timers, since retrying is also a local action; and history, except votes for proposals
+/// still in flight.
 fn fingerprint(world: &World, config: &Config) -> u64 {
     let canonical = canonical(world, config);
     let are_alike = config.layout == Layout::Apart;
@@ -84,7 +84,7 @@ fn is_counted(world: &World, id: NodeId, acceptor: NodeId) -> bool {
         .is_some_and(|proposer| proposer.phase == Phase::Preparing && proposer.promises.contains(acceptor))
 }
 
-/// What an acceptor has ever accepted of what is still on its way to somebody.
+/// An acceptor's past votes for proposals that are still in flight.
 fn accepted(world: &World, config: &Config, canonical: &CanonicalBallots, id: NodeId) -> u64 {
     let mut known: Vec<&Proposal> = Vec::new();
     for (_, _, message) in messages(world) {
@@ -103,9 +103,9 @@ fn accepted(world: &World, config: &Config, canonical: &CanonicalBallots, id: No
     parts.fold(0, u64::wrapping_add)
 }
 
-/// The new numbers in a world.
+/// The ballot renaming for a state.
 fn canonical(world: &World, config: &Config) -> CanonicalBallots {
-    // Who has not begun will begin with a number that does not depend on the others'.
+    // A proposer's first ballot does not depend on the others' ballots.
     let floor = |proposer: &Proposer| proposer.last.map_or(0, |last| last.max(proposer.heard));
     let floors: Vec<(u32, u32)> = (config.proposers.iter().zip(config.proposer_ids()))
         .filter(|(_, id)| !world.is_down(*id))
@@ -127,7 +127,7 @@ fn canonical(world: &World, config: &Config) -> CanonicalBallots {
             ballot
         });
     }
-    // Nobody comes below a first number.
+    // No proposer may be shifted below its initial round.
     let above_first = floors.iter().map(|(first, floor)| floor.saturating_sub(*first)).min().unwrap_or(0);
     CanonicalBallots::new(low, 1, level, above_first, config.stride())
 }
@@ -145,7 +145,7 @@ impl CanonicalBallots {
         let one = |proposal: &Option<Proposal>| proposal.as_ref().map(|proposal| self.proposal(proposal));
         Proposer {
             last: proposer.last.map(|last| self.round(last)),
-            // What it has heard counts only above its own last number.
+            // `heard` matters only if it exceeds the proposer's last round.
             heard: if proposer.heard > proposer.last.unwrap_or(0) { self.round(proposer.heard) } else { 0 },
             reports: proposer.reports.iter().map(|report| self.proposal(report)).collect(),
             reported: one(&proposer.reported),
@@ -165,10 +165,10 @@ pub fn proposer(world: &World, id: NodeId) -> Option<&Proposer> {
     }
 }
 
-/// Does something with the numbers in a node that are only compared.
+/// Visits the node's ballots that are only used in comparisons.
 fn each_of_node(node: &Node, see: &mut impl FnMut(Ballot)) {
     let of_proposer = |proposer: &Proposer, see: &mut dyn FnMut(Ballot)| {
-        // Its own last number is one of them only if it has heard of a higher one; the proposer is none then.
+        // The last round is comparison-only if a higher one has been seen. The proposer id is a placeholder.
         proposer.last.into_iter().for_each(|round| see(Ballot { round, ..Ballot::UNNUMBERED }));
         let proposals = proposer.reports.iter().chain(&proposer.reported).chain(&proposer.proposal);
         proposals.for_each(|proposal| see(proposal.ballot));
@@ -188,7 +188,7 @@ fn each_of_node(node: &Node, see: &mut impl FnMut(Ballot)) {
     }
 }
 
-/// A message with other numbers.
+/// Maps the ballots in a message.
 fn map_message(message: &Message, to: &mut impl FnMut(Ballot) -> Ballot) -> Message {
     let mut of =
         |proposal: &Proposal| Proposal { ballot: to(proposal.ballot), value: proposal.value.clone() };

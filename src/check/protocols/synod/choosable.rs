@@ -1,10 +1,15 @@
-//! Which values can still become chosen in single-decree Paxos, and why.
+//! Computes which values can still be chosen in single-decree Paxos, and why.
 //!
-//! What is asked is possibility: whether some way of going on chooses the value. Crashed nodes may restart, cut links may
-//! be mended, proposers may be asked for other values and prepare as often as they like. Two ways lead to a choice. An old
-//! number may get the acceptances that it lacks. Or a new number, above all others, gets its promises from a quorum whose
-//! highest-numbered acceptance is of the value, or that has accepted nothing; this is `NoneOtherChoosableAt` of Lamport's
-//! *Voting* specification, read the other way round. A number in between can do nothing that a new one can't.
+//! A value is choosable if some continuation chooses it. Nodes may restart, links may heal, and proposers may receive
+//! new values and retry without limit. There are two ways to choose a value:
+//!
+//! - An existing ballot gets its missing votes.
+//! - A new highest ballot gets promises from a quorum that has accepted nothing, or whose highest-numbered proposal has
+//!   that value. This mirrors `NoneOtherChoosableAt` in Lamport's *Voting* specification.
+//!
+//! An intermediate ballot can do nothing that a new highest one cannot. The answer is computed directly from the nodes
+//! and the messages in flight, and is unavailable if a rule it relies on is switched off. `tests/check/choosable.rs`
+//! compares it with a search.
 
 use super::pending::{Bid, bids, wish};
 use crate::protocol::synod::{Adoption, Config, Switch};
@@ -31,27 +36,27 @@ pub enum Prospect {
         proposal: Proposal,
         /// Who accepted it.
         accepted: NodeSet,
-        /// Who may still accept it: an accept is on its way to them, or may still be sent, and they have not promised
+        /// Who may still accept it: an accept is in flight to them, or may still be sent, and they have not promised
         /// above it.
         open: NodeSet,
     },
-    /// A new number whose promises come from these acceptors has to adopt it.
+    /// A new ballot whose promises come from these acceptors has to adopt it.
     Adoptable {
         /// The proposal that they would report as the highest.
         proposal: Proposal,
-        /// The acceptors: none of them accepted under a higher number.
+        /// The acceptors: none of them accepted under a higher ballot.
         promises: NodeSet,
-        /// Who may still accept it, if nobody of them has.
+        /// The acceptors that may still accept it, if none of `promises` has.
         open: Option<NodeSet>,
     },
-    /// A new number whose promises come from these acceptors is free: none of them accepted anything.
+    /// These acceptors have accepted nothing, so a new ballot that they promise may carry any value.
     Free(NodeSet),
-    /// Proposers don't adopt what is reported, so a new number can always bring any value.
+    /// Proposers ignore reported values, so a new proposal may carry any value.
     NoAdoption,
-    /// It can't: every quorum of promises meets the one that chose this proposal.
+    /// Impossible: every phase 1 quorum intersects the quorum that chose this proposal.
     OtherChosen(Proposal, NodeSet),
-    /// It can't: these acceptors accepted something else under numbers that hide it, if it was ever accepted, and without
-    /// them there is no quorum of promises.
+    /// Impossible: every phase 1 quorum includes one of these acceptors, whose votes for other values outrank any vote
+    /// for this one.
     Bound(NodeSet),
 }
 
@@ -70,7 +75,7 @@ impl Choosable {
     }
 }
 
-/// The key of a rule that is switched off and without which it can't be read off the nodes what can still become chosen.
+/// The key of a switched-off rule that this analysis relies on, if any.
 pub fn missing_rule(setup: &Setup) -> Option<&'static str> {
     let Setup::Synod(config) = setup else { return None };
     let is_needed = |switch: &Switch| !matches!(switch, Switch::Repeats | Switch::Choice);
@@ -79,7 +84,7 @@ pub fn missing_rule(setup: &Setup) -> Option<&'static str> {
     if adopts_otherwise { Some("adoption") } else { switch() }
 }
 
-/// What can still become chosen; none where it is not single-decree Paxos that runs, or a rule is missing.
+/// The choosable values; `None` for other protocols or if a required rule is off.
 pub fn choosable(world: &World) -> Option<Choosable> {
     let Setup::Synod(config) = &**world.setup() else { return None };
     if missing_rule(world.setup()).is_some() {
@@ -94,7 +99,7 @@ pub fn choosable(world: &World) -> Option<Choosable> {
     Some(Choosable { values: values.collect(), any })
 }
 
-/// What the answer is read off.
+/// The inputs to the analysis.
 struct Survey<'a> {
     world: &'a World,
     config: &'a Config,
@@ -102,7 +107,7 @@ struct Survey<'a> {
 }
 
 impl Survey<'_> {
-    /// The values that somebody wants, proposed or accepted, or that are on their way.
+    /// The values that somebody wants, proposed or accepted, or that are in flight.
     fn values(&self) -> Vec<Value> {
         let ledger = self.world.ledger();
         let mut values: Vec<Value> = Vec::new();
@@ -118,12 +123,12 @@ impl Survey<'_> {
         values
     }
 
-    /// The acceptors of whom this is true.
+    /// The acceptors that satisfy the predicate.
     fn acceptors(&self, is_meant: impl Fn(NodeId) -> bool) -> NodeSet {
         self.config.acceptor_ids().filter(|&id| is_meant(id)).collect()
     }
 
-    /// The acceptors that accepted nothing above this number; with none, those that accepted nothing.
+    /// The acceptors with no vote above this ballot or, for `None`, no vote at all.
     fn within(&self, ballot: Option<Ballot>) -> NodeSet {
         self.acceptors(|id| {
             let accepted = self.world.node(id).accepted();
@@ -146,7 +151,7 @@ impl Survey<'_> {
         free.find_map(|bid| self.of_bid(bid, &unnamed))
     }
 
-    /// What is to be said of a value.
+    /// Whether and why a value can be chosen.
     fn prospect(&self, value: &Value, any: Option<&Prospect>) -> Prospect {
         let chosen = &self.world.ledger().chosen;
         if let Some(choice) = chosen.iter().find(|choice| choice.proposal.value == *value) {
@@ -172,7 +177,7 @@ impl Survey<'_> {
         }
     }
 
-    /// What a value owes to the acceptors that have accepted it last.
+    /// A value's prospect based on the acceptors' latest votes.
     fn accepted_prospect(&self, value: &Value) -> Option<Prospect> {
         let nodes = self.config.acceptor_ids().filter_map(|id| self.world.node(id).accepted());
         let accepted: Vec<&Proposal> = nodes.filter(|accepted| accepted.value == *value).collect();
@@ -183,7 +188,7 @@ impl Survey<'_> {
         pending.or_else(|| accepted.iter().find_map(|proposal| self.adoptable(proposal, None)))
     }
 
-    /// What a bid makes of a value, if it can make it chosen.
+    /// How a pending proposal can get this value chosen, if it can.
     fn of_bid(&self, bid: &Bid, value: &Value) -> Option<Prospect> {
         let proposal = Proposal { ballot: bid.ballot, value: value.clone() };
         self.pending(bid, value).or_else(|| self.adoptable(&proposal, Some(bid.reach)))
@@ -203,7 +208,7 @@ impl Survey<'_> {
         is_enough.then_some(Prospect::Pending { proposal, accepted, open })
     }
 
-    /// Whether a new number may have to adopt a proposal that somebody has accepted or may still accept.
+    /// Whether a new ballot may have to adopt a proposal that somebody has accepted or may still accept.
     fn adoptable(&self, proposal: &Proposal, open: Option<NodeSet>) -> Option<Prospect> {
         let promises = self.within(Some(proposal.ballot));
         let can = self.config.may_lead(promises);

@@ -13,12 +13,12 @@ const fn synod(
     Experiment { key, construction: "synod", settings, shares_numbers: false, trouble, breaks }
 }
 
-/// Two values are chosen, after so many steps at the earliest.
+/// Two values are chosen, after this many steps at the earliest.
 const fn two_chosen(steps: u32) -> Damage {
     Damage { property: Property::Agreement, steps }
 }
 
-/// All experiments: what goes wrong first, then what is harmless.
+/// The single-decree experiments: unsafe changes first, then harmless ones.
 pub const EXPERIMENTS: [Experiment; 21] = [
     synod("without-promises", &[("promises", "none")], Trouble::proposals(2), Some(two_chosen(16))),
     synod(

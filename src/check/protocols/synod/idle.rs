@@ -1,7 +1,7 @@
-//! What the TLA+ specification allows although no event of the run takes it now, and why none does.
+//! Actions that the TLA+ specification enables but no simulator event currently performs, with the reasons.
 //!
-//! The specification has no network and no proposers: a message that was sent may be acted on for ever, and a value may be
-//! proposed by whoever likes. A run has both, so some of its messages are gone, and its proposers have ideas of their own.
+//! The specification has no network and no proposers: sent messages stay available forever, and any safe value may be
+//! proposed. In a run, messages can be lost and proposers are constrained by their own state.
 
 use super::refinement::{Natural, SpecMessage, SpecState, Taken, natural, shown_safe};
 use crate::protocol::synod::Config;
@@ -11,7 +11,7 @@ use crate::sim::World;
 /// Why no event takes an action that the specification allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Idle {
-    /// Who would take it is down.
+    /// The acting node is down.
     Down(NodeId),
     /// The message to this acceptor was lost.
     Lost,
@@ -23,8 +23,7 @@ pub enum Idle {
     OtherValue(NodeId),
 }
 
-/// The actions that the specification allows and no event takes now, each with the reason. Left out are ballots that nobody
-/// has begun: there is no end of them.
+/// The enabled actions that no event performs, each with its reason. The infinitely many unstarted ballots are omitted.
 pub fn idle_actions(world: &World, state: &SpecState, taken: &[Taken]) -> Vec<(Taken, Idle)> {
     let Setup::Synod(config) = &**world.setup() else { return Vec::new() };
     let is_taken = |action: &Taken| taken.iter().any(|other| is_same(action, other));
@@ -44,7 +43,7 @@ fn is_same(a: &Taken, b: &Taken) -> bool {
     }
 }
 
-/// What acceptors may answer to what was ever sent, if it changes anything.
+/// The acceptor actions that answer a sent message and change the state.
 fn answers(config: &Config, state: &SpecState) -> Vec<Taken> {
     let acceptors = || (0..).map(NodeId).take(config.acceptors.len());
     let promised = |acceptor: NodeId| state.max_bal[acceptor.index()];
@@ -68,7 +67,7 @@ fn answers(config: &Config, state: &SpecState) -> Vec<Taken> {
     actions
 }
 
-/// What may be proposed in the ballots that have begun, of the values that anybody has named.
+/// The phase 2a actions for started ballots and known values.
 fn proposals(world: &World, config: &Config, state: &SpecState) -> Vec<Taken> {
     let has_proposed = |ballot: Natural| {
         state.msgs.iter().any(|m| matches!(m, SpecMessage::TwoA(other, _) if *other == ballot))

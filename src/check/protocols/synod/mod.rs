@@ -1,4 +1,4 @@
-//! What the checker knows about single-decree Paxos.
+//! Checker support for single-decree Paxos.
 
 pub(crate) mod abstraction;
 pub(crate) mod canonical;
@@ -12,7 +12,7 @@ use super::{Checks, NeededQuorum};
 use crate::check::Property;
 use crate::protocol::synod::{Config, Layout};
 
-/// What *Paxos Made Simple* §2.1 demands, and the promise that carries it.
+/// The safety requirements of *Paxos Made Simple* §2.1 and their supporting invariants.
 const PROPERTIES: [Property; 6] = [
     Property::Agreement,
     Property::Validity,

@@ -1,20 +1,20 @@
-//! The acceptances that old numbers may still bring about in single-decree Paxos: by an accept that is on its way, or by a
-//! proposer in phase 1 that may still send one. Numbers that nobody has prepared yet are not among them.
+//! The votes that existing ballots can still get in single-decree Paxos, through an accept in flight or one that a
+//! proposer in phase 1 may yet send. Ballots that have not been prepared are excluded.
 
 use crate::protocol::synod::{Adoption, Config, Message, Proposer};
 use crate::protocol::{self, Ballot, NodeId, NodeSet, Phase, Proposal, Value};
 use crate::sim::World;
 
-/// What acceptors may still accept under an old number.
+/// A pending proposal in an existing ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Bid {
-    /// The number.
+    /// The ballot.
     pub ballot: Ballot,
     /// The value; none stands for any value, since the proposer may be asked for another one before it sends.
     pub value: Option<Value>,
     /// Who may still accept it.
     pub reach: NodeSet,
-    /// Whether the accept is on its way; if not, its proposer has yet to send it.
+    /// Whether the accept is in flight; if not, its proposer has yet to send it.
     pub is_sent: bool,
 }
 
@@ -23,16 +23,16 @@ type Report = Option<(Ballot, Option<Value>)>;
 
 /// What one acceptor that has not been counted may still promise.
 struct Pledge {
-    /// The report that binds least.
+    /// The least constraining report.
     least: Option<Ballot>,
     /// All that it may report.
     reports: Vec<Report>,
 }
 
-/// All bids, those of lower numbers first.
+/// All pending proposals, in ballot order.
 pub(crate) fn bids(world: &World, config: &Config) -> Vec<Bid> {
     let mut bids = sent(world, config);
-    // Whoever prepares may learn of what lower numbers bring about, so these come first.
+    // Process lower ballots first, because their votes may be reported to higher ones.
     let mut preparing: Vec<(Ballot, &Proposer)> = config
         .proposer_ids()
         .filter_map(|id| {
@@ -69,7 +69,7 @@ fn proposer(world: &World, id: NodeId) -> Option<&Proposer> {
     }
 }
 
-/// Whether this acceptor has not promised above a number.
+/// Whether this acceptor has not promised above a ballot.
 fn may_accept(world: &World, config: &Config, id: NodeId, ballot: Ballot) -> bool {
     let promised = world.node(id).promised();
     promised.is_none_or(|promised| !config.is_above(promised, Some(ballot)))
@@ -83,7 +83,7 @@ fn messages(world: &World) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
     })
 }
 
-/// The accepts that are on their way to acceptors that would accept them.
+/// The accepts that are in flight to acceptors that would accept them.
 fn sent(world: &World, config: &Config) -> Vec<Bid> {
     let mut bids: Vec<Bid> = Vec::new();
     for (_, to, message) in messages(world) {
@@ -104,8 +104,8 @@ fn sent(world: &World, config: &Config) -> Vec<Bid> {
     bids
 }
 
-/// What those who have not been counted may still promise to a proposer: a promise on its way says what it says; one that
-/// is yet to be given reports what its acceptor has accepted, or will have accepted by then.
+/// The promises that uncounted acceptors may still deliver. One in flight has a fixed report; a future one reports the
+/// acceptor's current vote or any that it casts before then.
 fn pledges(world: &World, config: &Config, ballot: Ballot, proposer: &Proposer, bids: &[Bid]) -> Vec<Pledge> {
     let known = |accepted: &Proposal| (accepted.ballot, Some(accepted.value.clone()));
     let mut pledges = Vec::new();

@@ -1,8 +1,8 @@
-//! Single-decree Paxos seen as the TLA+ specification: each step of a run is one of its four actions, or changes nothing
-//! that it speaks of (a stuttering step).
+//! The refinement mapping from single-decree Paxos to the TLA+ specification. Each step is one of its four actions or a
+//! stuttering step; `explain` names the action or the violated conjunct.
 //!
-//! The specification's messages are a set that only grows, so a world alone does not say what is in it: it is kept along
-//! the run. What was lost was sent all the same. What proposers and learners know, the specification leaves out.
+//! The specification's message set only grows and includes lost messages. It cannot be derived from one simulator
+//! state, so `SpecState` is accumulated along the run. The specification omits proposer and learner state.
 
 use crate::protocol::synod::{Config, Message};
 use crate::protocol::{self, Ballot, Map, NodeId, NodeSet, Numbering, Proposal, Set, Setup, Value};
@@ -39,10 +39,10 @@ pub enum SpecMessage {
     TwoB(NodeId, Natural, Value),
 }
 
-/// What a step is in the specification.
+/// The specification action that a step maps to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Taken {
-    /// Nothing that the specification speaks of has changed.
+    /// No variable of the specification changed.
     Stutter,
     /// `Phase1a(b)`.
     Phase1a(Natural),
@@ -56,7 +56,7 @@ pub enum Taken {
         value: Value,
         /// Acceptors whose "1b" messages show that the value is safe.
         quorum: NodeSet,
-        /// The highest vote that they report; none if they report none.
+        /// The highest vote that they report; `None` if they report none.
         highest: Option<Vote>,
     },
     /// `Phase2b(a)`: a "2a" message not below what the acceptor has promised.
@@ -90,13 +90,13 @@ pub enum Breach {
 }
 
 impl SpecState {
-    /// The state at the start of a run; none where it is not single-decree Paxos that runs.
+    /// The initial state, or `None` unless the protocol is single-decree Paxos.
     pub fn start(world: &World) -> Option<Self> {
         let config = config(world)?;
         Some(SpecState::of(world, config, Set::default()))
     }
 
-    /// The state after a step that led to this world.
+    /// The state after a step that led to this state.
     #[must_use]
     pub fn after(&self, world: &World, step: &Step) -> Self {
         let mut next = self.clone();
@@ -104,7 +104,7 @@ impl SpecState {
         next
     }
 
-    /// Goes on by a step that led to this world.
+    /// Applies the step that led to `world`.
     pub fn go_on(&mut self, world: &World, step: &Step) {
         let Some(config) = config(world) else { return };
         let mut msgs = std::mem::take(&mut self.msgs);
@@ -142,7 +142,7 @@ impl SpecState {
     }
 }
 
-/// The natural number that stands for a proposal number: order is kept, and what the numbering tells apart stays apart.
+/// Maps a ballot to a natural number, preserving order and distinctness.
 pub fn natural(config: &Config, ballot: Ballot) -> Natural {
     match config.numbering {
         Numbering::Pairs | Numbering::Named => {
@@ -164,7 +164,7 @@ fn vote(config: &Config, proposal: &Proposal) -> Vote {
     (natural(config, proposal.ballot), proposal.value.clone())
 }
 
-/// What a message is in the specification; none for those that it does not speak of.
+/// Maps a message to the specification; `None` if it has no counterpart.
 fn message(config: &Config, packet: &Rc<Packet>) -> Option<SpecMessage> {
     let protocol::Message::Synod(message) = &packet.message else { return None };
     let first = config.acceptor_ids().next()?;
