@@ -12,7 +12,7 @@ use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History};
 use todc_utils::specifications::Specification;
 
-/// Longer histories are checked against the execution order only, because the full search can take too long.
+/// The full search can take too long on longer histories, so they are assumed to be linearizable.
 const CALLS_MAX: usize = 200;
 
 /// Judges the calls of a run so far.
