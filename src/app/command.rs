@@ -99,12 +99,16 @@ static COMMANDS: &[Command] = &[
     command("guess", &["q"], "Q", runs, |_, _| Action::Guess.into()),
     command("present", &["f"], "F", runs, |_, _| Action::Hall(PresentationAction::Present).into()),
     command("speaker", &["s"], "S", runs, |_, _| Action::Hall(PresentationAction::Speaker).into()),
-    command("view", &["v"], "V", is_in_hall, |_, _| Action::Hall(PresentationAction::NextView).into()),
-    command("blank", &["b", "."], "B  .", is_in_hall, |_, _| Action::Hall(PresentationAction::Blank).into()),
-    command("spotlight", &["w"], "W", is_in_hall, |_, _| {
+    command("view", &["v"], "V", shows_presentation, |_, _| {
+        Action::Hall(PresentationAction::NextView).into()
+    }),
+    command("blank", &["b", "."], "B  .", shows_presentation, |_, _| {
+        Action::Hall(PresentationAction::Blank).into()
+    }),
+    command("spotlight", &["w"], "W", shows_presentation, |_, _| {
         Action::Hall(PresentationAction::Point(Pointer::Spotlight)).into()
     }),
-    command("pen", &["i"], "I", is_in_hall, |_, _| {
+    command("pen", &["i"], "I", shows_presentation, |_, _| {
         Action::Hall(PresentationAction::Point(Pointer::Pen)).into()
     }),
     // A remote's "start slide show" button sends F5, which would reload the page during the presentation.
@@ -123,7 +127,7 @@ fn runs(state: &AppState) -> bool {
     state.session().is_some()
 }
 
-fn is_in_hall(state: &AppState) -> bool {
+fn shows_presentation(state: &AppState) -> bool {
     runs(state) && state.hall.is_seen()
 }
 

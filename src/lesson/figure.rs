@@ -1,4 +1,4 @@
-//! Figures: a block of one line that says what is to be drawn. The scenes draw it.
+//! Parses `figure` blocks, which name an illustration for `scene` to draw.
 
 use super::LessonError;
 use super::source::Placed;
@@ -13,7 +13,7 @@ pub enum Figure {
     /// The lesson's own cluster: who sends what to whom.
     Roles,
     /// How many ballots it takes until a command is decided, with and without patience.
-    ElectionPolicy,
+    Office,
 }
 
 impl Figure {
@@ -23,7 +23,7 @@ impl Figure {
             Figure::Majorities(nodes) => format!("majorities {nodes}"),
             Figure::Failures(nodes) => format!("failures {nodes}"),
             Figure::Roles => "roles".to_owned(),
-            Figure::ElectionPolicy => "office".to_owned(),
+            Figure::Office => "office".to_owned(),
         }
     }
 
@@ -35,7 +35,7 @@ impl Figure {
             "majorities" => nodes().map(Figure::Majorities),
             "failures" => nodes().map(Figure::Failures),
             "roles" => Some(Figure::Roles),
-            "office" => Some(Figure::ElectionPolicy),
+            "office" => Some(Figure::Office),
             _ => None,
         }
     }
@@ -57,7 +57,7 @@ pub(super) fn parse(block: Placed<'_>) -> Result<Figure, LessonError> {
         ("majorities", _) => nodes().map(Figure::Majorities),
         ("failures", _) => nodes().map(Figure::Failures),
         ("roles", "") => Ok(Figure::Roles),
-        ("office", "") => Ok(Figure::ElectionPolicy),
+        ("office", "") => Ok(Figure::Office),
         _ => Err(line.complaint("lesson-unknown-figure")),
     }
 }

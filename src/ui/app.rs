@@ -1,7 +1,7 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
 use super::store::{Dispatch, Language, StateProps, Store};
-use super::titles::{is_in_hall, page_key, place, slug, title, trail};
+use super::titles::{page_key, place, shows_presentation, slug, title, trail};
 use crate::app::{Action, AppState, DialogKind, LayoutChange, LocaleSource, Page};
 use crate::text::spoken;
 use crate::ui::components::announcement::LiveRegion;
@@ -76,7 +76,7 @@ pub fn App() -> Html {
     let screen = html! {
         <ContextProvider<Dispatch> context={dispatch.clone()}>
             <ContextProvider<Language> context={Language(spoken())}>
-                if !is_in_hall(state) {
+                if !shows_presentation(state) {
                     <Banner state={state.clone()} />
                 }
                 { problem_bar(&dispatch, state.problem.as_ref()) }
@@ -87,7 +87,7 @@ pub fn App() -> Html {
                 if let Some(stop) = state.tour() {
                     <TourHint {stop} size={state.stage_size} />
                 }
-                { sheet_html(state) }
+                { dialog_html(state) }
                 { update_note() }
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
@@ -136,7 +136,7 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         Page::Home => html! { <HomePage state={state.clone()} /> },
         Page::Ladder => html! { <LadderPage /> },
         Page::Glossary(term) => html! { <GlossaryPage at={term.clone()} /> },
-        _ if is_in_hall(state) => {
+        _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Page::Lesson(_) | Page::Sandbox(_) => {
@@ -148,7 +148,7 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
 }
 
 /// The open dialog.
-fn sheet_html(state: &Store) -> Html {
+fn dialog_html(state: &Store) -> Html {
     match (state.sheet, state.session()) {
         (Some(DialogKind::Help), _) => html! { <HelpDialog state={state.clone()} /> },
         (Some(DialogKind::Share), Some(session)) => {

@@ -16,7 +16,7 @@ pub fn page_key(state: &AppState) -> &'static str {
 /// What is looked at, as far as it is another page to whoever hears it.
 pub fn place(state: &AppState) -> String {
     let term = if let Page::Glossary(term) = &state.page { term } else { "" };
-    [page_key(state), &slug(state), term, if is_in_hall(state) { " " } else { "" }].concat()
+    [page_key(state), &slug(state), term, if shows_presentation(state) { " " } else { "" }].concat()
 }
 
 /// Where we are, for the banner: the deck or the sandbox, then the lesson.
@@ -56,7 +56,7 @@ pub fn title(state: &AppState) -> String {
 }
 
 /// Whether a run is shown in presentation mode.
-pub fn is_in_hall(state: &AppState) -> bool {
+pub fn shows_presentation(state: &AppState) -> bool {
     state.hall.is_seen() && state.session().is_some()
 }
 

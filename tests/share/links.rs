@@ -112,7 +112,7 @@ fn golden() -> Vec<(&'static str, Run)> {
     ]
 }
 
-/// A link that has stood here since links came, on 21 November 2026, must be read to the same run by every later version.
+/// A released link must open the same run in every later version.
 /// New kinds of links join; none is changed and none leaves.
 #[test]
 fn old_links_are_read_for_ever() {

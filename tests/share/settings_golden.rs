@@ -119,7 +119,7 @@ fn sixty_events_of_every_construction_and_lesson_fit_into_two_hundred_characters
     }
 }
 
-/// The same run in two links: as it was written until 24 December 2026, and since.
+/// Both encodings of a cluster open the same run.
 const LINKS: [(&str, &str); 3] = [
     ("#/run/1khcRUw4OTe6N7G3th66O7eWubK5OzK5OZcwwmoMoN1GVG7ia", "#/run/1Zotvb01jm0hEVREUi5hhNQZQbqMqN3E0"),
     (

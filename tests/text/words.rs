@@ -185,8 +185,14 @@ fn patterns_are_matched() {
 #[test]
 fn every_key_of_the_catalogue_is_used() {
     let sources = sources();
-    let literals: BTreeSet<&str> =
+    let mut literals: BTreeSet<&str> =
         sources.iter().flat_map(|file| crate::common::source::literals(&file.text)).collect();
+    // The keys of some settings are derived from enum variants.
+    for setup in paxoscope::protocol::Setup::KEYS.into_iter().filter_map(paxoscope::protocol::Setup::usual) {
+        literals.extend(
+            setup.cluster().settings().into_iter().chain(setup.cluster().rules()).map(|(key, _)| key),
+        );
+    }
     let patterns: Vec<&str> = literals.iter().copied().filter(|literal| is_pattern(literal)).collect();
     // The groups of starts stand in their list.
     let groups: BTreeSet<String> =

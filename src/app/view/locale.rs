@@ -56,12 +56,12 @@ impl AppState {
         };
         self.speech = Locale { wanted: language.tag, by };
         if language.tag != spoken() && speak(language.tag) {
-            self.say_anew();
+            self.retranslate();
         }
     }
 
     /// Regenerates the text stored in the state. All other text is translated at render time.
-    fn say_anew(&mut self) {
+    fn retranslate(&mut self) {
         if self.problem.as_ref().is_some_and(Problem::is_in_words) {
             self.problem = None;
         }

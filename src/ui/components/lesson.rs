@@ -1,4 +1,4 @@
-//! The region Lesson: narration, the open question, the list of parts.
+//! The lesson panel: narration, the current question and the list of parts.
 
 use super::author::{author_bar, author_field};
 use super::words::{button, leaf, phrase, tongue, word};
@@ -122,7 +122,7 @@ pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
         Figure::Majorities(nodes) => scene::majorities(nodes),
         Figure::Failures(nodes) => scene::failures(nodes),
         Figure::Roles => scene::roles(&notation),
-        Figure::ElectionPolicy => scene::election_chart(),
+        Figure::Office => scene::election_chart(),
     };
     drawing::illustration(&figure)
 }
