@@ -4,15 +4,16 @@
 # Formen, gebeugt, wie sie in Texten stehen, und die englischen, denn die meisten Lektionen gibt es nur auf Englisch. „Accepts“
 # fehlt: Auf Deutsch sind das Nachrichten, auf Englisch ist es eine Stimme.
 
-glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander
+glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander safety liveness split-brain reconfiguration two-phase-commit three-phase-commit
 
-term-number = Vorschlagsnummer
+term-number = Ballot
+    .marshall = proposal number
     .javed = proposal number, sqn
     .helwer = proposal ID
     .krishnamurthy = ballot
     .meling = round
-meaning-number = Sagt, zu welchem Versuch eine Nachricht gehört. Keine zwei Proposer benutzen dieselbe, und von zwei Nummern zählt die höhere.
-forms-number = Vorschlagsnummer, Vorschlagsnummern, Rundennummer, Rundennummern, Ballot, Ballots, proposal number, proposal numbers, proposal ID, proposal IDs, round number, round numbers, round 1, round 2, round 3, round 4, round 5, round 6, round 7, round 8, round 9, Runde 1, Runde 2, Runde 3, Runde 4, Runde 5, Runde 6, Runde 7, Runde 8, Runde 9, seine Runde, ihre Runde, höhere Runde, neue Runde
+meaning-number = Die Vorschlagsnummer: Sie sagt, zu welchem Versuch eine Nachricht gehört. Keine zwei Proposer benutzen dasselbe Ballot, und das höhere hat Vorrang.
+forms-number = Vorschlagsnummer, Vorschlagsnummern, Rundennummer, Rundennummern, Ballot, Ballots, proposal number, proposal numbers, proposal ID, proposal IDs, round number, round numbers, round 1, round 2, round 3, round 4, round 5, round 6, round 7, round 8, round 9, Runde 1, Runde 2, Runde 3, Runde 4, Runde 5, Runde 6, Runde 7, Runde 8, Runde 9, seine Runde, ihre Runde, höhere Runde, neue Runde, ballot number, ballot numbers
 
 term-value = Wert
     .helwer = value, client request
@@ -83,14 +84,14 @@ term-accepted = akzeptiert
 meaning-accepted = Die Stimme, und die Nachricht, die von ihr berichtet (Phase 2b). Ein Wert ist gewählt, sobald ein Quorum unter derselben Vorschlagsnummer für ihn gestimmt hat.
 forms-accepted = akzeptiert, akzeptieren, akzeptierte, akzeptierten, accepted, acceptance, acceptances, lrn, p2b
 
-term-refusal = Ablehnung
+term-refusal = Nack
     .marshall = –
     .javed = reject oder ignore
     .helwer = Rejected
     .krishnamurthy = ein höheres ballot in der Antwort
     .meling = ignore
-meaning-refusal = Was zurückkommt, wenn überhaupt, sobald eine Nummer unter der versprochenen liegt. Schweigen ist ebenso sicher; eine Antwort spart Zeit.
-forms-refusal = Ablehnung, Ablehnungen, abgelehnt, ablehnen, rejects, rejected, refusal, refusals, preempted
+meaning-refusal = Eine Ablehnung (negative acknowledgement): die Antwort eines Acceptors auf ein Ballot unter dem versprochenen. Schweigen ist ebenso sicher; ein Nack spart Zeit.
+forms-refusal = Nack, Nacks, negative acknowledgement, rejection, rejections, Ablehnung, Ablehnungen, abgelehnt, ablehnen, rejects, rejected, refusal, refusals, preempted
 
 term-promised = höchstes Versprechen
     .marshall = highest proposed
@@ -141,14 +142,14 @@ term-slot = Slot
 meaning-slot = Ein Platz in der Liste der Befehle. Für jeden läuft Paxos einmal.
 forms-slot = Slot, Slots, sequence number, sequence numbers
 
-term-duel = Duell
+term-duel = Livelock
     .marshall = duelling proposers
     .javed = –
     .helwer = livelock
     .krishnamurthy = preempted, immer wieder
     .meling = –
 meaning-duel = Zwei Proposer überbieten einander für immer, jeder kurz bevor der andere seine Stimmen bekommt. Nichts Falsches wird gewählt, aber auch sonst nichts.
-forms-duel = Duell, Duells, Duelle, Duellen, Livelock, Livelocks, duel, duels
+forms-duel = Duell, Duells, Duelle, Duellen, Livelock, Livelocks, duel, duels, duelling proposers, dueling proposers, duelling, dueling
 
 term-storage = stabiler Speicher
     .marshall = –
@@ -175,6 +176,59 @@ term-commander = Commander
     .meling = –
 meaning-commander = Der Teilprozess eines Leaders, der Phase 2 für ein Ballot, einen Slot und einen Befehl ausführt. Er sendet p2a und benachrichtigt die Repliken, sobald eine Mehrheit akzeptiert hat.
 forms-commander = Commander, Commanders, Commandern
+
+term-safety = Safety
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-safety = Die Garantie, dass nie etwas Falsches geschieht. Paxos wählt nie zwei verschiedene Werte, auch wenn Knoten abstürzen und Nachrichten verloren gehen, sich verspäten oder doppelt ankommen.
+forms-safety = Sicherheit, Sicherheitseigenschaft, Sicherheitseigenschaften, safety, safety property, safety properties
+
+term-liveness = Liveness
+    .marshall = progress
+    .javed = progress
+    .helwer = progress
+    .krishnamurthy = –
+    .meling = progress
+meaning-liveness = Die Garantie, dass irgendwann das Gewünschte geschieht: Ein Wert wird gewählt. Paxos garantiert das nur, wenn ein Proposer lange genug ein Quorum erreicht, ohne überboten zu werden.
+forms-liveness = Lebendigkeit, Lebendigkeitseigenschaft, liveness, liveness property, liveness properties
+
+term-split-brain = Split Brain
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-split-brain = Beide Seiten einer Netzpartition entscheiden unabhängig voneinander, sodass ihre Zustände auseinanderlaufen. Mehrheitsquoren verhindern das, denn höchstens eine Seite hat eine Mehrheit.
+forms-split-brain = split brain, split-brain
+
+term-reconfiguration = Rekonfiguration
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-reconfiguration = Die Menge der Knoten wird im laufenden Betrieb geändert. Die Änderung wird selbst als Befehl im Log gewählt und gilt ab einem späteren Slot.
+forms-reconfiguration = Rekonfiguration, Rekonfigurationen, Mitgliederwechsel, reconfiguration, reconfigurations, reconfigure, membership change, membership changes
+
+term-two-phase-commit = Zwei-Phasen-Commit
+    .marshall = 2PC
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-two-phase-commit = Ein Protokoll für atomare Commits (2PC): Ein Koordinator sammelt Stimmen und entscheidet nur auf Commit, wenn alle Teilnehmer mit Ja stimmen. Stürzt er ab, kann blockiert sein, wer mit Ja gestimmt hat, bis der Koordinator neu startet.
+forms-two-phase-commit = Zwei-Phasen-Commit, Zwei-Phasen-Commits, two-phase commit, two phase commit, 2PC
+
+term-three-phase-commit = Drei-Phasen-Commit
+    .marshall = 3PC
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-three-phase-commit = Ein Protokoll für atomare Commits (3PC), das 2PC um eine Pre-Commit-Phase ergänzt, damit die Teilnehmer auch nach einem Absturz des Koordinators entscheiden können. Es verlässt sich auf Timeouts; eine Partition kann daher zu widersprüchlichen Entscheidungen führen.
+forms-three-phase-commit = Drei-Phasen-Commit, Drei-Phasen-Commits, three-phase commit, three phase commit, 3PC
 
 glossary-title = Glossar
 glossary-lead = Fünf Vorlesungen, fünf Vokabulare: wie jede von ihnen dasselbe nennt.

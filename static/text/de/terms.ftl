@@ -98,7 +98,11 @@ timer-retry = Retry-Timer
 
 card-wants = will { $value }
 card-wants-nothing = will nichts
-card-number = n =
+card-number = Ballot
+    .marshall = n =
+    .javed = n =
+    .helwer = n =
+    .meling = rnd
 card-promised = versprochen
     .javed = max n
     .helwer = ID seen

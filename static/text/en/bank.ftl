@@ -1,4 +1,4 @@
-# A replicated bank account, but for its rules: those are in rules/. The deck is Andrew Helwer’s “The Paxos Protocol” in
+# A replicated bank account. Its rules are in rules/. The deck is Andrew Helwer’s “The Paxos Protocol” in
 # the Dr. TLA+ series.
 
 kind-forward = forward
@@ -7,7 +7,7 @@ kind-learn = learn
 role-replica = replica
 role-replicas = replicas
 
-property-same-state = Replicas that executed equally much are equal
+property-same-state = Replicas agree after the same number of commands
 
 protocol-bank = Replicated bank account
-rules-bank-arrival = Replicated bank account, as commands arrive
+rules-bank-arrival = Replicated bank account, in arrival order

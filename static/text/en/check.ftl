@@ -1,4 +1,4 @@
-# Checking every schedule: the panel in the sandbox, and what a search found.
+# The sandbox's model checker panel.
 nav-check = Check
 command-check = Check every schedule
 check-title = Check every schedule

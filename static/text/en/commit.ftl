@@ -1,6 +1,6 @@
-# Atomic commitment, but for its rules: those are in rules/, with their sources.
+# Atomic commitment. Its rules are in rules/, with their sources.
 
-refused-no-vote = A participant is asked for a vote: yes or no
+refused-no-vote = A participant’s vote must be yes or no
 
 kind-can-commit = can-commit
 kind-vote = vote
@@ -19,9 +19,9 @@ role-coordinators = coordinator
 role-participant = participant
 role-participants = participants
 
-property-same-decision = Atomic: all who decide decide the same (AC1)
-property-unanimous-commit = Nobody commits unless everybody voted yes (AC3)
-property-non-blocking = Non-blocking: whoever is up can decide
+property-same-decision = Atomicity: no two nodes decide differently (AC1)
+property-unanimous-commit = No node commits unless all voted yes (AC3)
+property-non-blocking = Non-blocking: every node that is up can decide
 
 protocol-two-phase-commit = Two-phase commit
 protocol-three-phase-commit = Three-phase commit

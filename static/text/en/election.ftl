@@ -1,4 +1,4 @@
-# Leader election by heartbeats, but for its rules: those are in rules/. The deck is Andrew Helwer’s “The Paxos Protocol”
+# Leader election by heartbeats. Its rules are in rules/. The deck is Andrew Helwer’s “The Paxos Protocol”
 # in the Dr. TLA+ series.
 
 kind-heartbeat = heartbeat

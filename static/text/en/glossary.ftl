@@ -1,50 +1,52 @@
-# The glossary: one notion, and what each lecture calls it. This is the one source of terms: the page `#/glossary` shows them,
-# and wherever a lesson, a rule or a property mentions one, it is marked and explained.
+# The glossary: each standard term and what each lecture calls it. `#/glossary` lists the terms, and lessons, rules and
+# properties link to them.
 #
-# `glossary-terms` lists them in their order. Of each, `term-…` is the common word, with each lecture's own words as
-# attributes: “–” where a lecture has none, and nothing where it says the same, or where the word stands in `kind-…` already,
-# since messages are named there. `meaning-…` explains it in a sentence or two. `forms-…` lists what is marked in texts; “–” for nothing.
+# `glossary-terms` sets their order. `term-…` is the standard term, with each lecture's word as an attribute: “–” if the
+# lecture has none, omitted if it is the same or is a message name defined in `kind-…`. `meaning-…` is a short definition.
+# `forms-…` lists the phrases to link in prose (“–” for none). A form must belong to only one term.
+# Search treats a term, its attributes and its forms as synonyms.
 
-glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander
+glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander safety liveness split-brain reconfiguration two-phase-commit three-phase-commit
 
-term-number = proposal number
+term-number = ballot
+    .marshall = proposal number
     .javed = proposal number, sqn
     .helwer = proposal ID
     .krishnamurthy = ballot
     .meling = round
-meaning-number = Says which attempt a message belongs to. No two proposers use the same one, and of two numbers the higher counts.
-forms-number = proposal number, proposal numbers, proposal ID, proposal IDs, ballot, ballots, round number, round numbers, round 1, round 2, round 3, round 4, round 5, round 6, round 7, round 8, round 9, its round, higher round, new round, equal rounds
+meaning-number = The number that identifies one attempt to get a value chosen, also called a proposal number. No two proposers use the same ballot, and a higher ballot takes precedence.
+forms-number = proposal number, proposal numbers, proposal ID, proposal IDs, ballot, ballots, round number, round numbers, round 1, round 2, round 3, round 4, round 5, round 6, round 7, round 8, round 9, its round, higher round, new round, equal rounds, ballot number, ballot numbers
 
 term-value = value
     .helwer = value, client request
     .krishnamurthy = command
     .meling = request
-meaning-value = What is to be agreed on: a word here, an update of a bank account elsewhere. Paxos does not care which one wins, only that just one does.
+meaning-value = What the nodes must agree on, such as a word or an update to a bank account. Paxos may choose any proposed value, but only one.
 forms-value = –
 
 term-proposer = proposer
     .helwer = proposer, leader
     .krishnamurthy = leader
     .meling = leader
-meaning-proposer = Wants a value to be chosen. It asks for promises first, and then for votes.
+meaning-proposer = A node that tries to get a value chosen. It asks the acceptors for promises first, and then for votes.
 forms-proposer = proposer, proposers
 
 term-leader = leader
     .marshall = distinguished proposer
     .javed = master proposer
-meaning-leader = The one proposer that the others leave alone, so that somebody gets through. Agreement is safe without one; progress needs one.
+meaning-leader = The one proposer that the others defer to, so that it can finish both phases. Paxos needs a leader for liveness, but not for safety.
 forms-leader = leader, leaders, distinguished proposer
 
 term-acceptor = acceptor
     .meling = server
-meaning-acceptor = Votes. It promises not to vote below a number, and remembers what it promised and what it voted for.
+meaning-acceptor = A node that votes on proposals. It remembers its last vote and the highest ballot it has promised, and never votes in a lower ballot.
 forms-acceptor = acceptor, acceptors
 
 term-learner = learner
     .helwer = replica
     .krishnamurthy = replica
     .meling = server
-meaning-learner = Wants to know which value was chosen, and has no vote.
+meaning-learner = A node that finds out which value was chosen. It does not vote.
 forms-learner = learner, learners
 
 term-server = server
@@ -52,46 +54,46 @@ term-server = server
     .javed = machine
     .helwer = process
     .krishnamurthy = machine
-meaning-server = A machine that takes part. It may play one role, or all of them at once.
+meaning-server = A machine that takes part in the protocol. It may play one role or several.
 forms-server = server, servers
 
 term-replica = replica
     .marshall = –
     .meling = server
-meaning-replica = One of several copies of a service. All of them run the same commands in the same order, and so stay equal.
+meaning-replica = One of several copies of a service. All replicas execute the same commands in the same order, so they reach the same state.
 forms-replica = replica, replicas
 
 term-quorum = quorum
     .marshall = majority
     .krishnamurthy = majority
     .meling = majority
-meaning-quorum = Enough acceptors to go on: usually more than half. Any two quorums share an acceptor, which reports its own last vote to a later proposer.
+meaning-quorum = A set of acceptors large enough to complete a phase, usually a majority. Any two quorums share an acceptor, which reports its own last vote to a later proposer.
 forms-quorum = quorum, quorums, majority, majorities
 
 term-prepare = prepare
-meaning-prepare = The first question of a proposer (phase 1a): will you promise to ignore all numbers below mine? In a commit protocol: can you commit?
+meaning-prepare = A proposer’s first request (phase 1a). It asks an acceptor to promise to ignore all lower ballots. In a commit protocol, it asks whether a participant can commit.
 forms-prepare = prepare, prepares, prep, p1a
 
 term-promise = promise
-meaning-promise = The answer to prepare (phase 1b): I vote for nothing numbered below, and this is what I voted for last.
+meaning-promise = The reply to prepare (phase 1b). The acceptor promises not to vote in any lower ballot, and reports its last vote.
 forms-promise = promise, promises, promised, prom, p1b
 
 term-accept = accept
-meaning-accept = The second question of a proposer (phase 2a): vote for this value, at this number.
+meaning-accept = A proposer’s second request (phase 2a). It asks an acceptor to vote for a value in the proposer’s ballot.
 forms-accept = accept, acc, p2a
 
 term-accepted = accepted
-meaning-accepted = The vote, and the message that reports it (phase 2b). A value is chosen once a quorum has voted for it under the same proposal number.
+meaning-accepted = An acceptor’s vote, and the message that reports it (phase 2b). A value is chosen once a quorum has voted for it in the same ballot.
 forms-accepted = accepted, acceptance, acceptances, lrn, p2b
 
-term-refusal = refusal
+term-refusal = nack
     .marshall = –
     .javed = reject or ignore
     .helwer = Rejected
-    .krishnamurthy = a higher ballot in the answer
+    .krishnamurthy = a higher ballot in the reply
     .meling = ignore
-meaning-refusal = What comes back, if anything does, when a number is below what was promised. Silence is as safe; an answer saves time.
-forms-refusal = rejects, rejected, refusal, refusals, preempted
+meaning-refusal = A negative acknowledgement: an acceptor’s reply to a ballot lower than the one it has promised. Ignoring the request is just as safe, but a nack lets the proposer retry sooner.
+forms-refusal = nack, nacks, negative acknowledgement, rejection, rejections, rejects, rejected, refusal, refusals, preempted
 
 term-promised = highest promise
     .marshall = highest proposed
@@ -99,7 +101,7 @@ term-promised = highest promise
     .helwer = proposal ID seen
     .krishnamurthy = ballot_num
     .meling = rnd
-meaning-promised = The number below which an acceptor no longer votes. It has to survive a crash.
+meaning-promised = The ballot below which an acceptor no longer votes. It must survive a crash.
 forms-promised = highest promise, highest proposed, max n, proposal ID seen, ballot_num, rnd
 
 term-last-accepted = last vote
@@ -108,13 +110,13 @@ term-last-accepted = last vote
     .helwer = accepted ID and value
     .krishnamurthy = accepted
     .meling = vrnd, vval
-meaning-last-accepted = The proposal that an acceptor has accepted with the highest number. It reports it with every promise, and it has to survive a crash.
+meaning-last-accepted = The proposal with the highest ballot that an acceptor has accepted. It is reported in every promise and must survive a crash.
 forms-last-accepted = last vote, highest accepted, vrnd, vval
 
 term-chosen = chosen
     .javed = agreed
     .meling = safe to execute
-meaning-chosen = A quorum has accepted the same value under the same proposal number. From that moment nothing else can be chosen, even while nobody knows of it yet.
+meaning-chosen = A quorum has accepted the same value in the same ballot. From then on no other value can be chosen, even if no node knows this yet.
 forms-chosen = chosen
 
 term-decided = decided
@@ -122,7 +124,7 @@ term-decided = decided
     .javed = –
     .helwer = –
     .meling = executed
-meaning-decided = The outcome is settled, and somebody knows it and acts on it.
+meaning-decided = The outcome is final, and a node knows it and acts on it.
 forms-decided = decided
 
 term-learned = learned
@@ -131,7 +133,7 @@ term-learned = learned
     .helwer = –
     .krishnamurthy = decision received
     .meling = learn (Lrn) is a vote
-meaning-learned = A learner has heard what was chosen. Take care with lectures: one of them calls the vote itself “learn”.
+meaning-learned = A learner has found out which value was chosen. Note that one lecture uses “learn” for the vote itself.
 forms-learned = learned
 
 term-slot = slot
@@ -139,24 +141,24 @@ term-slot = slot
     .javed = –
     .helwer = log entry
     .meling = sequence number
-meaning-slot = A place in the list of commands. For each of them Paxos is run once.
+meaning-slot = A position in the log of commands. Each slot is decided by its own instance of Paxos.
 forms-slot = slot, slots, sequence number, sequence numbers
 
-term-duel = duel
+term-duel = livelock
     .marshall = duelling proposers
     .javed = –
     .helwer = livelock
-    .krishnamurthy = preempted again and again
+    .krishnamurthy = repeated preemption
     .meling = –
-meaning-duel = Two proposers outbid each other for ever, each just before the other gets its votes. Nothing wrong is chosen, but nothing is chosen at all.
-forms-duel = duel, duels, livelock, livelocks
+meaning-duel = Duelling proposers keep preempting each other with higher ballots, so neither completes phase 2. Safety holds, but no value is chosen.
+forms-duel = duel, duels, livelock, livelocks, duelling proposers, dueling proposers, duelling, dueling
 
 term-storage = stable storage
     .marshall = –
     .javed = –
     .helwer = –
     .meling = –
-meaning-storage = What a crash can’t erase, a disk for instance. Promises and votes stand there before they are answered.
+meaning-storage = Storage that survives a crash, such as a disk. An acceptor writes each promise and vote there before it replies.
 forms-storage = stable storage
 
 term-scout = scout
@@ -177,7 +179,60 @@ term-commander = commander
 meaning-commander = The subprocess of a leader that runs phase 2 for one ballot, slot and command. It sends p2a and notifies the replicas once a majority has accepted.
 forms-commander = commander, commanders
 
+term-safety = safety
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-safety = The guarantee that nothing bad ever happens. Paxos never chooses two different values, even if nodes crash and messages are lost, delayed or duplicated.
+forms-safety = safety, safety property, safety properties
+
+term-liveness = liveness
+    .marshall = progress
+    .javed = progress
+    .helwer = progress
+    .krishnamurthy = –
+    .meling = progress
+meaning-liveness = The guarantee that something good eventually happens: a value is chosen. Paxos guarantees this only if one proposer can communicate with a quorum for long enough without being preempted.
+forms-liveness = liveness, liveness property, liveness properties
+
+term-split-brain = split brain
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-split-brain = Both sides of a network partition make decisions independently, so their states diverge. Majority quorums prevent this, because at most one side has a majority.
+forms-split-brain = split brain, split-brain
+
+term-reconfiguration = reconfiguration
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-reconfiguration = Changing the set of nodes while the system runs, also called membership change. The change is itself chosen as a command in the log, and takes effect at a later slot.
+forms-reconfiguration = reconfiguration, reconfigurations, reconfigure, membership change, membership changes
+
+term-two-phase-commit = two-phase commit
+    .marshall = 2PC
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-two-phase-commit = An atomic commit protocol (2PC): a coordinator collects votes and commits only if every participant votes yes. If the coordinator crashes, participants that voted yes may be blocked until it restarts.
+forms-two-phase-commit = two-phase commit, two phase commit, 2PC
+
+term-three-phase-commit = three-phase commit
+    .marshall = 3PC
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-three-phase-commit = An atomic commit protocol (3PC) that adds a pre-commit phase to 2PC, so that participants can decide after the coordinator crashes. It relies on timeouts, so a partition can lead to conflicting decisions.
+forms-three-phase-commit = three-phase commit, three phase commit, 3PC
+
 glossary-title = Glossary
-glossary-lead = Five lectures, five vocabularies: what each of them calls the same thing.
+glossary-lead = The standard terms, and what each of the five lectures calls them.
 glossary-common = Paxoscope
-glossary-link = Other lectures’ words
+glossary-link = Terms in other lectures

@@ -1,9 +1,9 @@
-# Use without a network, new versions.
+# Offline use and updates.
 offline-version = Paxoscope { $version }.
-offline-ready = Works without a network.
-offline-filling = Being made ready for use without a network…
-offline-take = Keep for use without a network (1 MB)
-offline-update = A new version is ready. Your run stays.
+offline-ready = Available offline.
+offline-filling = Saving for offline use…
+offline-take = Save for offline use (1 MB)
+offline-update = A new version is ready. Updating keeps your run.
 offline-update-now = Update
 offline-update-later = Later
 offline-failed = Paxoscope could not be saved for offline use. Check your connection and free storage.

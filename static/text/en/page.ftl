@@ -1,6 +1,6 @@
-# Words of the page: regions, navigation, forms, help.
+# Interface text: regions, navigation, forms, help.
 
-# This language: its name in itself, where a line begins (ltr or rtl), how numbers are written: 1,234.5
+# This language: its native name, text direction (ltr or rtl) and number format: 1,234.5
 language-name = English
 language-direction = ltr
 number-group = ,
@@ -14,7 +14,7 @@ nav-lessons = Lessons
 nav-sandbox = Sandbox
 nav-share = Share
 theme-label = Theme: { $theme }
-theme-system = as the system
+theme-system = system
 theme-light = light
 theme-dark = dark
 
@@ -27,12 +27,12 @@ region-safety = Safety
 region-transport = Transport
 
 
-lesson-by = after { $by }
+lesson-by = based on { $by }
 lesson-place = part { $part } of { $parts }
 lesson-steps = Parts
 lesson-print = Print
-lesson-off-path = You have left the lesson’s path. Go on as you like; the lesson waits.
-# Figures of lessons.
+lesson-off-path = You have left the lesson’s path. Explore freely; you can return at any time.
+# Lesson figures.
 figure-majority = one majority
 figure-next-majority = another majority
 figure-meet = in both
@@ -44,14 +44,14 @@ figure-failures-spoken = { $count } nodes in a row. The first { $need }, a major
     [one] One of them has failed
    *[other] { $spare } of them have failed
 }. The { $need } that are left are a majority, and node { $meet } remembers v.
-figure-roles-spoken = Proposers, { $proposers }, send { $prepare } to the acceptors, { $acceptors }, which answer { $promise }; then they send { $accept }, answered by { $accepted }.
-figure-roles-success = A proposer tells the learners, { $learners }, by { $told }.
-figure-roles-accepted = The acceptors tell the learners, { $learners }, by { $told }.
+figure-roles-spoken = The proposers, { $proposers }, send { $prepare } to the acceptors, { $acceptors }, which reply with { $promise }. The proposers then send { $accept }, and the acceptors reply with { $accepted }.
+figure-roles-success = A proposer sends { $told } to the learners, { $learners }.
+figure-roles-accepted = The acceptors send { $told } to the learners, { $learners }.
 
 quiz-label = Question
 quiz-predict = Predict:{" "}
 quiz-right = Right.
-quiz-wrong = Not so.
+quiz-wrong = Not quite.
 quiz-shown = The answer is “{ $answer }”.
 quiz-mark-right = right
 quiz-mark-wrong = wrong
@@ -71,31 +71,31 @@ stage-hidden = { $count ->
 stage-table = Table
 table-message = message
 table-name = name
-table-inspect = All of its state, in the inspector
-table-acts = what you can do
-menu-label = What to do with it
+table-inspect = Show its full state in the inspector
+table-acts = actions
+menu-label = Actions
 
-time-hide = Fold the diagram away
+time-hide = Hide the diagram
 time-show = Show the diagram
 time-tabs = What to show
 time-diagram = Diagram
 time-log = Log
 time-rules = Rules
 rules-added = new:
-rules-removed = left out:
+rules-removed = removed:
 time-runs = Runs
 runs-paired = The run as a diagram
 time-zoom-in = Wider steps
 time-zoom-out = Narrower steps
 time-follow = Follow
-time-follow-hint = Keep the step that is looked at in sight
+time-follow-hint = Keep the current step in view
 time-lanes = Nodes
-time-diagram-label = Diagram, at step { $at } of { $last }. A click goes to that step.
+time-diagram-label = Diagram, at step { $at } of { $last }. Click a step to go to it.
 lane-up = Move { $node } up
 lane-down = Move { $node } down
 
 in-flight-title = In flight · { $count }
-in-flight-none = No message is on its way.
+in-flight-none = No messages are in flight.
 in-flight-hidden = and { $count } more
 row-held = held
 row-verb = { $verb }: { $message }
@@ -105,17 +105,17 @@ fire-label = Fire: { $timer }
 inspector-why = Last step, and why
 node-title = { $name } · { $role }
 field-stable = on stable storage
-storage-none = Nothing of it is on stable storage: a crash forgets all.
-storage-some = A crash leaves: { $fields }.
-storage-proposer = A crash leaves: { $fields }. Its wish is lost: afterwards it wants what the cluster’s settings say.
+storage-none = Nothing is on stable storage: a crash erases all of its state.
+storage-some = Survives a crash: { $fields }.
+storage-proposer = Survives a crash: { $fields }. The value it wants is reset to the one in the cluster settings.
 know = What does it know?
-know-hint = Grey is what it can’t know of from the messages that it received
-card-unheard = unheard
+know-hint = Greys out what this node can’t know from the messages it has received
+card-unheard = unknown
 propose-label = Ask it to propose
 propose-button = Ask
 links-title = Links and partitions
 links-cut = Links and partitions · { $count } cut
-links-hint = What is sent across a cut link is lost; what is in flight already may still arrive.
+links-hint = Messages sent across a cut link are lost; those already in flight may still arrive.
 links-groups = Group of each node
 links-split = Split into these groups
 
@@ -123,28 +123,28 @@ property-agreement = Agreement: at most one value is chosen
 property-validity = Validity: only proposed values are accepted
 property-learned-is-chosen = Only chosen values are learned
 property-promises-kept = Promises are kept
-property-one-value = One number, one value
-property-safe-proposals = What is proposed is safe at its number (P2c)
+property-one-value = One value per ballot
+property-safe-proposals = Every proposed value is safe at its ballot (P2c)
 property-holds = Holds:
-property-broken = Broken:
+property-broken = Violated:
 broken-agreement = Both { $a } and { $b } were chosen
 broken-validity = { $value } was accepted, but nobody proposed it
 broken-learned-is-chosen = { $node } learned { $value }, which was not chosen
-broken-one-value = { $a } and { $b } have one number
-broken-safe-proposals = { $a } was proposed, but { $b } was accepted below it, and no quorum shows that it is outdone
+broken-one-value = { $a } and { $b } have the same ballot
+broken-safe-proposals = { $a } was proposed, but { $b } was accepted in a lower ballot, and no quorum rules it out
 broken-promises-kept = { $node } accepted { $accepted } after promising { $promised }
 chosen-nothing = nothing chosen yet
 chosen-one = { $value } is chosen
 chosen-several = { $first } and { $second } are chosen!
 quorum-one = quorum { $need } of { $of }
-quorum-miss = quorums { $promise } and { $accept } of { $of } need not meet!
+quorum-miss = quorums { $promise } and { $accept } of { $of } need not intersect!
 quorum-two = quorums { $promise } and { $accept } of { $of }
 meeting = { $chosen } was chosen by { $quorum }; { $promises } promised { $leader }. In both: { $nodes }.
-meeting-none = { $chosen } was chosen by { $quorum }; { $promises } promised { $leader }. Nobody is in both.
+meeting-none = { $chosen } was chosen by { $quorum }; { $promises } promised { $leader }. The quorums do not intersect.
 
-safety-secret = Told after the answer.
+safety-secret = Shown after you answer.
 prospects-title = Can still be chosen
-prospects-none = What can still be chosen can’t be read off the nodes without this rule: { $rule }. Check can tell.
+prospects-none = The nodes’ state does not show what can still be chosen without this rule: { $rule }. Use Check to find out.
 prospect-any = any other value
 prospect-chosen = { $value }: it is chosen. { $nodes } accepted { $proposal }.
 prospect-pending =
@@ -152,55 +152,55 @@ prospect-pending =
         [0] { $value }: { $nodes } may still accept { $proposal }.
        *[other] { $value }: { $accepted } accepted { $proposal }, and { $nodes } still may.
     }
-prospect-adoptable = { $value }: if { $nodes } promise a new number, { $proposal } is the highest they report, so it is adopted.
-prospect-coming = { $value }: { $open } may still accept { $proposal }. If { $nodes } then promise a new number, { $proposal } is the highest they report, so it is adopted.
-prospect-free = { $value }: nothing is accepted at { $nodes }, so a number that is promised there may bring any value.
-prospect-no-adoption = { $value }: proposers don’t adopt what is reported, so a new number can bring it.
-prospect-other = { $value }: no longer. Every quorum meets { $nodes }, who accepted { $proposal }.
-prospect-bound = { $value }: no. A quorum of promises needs one of { $nodes }, and what they report is something else.
+prospect-adoptable = { $value }: if { $nodes } promise a new ballot, { $proposal } is the highest vote they report, so it is adopted.
+prospect-coming = { $value }: { $open } may still accept { $proposal }. If { $nodes } then promise a new ballot, { $proposal } is the highest vote they report, so it is adopted.
+prospect-free = { $value }: { $nodes } accepted nothing, so with that quorum a new proposal may carry any value.
+prospect-no-adoption = { $value }: proposers don’t adopt reported values, so a new proposal may carry it.
+prospect-other = { $value }: no longer possible. Every quorum includes one of { $nodes }, which accepted { $proposal }.
+prospect-bound = { $value }: not possible. Every promise quorum includes one of { $nodes }, which would report a different value.
 
 speed-label = Speed
 transport-pause = Pause
 transport-more = More controls
-scrubber-label = Place in the run
+scrubber-label = Position in the run
 scrubber-place = step { $at } of { $last }
 next-label = Next:
 next-lesson = lesson “{ $title }”
 next-nothing = nothing left to do
 
 sandbox-title = Your own run
-sandbox-lead = Everything on the stage can be acted on: messages, nodes, links. Step lets the player choose; any other act of yours adds a branch.
+sandbox-lead = Select any message, node or link to act on it. Step lets the scheduler pick the next event; any other action adds a branch.
 sandbox-from = You are exploring from “{ $title }”.
-cluster-numbers = Numbers
-cluster-rejections = Refusals
+cluster-numbers = Ballots
+cluster-rejections = Nacks
 cluster-learning = Learning
 cluster-eager = Send accept
 cluster-switch-adoption = Adopt the value of the highest-numbered proposal
 cluster-switch-promises = Keep promises
-cluster-switch-accepting = Accepting promises, too
-cluster-switch-repeats = A number is promised once
+cluster-switch-accepting = Accepting also raises the promised ballot
+cluster-switch-repeats = Promise each ballot only once
 cluster-switch-waits = Wait for a quorum
 cluster-switch-choice = Count proposals, not values
 cluster-switch-keep-promise = Promise on stable storage
 cluster-switch-keep-acceptance = Acceptance on stable storage
-cluster-switch-keep-number = Proposer’s number on stable storage
+cluster-switch-keep-number = Proposer’s ballot on stable storage
 cluster-promise-quorum = Promise quorum
 cluster-accept-quorum = Accept quorum
 option-switch-adoption-own = its own value
 option-switch-adoption-first = the first report
 option-switch-adoption-most-frequent = the most frequent report
-option-switch-promises-prepare-only = only to prepares
+option-switch-promises-prepare-only = only for prepares
 option-switch-promises-none = none
-option-switch-accepting-keeps-highest = the highest is reported
-option-switch-accepting-keeps-last = the last is reported
+option-switch-accepting-keeps-highest = report the highest vote
+option-switch-accepting-keeps-last = report the latest vote
 option-numbers-pairs = pairs (n, proposer)
-option-numbers-plain = bare numbers n
-option-rejections-silent = silent
-option-rejections-answered = answered
+option-numbers-plain = integers n
+option-rejections-silent = not sent
+option-rejections-answered = sent
 option-learning-direct = acceptors tell learners
 option-learning-proposer = through the proposer
-option-eager-no = as a step of its own
-option-eager-yes = at once
+option-eager-no = as a separate step
+option-eager-yes = immediately
 stepper-fewer = Fewer { $what }
 stepper-more = More { $what }
 
@@ -214,45 +214,45 @@ command-previous-part = Previous part of the lesson
 command-next-part = Next part of the lesson
 command-faster = Faster
 command-slower = Slower
-command-choose = Do the n-th possible event, or answer the question
+command-choose = Pick the nth available event or answer
 command-deliver = Deliver the message
 command-drop = Drop the message
 command-duplicate = Duplicate the message
-command-hold = Hold the message, or release it
-command-crash = Crash the node, or restart it
+command-hold = Hold or release the message
+command-crash = Crash or restart the node
 command-fire = Fire the node’s timer
 command-undo = Undo
 command-redo = Redo
 command-explore = Explore from here
 command-share = Share: link, file, pictures
-command-time = Show or fold the space–time diagram
-command-table = Show the network as a table, or as a picture
+command-time = Show or hide the space–time diagram
+command-table = Show the network as a table or a picture
 command-return = Back to the lesson
 command-lessons = Lessons
 command-search = Search the lessons
 command-help = Help
 command-close = Close
 
-help-title = Keys, messages, hands
+help-title = Controls and messages
 help-keys = Keys
 # Keys, in the same order in every language, without spaces in their names.
 help-key-names = Space Home End PgUp PgDn Ctrl Shift
-help-letters = Single letters, digits and signs are keys, too. Switch them off if you speak to your machine.
+help-letters = Single-key shortcuts (turn off for voice control)
 help-messages = Messages
 help-glossary = Glossary
-help-hands = By hand
-help-hands-text = Click a message, a node or a link to see what can be done with it, and a selected message again to deliver it. Tab walks through nodes and messages, Enter selects. In the diagram, Shift with PgUp or PgDn turns the page.
+help-hands = Interacting with a run
+help-hands-text = Click a message, node or link to see its actions. Click a selected message again to deliver it. Tab moves through nodes and messages, and Enter selects. In the diagram, Shift+PgUp and Shift+PgDn scroll by a page.
 help-kind-prepare = asks for a promise (phase 1a); in two-phase commit, for a vote
-help-kind-promise = gives it (phase 1b)
-help-kind-accept = asks to accept a value (phase 2a)
-help-kind-accepted = says that it was accepted (phase 2b)
-help-kind-success = tells a learner
-help-kind-reject = says that the number is refused, and which one was promised
+help-kind-promise = grants the promise (phase 1b)
+help-kind-accept = asks an acceptor to accept a value (phase 2a)
+help-kind-accepted = reports that the value was accepted (phase 2b)
+help-kind-success = tells a learner the chosen value
+help-kind-reject = a nack: rejects a ballot and reports the promised one
 
 message-from = from
 message-to = to
-message-says = Says
-message-number = number
+message-says = content
+message-number = ballot
 message-proposal = proposal
 message-reports = reports
 message-promised = promised
@@ -266,10 +266,10 @@ next-answer = show the answer
 next-outcome = see what happens
 
 region-runs = Runs
-runs-name-here = Name of this moment
+runs-name-here = Name this step
 runs-name-of = Name of the branch: { $words }
-runs-unnamed = no name
-runs-start = The start
+runs-unnamed = unnamed
+runs-start = Initial state
 runs-first = { $count ->
     [one] one step
    *[other] { $count } steps
@@ -278,7 +278,7 @@ runs-extent = { $count ->
     [one] one step
    *[other] { $count } steps
 } from step { $step }
-runs-broken = a property is broken
+runs-broken = a property is violated
 runs-here = you are here
 runs-go = Go to its end: { $words }
 runs-delete = Delete: { $words }
@@ -287,10 +287,10 @@ runs-hidden = { $count ->
     [one] One more branch is not shown
    *[other] { $count } more branches are not shown
 }
-runs-second = Mark another run, too.
+runs-second = Select a second run to compare.
 runs-side-by-side = Two runs side by side
 runs-common = { $count ->
-    [0] They part at the start.
+    [0] The runs diverge at the start.
     [one] The first step is the same.
    *[other] The first { $count } steps are the same.
 }
@@ -299,50 +299,50 @@ runs-pairs-hidden = { $count ->
     [one] One more step is not shown.
    *[other] { $count } more steps are not shown.
 }
-runs-agree = After step { $step } both look the same again.
-runs-agree-never = They never look the same again.
+runs-agree = The runs converge after step { $step }.
+runs-agree-never = The runs never converge.
 runs-step = Step
 flag-label = { $name }: step { $step }
 
 run-to = Run to …
 goal-decision = The next decision
-goal-phase = The next change of a proposer’s phase
+goal-phase = A proposer’s next phase change
 goal-message = The next { $kind } that arrives
-goal-property = Until a property breaks
+goal-property = Until a property is violated
 goal-predicate = Until this is true
 goal-predicate-hint = A2.promised >= (9,B)
 goal-go = Run
 
-# The sheet Share.
-share-title = Take this run away
+# The Share dialog.
+share-title = Share or export
 share-link = Link
-share-link-hint = It opens this lesson at this step, or your run with every step of this line.
-share-link-file = This page is a file on this computer, and so the link opens here only: to others, give the run as a file.
+share-link-hint = The link opens this lesson at this step, or your run with every step of the current branch.
+share-link-file = This page is a local file, so the link works only on this computer. To share the run, save it as a file.
 share-link-field = The link
 share-copy = Copy
 share-copied = Copied.
-share-copy-by-hand = The browser does not let us copy: the link is selected, copy it by hand.
+share-copy-by-hand = The browser blocked copying. The link is selected, so you can copy it manually.
 share-system = Share…
-share-present = Link that opens presenting, for slides and a remote
-share-qr-fine = Small squares: the back row may need the link.
+share-present = Open the link in presentation mode, for slides and a remote
+share-qr-fine = This code is dense and may not scan from the back row.
 share-qr = QR code of the link
-share-qr-large = Large, for the back row
-share-qr-small = Small again
+share-qr-large = Enlarge
+share-qr-small = Shrink
 share-file = File
-share-file-hint = The run with all its branches and names. Open it here again, or drop it on the page.
+share-file-hint = The file contains the run with all its branches and names. To load it, open it here or drop it on the page.
 share-save = Save the run
 share-open = Open a run or a lesson…
 share-record = Record as a lesson
 share-picture = Picture for slides
-share-picture-hint = An SVG brings its letters along. Programs that ignore them take a PNG.
-share-motif = What
-share-motif-stage = the stage
+share-picture-hint = SVG files embed their fonts. Use PNG for programs that ignore embedded fonts.
+share-motif = View
+share-motif-stage = the network
 share-motif-diagram = the diagram
-share-form = As
+share-form = Format
 share-form-svg = SVG
 share-form-png = PNG
-share-form-tikz = TikZ, to include
-share-form-tikz-document = TikZ, a whole document
+share-form-tikz = TikZ snippet
+share-form-tikz-document = TikZ document
 share-form-mermaid = Mermaid
 share-theme = Colours
 share-from = From step
@@ -353,26 +353,26 @@ share-itf = ITF (Apalache, Quint)
 share-shiviz = ShiViz
 share-events = JSON events
 
-# Presenting.
+# Presentation mode.
 nav-present = Present
-command-present = Present to a hall, or end that
-command-speaker = Speaker’s window: notes, what comes next
-command-view = Show the stage, the diagram, or both
+command-present = Toggle presentation mode
+command-speaker = Speaker view: notes and next steps
+command-view = Show the network, the diagram, or both
 command-blank = Blank the screen
 command-spotlight = Spotlight
-command-pen = Pen: strokes vanish with the step
-command-stay = Nothing while presenting: a remote may send it
-hall-blank = The screen is blank. Any step shows it again.
-hall-open = Open in a window of its own
-hands-label = Hands counted
+command-pen = Pen (cleared at each step)
+command-stay = Ignored while presenting, because remotes may send it
+hall-blank = The screen is blank. Step forward or back to restore it.
+hall-open = Open in a new window
+hands-label = Show of hands
 hands-count = Hands for answer { $number }
-hands-more = One hand more for answer { $number }
-hands-fewer = One hand fewer for answer { $number }
+hands-more = Add a hand for answer { $number }
+hands-fewer = Remove a hand for answer { $number }
 
-# The speaker's window.
+# The speaker view.
 speaker-title = Speaker · Paxoscope
-speaker-clock = Time since the start
-speaker-again = Start again
+speaker-clock = Elapsed time
+speaker-again = Reset timer
 speaker-now = Now
 speaker-next = Next
 speaker-question = Question
@@ -380,10 +380,10 @@ speaker-notes = Notes
 speaker-back = ← Back
 speaker-step = Step →
 speaker-blank = Blank
-speaker-waiting = Waiting for the page …
+speaker-waiting = Waiting for the presentation…
 
-# Questions made from the rules.
-command-guess = Ask what the selected message or the next step will do
+# Questions generated from the rules.
+command-guess = Predict what the selected message or the next step will do
 predict-message = What does { $node } do with { $message } from { $from }?
 predict-timer = What does { $node } do when its { $timer } fires?
 predict-field = { $field } becomes { $value }
@@ -391,19 +391,17 @@ predict-sends = sends { $message } to { $to }
 predict-nothing = nothing: it changes nothing and sends nothing
 predict-missed-rule = It would do that without this rule: { $rule }.
 predict-missed-rule-kept = It would do that with this rule: { $rule }.
-predict-missed-setting = It would do that if this were set otherwise: { $setting }, { $option }.
+predict-missed-setting = It would do that with the setting “{ $setting }: { $option }”.
 predict-breaks = { "" } Then two learners can learn different values.
 predict-missed-state = It would have done that after step { $step }. Since then the state of { $node } has changed.
 predict-missed-part = It does more than that.
-predict-missed-soon = That may come later, in a step of its own.
+predict-missed-soon = That may happen later, in a separate step.
 
-# A lesson that somebody writes here.
+# The lesson editor.
 own-edit = Edit the lesson
 own-save = Save the lesson
-own-source = The lesson’s file
-own-sound = It plays from beginning to end.
-own-resume = Go on writing: { $title }
-own-hint = What you type is played at once. Mistakes are told with their line and column; the lesson that was sound last stays.
+own-source = Lesson source
+own-sound = The lesson runs without errors.
+own-resume = Continue editing: { $title }
+own-hint = The lesson updates as you type. Errors are reported by line and column, and the last valid version stays on screen.
 time-spec = Specification
-
-# Which quorum sizes are safe together.

@@ -1,4 +1,4 @@
-# Paxos Made Moderately Complex: what the catalogue says. What is said of runs and settings is in rules/pmmc.ftl.
+# Paxos Made Moderately Complex: catalogue text. Text for runs and settings is in rules/runs/pmmc.ftl.
 
 protocol-pmmc = Paxos Made Moderately Complex
 kind-propose = propose
@@ -6,7 +6,7 @@ kind-collect = collect
 role-leader = leader
 role-leaders = leaders
 
-# What fails at the end of a lesson is said in the catalogue, too.
-property-slot-agreement = What is chosen for a slot stays
+# The catalogue also names the properties that a lesson violates.
+property-slot-agreement = A slot’s chosen command never changes
 property-logs-agree = Replicas execute one sequence
 property-linearizable = Clients’ results are linearizable

@@ -70,12 +70,12 @@ state-precommit = PRECOMMIT
 state-commit = COMMIT
 state-abort = ABORT
 
-# What a field for a number holds before there was one.
+# The initial value of a ballot field.
 number-none = none
     .javed = 0
     .krishnamurthy = 0
 
-# A message: its kind and what it says. A promise may have nothing to report.
+# A message: its kind and content. A promise may have nothing to report.
 message-label = { $kind } { $content }
     .javed = { $kind }({ $content })
     .meling = ⟨{ $kind }, { $content }⟩
@@ -98,7 +98,11 @@ timer-retry = retry timer
 
 card-wants = wants { $value }
 card-wants-nothing = wants nothing
-card-number = n =
+card-number = ballot
+    .marshall = n =
+    .javed = n =
+    .helwer = n =
+    .meling = rnd
 card-promised = promised
     .javed = max n
     .helwer = ID seen
@@ -107,7 +111,7 @@ card-checks = checks
 card-prepares = prepares
 card-down = down
 card-chose = Helped choose the value
-card-meets = In both quorums: the one that chose and the one that promised last
+card-meets = In both quorums: the one that chose the value and the latest promise quorum
 card-meets-short = both quorums
 card-spoken = { $role } { $name }: { $state }
 protocol-synod = Single-decree Paxos

@@ -1,11 +1,11 @@
-# The tour: each hint stands beside what is to be pressed, so it needs few words.
+# The tour: each hint appears next to its control, so it can be short.
 
 tour-title = Tour
-tour-begin = Press: A asks the others.
-tour-message = A message. Press it.
-tour-deliver = Let it arrive.
-tour-doomed = Press this one, too.
-tour-drop = Lose it.
-tour-go-on = Go on like this.
+tour-begin = Press to start A’s proposal.
+tour-message = Select this message.
+tour-deliver = Deliver it.
+tour-doomed = Now select this one.
+tour-drop = Drop it.
+tour-go-on = Press to continue.
 tour-skip = Skip
 tour-again = Show me around
