@@ -1,4 +1,4 @@
-//! `explore`: every schedule of a protocol, or every state of the specification, from the command line.
+//! `explore`: searches every schedule of a protocol, or every state of the specification.
 
 use std::fs;
 use std::path::Path;
@@ -24,14 +24,14 @@ use paxoscope::text::Terms;
 
 use crate::arguments::{Explore, ExploreProtocol, ExploreSpec, Model};
 
-/// How an exploration ends; as a number, the program's exit code. (1 and 2 are those of mistakes.)
+/// The outcome of a search, and the exit code. Errors use 1 and 2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Ending {
-    /// Nothing of what was looked for is within the bounds.
+    /// No goal is reachable within the bounds.
     Nothing = 0,
-    /// It was found.
+    /// A goal was reached.
     Found = 3,
-    /// The memory was used up first, or runs were cut off: neither is known.
+    /// The search reached its memory or depth limit, so the result is unknown.
     Stopped = 4,
 }
 
@@ -73,7 +73,7 @@ fn search(mut finder: Finder) -> (Outcome, Progress) {
 /// Writes what TLC needs.
 fn write_model(options: &SpecOptions, folder: &Path) -> Result<Ending> {
     options.constants.check().map_err(|error| refused(&error))?;
-    fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     for part in TlcFile::ALL {
         let text = part.text_with_bugs(&options.constants, options.symmetry, &[options.broken]);
         crate::files::write_with_backup(&folder.join(part.name()), &text)?;
@@ -91,7 +91,7 @@ fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
     let seconds = begun.elapsed().as_secs_f64();
     let SpecReport { distinct, generated, depth, bytes, trace: found, is_stopped } = report;
     if is_stopped {
-        println!("stopped at {} states: this is no proof", options.states_max);
+        println!("stopped at {} states: this is not a proof", options.states_max);
     }
     if let Some(actions) = &found {
         println!("Consistency is violated after {} steps", actions.len());
@@ -103,11 +103,11 @@ fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
         }
     }
     if options.broken == Broken::VotesBelowPromise && found.is_none() {
-        // What a promise reports is read off the votes, which here may have come after it (`spec/shape.rs`).
-        println!("no counts: here promises report later votes as well, and in TLC they do not");
+        // A promise's report is derived from the votes, which here may be newer than the promise (`spec/shape.rs`).
+        println!("counts omitted: unlike in TLC, promises here also report later votes");
         return Ok(if is_stopped { Ending::Stopped } else { Ending::Nothing });
     }
-    println!("{:.1} bytes a state", exact(bytes) / exact(distinct));
+    println!("{:.1} bytes per state", exact(bytes) / exact(distinct));
     println!("{}", counts(distinct, generated, depth, seconds));
     Ok(match found {
         Some(_) => Ending::Found,
@@ -123,10 +123,10 @@ fn exact(number: u64) -> f64 {
 
 fn refused(error: &ConstantsError) -> anyhow::Error {
     match error {
-        ConstantsError::Nothing(what) => anyhow!("there must be {what}: 1 or more"),
+        ConstantsError::Nothing(what) => anyhow!("the number of {what} must be at least 1"),
         ConstantsError::Crowded(what, most) => anyhow!("at most {most} {what} can be searched"),
         ConstantsError::TooLarge(bits) => {
-            anyhow!("a state of this size takes {bits} bits, and 128 is the most that is stored")
+            anyhow!("a state of this size needs {bits} bits, which exceeds the limit of 128")
         }
     }
 }
@@ -143,9 +143,9 @@ fn action_words(action: &Action) -> String {
 #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     if !Setup::KEYS.contains(&options.protocol.as_str()) {
-        bail!("there is no protocol `{}`; there are: {}", options.protocol, Setup::KEYS.join(", "));
+        bail!("unknown protocol `{}`; use one of: {}", options.protocol, Setup::KEYS.join(", "));
     }
-    // Settings as addresses have them: `export sandbox:…` takes the same.
+    // Settings use the URL syntax, as in `export sandbox:…`.
     let settings = options.settings.iter().map(|(key, value)| format!("&{key}={value}"));
     let query = format!("protocol={}{}", options.protocol, settings.collect::<String>());
     let setup = parse_cluster(&query).map_err(|error| anyhow!("{}", error.words()))?;
@@ -161,12 +161,12 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     let world = World::new(Rc::new(setup));
     if options.symmetry && !Finder::is_reduced(&world, &bounds, &goals) {
         bail!(
-            "`--symmetry` is for what is chosen, learned, promised or proposed in `synod`, with roles apart; and for \
-             `slot-agreement` in `pmmc`, without clients, faults, `collect`, `ballots=every` and `phase-1=every-slot`, \
+            "`--symmetry` supports goals about chosen, learned, promised or proposed values in `synod` with separate roles, and \
+             `slot-agreement` in `pmmc`, without clients, faults, `collect`, `ballots=every` or `phase-1=every-slot`, \
              where each leader runs once"
         );
     }
-    // In a livelock nothing fails, and all may go on for ever.
+    // In a livelock nothing fails, and proposals are unbounded.
     let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
     let within =
         if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
@@ -188,7 +188,7 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     }
     match outcome {
         Outcome::Found(goal, events) => {
-            // Where not everything was looked at, there may be a shorter loop.
+            // If the search was incomplete, there may be a shorter loop.
             let is_cut = progress.frontier > 0 || progress.depth >= bounds.depth;
             println!("{}", found_words(&goal, events.len(), is_cut));
             if options.trace {
@@ -203,9 +203,9 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
                 println!("To continue until two values are chosen, use --goal {}", agreement.key());
             }
         }
-        Outcome::Complete => println!("complete: nothing of this within the bounds"),
-        Outcome::Stopped(Limit::Depth) => println!("stopped at depth {}: this is no proof", bounds.depth),
-        Outcome::Stopped(Limit::Memory) => println!("stopped at {} MB: this is no proof", bounds.memory),
+        Outcome::Complete => println!("complete: nothing found within the bounds"),
+        Outcome::Stopped(Limit::Depth) => println!("stopped at depth {}: this is not a proof", bounds.depth),
+        Outcome::Stopped(Limit::Memory) => println!("stopped at {} MB: this is not a proof", bounds.memory),
     }
     let Progress { states, generated, depth, .. } = progress;
     println!("{}", counts(states, generated, depth, seconds));
@@ -245,13 +245,13 @@ fn found_words(goal: &Goal, steps: usize, is_cut: bool) -> String {
     match goal {
         Goal::Livelock(Some(before)) => {
             let rest = if is_cut {
-                "the shortest within `depth` and `memory`; beyond there may be shorter ones"
+                "the shortest within `depth` and `memory`; a larger search may find a shorter one"
             } else {
                 "and none is shorter"
             };
-            format!("livelock: after {before} steps a loop of {}, {rest}", steps - *before as usize)
+            format!("livelock: after {before} steps, a loop of {} steps, {rest}", steps - *before as usize)
         }
-        _ => format!("{} in {steps} steps, and in no fewer", goal.write()),
+        _ => format!("{} in {steps} steps (shortest run)", goal.write()),
     }
 }
 
@@ -259,16 +259,18 @@ fn bad_bound(error: &BoundsError) -> anyhow::Error {
     match error {
         BoundsError::Unknown(key) => {
             let keys: Vec<&str> = Bounds::KEYS.iter().map(|(key, _)| *key).collect();
-            anyhow!("there is no bound `{key}`; there are: {}", keys.join(", "))
+            anyhow!("unknown bound `{key}`; use one of: {}", keys.join(", "))
         }
-        BoundsError::Bad(key, text, most) => anyhow!("`{key}` is a whole number up to {most}, not `{text}`"),
+        BoundsError::Bad(key, text, most) => {
+            anyhow!("`{key}` must be an integer from 0 to {most}, not `{text}`")
+        }
     }
 }
 
 fn print_events(mut world: World, terms: Terms, events: &[Event]) {
     for (event, step) in events.iter().zip(1..) {
         println!("{step:>4}  {}", event_words(&world, terms, event));
-        // It has happened in the search.
+        // The search has already applied this event.
         let _ = world.apply(event);
     }
 }

@@ -1,4 +1,4 @@
-//! `export`: pictures for slides, without a browser, the same text as on the page.
+//! `export`: writes the same pictures and traces as the page, without a browser.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -20,27 +20,27 @@ use paxoscope::tools::read_run;
 use crate::arguments::Export;
 use crate::files;
 
-/// A run to take pictures of. The cursor of its history is at the moment that the stage shows.
+/// A run to export. The history's cursor marks the step that the network picture shows.
 pub struct LoadedRun {
-    /// What happened.
+    /// The events.
     pub history: History,
-    /// Whose words are used.
+    /// The terminology for labels.
     pub terms: Terms,
-    /// What it is called, as on the page.
+    /// The title, as on the page.
     pub title: String,
     /// The run with its branches, names and schedule, if it came from a file or a link.
     pub tree: Option<Run>,
-    /// Whether the source is a run file of which nothing was ignored.
+    /// Whether the source is a run file that was read without dropping anything.
     pub is_complete_file: bool,
 }
 
-/// How far a sandbox runs unless told otherwise.
+/// The default number of steps for a sandbox.
 const STEPS: usize = 40;
 
 /// Writes the pictures that the options ask for.
 pub fn run(options: &Export) -> Result<()> {
     if let Some(tag) = &options.language {
-        ensure!(speak(tag), "there is no language `{tag}`; there are {}", tags().join(", "));
+        ensure!(speak(tag), "unknown language `{tag}`; use one of: {}", tags().join(", "));
     }
     let mut run = load_run(&options.source, options)?;
     run.title = options.title.clone().unwrap_or(run.title);
@@ -78,7 +78,7 @@ pub fn run(options: &Export) -> Result<()> {
         );
         ensure!(
             !outputs.iter().any(|(other, _)| files::is_same(file, other)),
-            "{name} is named for two outputs"
+            "{name} is used for two outputs"
         );
         outputs.push((file, render()?));
     }
@@ -87,11 +87,11 @@ pub fn run(options: &Export) -> Result<()> {
 
 fn warn_of_missing_letters(tikz: &str) {
     if tikz.contains("[U+") {
-        eprintln!("warning: characters that pdflatex cannot set are written as [U+…]; SVG keeps them");
+        eprintln!("warning: characters that pdflatex cannot typeset are written as [U+…]; SVG keeps them");
     }
 }
 
-/// The languages that the page speaks.
+/// The supported languages.
 fn tags() -> Vec<&'static str> {
     [ENGLISH]
         .into_iter()
@@ -99,24 +99,24 @@ fn tags() -> Vec<&'static str> {
         .collect()
 }
 
-/// The lanes as the page has them once somebody has moved or hidden some.
+/// The order and visibility of the lanes.
 fn lanes_of(options: &Export, setup: &Setup) -> Result<Lanes> {
     let Some(names) = &options.lanes else { return Ok(Lanes::default()) };
     let lane = |name: &str| {
         let (dash, name) = name.strip_prefix('-').map_or(("", name), |name| ("-", name));
         let node = setup.node_named(name).with_context(|| {
             let names: Vec<&str> = setup.nodes().map(|node| setup.name(node)).collect();
-            format!("there is no node `{name}`; there are {}", names.join(", "))
+            format!("unknown node `{name}`; use one of: {}", names.join(", "))
         })?;
         Ok(format!("{dash}{}", node.index()))
     };
     let lanes = names.split(',').map(lane).collect::<Result<Vec<String>>>()?.join(",");
-    let lanes = Lanes::parse(&lanes).context("lanes are nodes, with commas between them")?;
-    ensure!(lanes.all(setup).iter().any(|(_, is_shown)| *is_shown), "no node is left to be seen");
+    let lanes = Lanes::parse(&lanes).context("--lanes expects a comma-separated list of nodes")?;
+    ensure!(lanes.all(setup).iter().any(|(_, is_shown)| *is_shown), "--lanes hides every node");
     Ok(lanes)
 }
 
-/// What the page calls a run that has no title of its own.
+/// The default title of a run.
 fn title_of(setup: &Setup) -> String {
     say(&format!("protocol-{}", setup.key()), &[])
 }
@@ -141,7 +141,7 @@ pub fn load_run(source: &str, options: &Export) -> Result<LoadedRun> {
     }
 }
 
-/// A run that somebody took away: a file, a trace, or a link.
+/// An exported run: a file, a trace, or a link.
 fn carried_run(source: &str) -> Result<LoadedRun> {
     let text = if source.contains("#/run/") {
         source.to_owned()
@@ -168,13 +168,13 @@ fn carried_run(source: &str) -> Result<LoadedRun> {
     })
 }
 
-/// A lesson, or a start, from its beginning to its end, seen at one of its stops; at its last one if none is named.
+/// A whole lesson or scenario, positioned at the given step or else at the last one.
 fn lesson_run(name: &str) -> Result<LoadedRun> {
     let (slug, stop) = name.split_once(':').map_or((name, None), |(slug, stop)| (slug, Some(stop)));
     let (lessons, starts) = (library(), start_library());
     let lesson = lessons.iter().chain(&*starts).find(|lesson| lesson.slug == slug).with_context(|| {
         let slugs: Vec<&str> = lessons.iter().map(|lesson| lesson.slug.as_str()).collect();
-        format!("there is no lesson `{slug}`; there are {}", slugs.join(", "))
+        format!("unknown lesson `{slug}`; use one of: {}", slugs.join(", "))
     })?;
     let played = lesson::run(lesson)?;
     let mut history = History::new(Rc::clone(&lesson.setup));
@@ -183,17 +183,17 @@ fn lesson_run(name: &str) -> Result<LoadedRun> {
     }
     let last = played.stops.len() - 1;
     let stop = match stop {
-        Some(stop) => stop.parse().with_context(|| format!("`{stop}` is no stop: stops are numbers"))?,
+        Some(stop) => stop.parse().with_context(|| format!("step `{stop}` is not a whole number"))?,
         None => last,
     };
-    let at = played.stops.get(stop).with_context(|| format!("the lesson `{slug}` ends with stop {last}"))?;
+    let at = played.stops.get(stop).with_context(|| format!("the lesson `{slug}` ends at step {last}"))?;
     history.seek(at.events);
-    // As on the page: in the language that is spoken.
+    // As on the page: in the current language.
     let title = Entry::find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
     Ok(LoadedRun { history, terms: lesson.terms, title, tree: None, is_complete_file: false })
 }
 
-/// A cluster of the sandbox, moved by a schedule.
+/// A sandbox cluster, driven by a scheduler.
 fn sandbox_run(query: &str, options: &Export) -> Result<LoadedRun> {
     let setup = parse_cluster(query).map_err(|error| anyhow!(error.words()))?;
     let schedule =
@@ -255,7 +255,7 @@ mod tests {
         fs::remove_dir_all(&folder).expect("the folder goes");
     }
 
-    /// The page calls a lesson's run by its lesson, of which a link says nothing.
+    /// The page titles a run after its lesson, but a link does not record the lesson.
     #[test]
     fn a_run_that_came_by_link_can_be_called_what_the_page_calls_it() {
         let folder = std::env::temp_dir().join(format!("paxoscope-title-{}", std::process::id()));
@@ -275,7 +275,7 @@ mod tests {
         fs::remove_dir_all(&folder).expect("the folder goes");
     }
 
-    /// The page exports the same text: with its title, and the lanes as somebody has set them.
+    /// The page exports the same text: with the title and the user's lanes.
     #[test]
     fn a_picture_is_the_pages() {
         let file = std::env::temp_dir().join(format!("paxoscope-lanes-{}.svg", std::process::id()));

@@ -7,7 +7,7 @@ use paxoscope::app::warnings_of;
 use paxoscope::lesson::{BUILT_IN, BUILT_IN_STARTS, parse, report};
 use std::process::ExitCode;
 
-/// Checks lessons, or tells which scenes they cover. Coverage that is not complete is news, not a failure.
+/// Checks lessons, or lists the scenes they cover. Incomplete coverage is not a failure.
 pub fn run(options: &Lessons) -> Result<ExitCode> {
     if options.coverage {
         print(&report::coverage().text);
@@ -24,8 +24,8 @@ fn built_in() -> report::Report {
     together(&lessons, &starts)
 }
 
-/// The last line is that of the lessons, which programs read. Where only a start fails it is that of the starts: the end
-/// must not say that all is well.
+/// Programs read the last line, normally the lesson summary. If only a scenario fails, its summary comes last: the output
+/// must not end by reporting success.
 fn together(lessons: &report::Report, starts: &report::Report) -> report::Report {
     let (first, last) = if starts.holds { (starts, lessons) } else { (lessons, starts) };
     report::Report { text: format!("{}\n{}", first.text, last.text), holds: first.holds && last.holds }
@@ -56,7 +56,7 @@ fn given(options: &Lessons) -> Result<report::Report> {
     Ok(report::Report { text: warnings + &report.text, ..report })
 }
 
-/// What the page warns of where this lesson runs. The built-in ones break rules on purpose, and say so.
+/// The page's warnings for this lesson. The built-in ones break rules on purpose, and say so.
 fn warnings(name: &str, source: &str) -> Vec<String> {
     let lesson = parse(name, source).ok();
     let warnings = lesson.map(|lesson| warnings_of(&lesson.setup)).unwrap_or_default();

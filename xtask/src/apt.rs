@@ -1,4 +1,4 @@
-//! Installing what the system lacks, on Debian, where that may be done without asking.
+//! Installs missing Debian packages, if that needs no password prompt.
 
 use std::process::Command;
 
@@ -23,7 +23,7 @@ fn apt() -> Option<impl Fn(&[&str]) -> Command> {
         return None;
     }
     Some(move |arguments: &[&str]| {
-        // sudo drops the environment, so the variable is set behind it.
+        // sudo drops the environment, so the variable is set after it.
         let mut command = Command::new(if is_root { "env" } else { "sudo" });
         if !is_root {
             command.args(["-n", "env"]);

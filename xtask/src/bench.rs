@@ -1,5 +1,5 @@
-//! `cargo xtask bench`: what the page weighs and how quick it is. A new measurement is a new row in [`MEASUREMENTS`].
-//! `cargo xtask bench check` is about the search alone.
+//! `cargo xtask bench`: the page's size and speed. A new measurement is a new row in [`MEASUREMENTS`].
+//! `cargo xtask bench check` measures only the search.
 
 mod chromium;
 mod contest;
@@ -19,14 +19,14 @@ use crate::workspace::Workspace;
 /// Something that is measured and printed.
 struct Measurement {
     title: &'static str,
-    /// Measures; gets the folder of the built page.
+    /// Takes the measurement, given the folder of the built page.
     run: fn(&Workspace, &Path) -> Result<()>,
 }
 
 const MEASUREMENTS: &[Measurement] = &[
     Measurement { title: "size of the page", run: page_size },
     Measurement { title: "the simulator on this machine, five acceptors and two proposers", run: simulator },
-    Measurement { title: "Multi-Paxos on this machine, 3,000 requests of three clients", run: multi_paxos },
+    Measurement { title: "Multi-Paxos on this machine, 3,000 requests from three clients", run: multi_paxos },
     Measurement { title: "the page in Chromium", run: page_in_chromium },
 ];
 
@@ -48,7 +48,7 @@ fn page_size(_: &Workspace, page: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Three runs of each weather: a machine that does something else for a moment shows as an outlier.
+/// Three runs per fault profile, so that background load shows as an outlier.
 fn simulator(workspace: &Workspace, _: &Path) -> Result<()> {
     for fault_profile in ["stormy", "calm"] {
         for _ in 0..3 {
@@ -62,7 +62,7 @@ fn simulator(workspace: &Workspace, _: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Three runs, as of the simulator.
+/// Three runs, as for the simulator.
 fn multi_paxos(workspace: &Workspace, _: &Path) -> Result<()> {
     for _ in 0..3 {
         process::run(&mut example(workspace, "multi_paxos"))?;

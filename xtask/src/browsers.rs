@@ -40,7 +40,7 @@ const WEBKIT: Part =
     Part { programs: &["WebKitWebDriver"], package: "webkit2gtk-driver", is_application: true };
 const SCREEN: Part = Part { programs: &["Xvfb"], package: "xvfb", is_application: true };
 
-/// Whether `WebKit` is here, with its driver and a screen that nobody sees, or can be installed.
+/// Whether `WebKit`, its driver and a virtual display are installed or can be.
 pub fn has_webkit() -> bool {
     match system(&[WEBKIT, SCREEN]) {
         Ok(()) => cfg!(target_os = "linux"),
@@ -71,7 +71,7 @@ pub fn chromium(_workspace: &Workspace) -> Result<Environment> {
     Ok(drivers(&[("PAXOSCOPE_CHROMEDRIVER", &CHROMEDRIVER)]))
 }
 
-/// The program itself, for what needs no driver.
+/// The program itself, for tasks that need no driver.
 pub fn chromium_itself() -> Result<PathBuf> {
     system(&[CHROMIUM])?;
     find(&CHROMIUM).context("Chromium is not on PATH")

@@ -1,6 +1,6 @@
-//! Programs that somebody has built already: from conda-forge, by one of Conda's package managers, where there is one.
+//! Installs prebuilt programs from conda-forge, if a Conda package manager is available.
 //!
-//! It is only the quicker way. Who has none of them, or finds nothing there, has cargo build the same program.
+//! This only saves time: otherwise cargo builds the same program.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +11,7 @@ use crate::process::{on_path, succeeds};
 /// The quickest first. They take the same arguments.
 const MANAGERS: [&str; 3] = ["micromamba", "mamba", "conda"];
 
-/// Puts a program in this version into a folder of its own, and says whether it is there now.
+/// Installs this version of a program in its own folder, and returns whether it succeeded.
 pub fn install(package: &str, version: &str, folder: &Path) -> bool {
     let Some(manager) = MANAGERS.into_iter().find_map(on_path) else { return false };
     install_by(&manager, package, version, folder)
@@ -30,7 +30,7 @@ fn install_by(manager: &Path, package: &str, version: &str, folder: &Path) -> bo
     ]);
     let is_there = succeeds(create.arg(folder).arg(format!("{package}={version}")));
     if !is_there {
-        // Half a folder would be in cargo's way.
+        // A partial installation would block cargo.
         fs::remove_dir_all(folder).ok();
     }
     is_there

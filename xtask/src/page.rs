@@ -61,6 +61,6 @@ pub fn given_or_built(workspace: &Workspace, given: Option<&Path>) -> Result<Pat
     match given {
         None => build_for_browsers(workspace, Profile::Web),
         Some(folder) if folder.join("index.html").is_file() => Ok(std::path::absolute(folder)?),
-        Some(folder) => bail!("{} holds no index.html", folder.display()),
+        Some(folder) => bail!("{} contains no index.html", folder.display()),
     }
 }

@@ -15,7 +15,7 @@ pub fn run(command: &mut Command) -> Result<()> {
     succeeded(&shown, status)
 }
 
-/// The same, where each line that it prints is not only shown but heard.
+/// Like [`run`], but also passes each line of output to a callback.
 pub fn run_and_hear(command: &mut Command, mut hear: impl FnMut(&str)) -> Result<()> {
     let shown = shown(command);
     let program = command.stdout(Stdio::piped()).spawn();

@@ -187,8 +187,8 @@ const FIREFOX_SMOKE: &[&str] = &[
     "tools::",
 ];
 
-/// What `WebKit` can't be asked for, besides what Firefox is not: its driver is slow to bring a second window to the front, and does not
-/// print a page from a file; it has no fingers, no phones and no wish for less motion; and axe-core takes it longer than a script may.
+/// Tests skipped in `WebKit`, besides those skipped in Firefox. Its driver is slow to focus a second window and cannot
+/// print a page from a file or emulate touch, phones and reduced motion; axe-core exceeds its script timeout.
 const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=hall::speaker",
     "--skip=hall::both_windows",
@@ -198,7 +198,7 @@ const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=touch::nothing_sticks_out",
     "--skip=motion::nothing_moves",
     "--skip=offline::new_build",
-    // Of the tests' own tools, what it can't do: name every key, emulate, say which process it has started.
+    // Harness features it lacks: naming every key, emulation and reporting the browser's process.
     "--skip=keys_and_clicks_reach",
     "--skip=window_has_the_size",
     "--skip=no_browser_outlives",

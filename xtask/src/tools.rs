@@ -15,12 +15,12 @@ use crate::versions;
 use crate::workspace::Workspace;
 use crate::{apt, conda};
 
-/// A program that is built from source, by cargo, if nobody has built it already.
+/// A program that is built from source, by cargo, if no prebuilt binary is available.
 struct CargoTool<'a> {
     package: &'a str,
     program: &'a str,
     version: &'a str,
-    /// What the person waiting is told.
+    /// The estimated build time shown to the user.
     duration: &'a str,
 }
 
@@ -34,10 +34,10 @@ pub struct NpmPackage {
 
 /// The accessibility checker, as a script for the page.
 pub const AXE: NpmPackage = NpmPackage { name: "axe-core", version: versions::AXE, file: "axe.min.js" };
-/// The slides in which the example deck shows the page, as a module for a browser.
+/// The slide framework of the example deck, as a browser module.
 pub const REVEAL: NpmPackage =
     NpmPackage { name: "reveal.js", version: versions::REVEAL, file: "dist/reveal.mjs" };
-/// The reader of sequence diagrams, as a module for Node.
+/// The sequence diagram parser, as a module for Node.
 pub const MERMAID: NpmPackage =
     NpmPackage { name: "mermaid", version: versions::MERMAID, file: "dist/mermaid.core.mjs" };
 
@@ -48,15 +48,15 @@ pub fn wasm_target(workspace: &Workspace) -> Result<()> {
     }
     if on_path("rustup").is_none() {
         bail!(
-            "this Rust has no {TARGET} target and there is no rustup to add it; get rustup from https://rustup.rs"
+            "the {TARGET} target is missing and adding it requires rustup; get rustup from https://rustup.rs"
         );
     }
     println!("Adding the {TARGET} target to Rust…");
     run(Command::new("rustup").args(["target", "add", TARGET]).current_dir(&workspace.root))
 }
 
-/// How a tool is built: to be there soon. Each works for a few seconds at a time, which never repays the minutes that
-/// its authors' optimisation takes.
+/// Build settings that favour compile time. Each tool runs for only seconds, which never repays the minutes that
+/// an optimised build takes.
 const SOON: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -84,15 +84,15 @@ fn cargo_tool(workspace: &Workspace, tool: &CargoTool) -> Result<PathBuf> {
     {
         return Ok(found);
     }
-    println!("  by having cargo build it: {}", tool.duration);
+    println!("  building with cargo: {}", tool.duration);
     let install = |locked: &[&str]| {
         let mut command = workspace.cargo(&["install", "--version", tool.version, "--root"]);
-        // The tool is built for this machine, whatever the page's build has been told.
+        // The tool is built for this machine, regardless of the page's build settings.
         command.env_remove("CARGO_BUILD_TARGET").env_remove("RUSTFLAGS").envs(SOON);
         run(command.arg(&folder).args(locked).arg(tool.package))
     };
     if let Err(error) = install(&["--locked"]) {
-        // A tool's own lock file may name a crate that was withdrawn since.
+        // A tool's own lock file may name a crate that has since been yanked.
         println!("Its own lock file does not work here ({error}); trying with the newest dependencies…");
         install(&[]).with_context(|| format!("cannot install {} {}", tool.package, tool.version))?;
     }
@@ -100,7 +100,7 @@ fn cargo_tool(workspace: &Workspace, tool: &CargoTool) -> Result<PathBuf> {
         .with_context(|| format!("installed {} {}, but it does not run", tool.package, tool.version))
 }
 
-/// The first of these programs that says it is of this version.
+/// The first of these programs that reports this version.
 fn first_right(programs: impl IntoIterator<Item = PathBuf>, version: &str) -> Option<PathBuf> {
     programs.into_iter().find(|path| {
         let text = output(Command::new(path).arg("--version"));
@@ -108,14 +108,14 @@ fn first_right(programs: impl IntoIterator<Item = PathBuf>, version: &str) -> Op
     })
 }
 
-/// Windows has npm as a command file, which is found by its whole name only.
+/// On Windows, npm is a command file and must be called by its full name.
 pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 pub fn has_npm() -> bool {
     output(Command::new(NPM).arg("--version")).is_some()
 }
 
-const NO_NPM: &str = "there is no npm: the tests in browsers need it.\n  \
+const NO_NPM: &str = "npm was not found; the browser tests need it.\n  \
      On Debian: sudo apt-get install npm\n  Elsewhere: install Node.js from https://nodejs.org";
 
 /// Makes sure that npm is here, and installs it where that may be done without asking.
@@ -123,7 +123,7 @@ pub fn npm() -> Result<()> {
     if has_npm() || (apt::install(&["npm"]).context(NO_NPM)? && has_npm()) { Ok(()) } else { bail!(NO_NPM) }
 }
 
-/// A file of an npm package, or nothing where there is no npm.
+/// A file of an npm package, or `None` if npm is missing.
 pub fn npm_file(workspace: &Workspace, package: &NpmPackage) -> Result<Option<PathBuf>> {
     let NpmPackage { name, version, file } = package;
     let folder = workspace.tools.join(format!("{name}-{version}"));
@@ -136,11 +136,11 @@ pub fn npm_file(workspace: &Workspace, package: &NpmPackage) -> Result<Option<Pa
     }
     println!("Installing {name} {version} with npm (once)…");
     let partial = workspace.tools.join(format!("{name}-{version}.partial-{}", std::process::id()));
-    fs::create_dir_all(&partial).with_context(|| format!("cannot make {}", partial.display()))?;
+    fs::create_dir_all(&partial).with_context(|| format!("cannot create {}", partial.display()))?;
     let mut install = Command::new(NPM);
     install.args(["install", "--no-audit", "--no-fund", "--ignore-scripts", "--loglevel=error", "--prefix"]);
     run(install.arg(&partial).arg(format!("{name}@{version}")).current_dir(&partial))?;
-    // Whole or not at all: another run may be doing the same, and the first one wins.
+    // Install atomically: another run may be doing the same, and the first one wins.
     if fs::rename(&partial, &folder).is_err() {
         fs::remove_dir_all(&partial).ok();
     }

@@ -22,7 +22,7 @@ impl Workspace {
     /// Finds the folders from the environment.
     pub fn find() -> Result<Self> {
         let package = env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
-        let root = Path::new(&package).parent().context("xtask lies in no repository")?.to_path_buf();
+        let root = Path::new(&package).parent().context("xtask is not in a repository")?.to_path_buf();
         let target = root.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
         let tools = tools_folder(env::consts::OS, |name| env::var_os(name).filter(|value| !value.is_empty()))
             .context("neither PAXOSCOPE_TOOLS nor a home folder is set, so there is nowhere to keep tools")?;
@@ -47,7 +47,7 @@ impl Workspace {
     }
 }
 
-/// The per-user folder of tools, by the custom of the operating system.
+/// The per-user folder of tools, following the operating system's convention.
 fn tools_folder(os: &str, variable: impl Fn(&str) -> Option<OsString>) -> Option<PathBuf> {
     if let Some(folder) = variable("PAXOSCOPE_TOOLS") {
         return Some(folder.into());

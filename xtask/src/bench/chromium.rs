@@ -12,8 +12,8 @@ use crate::process::{is_root, output, run};
 use crate::tools;
 use crate::workspace::Workspace;
 
-/// Calls the module again and again; browsers compile what is called often once more, and better. A panic is an error, and
-/// then the page has no time to tell.
+/// Calls the module repeatedly, because browsers optimise hot code. After a panic,
+/// the page reports no time.
 const SCRIPT: &str = "\
 const module = new WebAssembly.Module(bytes);
 let shortest = Infinity;
@@ -62,7 +62,7 @@ impl Module {
         chromium.arg(format!("--user-data-dir={}", profile.display()));
         let said = output(chromium.arg(format!("file://{}", self.page.display())));
         fs::remove_dir_all(&profile).ok();
-        let said = said.context("Chromium cannot be run")?;
+        let said = said.context("cannot run Chromium")?;
         let time = said.split_once("shortest ").and_then(|(_, rest)| rest.split_once(" ms"));
         let time = time.and_then(|(time, _)| time.parse::<f64>().ok());
         time.map(|ms| ms / 1_000.0).with_context(|| format!("the search failed in Chromium: {said:.2000}"))

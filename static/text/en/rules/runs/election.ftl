@@ -5,18 +5,18 @@ rule-first-beat = { $node } starts: it sends its first heartbeat and begins to l
 source-first-beat = Helwer, slide 8: processes send heartbeats to every other process
 rule-beat = { $node } sends its heartbeat. It has heard nothing from any higher process for { $silence } of { $need } ticks
 source-beat = Helwer, slide 8: a heartbeat to every other process every T seconds
-rule-beat-as-leader = { $node } leads, and sends its heartbeat
+rule-beat-as-leader = { $node } sends its heartbeat as leader
 source-beat-as-leader = Helwer, slide 8: a heartbeat to every other process every T seconds
-rule-elect = { $silence } ticks without a word from above: { $node } considers itself leader
-source-elect = Helwer, slide 8: who hears nothing from any higher process in 2T seconds elects itself leader
-rule-hear-higher = { $node } hears { $from }, which is higher, and counts anew
-source-hear-higher = Helwer, slide 8: who hears a higher process does not elect itself
-rule-step-down = { $node } hears { $from }, which is higher, and steps down
-source-step-down = Implied by Helwer, slide 8: the deck says when a process becomes leader, and not when it stops
-rule-hear-lower = { $node } hears { $from }, which is lower: that changes nothing
+rule-elect = { $node } has heard from no higher process for { $silence } ticks and considers itself leader
+source-elect = Helwer, slide 8: a process that hears from no higher process for 2T seconds elects itself leader
+rule-hear-higher = { $node } hears from the higher process { $from } and resets its silence counter
+source-hear-higher = Helwer, slide 8: a process that hears from a higher one does not elect itself
+rule-step-down = { $node } hears from the higher process { $from } and steps down
+source-step-down = Implied by Helwer, slide 8: the deck says when a process becomes leader, but not when it stops
+rule-hear-lower = { $node } ignores the heartbeat from the lower process { $from }
 source-hear-lower = Helwer, slide 8: only higher processes count
 
-# What else is said of its runs only.
+# Other messages specific to this protocol.
 
 field-leads = leads
     .krishnamurthy = active
@@ -30,9 +30,9 @@ leaders = { $count ->
    *[other] { $nodes } lead at once
 }
 broken-one-leader = { $nodes } lead at once
-check-no-livelock-election = No livelock is looked for here: clocks decide who leads, and the search for loops lets no clock run. Two leaders of single-decree Paxos are two proposers: look for their livelock there.
+check-no-livelock-election = The livelock search does not apply here: the election depends on clocks, which the search does not advance. Two leaders act as two proposers, so look for their livelock in single-decree Paxos.
 
-# What the help sheet says of the messages.
+# Message descriptions in the help dialog.
 help-kind-heartbeat = says that its sender is alive
 
 # The settings.
