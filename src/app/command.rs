@@ -136,7 +136,7 @@ fn is_presented(state: &AppState) -> bool {
 }
 
 fn is_home(state: &AppState) -> bool {
-    matches!(state.page, Page::Home)
+    state.section() == Some(&super::Section::Front)
 }
 
 fn is_lesson(state: &AppState) -> bool {

@@ -13,6 +13,8 @@ pub enum Intent {
     Action(Action),
     /// Changes what the page shows.
     Layout(LayoutChange),
+    /// Opens a page under the home page.
+    Open(super::Section),
     /// Delivers or drops these messages, as one step of undo.
     Messages(Fate, Vec<MsgId>),
     /// The same for the round of this message, or else of the selected or newest one.
@@ -57,6 +59,7 @@ impl AppState {
     pub fn apply(&mut self, intent: impl Into<Intent>) {
         match intent.into() {
             Intent::Action(action) => return self.reduce(action),
+            Intent::Open(section) => self.open_section(section),
             Intent::Layout(change) => self.change_layout(change),
             Intent::Messages(fate, messages) => self.settle_messages(fate, &messages),
             Intent::Round(fate, target) => {

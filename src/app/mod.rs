@@ -21,6 +21,10 @@ mod worker;
 
 pub use action::Action;
 pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
+pub use catalogue::path::{PathLesson, learning_path};
+pub use catalogue::section::Section;
+#[cfg(feature = "ui")]
+pub(crate) use catalogue::{duel, section::redirect};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};

@@ -1,6 +1,7 @@
 //! The reducer, through which every change to the application state passes.
 
-use super::{Action, AppState, Page, Problem, Sandbox, Session};
+use super::catalogue::section::{Section, redirect};
+use super::{Action, AppState, Intent, Page, Problem, Sandbox, Session};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::scene::{Target, Verb, offers};
@@ -16,8 +17,7 @@ impl AppState {
             return;
         }
         if let Action::Arrive(hash) = &action {
-            let read = parse_route(hash);
-            return self.reduce(read.map_or_else(|error| Action::Fail(Problem::Route(error)), Action::Go));
+            return self.arrive(hash);
         }
         let is_of_search = matches!(action, Action::Check(_));
         let is_step = Self::is_step(&action);
@@ -75,9 +75,22 @@ impl AppState {
         self.after_change(is_step, is_of_search);
     }
 
+    fn arrive(&mut self, hash: &str) {
+        if let Some(section) = Section::parse(hash) {
+            self.apply(Intent::Open(section));
+        } else if let Some(action) = redirect(hash) {
+            self.reduce(Action::Check(action));
+        } else {
+            self.reduce(
+                parse_route(hash).map_or_else(|error| Action::Fail(Problem::Route(error)), Action::Go),
+            );
+        }
+    }
+
     /// Updates everything that follows the run.
     pub(super) fn after_change(&mut self, is_step: bool, is_of_search: bool) {
         self.translate_lesson();
+        self.apply_terms();
         self.fit_checker();
         self.settle_guess(is_step);
         self.forget_lost_requests();
@@ -185,6 +198,9 @@ impl AppState {
     }
 
     pub(super) fn go(&mut self, route: &Route) {
+        if *route == Route::Home {
+            self.kept.section = Section::Front;
+        }
         if *route == self.route() {
             return;
         }

@@ -177,35 +177,39 @@ impl Page {
 
 /// Recently visited pages with their runs, restored when the user returns.
 #[derive(Clone, Debug, Default)]
-pub struct Kept(Vec<Page>);
+pub struct Kept {
+    pages: Vec<Page>,
+    /// The section that [`Page::Home`] shows.
+    pub(super) section: super::Section,
+}
 
 impl Kept {
     /// The maximum number of pages retained.
     const PAGES_MAX: usize = 8;
 
     pub(super) fn pages(&self) -> &[Page] {
-        &self.0
+        &self.pages
     }
 
     /// Retains a page that the user leaves, if it has a run. An unmodified shared run never replaces the user's own.
     pub(super) fn put(&mut self, mut page: Page) {
         let route = page.route();
         let is_same = |kept: &Page| is_same_page(&kept.route(), &route);
-        if !page.is_own() && self.0.iter().any(|kept| is_same(kept) && kept.is_own()) {
+        if !page.is_own() && self.pages.iter().any(|kept| is_same(kept) && kept.is_own()) {
             return;
         }
         let Some(session) = page.session_mut() else { return };
         session.is_playing = false;
-        self.0.retain(|kept| !is_same(kept));
-        if self.0.len() == Self::PAGES_MAX {
-            self.0.remove(0);
+        self.pages.retain(|kept| !is_same(kept));
+        if self.pages.len() == Self::PAGES_MAX {
+            self.pages.remove(0);
         }
-        self.0.push(page);
+        self.pages.push(page);
     }
 
     /// The route of the most recently left sandbox run, and the length of its current branch.
     pub fn latest_run(&self) -> Option<(Route, usize)> {
-        self.0.iter().rev().find_map(|page| match page {
+        self.pages.iter().rev().find_map(|page| match page {
             // An unmodified scenario does not count as the user's run.
             Page::Sandbox(Sandbox { start: Some(start), session, .. })
                 if session.history.len() == start.history.len() =>
@@ -221,8 +225,8 @@ impl Kept {
 
     /// Removes and returns the page retained for this route. A lesson keeps its stop.
     pub(super) fn take(&mut self, route: &Route) -> Option<Page> {
-        let index = self.0.iter().position(|kept| is_same_page(&kept.route(), route))?;
-        Some(self.0.remove(index))
+        let index = self.pages.iter().position(|kept| is_same_page(&kept.route(), route))?;
+        Some(self.pages.remove(index))
     }
 }
 

@@ -18,6 +18,7 @@ mod library;
 mod markdown;
 mod parse;
 mod pattern;
+mod practice;
 mod predicate;
 mod record;
 pub mod report;
@@ -37,6 +38,7 @@ pub use library::{
 };
 pub use parse::parse;
 pub use pattern::{Number, Pattern};
+pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
 pub use predicate::{Comparison, Predicate};
 pub use record::record;
 pub(crate) use run::run_stored;

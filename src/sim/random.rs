@@ -230,9 +230,18 @@ impl<'a> Free<'a> {
 }
 
 /// The chance of one step: a stream of its own for every step, so that it does not matter how a world was reached.
-struct Chance(ChaCha8Rng);
+pub(crate) struct Chance(ChaCha8Rng);
 
 impl Chance {
+    /// The random source of a generated exercise.
+    pub(crate) fn for_exercise(seed: u32) -> Self {
+        Self::stream(seed.into(), 2, 0)
+    }
+
+    pub(crate) fn within(&mut self, range: std::ops::RangeInclusive<usize>) -> usize {
+        range.start() + self.below(range.end() + 1 - range.start()).expect("the range is not empty")
+    }
+
     fn new(seed: u64, step: u32) -> Self {
         Self::stream(seed, 0, step)
     }
@@ -252,7 +261,7 @@ impl Chance {
     }
 
     /// A number from 0 to `most`.
-    fn up_to(&mut self, most: u32) -> u32 {
+    pub(crate) fn up_to(&mut self, most: u32) -> u32 {
         let scaled = (u64::from(self.0.next_u32()) * (u64::from(most) + 1)) >> 32;
         u32::try_from(scaled).expect("at most `most`")
     }
@@ -270,7 +279,7 @@ impl Chance {
         per_thousand > 0 && self.below(1000).is_some_and(|roll| roll < per_thousand as usize)
     }
 
-    fn pick<'a, T>(&mut self, choices: &'a [T]) -> Option<&'a T> {
+    pub(crate) fn pick<'a, T>(&mut self, choices: &'a [T]) -> Option<&'a T> {
         self.below(choices.len()).map(|index| &choices[index])
     }
 }

@@ -20,11 +20,11 @@ use crate::ui::hooks::remote::{dress, first_look, use_paper, use_remote};
 use crate::ui::hooks::saving::{load_tab, save_tab, use_drafts, use_drop, use_saving};
 use crate::ui::hooks::tools::{busy_note, use_tools};
 use crate::ui::pages::glossary::{GlossaryPage, TermNote};
-use crate::ui::pages::home::HomePage;
 use crate::ui::pages::ladder::LadderPage;
 use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::print::lesson_on_paper;
 use crate::ui::pages::run::RunPage;
+use crate::ui::pages::section::SectionPage;
 use crate::ui::platform::{browser, storage};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -133,7 +133,7 @@ fn initial_state() -> Store {
 fn CurrentPage(StateProps { state }: &StateProps) -> Html {
     let deferred = &use_deferred(state);
     let page = match &state.page {
-        Page::Home => html! { <HomePage state={state.clone()} /> },
+        Page::Home => html! { <SectionPage state={state.clone()} /> },
         Page::Ladder => html! { <LadderPage /> },
         Page::Glossary(term) => html! { <GlossaryPage at={term.clone()} /> },
         _ if shows_presentation(state) => {

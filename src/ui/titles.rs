@@ -1,6 +1,6 @@
 //! The title and heading of the current page.
 
-use crate::app::{AppState, Page, Sandbox};
+use crate::app::{AppState, Page, Sandbox, Section};
 use crate::text::say;
 
 pub fn page_key(state: &AppState) -> &'static str {
@@ -22,7 +22,9 @@ pub fn place(state: &AppState) -> String {
 /// Where we are, for the banner: the deck or the sandbox, then the lesson.
 pub fn trail(state: &AppState) -> Vec<String> {
     match &state.page {
-        Page::Home => Vec::new(),
+        Page::Home => {
+            state.section().filter(|it| **it != Section::Front).map(Section::title).into_iter().collect()
+        }
         Page::Ladder => vec![say("ladder-title", &[])],
         Page::Glossary(_) => vec![say("glossary-title", &[])],
         Page::Lesson(page) => {
@@ -61,5 +63,5 @@ pub fn shows_presentation(state: &AppState) -> bool {
 }
 
 pub fn slug(state: &AppState) -> String {
-    state.route().text().unwrap_or_default().to_owned()
+    state.section().map_or_else(|| state.route().text().unwrap_or_default().to_owned(), Section::address)
 }

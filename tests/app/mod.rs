@@ -6,6 +6,7 @@ mod checking;
 mod requests;
 mod presentation;
 mod announcements;
+mod course;
 mod home;
 mod opening;
 mod reducer;

@@ -86,7 +86,7 @@ fn a_trial_is_a_run_that_the_page_can_open() {
             }
         }
     }
-    assert_eq!(trials, 44);
+    assert_eq!(trials, 51);
 }
 
 /// A sound lesson in which A proposes foo, with this after the wrong answer.

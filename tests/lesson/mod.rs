@@ -4,6 +4,7 @@ mod consequences;
 mod errors;
 mod lessons;
 mod markdown;
+mod practice;
 mod record;
 mod starts;
 mod starts_tried;

@@ -93,6 +93,16 @@ pub enum Reading {
 }
 
 impl Home {
+    /// The entries, with matches in the title first and matches in the prose last.
+    pub fn ranked(&self, wanted: &str) -> Vec<&HomeEntry> {
+        let search = Search::new(wanted);
+        let mut entries: Vec<_> = self.entries().collect();
+        entries.sort_by_cached_key(|it| {
+            (!search.is_in(&[&it.title]), !search.is_in(&[&it.title, &it.summary]), it.part.is_some())
+        });
+        entries
+    }
+
     /// All that is listed, in order.
     pub fn entries(&self) -> impl Iterator<Item = &HomeEntry> {
         let lessons = self.decks.iter().flat_map(DeckView::lessons);
@@ -203,7 +213,7 @@ fn start_groups(search: &Search) -> Vec<StartGroup> {
     groups
 }
 
-fn reading(reached: Reached) -> Reading {
+pub(super) fn reading(reached: Reached) -> Reading {
     match reached {
         Reached { is_done: true, .. } => Reading::Done,
         Reached { stop: 0, .. } => Reading::New,

@@ -1,4 +1,8 @@
 //! Listing and searching lessons and scenarios.
 
+#[cfg(feature = "ui")]
+pub(crate) mod duel;
 pub(crate) mod home;
+pub(crate) mod path;
 pub(crate) mod search;
+pub(crate) mod section;

@@ -1,53 +1,104 @@
-//! Catalogue search. Every word of the query must match, but the words may match different fields.
+//! Catalogue search. Every word of the query must occur in a lesson, either itself or as a synonym from the glossary.
 
 use crate::lesson::{Deck, Entry};
+use crate::text::terms;
 
-/// What somebody looks for.
 pub(crate) struct Search {
-    /// The query's words, in lower case.
-    words: Vec<String>,
+    words: Vec<Word>,
 }
 
-/// A lesson or start that is found.
+struct Word {
+    typed: String,
+    synonyms: Vec<String>,
+}
+
 pub(crate) struct Found {
-    /// The part in which a word stands that the entry itself does not show.
+    /// The section that matches best, unless the match is in the entry itself or its introduction.
     pub part: Option<&'static str>,
 }
 
 impl Search {
-    /// Looks for all of these words; for everything if there is none.
     pub fn new(text: &str) -> Self {
-        Search { words: text.split_whitespace().map(str::to_lowercase).collect() }
+        let text = normalized(text.trim());
+        if text.is_empty() {
+            return Search { words: Vec::new() };
+        }
+        // A glossary term such as "split brain" counts as one word.
+        let phrase = Word::new(&text);
+        Search {
+            words: if phrase.synonyms.is_empty() {
+                text.split_whitespace().map(Word::new).collect()
+            } else {
+                vec![phrase]
+            },
+        }
     }
 
-    /// Whether everything is found.
     pub fn is_for_all(&self) -> bool {
         self.words.is_empty()
     }
 
-    /// Whether every word stands somewhere in these texts.
     pub fn is_in(&self, texts: &[&str]) -> bool {
-        self.words.iter().all(|word| texts.iter().any(|text| contains(text, word)))
+        let text = normalized(&texts.join(" "));
+        self.words.iter().all(|word| word.is_in(&text))
     }
 
-    /// Whether a lesson or start of this deck is found.
     pub fn finds(&self, entry: Entry, deck: Option<&Deck>) -> Option<Found> {
         let (title, by) = deck.map_or(("", ""), |deck| (deck.title, deck.by));
-        let shown = [entry.title, entry.summary, entry.chapter, title, by];
-        let mut found = Found { part: None };
-        for word in &self.words {
-            let is_shown = shown.iter().any(|text| contains(text, word))
-                || entry.fails().any(|property| contains(property, word))
-                || entry.scenes().any(|id| id.to_lowercase().starts_with(word));
-            if !is_shown {
-                let part = entry.parts().find(|part| contains(part, word))?;
-                found.part = found.part.or(Some(part));
-            }
+        let shown: Vec<_> =
+            [entry.title, entry.summary, entry.chapter, title, by].into_iter().chain(entry.fails()).collect();
+        let shown = normalized(&shown.join(" "));
+        let is_shown = |word: &&Word| {
+            word.is_in(&shown) || entry.scenes().any(|id| normalized(id).starts_with(&word.typed))
+        };
+        let missing: Vec<_> = self.words.iter().filter(|word| !is_shown(word)).collect();
+        if missing.is_empty() {
+            return Some(Found { part: None });
         }
-        Some(found)
+        let sections = sections(entry.source()?);
+        let hits = |text: &str| missing.iter().filter(|word| word.is_in(text)).count();
+        let (part, _) = sections
+            .iter()
+            .rev()
+            .max_by_key(|(title, text)| (hits(text), title.map(|it| hits(&normalized(it)))))?;
+        missing
+            .iter()
+            .all(|word| sections.iter().any(|(_, text)| word.is_in(text)))
+            .then_some(Found { part: *part })
     }
 }
 
-fn contains(text: &str, word: &str) -> bool {
-    text.to_lowercase().contains(word)
+impl Word {
+    fn new(typed: &str) -> Self {
+        let mut groups =
+            terms().iter().map(|term| term.synonyms().iter().map(|it| normalized(it)).collect::<Vec<_>>());
+        Word {
+            typed: typed.to_owned(),
+            synonyms: groups.find(|group| group.iter().any(|it| it == typed)).unwrap_or_default(),
+        }
+    }
+
+    /// The typed text may be part of a word. A synonym must be a whole one.
+    fn is_in(&self, text: &str) -> bool {
+        let is_whole = |(at, word): (usize, &str)| {
+            !text[..at].ends_with(char::is_alphanumeric)
+                && !text[at + word.len()..].starts_with(char::is_alphanumeric)
+        };
+        text.contains(&self.typed)
+            || self.synonyms.iter().any(|word| text.match_indices(word.as_str()).any(is_whole))
+    }
+}
+
+fn normalized(text: &str) -> String {
+    text.to_lowercase().replace("dueling", "duelling")
+}
+
+/// The heading and the normalized prose of each section of a built-in lesson. Scripts and speaker notes are skipped.
+fn sections(source: &'static str) -> Vec<(Option<&'static str>, String)> {
+    let body = source.split_once("\n---\n").map_or(source, |(_, body)| body);
+    let section = |(index, text): (usize, &'static str)| {
+        let heading = text.split(['\n', '{']).next().map(str::trim).filter(|_| index > 0);
+        (heading, normalized(&text.split("```").step_by(2).collect::<String>().replace('\n', " ")))
+    };
+    body.split("\n## ").enumerate().map(section).collect()
 }

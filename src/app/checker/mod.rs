@@ -72,6 +72,7 @@ pub struct Checker {
     last: u32,
     worker: Worker,
     fitted: Option<Fitted>,
+    experiment: Option<&'static Experiment>,
 }
 
 /// How the bounds were last raised to suit a cluster.
@@ -157,6 +158,12 @@ impl Checker {
 }
 
 impl AppState {
+    /// The experiment that the sandbox was opened for, as long as its cluster is unchanged.
+    pub fn experiment(&self) -> Option<&'static Experiment> {
+        let setup = self.session()?.history.world().setup();
+        self.checker.experiment.filter(|experiment| experiment.setup().is_ok_and(|it| it == **setup))
+    }
+
     /// Does what has to do with searches.
     pub(super) fn check(&mut self, action: &CheckAction) {
         match action {
@@ -242,6 +249,7 @@ impl AppState {
         self.start_over(setup);
         self.checker.is_open = true;
         self.checker.challenge = None;
+        self.checker.experiment = Some(experiment);
         self.checker.bounds = experiment.bounds();
         self.checker.goal = experiment.goal().map(|goal| goal.write()).unwrap_or_default();
     }

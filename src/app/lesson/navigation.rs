@@ -1,10 +1,21 @@
 //! Navigation between lessons: stepping past the end of one opens the next.
 
-use crate::app::{AppState, Page};
+use crate::app::catalogue::path::PATH;
+use crate::app::{AppState, Page, Section};
 use crate::lesson::{Entry, index};
 use crate::share::Route;
 
 impl AppState {
+    /// Whether the next step leads from the last lesson of Learn Paxos to its closing page.
+    pub(crate) fn ends_course(&self) -> bool {
+        let (Page::Lesson(page), [.., (last, _)]) = (&self.page, PATH) else { return false };
+        page.course.lesson.slug == last
+            && page.stop == page.course.last_stop()
+            && page.is_on_path()
+            && !page.is_to_be_told()
+            && !self.hall.is_framed
+    }
+
     /// The lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping back from
     /// the beginning opens the previous one, so that a presenter with only a remote can undo an extra press.
     ///
@@ -16,7 +27,7 @@ impl AppState {
         } else {
             page.stop == 0 && !page.is_told && self.hall.is_on
         };
-        if !is_at_edge || !page.is_on_path() || self.hall.is_framed {
+        if !is_at_edge || !page.is_on_path() || self.hall.is_framed || is_ahead && self.ends_course() {
             return None;
         }
         let at = index().position(|entry| entry.slug == page.course.lesson.slug)?;
@@ -25,6 +36,10 @@ impl AppState {
 
     /// Opens it, and says whether there was one.
     pub(crate) fn turn_over(&mut self, is_ahead: bool) -> bool {
+        if is_ahead && self.ends_course() {
+            self.open_section(Section::Raft);
+            return true;
+        }
         let neighbour = self.neighbour(is_ahead);
         if let Some(lesson) = neighbour {
             self.go(&Route::Lesson { slug: lesson.slug.to_owned(), stop: 0 });

@@ -142,6 +142,9 @@ impl AppState {
                 return say(if page.is_to_be_told() { "next-answer" } else { "next-outcome" }, &[]);
             }
             if page.is_on_path() {
+                if self.ends_course() {
+                    return say("raft-title", &[]);
+                }
                 if let Some(lesson) = self.neighbour(true) {
                     return say("next-lesson", &[("title", lesson.title.into())]);
                 }

@@ -2,6 +2,7 @@
 
 use crate::app::{AppState, Page, PresentationView, TimeTab};
 use crate::scene::GridKind;
+use crate::text::Terms;
 use serde::{Deserialize, Serialize};
 
 /// The choices that are remembered between visits.
@@ -13,6 +14,8 @@ pub struct Preferences {
     pub details: bool,
     /// Whether a step is a round rather than a message.
     pub by_round: bool,
+    /// Whether a deck's lessons label cards and messages with the standard terms.
+    pub standard_terms: bool,
 }
 
 /// Which parts of the page are shown.
@@ -39,6 +42,8 @@ pub enum LayoutChange {
     ToggleDetails,
     /// Switches between stepping by message and by round.
     ToggleStepSize,
+    /// Switches between the deck's terms and the standard ones.
+    ToggleTerms,
     /// Opens or closes the sandbox's settings.
     ToggleSetup,
     /// Opens or closes the list of safety properties.
@@ -72,11 +77,19 @@ impl AppState {
         }
     }
 
+    pub(crate) fn apply_terms(&mut self) {
+        if let Page::Lesson(page) = &mut self.page {
+            let is_standard = self.time.layout.preferences.standard_terms;
+            page.session.terms = if is_standard { Terms::Standard } else { page.course.lesson.terms };
+        }
+    }
+
     pub(crate) fn change_layout(&mut self, change: LayoutChange) {
         let (shows_grid, layout) = (self.shows_grid(), &mut self.time.layout);
         match change {
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
+            LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
             LayoutChange::ToggleSetup => {
                 layout.is_setup_open = std::mem::take(&mut self.checker.is_open) || !layout.is_setup_open;
             }

@@ -37,7 +37,10 @@ impl Default for Locale {
 impl AppState {
     /// The current page's URL fragment, including any explicitly requested language.
     pub fn address(&self) -> String {
-        self.in_language(write_route(&self.own_place().unwrap_or_else(|| self.route())))
+        self.in_language(match self.section() {
+            Some(section) => section.address(),
+            None => write_route(&self.own_place().unwrap_or_else(|| self.route())),
+        })
     }
 
     /// Adds the language to a URL fragment if it was explicitly requested.

@@ -2,8 +2,8 @@
 
 use super::icons::icon;
 use super::words::{button, leaf, nothing, word};
-use crate::app::{Action, AppState, CheckAction, FindingView, goals, loopless, unsplit};
-use crate::check::{Bounds, EXPERIMENTS, Experiment, LOG_EXPERIMENTS};
+use crate::app::{Action, AppState, CheckAction, FindingView, Section, goals, loopless, unsplit};
+use crate::check::Bounds;
 use crate::protocol::Setup;
 use crate::text::say;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -24,6 +24,7 @@ pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html
     }
     html! {
         <section class="check" aria-labelledby="check-title">
+            { task(dispatch, state) }
             <h2 id="check-title" tabindex="-1">{ word("check-title") }</h2>
             { search(dispatch, state, setup) }
             <p class="actions">{ button("line small", word("check-close"), act(dispatch, CheckAction::Close)) }</p>
@@ -69,73 +70,34 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
                     { leaf("p", "", words) }
                 }
             </details>
-            { challenges(dispatch, state) }
-            { experiments(dispatch) }
         </>
     }
 }
 
-/// "Break it": goals to be reached by hand.
-fn challenges(dispatch: &Dispatch, state: &AppState) -> Html {
+/// The challenge or experiment that the sandbox was opened for.
+fn task(dispatch: &Dispatch, state: &AppState) -> Html {
+    let back = |section: Section| html! { <a class="button line small" href={section.address()}>{ section.title() }</a> };
     html! {
-        <>
-            { leaf("h3", "", word("challenges-title")) }
-            { leaf("p", "quiet", word("challenges-lead")) }
-            <ul class="challenges">
-                for challenge in state.challenges() {
-                    <li key={challenge.key} aria-current={challenge.is_taken_up.then_some("true")}>
-                        <p class="challenge-title">{ leaf("b", "", challenge.title) }{ leaf("span", "quiet", challenge.par) }</p>
-                        { leaf("p", "", challenge.lead) }
-                        if !challenge.allowed.is_empty() {
-                            { leaf("p", "quiet", challenge.allowed) }
-                        }
-                        if !challenge.status.is_empty() {
-                            { leaf("p", "quiet", challenge.status) }
-                        }
-                        if let Some(hint) = challenge.hint {
-                            <p class="hint" role="status">{ hint }</p>
-                        }
-                        <p class="actions">
-                            { button("line small", word("challenge-start"), act(dispatch, CheckAction::TakeUp(challenge.key))) }
-                            if challenge.is_taken_up {
-                                { button("line small", word("challenge-hint"), act(dispatch, CheckAction::Hint)) }
-                            }
-                        </p>
-                    </li>
-                }
-            </ul>
-        </>
-    }
-}
-
-/// Rules to be switched off, each with what comes of it and why.
-fn experiments(dispatch: &Dispatch) -> Html {
-    html! {
-        <>
-            { leaf("h3", "", word("experiments-title")) }
-            { leaf("p", "quiet", word("experiments-lead")) }
-            <ul class="challenges">
-                for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
-                    <li key={experiment.key}>
-                        <p class="challenge-title">
-                            { leaf("b", "", word(&experiment.name_key())) }
-                            { leaf("span", "quiet", outcome(experiment)) }
-                        </p>
-                        { leaf("p", "", word(&experiment.why_key())) }
-                        { leaf("p", "quiet", word(&experiment.source_key())) }
-                        <p class="actions">{ button("line small", word("experiment-try"), act(dispatch, CheckAction::Try(experiment.key))) }</p>
-                    </li>
-                }
-            </ul>
-        </>
-    }
-}
-
-/// What comes of an experiment, in a few words.
-fn outcome(experiment: &Experiment) -> String {
-    match experiment.breaks {
-        Some(damage) => say("experiment-breaks", &[("steps", damage.steps.into())]),
-        None => say("experiment-harmless", &[]),
+        if let Some(challenge) = state.challenges().into_iter().find(|challenge| challenge.is_taken_up) {
+            <div class="task">
+                <p class="challenge-title">{ leaf("b", "", challenge.title) }{ leaf("span", "quiet", challenge.par) }</p>
+                <p>{ challenge.lead }{ " " }{ challenge.allowed }</p>
+                <p class="quiet">{ challenge.status }</p>
+                if let Some(hint) = challenge.hint { <p class="hint" role="status">{ hint }</p> }
+                <p class="actions">
+                    { button("line small", word("challenge-hint"), act(dispatch, CheckAction::Hint)) }
+                    { button("line small", word("challenge-restart"), act(dispatch, CheckAction::TakeUp(challenge.key))) }
+                    { back(Section::Challenges) }
+                </p>
+            </div>
+        } else if let Some(experiment) = state.experiment() {
+            <div class="task">
+                <p><b>{ word(&experiment.name_key()) }</b></p>
+                <p>{ word(&experiment.why_key()) }</p>
+                <p class="quiet">{ word(&experiment.source_key()) }</p>
+                <p class="actions">{ back(Section::Experiments) }</p>
+            </div>
+        }
     }
 }
 

@@ -37,19 +37,7 @@ pub fn GridView(StateProps { state }: &StateProps) -> Html {
     html! {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)}
             data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
-            <table aria-label={grid.kind.title()}>
-                <thead>
-                    <tr>for header in &grid.columns { <th scope="col">{ header }</th> }</tr>
-                </thead>
-                <tbody>
-                    for row in &grid.rows {
-                        <tr data-owner={row.owner.map(slot_attribute)}>
-                            <th scope="row">{ row_header(row, window.selected, &select) }</th>
-                            for cell in &row.cells { <Cell cell={cell.clone()} /> }
-                        </tr>
-                    }
-                </tbody>
-            </table>
+            { table(&grid, window.selected, &select) }
             if grid.earlier.or(grid.later).is_some() {
                 <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>
             }
@@ -58,6 +46,38 @@ pub fn GridView(StateProps { state }: &StateProps) -> Html {
                 <p class="quiet">{ word("grid-explain") }</p>
             }
         </div>
+    }
+}
+
+/// A grid without controls.
+pub fn still_grid(mut grid: scene::Grid) -> Html {
+    for row in &mut grid.rows {
+        row.ballot = None;
+        row.cells.iter_mut().for_each(|cell| cell.step = None);
+    }
+    html! {
+        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log="false"
+            style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
+            { table(&grid, None, &Callback::noop()) }
+        </div>
+    }
+}
+
+fn table(grid: &scene::Grid, selected: Option<usize>, select: &Callback<usize>) -> Html {
+    html! {
+        <table aria-label={grid.kind.title()}>
+            <thead>
+                <tr>for header in &grid.columns { <th scope="col">{ header }</th> }</tr>
+            </thead>
+            <tbody>
+                for row in &grid.rows {
+                    <tr data-owner={row.owner.map(slot_attribute)}>
+                        <th scope="row">{ row_header(row, selected, select) }</th>
+                        for cell in &row.cells { <Cell cell={cell.clone()} /> }
+                    </tr>
+                }
+            </tbody>
+        </table>
     }
 }
 

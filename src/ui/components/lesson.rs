@@ -1,12 +1,12 @@
 //! The lesson panel: narration, the current question and the list of parts.
 
 use super::author::{author_bar, author_field};
-use super::words::{button, leaf, phrase, tongue, word};
+use super::words::{button, flag, leaf, phrase, tongue, word};
 use super::{drawing, prose, quiz};
-use crate::app::{Action, AppState, Author, LessonPage, Page};
+use crate::app::{Action, AppState, Author, LayoutChange, LessonPage, Page};
 use crate::lesson::{Figure, Item, Part};
 use crate::scene;
-use crate::text::{Arg, Met, Notation, say};
+use crate::text::{Arg, Met, Notation, Terms, say};
 use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::browser;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -26,6 +26,7 @@ impl PartialEq for LessonProps {
     fn eq(&self, other: &Self) -> bool {
         let (a, b) = (&self.page, &other.page);
         self.author == other.author
+            && a.session.terms == b.session.terms
             && std::rc::Rc::ptr_eq(&a.course, &b.course)
             && (a.stop, a.is_told, a.is_on_path(), &a.answers)
                 == (b.stop, b.is_told, b.is_on_path(), &b.answers)
@@ -95,6 +96,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
                 <button type="button" class="line" onclick={send(&dispatch, Action::Explore)}>
                     { word("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
                 </button>
+                { terms_switch(&dispatch, page) }
                 if can_duel {
                     { button("line", word("keep-duelling"), send(&dispatch, Action::KeepDuelling)) }
                 }
@@ -117,7 +119,7 @@ pub fn item_html(dispatch: &Dispatch, page: &LessonPage, index: usize, item: &It
 
 pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
     let lesson = &page.course.lesson;
-    let notation = Notation { setup: &lesson.setup, terms: lesson.terms };
+    let notation = Notation { setup: &lesson.setup, terms: page.session.terms };
     let figure = match figure {
         Figure::Majorities(nodes) => scene::majorities(nodes),
         Figure::Failures(nodes) => scene::failures(nodes),
@@ -154,4 +156,14 @@ pub fn figure(state: &AppState) -> Option<Html> {
     };
     let figure = page.visible().iter().enumerate().find_map(is_shown)?;
     page.is_on_path().then(|| html! { <div class="hall-figure">{ figure_html(page, figure) }</div> })
+}
+
+/// The button that switches a deck's lesson to the standard terms.
+pub fn terms_switch(dispatch: &Dispatch, page: &LessonPage) -> Html {
+    html! {
+        if page.course.lesson.terms != Terms::Standard {
+            <button type="button" class="line small terms" aria-pressed={flag(page.session.terms == Terms::Standard)}
+                onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ word("lesson-standard-terms") }</button>
+        }
+    }
 }

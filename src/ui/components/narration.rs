@@ -42,6 +42,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
                             { button("line small", word("keep-duelling"), send(dispatch, Action::KeepDuelling)) }
                         }
+                        { super::lesson::terms_switch(dispatch, page) }
                         { button("line small", word("command-explore"), send(dispatch, Action::Explore)) }
                     </header>
                     <div class="told" {lang}>{ story }</div>

@@ -4,7 +4,7 @@ use super::icons::icon;
 use super::prose;
 use super::words::{icon_button, leaf, phrase, word};
 use crate::app::{Action, Guess, LessonPage, feedback, supposing};
-use crate::lesson::{Inline, Question};
+use crate::lesson::{Exercise, Inline, Judgement, Question};
 use crate::picture::decimal;
 use crate::scene::invitation;
 use crate::text::{Met, say};
@@ -38,7 +38,7 @@ pub fn of_lesson(
     let is_told = page.is_revealed(item);
     let answers = question.choices.iter().enumerate();
     card(Card {
-        text: prose::inlines(&question.text, met),
+        text: prediction(prose::inlines(&question.text, met)),
         answers: answers
             .map(|(choice, answer)| {
                 (prose::inlines(&answer.text, &Met::all()), send(dispatch, Action::Answer { item, choice }))
@@ -95,7 +95,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
         <>
             <button type="button" class="icon quiz-close" aria-label={phrase("command-close")} onclick={send(dispatch, Action::Guess)}>{ icon("close") }</button>
             { card(Card {
-                text: marked(&asked.question, met),
+                text: prediction(marked(&asked.question, met)),
                 answers: asked.answers.iter().enumerate().map(answer).collect(),
                 given: guess.given,
                 right: Some(asked.right),
@@ -119,7 +119,7 @@ fn card(card: Card) -> Html {
     };
     html! {
         <div class="quiz" role="group" aria-label={phrase("quiz-label")}>
-            <p class="quiz-question">{ leaf("span", "predict", word("quiz-predict")) }{ card.text }</p>
+            <p class="quiz-question">{ card.text }</p>
             for (index, (text, onclick)) in card.answers.into_iter().enumerate() {
                 <button type="button" aria-disabled={is_closed.then_some("true")} aria-pressed={(given == Some(index)).then_some("true")}
                     data-answer={mark(index)} onclick={Some(onclick).filter(|_| !is_closed)}>
@@ -185,4 +185,22 @@ fn hands_row(dispatch: &Dispatch, (item, choice): (Option<usize>, usize), count:
             <i style={format!("--share:{}", decimal(share, 3))}></i>
         </p>
     }
+}
+
+fn prediction(question: Html) -> Html {
+    [leaf("span", "predict", word("quiz-predict")), question].into_iter().collect()
+}
+
+/// The question of a "Play a role" exercise. The page shows the feedback.
+pub fn of_exercise(exercise: &Exercise, given: Option<usize>, answer: &Callback<usize>) -> Html {
+    let answers = exercise.answers.iter().enumerate();
+    card(Card {
+        text: exercise.question.clone().into(),
+        answers: answers.map(|(index, it)| (it.text.clone().into(), answer.reform(move |_| index))).collect(),
+        given,
+        right: exercise.answers.iter().position(|it| it.judgement == Judgement::Correct),
+        feedback: String::new(),
+        is_told: given.is_some(),
+        why: Vec::new(),
+    })
 }

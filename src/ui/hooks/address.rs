@@ -1,7 +1,7 @@
 //! Keeps the URL and the application state synchronized.
 
 use super::focus::leave_field;
-use crate::app::{Action, AppState, LocaleSource, Problem};
+use crate::app::{Action, AppState, LocaleSource, Problem, redirect};
 use crate::share::language_of;
 use crate::ui::platform::browser;
 use crate::ui::store::Dispatch;
@@ -66,7 +66,8 @@ pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Di
 /// has not heard of it yet: a busy machine says so late.
 fn follow(known: &RefCell<String>, hash: &str, is_new_page: bool) {
     if *known.borrow() == browser::hash() {
-        browser::show_hash(hash, is_new_page);
+        // A redirect is replaced, or the Back button would lead forward again.
+        browser::show_hash(hash, is_new_page && redirect(&browser::hash()).is_none());
         known.replace(browser::hash());
     }
 }

@@ -40,7 +40,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
             let is_ahead = matches!(action, Action::Step);
             if event.repeat()
                 && (is_ahead || matches!(action, Action::Back))
-                && store.0.neighbour(is_ahead).is_some()
+                && (store.0.neighbour(is_ahead).is_some() || is_ahead && store.0.ends_course())
             {
                 return;
             }

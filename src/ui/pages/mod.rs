@@ -1,8 +1,13 @@
 //! One component per page.
 
+pub mod catalogue;
+pub mod challenges;
 pub mod glossary;
 pub mod home;
 pub mod ladder;
+pub mod learn;
+pub mod practice;
 pub mod presentation;
 pub mod print;
 pub mod run;
+pub mod section;

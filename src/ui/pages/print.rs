@@ -67,7 +67,7 @@ fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
     let column = ((WIDTH - 170.0) / (each + 1) as f32).clamp(26.0, 72.0);
     let drawn = |from: usize| {
         let stretch = Stretch { from, to: stop.events.min(from + each) };
-        let diagram = scene::diagram(&run, page.course.lesson.terms, &page.session.lanes, stretch);
+        let diagram = scene::diagram(&run, page.session.terms, &page.session.lanes, stretch);
         #[expect(clippy::cast_precision_loss, reason = "at most 17 lanes")]
         let size = Size { width: WIDTH, height: 50.0 + 34.0 * diagram.lanes.len() as f32 };
         let metrics = Metrics::fitting(column, size, diagram.lanes.len());
@@ -90,7 +90,7 @@ const STILL: Size = Size { width: 720.0, height: 400.0 };
 
 /// What a step has led to, as the stage shows it, and the step in words.
 fn still(run: &History, page: &LessonPage, at: usize) -> Html {
-    let view = View::at(run, run.line()[at], page.course.lesson.terms);
+    let view = View::at(run, run.line()[at], page.session.terms);
     let (stage, safety, mut history) = (&scene::stage(&view, STILL), &scene::safety(&view), run.clone());
     history.seek(at);
     let scene = Scene {

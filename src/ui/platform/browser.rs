@@ -2,7 +2,7 @@
 //! private window, only that feature is lost.
 
 use super::storage::{load, save};
-use crate::app::{Progress, Theme, merge_changed, merge_drafts, merge_progress};
+use crate::app::{Progress, Section, Theme, merge_changed, merge_drafts, merge_progress};
 use crate::scene::{Rect, Size};
 use crate::share::is_same_place;
 use crate::text::{direction, spoken};
@@ -31,7 +31,9 @@ pub fn show_hash(hash: &str, is_new_page: bool) {
     let Ok(history) = window().history() else { return };
     let state = wasm_bindgen::JsValue::NULL;
     // The links of the page name no language: the address that one led to only gets it.
-    let is_new_page = is_new_page && !is_same_place(hash, &self::hash());
+    let is_new_page = is_new_page
+        && !is_same_place(hash, &self::hash())
+        && Section::parse(hash).is_none_or(|section| Some(section) != Section::parse(&self::hash()));
     // Where it is refused, the address stays a little behind, no more.
     let _ = if is_new_page {
         history.push_state_with_url(&state, "", Some(hash))
@@ -379,4 +381,12 @@ pub fn reset_selects(selector: &str) {
         let value = option.and_then(|option| option.get_attribute("value")).unwrap_or_default();
         select.unchecked_into::<web_sys::HtmlSelectElement>().set_value(&value);
     }
+}
+
+pub fn prefers_reduced_motion() -> bool {
+    window()
+        .match_media("(prefers-reduced-motion: reduce)")
+        .ok()
+        .flatten()
+        .is_some_and(|query| query.matches())
 }

@@ -1,7 +1,7 @@
 # Wörter der Seite, auf der ein Besuch beginnt.
 
 home-title = Paxos, Nachricht für Nachricht
-home-lead = Fünf Vorlesungen, nachgespielt am echten Protokoll. Stell jede Nachricht selbst zu, verwirf oder verzögere sie; lass abstürzen, wen du willst; sieh, was hält und was nur so aussah.
+home-lead = Mit Paxos einigen sich Rechner auf einen Wert, obwohl Nachrichten verloren gehen und Rechner abstürzen. Führe das echte Protokoll aus, bewege jede Nachricht selbst und sieh, warum es funktioniert.
 home-first-minute = Deine erste Minute
 home-by-hand = Zwei Proposer, von Hand
 home-resume = Weiter: { $title }
@@ -11,7 +11,7 @@ home-continue = { $count ->
 }
 
 search-label = Lektionen und Startpunkte durchsuchen
-search-hint = Suche: Wort, Dozent oder Szene
+search-hint = Suche: Livelock, Quorum, 3PC …
 search-found = { $lessons ->
     [0] Keine Lektion
     [one] Eine Lektion
@@ -29,13 +29,12 @@ reading-begun = angefangen
 reading-done = zu Ende gelesen
 entry-fails = verletzt: { $properties }
 
-deck-by = nach { $by } · { $covered } von { $count } Szenen
-deck-by-whole = nach { $by } · alle { $count } Szenen
-deck-by-empty = nach { $by } · { $count } Szenen
-deck-empty = Zu dieser Vorlesung gibt es noch keine Lektion.
-deck-read = { $done } von { $count } gelesen
+deck-read = { $done ->
+    [0] { $count } Lektionen
+   *[other] { $done } von { $count } gelesen
+}
 deck-none = Neben den Vorlesungen
-deck-none-lead = was auf keiner Folie steht
+deck-none-lead = Der Kurs und weitere Themen
 
 what-if-title = Was wäre, wenn …
 what-if-lead = Läufe, angehalten im spannenden Moment. Geh zurück und sieh, wie es dazu kam, oder mach weiter, wie du magst.
@@ -58,3 +57,39 @@ start-split-quorums = Quoren, die sich nicht treffen
 start-split-quorums-summary = Zwei von vier sind keine Mehrheit: Zwei Werte können gewählt werden. Probier es aus.
 start-eyebrow = Was wäre, wenn …
 start-return = Zurück zum Startpunkt
+home-decks = Vorlesungen
+home-sandbox = Stell Nachrichten zu, verwirf sie, lass Knoten abstürzen oder wähle ein anderes Protokoll.
+home-scenarios = Übernimm einen Lauf nach einem Absturz, einer Partition oder einer verlorenen Nachricht.
+home-break = Brich ein Protokoll
+home-challenges = Erreiche ein Ziel in so wenigen Schritten wie der Model Checker.
+home-experiments = Schalte eine Regel von Paxos ab und finde heraus, wozu sie da ist.
+challenge-restart = Neu beginnen
+lesson-standard-terms = Standardbegriffe
+duel-label = Proposer im Duell
+duel-status = Nummer { $ballot }, und nichts ist gewählt. Kannst du das Duell beenden?
+duel-over = Ein Proposer wartet, also bringt der andere { $value } durch.
+duel-preempt = Höhere Nummer
+duel-back-off = Abwarten
+duel-again = Neues Duell
+learn-title = Paxos lernen
+learn-lead = Vom Konsensproblem zum replizierten Log, in etwa einer Stunde.
+learn-progress = { $done } von { $count } geschafft · noch { $minutes } Min.
+learn-minutes = { $minutes } Min.
+learn-start = Kurs beginnen
+learn-continue = Kurs fortsetzen
+raft-title = Von Paxos zu Raft
+raft-lead = Raft löst dasselbe Problem wie Multi-Paxos, meist mit denselben Ideen. Der Hauptunterschied ist, wie ein neuer Leader zum Log kommt.
+raft-ballot = Nummer (Ballot)
+    .raft = Term
+raft-slot = Slot
+    .raft = Log-Index
+raft-roles = Proposer, Acceptor
+    .raft = Candidate oder Leader, Follower
+raft-phase-1 = Phase 1: prepare, promise
+    .raft = Wahl: RequestVote und die Antwort
+raft-phase-2 = Phase 2: accept, accepted
+    .raft = Replikation: AppendEntries und die Antwort
+raft-chosen = Gewählt, ausgeführt
+    .raft = Committed, applied
+raft-adoption = Jeder Server kann Leader werden und übernimmt die gemeldeten Werte.
+    .raft = Ein Server stimmt nur für einen Kandidaten, dessen Log mindestens so aktuell ist wie sein eigenes.

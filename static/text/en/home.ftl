@@ -1,7 +1,7 @@
-# Words of the page where a visit starts.
+# The home page and the pages under it.
 
 home-title = Paxos, one message at a time
-home-lead = Five lectures, replayed on the real protocol. Deliver, drop and delay every message yourself; crash whoever you like; see what holds, and what only seemed to.
+home-lead = Paxos lets machines agree on a value although messages get lost and machines crash. Run the real protocol, move every message yourself, and see why it works.
 home-first-minute = Your first minute
 home-by-hand = Two proposers, by hand
 home-resume = Continue: { $title }
@@ -10,51 +10,86 @@ home-continue = { $count ->
    *[other] Continue where you were: your run of { $count } steps
 }
 
-search-label = Search lessons and starts
-search-hint = Search: a word, a lecturer, a scene’s id
+search-label = Search lessons and scenarios
+search-hint = Search: livelock, quorum, 3PC …
 search-found = { $lessons ->
     [0] No lesson
     [one] One lesson
    *[other] { $lessons } lessons
 } and { $starts ->
-    [0] no start
-    [one] one start
-   *[other] { $starts } starts
+    [0] no scenario
+    [one] one scenario
+   *[other] { $starts } scenarios
 } found.
-search-nothing = Nothing here fits “{ $text }”. Try a word of a title, a lecturer’s name, or a scene such as R4.
+search-nothing = No results for “{ $text }”. Try a concept such as quorum, or a lecturer’s name.
 search-part = in “{ $part }”
 
 reading-new = not read yet
-reading-begun = begun
-reading-done = read to the end
-entry-fails = fails: { $properties }
+reading-begun = started
+reading-done = finished
+entry-fails = violates: { $properties }
 
-deck-by = after { $by } · { $covered } of { $count } scenes
-deck-by-whole = after { $by } · all { $count } scenes
-deck-by-empty = after { $by } · { $count } scenes
-deck-empty = No lesson follows this lecture yet.
-deck-read = { $done } of { $count } read
-deck-none = Beside the lectures
-deck-none-lead = what no slide shows
+deck-read = { $done ->
+    [0] { $count } lessons
+   *[other] { $done } of { $count } read
+}
+deck-none = Lessons outside the decks
+deck-none-lead = The course and further topics
 
-what-if-title = What if …
-what-if-lead = Runs that were stopped at the interesting moment. Step back to see how it came about, or go on as you like.
-starts-crashes = Somebody crashes
-starts-network = The network misbehaves
-starts-numbers = Two proposers and their numbers
+what-if-title = Scenarios
+what-if-lead = Each run is paused at a decisive moment. Step back to see how it got there, or continue it yourself.
+starts-crashes = Crashes
+starts-network = Network faults
+starts-numbers = Competing ballots
 starts-quorums = Other clusters
 starts-attempts = Before Paxos
-starts-slots = Moderately complex, with a rule changed
-starts-by-hand = By hand, from nothing
+starts-slots = Replicated logs with one rule changed
+starts-by-hand = Fresh clusters
 start-two-proposers = Two proposers, by hand
 start-two-proposers-summary = Three acceptors, one learner: everything a duel needs.
-start-five-acceptors = Five acceptors that answer
-start-five-acceptors-summary = Two may crash, and whoever is too late is told so.
-start-told-by-proposer = Told by the proposer
-start-told-by-proposer-summary = Thomas Marshall’s cluster: acceptors answer the proposer, it tells three learners.
-start-crowd = A crowd
-start-crowd-summary = Three proposers, nine acceptors: let chance play, and split the network 3–3–3.
-start-split-quorums = Quorums that don’t meet
-start-split-quorums-summary = Two of four is no majority: two values can be chosen. Try it.
-start-eyebrow = What if …
+start-five-acceptors = Five acceptors that send nacks
+start-five-acceptors-summary = Two may crash, and a preempted proposer is told so.
+start-told-by-proposer = Learning through the proposer
+start-told-by-proposer-summary = Thomas Marshall’s cluster: acceptors reply to the proposer, which informs three learners.
+start-crowd = A large cluster
+start-crowd-summary = Three proposers and nine acceptors. Try a random schedule, and split the network 3–3–3.
+start-split-quorums = Quorums that do not intersect
+start-split-quorums-summary = Two of four is not a majority, so two values can be chosen. Try it.
+start-eyebrow = Scenario
 start-return = Back to the starting point
+home-decks = Lecture decks
+home-sandbox = Deliver and drop messages, crash nodes, or pick another protocol.
+home-scenarios = Take over a run just after a crash, a partition or a lost message.
+home-break = Break a protocol
+home-challenges = Reach a goal in as few steps as the model checker needs.
+home-experiments = Switch off one rule of Paxos and find out what it is for.
+challenge-restart = Start again
+lesson-standard-terms = Standard terms
+duel-label = Duelling proposers
+duel-status = Ballot { $ballot }, and nothing is chosen. Can you end the duel?
+duel-over = One proposer waits, so the other gets { $value } chosen.
+duel-preempt = Try a higher ballot
+duel-back-off = Back off
+duel-again = Duel again
+learn-title = Learn Paxos
+learn-lead = From the consensus problem to a replicated log, in about an hour.
+learn-progress = { $done } of { $count } finished · { $minutes } min left
+learn-minutes = { $minutes } min
+learn-start = Start the course
+learn-continue = Continue the course
+raft-title = From Paxos to Raft
+raft-lead = Raft solves the same problem as Multi-Paxos, mostly with the same ideas. The main difference is how a new leader gets the log.
+raft-ballot = Ballot
+    .raft = Term
+raft-slot = Slot
+    .raft = Log index
+raft-roles = Proposer, acceptor
+    .raft = Candidate or leader, follower
+raft-phase-1 = Phase 1: prepare, promise
+    .raft = Election: RequestVote and its reply
+raft-phase-2 = Phase 2: accept, accepted
+    .raft = Replication: AppendEntries and its reply
+raft-chosen = Chosen, executed
+    .raft = Committed, applied
+raft-adoption = Any server can lead, and adopts the values that promises report.
+    .raft = A server votes only for a candidate whose log is at least as up to date as its own.

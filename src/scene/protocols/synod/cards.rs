@@ -20,7 +20,7 @@ impl CardBuilder<'_> {
         let mut lines = vec![Line {
             text: number,
             value: proposing,
-            ..self.line(FieldKey::Number, say("card-number", &[]))
+            ..self.line(FieldKey::Number, self.label("card-number"))
         }];
         let (key, label) = match phase {
             Phase::Idle => return lines,

@@ -168,7 +168,8 @@ impl Cells<'_> {
     fn ballot(&self, ballot: Ballot) -> Option<String> {
         let key = if self.has_style(LogStyle::Rounds) { "grid-in-round" } else { "grid-in-ballot" };
         let is_numbered = ballot != Ballot::UNNUMBERED || self.has_style(LogStyle::Ballots);
-        is_numbered.then(|| say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
+        is_numbered
+            .then(|| self.view.terms.say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
     }
 
     fn pill(&self, command: &Value) -> ValuePill {

@@ -7,6 +7,7 @@ mod branches;
 mod catalogue;
 mod check;
 mod cluster;
+mod course;
 mod crashes;
 mod embed;
 mod glossary;

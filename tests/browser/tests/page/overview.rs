@@ -5,14 +5,14 @@ use paxoscope_browser::{Pointer, Viewport};
 
 use crate::support::{PHONE, Visit, first_visit};
 
-const LAPTOP: Viewport = Viewport { width: 1366, height: 768 };
+pub const LAPTOP: Viewport = Viewport { width: 1366, height: 768 };
 
-async fn press(page: &Visit, selector: &str) -> Result<()> {
+pub async fn press(page: &Visit, selector: &str) -> Result<()> {
     page.press_on(Pointer::Mouse, &page.wait_for(selector).await?).await?;
     page.settle().await
 }
 
-async fn has_text(page: &Visit, selector: &str, text: &str) -> Result<()> {
+pub async fn has_text(page: &Visit, selector: &str, text: &str) -> Result<()> {
     page.wait_until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')")).await
 }
 

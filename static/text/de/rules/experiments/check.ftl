@@ -44,9 +44,8 @@ figure-seconds = Sekunden
 figure-depth = Schritte tief
 figure-frontier = noch zu erkunden
 figure-memory = MB Speicher
-challenges-title = Mach es kaputt
+challenges-title = Aufgaben
 challenges-lead = Erreiche das Ziel von Hand, in so wenigen Schritten, wie die Suche braucht; jeder Schritt zählt. Jeder Knoten darf einmal etwas vorschlagen oder anfragen. Nachrichten dürfen beliebig spät kommen, aber kein Knoten stürzt ab, keine Nachricht geht verloren oder kommt doppelt, keine Verbindung wird getrennt und kein Timer läuft ab, außer die Aufgabe erlaubt es.
-challenge-start = Los
 challenge-hint = Tipp
 challenge-par = Bestwert { $steps }
 challenge-impossible = bewiesen unmöglich
@@ -105,11 +104,10 @@ challenge-undo-a-choice = Eine Wahl rückgängig machen
   .lead = Paxos mit allen Regeln: Lass zwei Werte wählen. Versuch es; dann lass die Suche jeden Ablauf ansehen.
 challenge-two-orders = Zwei Reihenfolgen
   .lead = Paxos mit Servern, ein Slot: Lass zwei Server Verschiedenes ausführen. Versuch es; dann prüfe.
-experiments-title = Schalt eine Regel ab
+experiments-title = Experimente
 experiments-lead = Jedes Experiment ist ein Cluster, in dem eine Regel anders ist, und eine Suche, die zeigt, was daraus wird.
 experiment-breaks = verletzt nach { $steps } Schritten
 experiment-harmless = harmlos
-experiment-try = Ausprobieren
 
 # Die Grenzen einer Suche, und was an einer falsch ist.
 bound-proposals = Vorschläge je Knoten

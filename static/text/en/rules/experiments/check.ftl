@@ -44,9 +44,8 @@ figure-seconds = seconds
 figure-depth = steps deep
 figure-frontier = states queued
 figure-memory = MB of memory
-challenges-title = Break it
+challenges-title = Challenges
 challenges-lead = Reach the goal by hand in as few steps as the checker; every step counts. Each node may propose or send a request once. You can delay messages as long as you like. Crashes, lost or duplicated messages, cut links and timeouts are allowed only if the challenge says so.
-challenge-start = Start
 challenge-hint = Hint
 challenge-par = par { $steps }
 challenge-impossible = proved impossible
@@ -105,11 +104,10 @@ challenge-undo-a-choice = Undo a choice
   .lead = Paxos with all its rules: get two values chosen. Try it, then let the checker search every schedule.
 challenge-two-orders = Two orders
   .lead = Single-slot Paxos: make two servers execute different requests. Try it, then run the checker.
-experiments-title = Switch a rule off
+experiments-title = Experiments
 experiments-lead = Each experiment changes one rule and runs the checker to show the consequences.
 experiment-breaks = violation in { $steps } steps
 experiment-harmless = harmless
-experiment-try = Try it
 
 # Search bounds and their errors.
 bound-proposals = proposals per node

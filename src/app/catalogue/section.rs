@@ -1,0 +1,105 @@
+//! The pages under the home page, and their addresses. All of them are [`Page::Home`].
+
+use crate::app::{AppState, CHALLENGES, CheckAction, Page};
+use crate::check::Experiment;
+use crate::lesson::{Deck, PracticeRole, decks};
+use crate::share::Route;
+use crate::text::say;
+
+/// A page under the home page.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub enum Section {
+    /// The home page itself.
+    #[default]
+    Front,
+    /// The Learn Paxos course.
+    Learn,
+    /// The course's last page, which maps its terms to Raft's.
+    Raft,
+    /// The lessons of a lecture deck, or the remaining lessons that follow no deck.
+    Deck(Option<&'static Deck>),
+    /// Prepared runs and clusters for the sandbox.
+    Scenarios,
+    /// The list of challenges.
+    Challenges,
+    /// The list of experiments.
+    Experiments,
+    /// "Play a role", with the seed of the situation.
+    Practice(PracticeRole, u32),
+}
+
+fn segments(hash: &str) -> Vec<&str> {
+    hash.split('?').next().unwrap_or_default().trim_matches(['#', '/']).split('/').collect()
+}
+
+impl Section {
+    /// The section at an address.
+    pub fn parse(hash: &str) -> Option<Self> {
+        Some(match segments(hash)[..] {
+            ["learn"] => Section::Learn,
+            ["learn", "raft"] => Section::Raft,
+            ["deck", "none"] => Section::Deck(None),
+            ["deck", key] => Section::Deck(Some(decks().iter().find(|deck| deck.key == key)?)),
+            ["scenarios"] => Section::Scenarios,
+            ["challenges"] => Section::Challenges,
+            ["experiments"] => Section::Experiments,
+            ["practice"] => Section::Practice(PracticeRole::Acceptor, 1),
+            ["practice", role] => Section::Practice(role.parse().ok()?, 1),
+            ["practice", role, seed] => Section::Practice(role.parse().ok()?, seed.parse().ok()?),
+            _ => return None,
+        })
+    }
+
+    /// The section's address.
+    pub fn address(&self) -> String {
+        match self {
+            Section::Front => "#/".to_owned(),
+            Section::Learn => "#/learn".to_owned(),
+            Section::Raft => "#/learn/raft".to_owned(),
+            Section::Deck(deck) => format!("#/deck/{}", deck.map_or("none", |deck| deck.key)),
+            Section::Scenarios => "#/scenarios".to_owned(),
+            Section::Challenges => "#/challenges".to_owned(),
+            Section::Experiments => "#/experiments".to_owned(),
+            Section::Practice(role, seed) => format!("#/practice/{}/{seed}", role.key()),
+        }
+    }
+
+    /// The section's heading.
+    pub fn title(&self) -> String {
+        let key = match self {
+            Section::Front => "home-title",
+            Section::Learn => "learn-title",
+            Section::Raft => "raft-title",
+            Section::Deck(Some(deck)) => return deck.title.to_owned(),
+            Section::Deck(None) => "deck-none",
+            Section::Scenarios => "what-if-title",
+            Section::Challenges => "challenges-title",
+            Section::Experiments => "experiments-title",
+            Section::Practice(..) => "practice-title",
+        };
+        say(key, &[])
+    }
+}
+
+/// The action for the address of one challenge or experiment. Such an address redirects to the sandbox.
+pub(crate) fn redirect(hash: &str) -> Option<CheckAction> {
+    match segments(hash)[..] {
+        ["challenges", key] => Some(CheckAction::TakeUp(CHALLENGES.iter().find(|it| it.key == key)?.key)),
+        ["experiments", key] => Some(CheckAction::Try(Experiment::named(key)?.key)),
+        _ => None,
+    }
+}
+
+impl AppState {
+    /// The section that is shown, if the page is [`Page::Home`].
+    pub fn section(&self) -> Option<&Section> {
+        matches!(self.page, Page::Home).then_some(&self.kept.section)
+    }
+
+    pub(crate) fn open_section(&mut self, section: Section) {
+        self.go(&Route::Home);
+        self.problem.take_if(|problem| problem.is_about_address());
+        self.kept.section = section;
+    }
+}

@@ -1,0 +1,33 @@
+//! Plays a mistake, and searches for the harm that it can do.
+
+use crate::check::{Bounds, Finder, Goal, Outcome, Property, Spent};
+use crate::protocol::Setup;
+use crate::sim::{Event, History, transpose};
+use std::rc::Rc;
+
+pub(super) const DISAGREEMENT: Goal = Goal::Breaks(Property::Agreement);
+
+pub(super) fn extended(history: &History, events: &[Event]) -> Option<History> {
+    let mut history = history.clone();
+    for event in events {
+        history.act(event).ok()?;
+    }
+    Some(history)
+}
+
+/// The same run with one setting changed, followed by `events`. `None` if the change alters the votes so far.
+pub(super) fn mistake(history: &History, (key, value): (&str, &str), events: &[Event]) -> Option<History> {
+    let mut setup = Setup::clone(history.world().setup());
+    setup.cluster_mut().set(key, value).ok()?;
+    let changed = transpose(history, &setup.into()).history;
+    let is_same = changed.world().ledger().acceptances == history.world().ledger().acceptances;
+    extended(&changed, events).filter(|_| is_same)
+}
+
+/// Continues `run` to the goal by the rules of `correct`, with one ballot per proposer.
+pub(super) fn find(run: &History, correct: &History, goal: &Goal) -> Option<History> {
+    let root = run.world().under(Rc::clone(correct.world().setup()));
+    let finder = Finder::after(Spent::by(run.events()), root, Bounds::default(), vec![goal.clone()]);
+    let (Outcome::Found(_, events), _) = finder.run() else { return None };
+    extended(run, &events).filter(|run| goal.is_reached(run.world()))
+}

@@ -1,0 +1,120 @@
+//! Random runs of correct Paxos, played ballot by ballot. Each ballot has its own proposer.
+
+use crate::protocol::synod::{Config, ProposerConfig};
+use crate::protocol::{Act, MessageKind, NodeId, Numbering, Setup, Value};
+use crate::sim::{Chance, Event, History, MsgId};
+
+/// What an exercise is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Case {
+    /// A prepare reaches an acceptor that has a vote to report.
+    HighPrepare,
+    LowPrepare,
+    /// An accept request reaches an acceptor that voted for another value.
+    HighAccept,
+    LowAccept,
+    Quorum,
+    NoQuorum,
+    ConflictingReports,
+    Chosen,
+    /// A majority voted for one value, but in different ballots.
+    ScatteredVotes,
+}
+
+pub(super) struct Situation {
+    pub history: History,
+    /// The proposer whose ballot the question is about. Only its messages are still in flight.
+    pub subject: NodeId,
+}
+
+pub(super) fn draw(case: Case, acceptors: usize, chance: &mut Chance) -> Option<Situation> {
+    let quorum = acceptors / 2 + 1;
+    let is_overtaken = matches!(case, Case::LowPrepare | Case::LowAccept);
+    let earlier = match case {
+        Case::LowPrepare | Case::LowAccept => chance.within(0..=1),
+        Case::ConflictingReports => 2,
+        Case::Chosen | Case::ScatteredVotes => 3,
+        Case::HighPrepare | Case::HighAccept | Case::Quorum | Case::NoQuorum => chance.within(1..=2),
+    };
+    let config = cluster(earlier + 1 + usize::from(is_overtaken), acceptors, chance);
+    let mut proposers = config.proposer_ids();
+    let mut run = Builder { history: History::new(Setup::Synod(config).into()), chance };
+    for proposer in proposers.by_ref().take(earlier) {
+        let voters = run.chance.within(1..=quorum);
+        run.phase_1(proposer, quorum)?;
+        run.phase_2(proposer, voters)?;
+        run.lose(MessageKind::Accept, proposer)?;
+    }
+    let subject = proposers.next()?;
+    match case {
+        Case::HighPrepare | Case::LowPrepare | Case::NoQuorum => run.phase_1(subject, quorum - 1)?,
+        Case::Quorum | Case::ConflictingReports => run.phase_1(subject, quorum)?,
+        Case::HighAccept | Case::LowAccept => {
+            run.phase_1(subject, quorum)?;
+            run.phase_2(subject, quorum - 1)?;
+        }
+        Case::Chosen | Case::ScatteredVotes => {}
+    }
+    if let Some(later) = proposers.next() {
+        run.phase_1(later, quorum)?;
+        run.lose(MessageKind::Prepare, later)?;
+    }
+    Some(Situation { history: run.history, subject })
+}
+
+/// Proposers with ascending ballots. The last one wants a value that no other wants.
+fn cluster(proposers: usize, acceptors: usize, chance: &mut Chance) -> Config {
+    let mut config = Config { numbering: Numbering::Plain, ..Config::apart(proposers, acceptors, 0) };
+    let (stride, mut first, rotation) = (config.stride(), 0, chance.within(0..=2));
+    for (number, proposer) in (1..).zip(&mut config.proposers) {
+        first += 1 + stride * chance.up_to(1);
+        let value = if number == proposers { 2 } else { chance.within(0..=1) };
+        let wants = Some(Value::new(["x", "y", "z"][(value + rotation) % 3]));
+        *proposer = ProposerConfig { name: format!("P{number}"), wants, first };
+    }
+    config
+}
+
+struct Builder<'a> {
+    history: History,
+    chance: &'a mut Chance,
+}
+
+impl Builder<'_> {
+    fn phase_1(&mut self, proposer: NodeId, promises: usize) -> Option<()> {
+        let prepare = *self.history.world().acts(proposer).first()?;
+        self.history.act(&Event::Act(proposer, prepare)).ok()?;
+        self.deliver(MessageKind::Prepare, proposer, promises)?;
+        self.deliver(MessageKind::Promise, proposer, promises)
+    }
+
+    fn phase_2(&mut self, proposer: NodeId, votes: usize) -> Option<()> {
+        self.lose(MessageKind::Prepare, proposer)?;
+        self.history.act(&Event::Act(proposer, Act::SendAccept)).ok()?;
+        self.deliver(MessageKind::Accept, proposer, votes)?;
+        self.lose(MessageKind::Accepted, proposer)
+    }
+
+    fn deliver(&mut self, kind: MessageKind, proposer: NodeId, count: usize) -> Option<()> {
+        for _ in 0..count {
+            let pending = self.pending(kind, proposer);
+            self.history.act(&Event::Deliver(*self.chance.pick(&pending)?)).ok()?;
+        }
+        Some(())
+    }
+
+    fn lose(&mut self, kind: MessageKind, proposer: NodeId) -> Option<()> {
+        for id in self.pending(kind, proposer) {
+            self.history.act(&Event::Drop(id)).ok()?;
+        }
+        Some(())
+    }
+
+    fn pending(&self, kind: MessageKind, proposer: NodeId) -> Vec<MsgId> {
+        let packets = self.history.world().in_flight().iter();
+        packets
+            .filter(|it| it.message.kind() == kind && [it.from, it.to].contains(&proposer))
+            .map(|it| it.id)
+            .collect()
+    }
+}

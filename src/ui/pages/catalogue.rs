@@ -1,0 +1,163 @@
+//! The lists of a deck's lessons and of the scenarios.
+
+use crate::app::{Chapter, DeckView, HomeEntry, Progress, Reading, Section, StartGroup, home};
+use crate::lesson::Deck;
+use crate::share::{Route, write_route};
+use crate::text::{ENGLISH, say};
+use crate::ui::components::words::{leaf, phrase, tongue, word};
+use yew::prelude::*;
+
+pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
+    let Some(view) = home(progress, "").decks.into_iter().find(|view| view.deck == deck) else {
+        return Html::default();
+    };
+    html! {
+        <>
+            <p class="lead">{ byline(&view) }</p>
+            if deck.is_some_and(|deck| deck.key == "meling") {
+                <p><a href={write_route(&Route::Ladder)}>{ word("ladder-all") }</a></p>
+            }
+            <div class="deck chapters">{ for view.chapters.iter().map(chapter_list) }</div>
+        </>
+    }
+}
+
+pub fn scenarios(progress: &Progress) -> Html {
+    html! {
+        <>
+            <p class="lead">{ word("what-if-lead") }</p>
+            <div class="decks what-if">{ for home(progress, "").starts.iter().map(start_card) }</div>
+        </>
+    }
+}
+
+/// The link to a deck's page.
+pub fn deck_tile(view: &DeckView) -> Html {
+    let section = Section::Deck(view.deck);
+    html! {
+        <a class="tile" href={section.address()}>
+            { for view.deck.map(|deck| thumb(deck.key)) }
+            <b lang={view.deck.and(tongue(ENGLISH))}>{ section.title() }</b>
+            <span>{ byline(view) }</span>
+        </a>
+    }
+}
+
+fn byline(view: &DeckView) -> String {
+    let (done, count) = view.read();
+    let by = view.deck.map_or_else(|| say("deck-none-lead", &[]), |deck| deck.by.to_owned());
+    format!("{by} · {}", say("deck-read", &[("done", done.into()), ("count", count.into())]))
+}
+
+/// The style and the message for how far a lesson has been read.
+pub fn reading_keys(reading: Reading) -> (&'static str, &'static str) {
+    match reading {
+        Reading::New => ("new", "reading-new"),
+        Reading::Begun => ("begun", "reading-begun"),
+        Reading::Done => ("done", "reading-done"),
+    }
+}
+
+/// The little picture of a deck: what it is about, in the colours of the messages.
+fn thumb(deck: &str) -> Html {
+    const LANES: (&str, &str) = ("lane", "M16 16H284M16 38H284M16 60H284");
+    let strokes: &[(&str, &str)] = match deck {
+        "marshall" => &[
+            LANES,
+            ("prepare", "M30 16 56 58M30 16 48 36M140 16 176 58"),
+            ("promise", "M60 60 84 17"),
+            ("accept", "M100 16 132 58M200 16 240 58"),
+        ],
+        "meling" => &[
+            ("lane", "M16 16H284M16 38H284M16 60H150"),
+            ("accept", "M40 60 76 39"),
+            ("accepted", "M90 38 120 59M170 38 200 17"),
+            ("fault", "M145 54l10 12M155 54l-10 12"),
+        ],
+        "helwer" => &[
+            ("accept", "M74 34 136 22M74 42 136 55"),
+            ("reject", "M164 20 226 34"),
+            ("node", "M47 38a13 13 0 1 0 26 0a13 13 0 1 0-26 0M137 20a13 13 0 1 0 26 0a13 13 0 1 0-26 0"),
+            ("node", "M137 58a13 13 0 1 0 26 0a13 13 0 1 0-26 0M227 38a13 13 0 1 0 26 0a13 13 0 1 0-26 0"),
+        ],
+        "krishnamurthy" => &[
+            (
+                "lane",
+                "M40 8h220v26h-220zM40 42h220v26h-220zM95 8v26M150 8v26M205 8v26M95 42v26M150 42v26M205 42v26",
+            ),
+            ("accepted", "M56 21h22M56 55h22M111 21h22M111 55h22"),
+            ("prepare", "M221 21h22"),
+            ("accept", "M166 21h22"),
+        ],
+        _ => &[
+            ("prepare", "M68 24 136 14M68 24 136 38"),
+            ("promise", "M232 50 166 14M232 50 166 38M232 50 166 62"),
+            ("node", "M42 24a12 12 0 1 0 24 0a12 12 0 1 0-24 0M234 50a12 12 0 1 0 24 0a12 12 0 1 0-24 0"),
+            ("node", "M140 4h22v18h-22zM140 29h22v18h-22zM140 54h22v18h-22z"),
+        ],
+    };
+    html! {
+        <svg class="thumb" viewBox="0 0 300 76" aria-hidden="true">
+            for (kind, path) in strokes {
+                <path data-kind={*kind} d={*path} />
+            }
+        </svg>
+    }
+}
+
+fn chapter_list(chapter: &Chapter) -> Html {
+    html! {
+        <div class="chapter">
+            if !chapter.title.is_empty() {
+                { leaf("h2", "", chapter.title) }
+            }
+            { entries(&chapter.lessons) }
+        </div>
+    }
+}
+
+fn start_card(group: &StartGroup) -> Html {
+    let title = phrase(&format!("starts-{}", group.key));
+    html! {
+        <section class="deck" aria-label={title.clone()}>
+            { leaf("h2", "", title) }
+            { entries(&group.starts) }
+        </section>
+    }
+}
+
+fn entries(entries: &[HomeEntry]) -> Html {
+    html! {
+        <ul>
+            for listed in entries {
+                { entry(listed) }
+            }
+        </ul>
+    }
+}
+
+pub fn entry(entry: &HomeEntry) -> Html {
+    let state = entry.reading.map(reading_keys);
+    html! {
+        <li data-reading={state.map(|(state, _)| state)}>
+            <a href={write_route(&entry.route)}>
+                <i aria-hidden="true"></i>
+                <span class="lesson-title" lang={tongue(entry.languages[0])}>{ &entry.title }
+                    if let Some(tag) = tongue(entry.languages[1]) {
+                        { " " }<abbr title={phrase("lesson-untranslated")}>{ tag }</abbr>
+                    }
+                </span>
+                if !entry.fails.is_empty() {
+                    { leaf("span", "fails", say("entry-fails", &[("properties", entry.fails.join(", ").into())])) }
+                }
+                <span class="summary" lang={tongue(entry.languages[0])}>{ &entry.summary }</span>
+                if let Some(part) = entry.part {
+                    { leaf("span", "summary found", say("search-part", &[("part", part.into())])) }
+                }
+                if let Some((_, words)) = state {
+                    { leaf("span", "visually-hidden", word(words)) }
+                }
+            </a>
+        </li>
+    }
+}

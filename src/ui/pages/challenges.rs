@@ -1,0 +1,59 @@
+//! The lists of challenges and experiments.
+
+use crate::app::AppState;
+use crate::check::{EXPERIMENTS, Experiment, LOG_EXPERIMENTS};
+use crate::text::say;
+use crate::ui::components::words::word;
+use yew::prelude::*;
+
+pub fn challenges(state: &AppState) -> Html {
+    html! {
+        <>
+            <p class="lead">{ word("challenges-lead") }</p>
+            <div class="tiles wide">
+                for challenge in state.challenges() {
+                    <a class="tile" href={format!("#/challenges/{}", challenge.key)}>
+                        <b>{ challenge.title }</b>
+                        <p>{ challenge.lead }{ " " }{ challenge.allowed }</p>
+                        <span>{ challenge.par }</span>
+                        <span>{ challenge.status }</span>
+                    </a>
+                }
+            </div>
+        </>
+    }
+}
+
+pub fn experiments() -> Html {
+    html! {
+        <>
+            <p class="lead">{ word("experiments-lead") }</p>
+            { group("protocol-synod", &EXPERIMENTS) }
+            { group("protocol-pmmc", &LOG_EXPERIMENTS) }
+        </>
+    }
+}
+
+fn group(title: &str, experiments: &[Experiment]) -> Html {
+    html! {
+        <section>
+            <h2>{ word(title) }</h2>
+            <div class="tiles wide">
+                for experiment in experiments {
+                    <a class="tile" href={format!("#/experiments/{}", experiment.key)}>
+                        <b>{ word(&experiment.name_key()) }</b>
+                        <span>{ outcome(experiment) }</span>
+                    </a>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// What comes of an experiment, in a few words.
+fn outcome(experiment: &Experiment) -> String {
+    match experiment.breaks {
+        Some(damage) => say("experiment-breaks", &[("steps", damage.steps.into())]),
+        None => say("experiment-harmless", &[]),
+    }
+}

@@ -1,0 +1,36 @@
+//! Chooses the page under the home page.
+
+use super::{catalogue, challenges, home::HomePage, learn, practice::PracticePage};
+use crate::app::Section;
+use crate::text::ENGLISH;
+use crate::ui::components::words::tongue;
+use crate::ui::platform::browser;
+use crate::ui::store::StateProps;
+use yew::prelude::*;
+
+#[component]
+pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
+    let section = state.section().cloned().unwrap_or_default();
+    use_effect_with(section.clone(), |_| {
+        for scroller in browser::all("html, main") {
+            scroller.set_scroll_top(0);
+        }
+    });
+    let content = match section {
+        Section::Front => return html! { <HomePage state={state.clone()} /> },
+        Section::Learn => learn::course(&state.progress, true),
+        Section::Raft => learn::raft(),
+        Section::Deck(deck) => catalogue::deck(&state.progress, deck),
+        Section::Scenarios => catalogue::scenarios(&state.progress),
+        Section::Challenges => challenges::challenges(state),
+        Section::Experiments => challenges::experiments(),
+        Section::Practice(role, seed) => html! { <PracticePage key={section.address()} {role} {seed} /> },
+    };
+    let lang = tongue(ENGLISH).filter(|_| matches!(section, Section::Deck(Some(_))));
+    html! { <main class="home"><h1 {lang}>{ section.title() }</h1>{ content }</main> }
+}
+
+/// A button-like link to a section.
+pub fn link(section: &Section) -> Html {
+    html! { <a class="button line" href={section.address()}>{ section.title() }</a> }
+}
