@@ -31,6 +31,8 @@ enum Kind {
 }
 
 const HOME: Start = Start { route: "#/", steps: &[] };
+/// The duel on the home page plays its opening by itself.
+const HOME_AT_REST: Start = Start { route: "#/", steps: &[Step::Wait(8000)] };
 
 /// Two proposers and five acceptors, whose six prepares put thirty messages in flight.
 const CROWD: &str = "#/sandbox?proposers=foo:1,bar:2&acceptors=5&learners=0";
@@ -103,7 +105,7 @@ const ROWS: &[Row] = &[
         start: Start { route: "#/lesson/duel/0", steps: &[] },
         kind: Kind::Usable(7),
     },
-    Row { title: "home, at rest", start: HOME, kind: Kind::Activity(Duration::from_secs(3)) },
+    Row { title: "home, at rest", start: HOME_AT_REST, kind: Kind::Activity(Duration::from_secs(3)) },
     Row {
         title: "7 nodes, 30 messages, paused",
         start: Start { route: CROWD, steps: &THIRTY },

@@ -36,11 +36,11 @@ const SCREENS: &[Screen<'static>] = &[
         route: "#/",
         steps: &[Step::Press("/"), Step::Press("r"), Step::Press("5")],
     },
-    Screen {
-        name: "home-starts",
-        route: "#/",
-        steps: &[Step::Script("document.querySelector('.what-if').scrollIntoView()")],
-    },
+    Screen { name: "home-starts", route: "#/scenarios", steps: &[] },
+    Screen { name: "learn", route: "#/learn", steps: &[] },
+    Screen { name: "deck", route: "#/deck/meling", steps: &[] },
+    Screen { name: "practice", route: "#/practice/acceptor/1", steps: &[] },
+    Screen { name: "challenges", route: "#/challenges", steps: &[] },
     Screen { name: "german-home", route: "#/?lang=de", steps: &[Step::Wait(500)] },
     Screen { name: "german-lesson", route: "#/lesson/two-proposers/20?lang=de", steps: &[Step::Wait(500)] },
     Screen {

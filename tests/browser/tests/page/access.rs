@@ -136,7 +136,7 @@ async fn help_has_no_accessibility_fault() -> Result<()> {
         visit("#/sandbox", async |page| {
             theme(page, name).await?;
             page.key("?").await?;
-            page.by_role("dialog", "Keys, messages, hands").await?;
+            page.by_role("dialog", "Controls and messages").await?;
             has_no_faults(page, &format!("help in {name}")).await
         })
         .await?;

@@ -38,7 +38,7 @@ async fn a_step_is_one_announcement_here_before_a_hall_and_in_a_frame() -> Resul
                 page.key("f").await?;
             }
             page.evaluate(LISTEN).await?;
-            let part = "All acceptors are ready. To each of them 8 is the first number it ever sees.";
+            let part = "The acceptors promise. Watch each acceptor record (8,A) as its promised ballot, shown as highest proposed.";
             assert_eq!(hear(page, "ArrowRight").await?, [part], "a part begins, {way}");
             let step = hear(page, "ArrowRight").await?;
             ensure!(step.len() == 1 && step[0].starts_with("top receives prepare (8,A)"), "{way}: {step:?}");
@@ -53,7 +53,7 @@ async fn a_step_is_one_announcement_here_before_a_hall_and_in_a_frame() -> Resul
             let told = hear(page, "1").await?;
             ensure!(told.len() == 1 && told[0].starts_with("mid receives prepare (8,A)"), "{way}: {told:?}");
             ensure!(
-                told[0].contains("Right.") || told[0].contains("Not so. The answer is "),
+                told[0].contains("Right.") || told[0].contains("Not quite. The answer is "),
                 "{way}: {told:?}"
             );
         }
@@ -84,13 +84,16 @@ async fn an_answer_keeps_the_focus_and_says_whether_it_is_right() -> Result<()> 
         page.evaluate("void document.querySelector('.quiz button').focus()").await?;
         page.key("Enter").await?;
         page.is_at("#/lesson/two-proposers/21").await?;
-        assert_eq!(page.focus().await?, "1 accepts it: 8 was prepared first wrong");
+        assert_eq!(page.focus().await?, "1 It accepts: ballot 8 was prepared first wrong");
         let group = page.by_role("group", "Question").await?;
         let names =
             page.list("[...document.querySelectorAll('.quiz .sign')].map(sign => sign.textContent)").await?;
         assert_eq!(names, ["wrong", "right"]);
         ensure!(
-            group.text().await?.contains("Not so. The answer is “ignores it: it promised (9,B)”."),
+            group
+                .text()
+                .await?
+                .contains("Not quite. The answer is “It ignores the message: it promised (9,B)”."),
             "{}",
             group.text().await?
         );
@@ -113,9 +116,9 @@ async fn another_page_is_heard_by_its_heading() -> Result<()> {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         for (key, heading) in [
             ("e", "Single-decree Paxos"),
-            ("r", "Two proposers, one value"),
-            ("f", "B prepares (9,B), and top never hears of it"),
-            ("Escape", "Two proposers, one value"),
+            ("r", "Competing proposers and value adoption"),
+            ("f", "B prepares a higher ballot"),
+            ("Escape", "Competing proposers and value adoption"),
             ("o", "Paxos, one message at a time"),
         ] {
             page.key(key).await?;

@@ -50,7 +50,7 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
         page.key("l").await?;
         page.click("button", "Record as a lesson").await?;
         is_at_own(page, 0).await?;
-        has_written(page, "It plays from beginning to end").await?;
+        has_written(page, "The lesson runs without errors").await?;
         page.key("PageDown").await?;
         is_at_own(page, 1).await?;
         // Who types pages through the file.

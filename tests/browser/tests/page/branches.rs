@@ -14,7 +14,7 @@ async fn drop_first(page: &Visit) -> Result<()> {
 }
 
 async fn place(page: &Visit) -> Result<String> {
-    let slider = page.by_role("slider", "Place in the run").await?;
+    let slider = page.by_role("slider", "Position in the run").await?;
     Ok(slider.attr("aria-valuetext").await?.unwrap_or_default())
 }
 
@@ -71,7 +71,7 @@ async fn undo_and_redo_return_to_each_branch_by_button() -> Result<()> {
 #[tokio::test]
 async fn slider_is_moved_by_key() -> Result<()> {
     visit("#/lesson/two-proposers/10", async |page| {
-        let slider = page.by_role("slider", "Place in the run").await?;
+        let slider = page.by_role("slider", "Position in the run").await?;
         page.client.execute("arguments[0].focus()", vec![serde_json::to_value(&slider)?]).await?;
         for (key, place_then) in [
             ("ArrowRight", "step 11 of 53"),
@@ -83,7 +83,7 @@ async fn slider_is_moved_by_key() -> Result<()> {
             assert_eq!(place(page).await?, place_then, "after {key}");
         }
         page.is_at("#/lesson/two-proposers/53").await?;
-        assert_eq!(page.focus().await?, "Place in the run");
+        assert_eq!(page.focus().await?, "Position in the run");
         Ok(())
     })
     .await

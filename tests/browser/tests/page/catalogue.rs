@@ -1,11 +1,11 @@
 //! The catalogue: lessons open from it and play to their end, and a search finds its way through it.
 
 use anyhow::{Context, Result, ensure};
-use fantoccini::Locator;
 use paxoscope::app::{Action, AppState, Page, Progress};
-use paxoscope::lesson::index;
+use paxoscope::lesson::{decks, index};
 use paxoscope::share::{Route, write_route};
 
+use crate::overview::has_text;
 use crate::support::{Visit, visit};
 
 /// Notes every text that the catalogue of words did not have, or could not fill in, in whatever is drawn from now on. Only
@@ -52,12 +52,30 @@ fn way_through(slug: &str) -> Result<(Vec<&'static str>, String)> {
     }
 }
 
-/// Opens a lesson by its link in the catalogue and plays it to its end. Returns how many questions were answered.
-async fn play(page: &Visit, slug: &str) -> Result<usize> {
-    let (keys, end) = way_through(slug)?;
+/// Goes home and follows the link to a deck's page.
+async fn open_deck(page: &Visit, key: &str) -> Result<()> {
     page.key("o").await?;
     page.is_at("#/").await?;
-    let link = page.client.find(Locator::Css(&format!(".home a[href='#/lesson/{slug}/0']"))).await?;
+    page.wait_for(&format!(".home a[href='#/deck/{key}']")).await?.click().await?;
+    page.wait_for(".chapters").await?;
+    page.is_at(&format!("#/deck/{key}")).await
+}
+
+/// Evaluates a list of texts on every deck's page and joins the results.
+async fn list_in_all_decks(page: &Visit, expression: &str) -> Result<Vec<String>> {
+    let mut all = Vec::new();
+    for key in decks().iter().map(|deck| deck.key).chain(["none"]) {
+        open_deck(page, key).await?;
+        all.extend(page.list(expression).await?);
+    }
+    Ok(all)
+}
+
+/// Opens a lesson by its link in the catalogue and plays it to its end. Returns how many questions were answered.
+async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
+    let (keys, end) = way_through(slug)?;
+    open_deck(page, deck).await?;
+    let link = page.wait_for(&format!(".home a[href='#/lesson/{slug}/0']")).await?;
     link.click().await?;
     page.is_at(&format!("#/lesson/{slug}/0")).await?;
     // The address is there before the lesson: what is typed meanwhile is for the catalogue.
@@ -88,7 +106,7 @@ async fn every_chapter_opens_from_the_catalogue_and_plays_by_key() -> Result<()>
     visit("#/", async |page| {
         page.client.execute(WATCH_WORDS, Vec::new()).await?;
         let links = "[...document.querySelectorAll('.deck a')].map(link => link.getAttribute('href'))";
-        let listed = page.list(links).await?;
+        let listed = list_in_all_decks(page, links).await?;
         let listed: Vec<&str> = listed.iter().filter_map(|link| link.strip_prefix("#/lesson/")).collect();
         assert_eq!(listed.len(), index().count(), "{listed:?}");
         let mut questions = 0;
@@ -96,12 +114,11 @@ async fn every_chapter_opens_from_the_catalogue_and_plays_by_key() -> Result<()>
         let mut sample: Vec<_> = index().collect();
         sample.dedup_by_key(|entry| (entry.deck, entry.chapter));
         for entry in &sample {
-            questions += play(page, entry.slug).await.context(entry.slug)?;
+            questions += play(page, entry.deck, entry.slug).await.context(entry.slug)?;
         }
         ensure!(questions > 0, "no question was asked");
-        page.key("o").await?;
-        let done = page.evaluate("document.querySelectorAll('.deck li[data-reading=done]').length").await?;
-        assert_eq!(done, sample.len());
+        let done = "[...document.querySelectorAll('.deck li[data-reading=done]')].map(it => it.textContent)";
+        assert_eq!(list_in_all_decks(page, done).await?.len(), sample.len());
         Ok(())
     })
     .await
@@ -122,22 +139,25 @@ async fn status_is(page: &Visit, words: &str) -> Result<()> {
 #[tokio::test]
 async fn search_finds_lessons_by_key_as_one_types() -> Result<()> {
     visit("#/", async |page| {
-        let all = titles(page).await?;
+        let course = titles(page).await?;
         page.key("/").await?;
-        assert_eq!(page.focus().await?, "Search lessons and starts");
-        page.fill("Search lessons and starts", "marsh").await?;
+        assert_eq!(page.focus().await?, "Search lessons and scenarios");
+        page.fill("Search lessons and scenarios", "marsh").await?;
         page.key("a").await?;
         let found = titles(page).await?;
-        assert!(found.contains(&"The duel".to_owned()) && found.len() < all.len(), "{found:?}");
-        page.fill("Search lessons and starts", "r-ex2").await?;
-        assert_eq!(titles(page).await?, ["Two proposers, one value"]);
-        status_is(page, "One lesson and no start found.").await?;
-        page.fill("Search lessons and starts", "zebra").await?;
-        status_is(page, "Nothing here fits “zebra”.").await?;
+        assert!(
+            found.contains(&"Duelling proposers and livelock".to_owned()) && found.len() < index().count(),
+            "{found:?}"
+        );
+        page.fill("Search lessons and scenarios", "r-ex2").await?;
+        assert_eq!(titles(page).await?, ["Competing proposers and value adoption"]);
+        status_is(page, "One lesson and no scenario found.").await?;
+        page.fill("Search lessons and scenarios", "zebra").await?;
+        status_is(page, "No results for “zebra”.").await?;
         assert_eq!(titles(page).await?, Vec::<String>::new());
         page.key("Escape").await?;
-        assert_eq!(titles(page).await?, all);
-        page.fill("Search lessons and starts", "duel marshall").await?;
+        assert_eq!(titles(page).await?, course);
+        page.fill("Search lessons and scenarios", "duel marshall").await?;
         page.key("Enter").await?;
         page.wait_until("location.hash.startsWith('#/lesson/')").await?;
         page.client.back().await?;
@@ -150,24 +170,28 @@ async fn search_finds_lessons_by_key_as_one_types() -> Result<()> {
 #[tokio::test]
 async fn catalogue_has_the_decks_their_chapters_and_the_starts() -> Result<()> {
     visit("#/", async |page| {
-        for deck in paxoscope::lesson::decks() {
-            page.region(deck.title).await?;
-            page.shows(deck.title, deck.by).await?;
+        for deck in decks() {
+            open_deck(page, deck.key).await?;
+            assert_eq!(page.words("document.querySelector('main h1').textContent").await?, deck.title);
+            let byline = page.words("document.querySelector('main .lead').textContent").await?;
+            ensure!(byline.contains(deck.by), "{byline}");
         }
         let chapters: Vec<&str> =
             index().map(|entry| entry.chapter).filter(|title| !title.is_empty()).collect();
-        let shown = page
-            .list("[...document.querySelectorAll('.chapter h3')].map(title => title.textContent)")
-            .await?;
+        let headings = "[...document.querySelectorAll('.chapter h2')].map(title => title.textContent)";
+        let shown = list_in_all_decks(page, headings).await?;
         assert!(
             !chapters.is_empty() && chapters.iter().all(|title| shown.contains(&(*title).to_owned())),
             "{shown:?}"
         );
-        page.shows("What if …", "A majority crashes").await?;
-        page.shows("What if …", "Nine acceptors, split 3–3–3").await?;
-        let fails =
-            page.list("[...document.querySelectorAll('.fails')].map(mark => mark.textContent)").await?;
-        ensure!(fails.contains(&"fails: 3 Durability (liveness)".to_owned()), "{fails:?}");
+        let marks = "[...document.querySelectorAll('.fails')].map(mark => mark.textContent)";
+        let mut fails = list_in_all_decks(page, marks).await?;
+        page.key("o").await?;
+        page.wait_for(".home a[href='#/scenarios']").await?.click().await?;
+        has_text(page, ".what-if", "A majority crashes").await?;
+        has_text(page, ".what-if", "Nine acceptors, split 3–3–3").await?;
+        fails.extend(page.list(marks).await?);
+        ensure!(fails.contains(&"violates: 3 Durability (liveness)".to_owned()), "{fails:?}");
         Ok(())
     })
     .await

@@ -1,8 +1,8 @@
 //! Checking every schedule: what is found, what is said, and what one can try. `search.rs` has who does the work.
 
 use anyhow::{Result, ensure};
-use serde_json::json;
 
+use crate::overview::{has_text, press};
 use crate::search::verdict_says;
 use crate::support::visit;
 
@@ -11,7 +11,7 @@ async fn shortest_run_is_found_shown_and_played_by_key_and_click() -> Result<()>
     visit("#/sandbox?protocol=attempt-2", async |page| {
         page.key("k").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Broken in 6 steps, and no fewer").await?;
+        verdict_says(page, "Violated in 6 steps (shortest run)").await?;
         // It plays by itself, and again when it is asked to.
         let is_at_end = "document.querySelector('[aria-label=\"Transport\"]').textContent.includes('6 / 6')";
         page.wait_until(is_at_end).await?;
@@ -29,7 +29,7 @@ async fn verdict_says_whether_everything_was_looked_at() -> Result<()> {
     visit("#/sandbox?protocol=paxos", async |page| {
         page.click("button", "Check").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Complete: no schedule within these bounds goes there").await?;
+        verdict_says(page, "No violation found within these bounds").await?;
         verdict_says(page, "142").await?;
         page.evaluate(
             "(() => { const field = [...document.querySelectorAll('.check .field input')].at(-2);
@@ -37,7 +37,7 @@ async fn verdict_says_whether_everything_was_looked_at() -> Result<()> {
         )
         .await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped at the greatest number of steps").await
+        verdict_says(page, "Stopped at the step limit").await
     })
     .await
 }
@@ -49,8 +49,8 @@ async fn search_goes_on_from_here_says_its_figures_and_looks_for_what_is_chosen(
         page.key("ArrowRight").await?;
         page.key("k").await?;
         page.click("button", "From here").await?;
-        verdict_says(page, "Broken in 5 steps, and no fewer").await?;
-        verdict_says(page, "steps deep5still to look beyond0MB of memory").await?;
+        verdict_says(page, "Violated in 5 steps (shortest run)").await?;
+        verdict_says(page, "steps deep5states queued0MB of memory").await?;
         let goal = page.by_role("combobox", "Look for").await?;
         goal.select_by_label("a value being chosen").await?;
         page.settle().await?;
@@ -70,7 +70,7 @@ async fn bad_bounds_are_refused_in_words() -> Result<()> {
         )
         .await?;
         page.wait_until(
-            "document.body.textContent.includes('“proposals per node” is a whole number up to 9')",
+            "document.body.textContent.includes('“proposals per node” must be a whole number up to 9')",
         )
         .await?;
         ensure!(page.holds("document.querySelector('.check .field input').value === '1'").await?);
@@ -88,19 +88,13 @@ const DO_HINT: &str = "(() => {
 
 #[tokio::test]
 async fn challenge_is_met_by_hints_alone_and_that_is_kept() -> Result<()> {
-    let says = |words: &str| {
-        format!("document.querySelectorAll('.challenges li')[2].textContent.includes({})", json!(words))
-    };
-    visit("#/", async |page| {
-        page.key("k").await?;
-        page.wait_until(&says("Two truths")).await?;
-        page.wait_until("location.hash.includes('?')").await?;
-        let before = page.evaluate("location.hash").await?;
-        page.evaluate("document.querySelectorAll('.challenges li')[2].querySelector('button').click()")
-            .await?;
-        page.wait_until(&format!("location.hash !== {before}")).await?;
+    const TILE: &str = r##".tile[href="#/challenges/two-truths"]"##;
+    visit("#/challenges", async |page| {
+        has_text(page, TILE, "Two truths").await?;
+        press(page, TILE).await?;
+        page.wait_until("location.hash.startsWith('#/sandbox?')").await?;
         page.client.refresh().await?;
-        page.wait_until("document.querySelector('.challenges li[aria-current]')").await?;
+        has_text(page, ".task", "Two truths").await?;
         page.settle().await?;
         let left = ["5 steps are left", "4 steps are left", "3 steps are left", "2 steps are left"];
         for left in left.into_iter().chain(["one step is left", "the goal is reached"]) {
@@ -109,43 +103,38 @@ async fn challenge_is_met_by_hints_alone_and_that_is_kept() -> Result<()> {
                 .await?;
             page.evaluate(DO_HINT).await?;
         }
-        page.wait_until(&says("Reached in 6 steps.")).await?;
-        page.open(&page.server.url("/#/")).await?;
-        page.key("k").await?;
-        page.wait_until(&says("your best: 6 steps")).await
+        has_text(page, ".task", "Reached in 6 steps.").await?;
+        page.open(&page.server.url("/#/challenges")).await?;
+        has_text(page, TILE, "your best: 6 steps").await
     })
     .await
 }
 
 #[tokio::test]
 async fn impossible_challenge_is_met_by_its_certificate() -> Result<()> {
-    visit("#/sandbox", async |page| {
-        page.key("k").await?;
-        let item = "[...document.querySelectorAll('.challenges li')]
-            .find(item => item.querySelector('b').textContent === 'Two orders')";
-        page.wait_until(&format!("{item}?.textContent.includes('certified impossible')")).await?;
-        page.evaluate(&format!("{item}.querySelector('button').click()")).await?;
-        page.wait_until(&format!("{item}?.matches('[aria-current]')")).await?;
+    const TILE: &str = r##".tile[href="#/challenges/two-orders"]"##;
+    visit("#/challenges", async |page| {
+        has_text(page, TILE, "proved impossible").await?;
+        press(page, TILE).await?;
+        has_text(page, ".task", "Two orders").await?;
         page.click("button", "Check from the start").await?;
-        page.wait_until(&format!("{item}.querySelector('.hint')?.textContent.includes('it can’t be done')"))
-            .await?;
-        page.wait_until(&format!("{item}.textContent.includes('you have seen the certificate')")).await
+        has_text(page, ".task .hint", "the goal is unreachable").await?;
+        has_text(page, ".task", "you have seen the proof").await
     })
     .await
 }
 
 #[tokio::test]
 async fn rule_that_is_switched_off_breaks_as_soon_as_it_says() -> Result<()> {
-    visit("#/sandbox", async |page| {
-        page.key("k").await?;
-        let item = "[...document.querySelectorAll('.challenges li')]
-            .find(item => item.querySelector('b').textContent === 'Minority quorums')";
-        page.wait_until(&format!("{item}?.textContent.includes('breaks after 10 steps')")).await?;
-        page.evaluate(&format!("{item}.querySelector('button').click()")).await?;
+    const TILE: &str = r##".tile[href="#/experiments/minority-quorums"]"##;
+    visit("#/experiments", async |page| {
+        has_text(page, TILE, "violation in 10 steps").await?;
+        press(page, TILE).await?;
+        has_text(page, ".task", "Minority quorums").await?;
         page.settle().await?;
-        page.shows("Network", "quorums 1 and 1 of 3 need not meet!").await?;
+        page.shows("Network", "quorums 1 and 1 of 3 need not intersect!").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Broken in 10 steps, and no fewer").await
+        verdict_says(page, "Violated in 10 steps (shortest run)").await
     })
     .await
 }
@@ -156,12 +145,12 @@ async fn what_can_still_be_chosen_is_shown_and_changes_with_the_run() -> Result<
     visit("#/lesson/two-proposers/0", async |page| {
         page.shows("Safety", "Can still be chosen").await?;
         for value in ["foo", "bar", "any other value"] {
-            page.shows("Safety", &format!("{value}: nothing is accepted at top, mid, bot")).await?;
+            page.shows("Safety", &format!("{value}: top, mid, bot accepted nothing")).await?;
         }
         page.key("End").await?;
         page.shows("Safety", "bar: it is chosen.").await?;
-        page.shows("Safety", "foo: no longer.").await?;
-        page.hides("Safety", "nothing is accepted").await
+        page.shows("Safety", "foo: no longer possible.").await?;
+        page.hides("Safety", "accepted nothing").await
     })
     .await
 }

@@ -42,7 +42,7 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
         let said = page.status().await?;
         page.fill("Promise quorum", "9").await?;
         page.key("Tab").await?;
-        page.shows("Lesson", "A quorum of 9 does not fit the number of acceptors.").await?;
+        page.shows("Lesson", "The quorum size must be between 1 and the number of acceptors, not 9.").await?;
         let button = page.by_role("button", "Start a new run").await?;
         ensure!(!button.is_enabled().await?, "a bad cluster can't be started");
         page.key("Enter").await?;
@@ -50,11 +50,11 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
         assert_eq!(acceptors(page).await?, 3);
         page.fill("Promise quorum", "").await?;
         page.key("Tab").await?;
-        page.hides("Lesson", "does not fit").await?;
+        page.hides("Lesson", "The quorum size must be").await?;
         let wants = page.wait_for(".proposer-row input").await?;
         page.fill_element(&wants, &"x".repeat(25)).await?;
         page.key("Tab").await?;
-        page.shows("Lesson", "A value has 1 to 24 characters that can be seen.").await?;
+        page.shows("Lesson", "A value must have 1 to 24 printable characters.").await?;
         assert_eq!(page.status().await?, said);
         Ok(())
     })
@@ -63,7 +63,7 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
 
 #[tokio::test]
 async fn quorums_that_do_not_meet_are_applied_with_a_warning() -> Result<()> {
-    const WARNING: &str = "These quorums need not meet: two different values can be chosen.";
+    const WARNING: &str = "These quorums need not intersect: two different values can be chosen.";
     visit(SANDBOX, async |page| {
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.fill("Promise quorum", "2").await?;
@@ -102,7 +102,7 @@ async fn two_values_are_chosen_where_quorums_do_not_meet() -> Result<()> {
             page.key("d").await?;
         }
         page.shows("Network", "are chosen!").await?;
-        page.shows("Safety", "Broken: Agreement: at most one value is chosen").await?;
+        page.shows("Safety", "Violated: Agreement: at most one value is chosen").await?;
         page.shows("Safety", "Both ((1,A), foo) and ((2,B), bar) were chosen").await
     })
     .await
@@ -122,12 +122,11 @@ async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
         assert_eq!(page.words(cells).await?, "✗✗✓✗✓✓✓✓✓");
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.wait_until(&format!("{cells} === '✗✗✗✓✗✗✓✓✗✓✓✓✓✓✓✓'")).await?;
-        page.click("button", "2 promises and 2 acceptances: not safe, two such sets may miss each other")
-            .await?;
-        page.shows("Network", "quorums 2 and 2 of 4 need not meet!").await?;
-        page.click("button", "3 promises and 2 acceptances: safe, every two such sets meet").await?;
+        page.click("button", "2 promises and 2 acceptances: not safe, the quorums may be disjoint").await?;
+        page.shows("Network", "quorums 2 and 2 of 4 need not intersect!").await?;
+        page.click("button", "3 promises and 2 acceptances: safe, the quorums always intersect").await?;
         page.shows("Network", "quorums 3 and 2 of 4").await?;
-        page.hides("Network", "need not meet").await
+        page.hides("Network", "need not intersect").await
     })
     .await
 }
@@ -135,7 +134,7 @@ async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
 #[tokio::test]
 async fn unticked_rule_applies_at_once_and_reaches_the_verdict() -> Result<()> {
     const RULE: &str = "Adopt the value of the highest-numbered proposal";
-    let switch = format!("{RULE} a proposer takes over what its quorum reports");
+    let switch = format!("{RULE} a proposer adopts the value its quorum reports");
     let verdict = |words: &str| format!("document.querySelector('.verdict').textContent.includes('{words}')");
     visit(SANDBOX, async |page| {
         page.evaluate("document.querySelectorAll('.cluster details').forEach(it => { it.open = true; })")

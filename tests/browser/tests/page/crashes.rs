@@ -15,7 +15,7 @@ async fn acceptor_that_crashes_loses_what_arrives_and_keeps_its_promise() -> Res
         assert_eq!(before, "acceptor A₁: promised = (1,A), accepted = none");
         page.click_on_stage(&before).await?;
         page.choose("Crash").await?;
-        page.says("A₁ crashes. What it sent is still on its way.").await?;
+        page.says("A₁ crashes. Messages it has sent stay in flight.").await?;
         // Its sign in the diagram says what that means, also to those who don't see it.
         let sign = page.wait_for(".ink-sign[data-state=crash]:has(title)").await?;
         assert_eq!(
@@ -29,7 +29,7 @@ async fn acceptor_that_crashes_loses_what_arrives_and_keeps_its_promise() -> Res
         page.says("prepare (2,B) reaches A₁, which is down, and is lost.").await?;
         page.click_on_stage("acceptor A₁: down").await?;
         page.choose("Restart").await?;
-        page.says("A₁ restarts with what its stable storage holds.").await?;
+        page.says("A₁ restarts from its stable storage.").await?;
         assert_eq!(page.card("acceptor A₁").await?, before);
         Ok(())
     })
@@ -48,7 +48,7 @@ async fn key_c_crashes_and_restarts_what_has_the_focus() -> Result<()> {
         let card = page.by_role_in(&network, "button", "acceptor A₁: down").await?;
         ensure!(card.text().await?.contains("down"), "the card shows `{}`", card.text().await?);
         page.key("c").await?;
-        page.says("A₁ restarts with what its stable storage holds.").await?;
+        page.says("A₁ restarts from its stable storage.").await?;
         assert_eq!(page.card("acceptor A₁").await?, before);
         Ok(())
     })
@@ -62,12 +62,12 @@ async fn proposer_that_crashes_forgets_what_it_was_doing() -> Result<()> {
         let before = page.card("proposer A").await?;
         ensure!(before.contains("state = preparing, promises = 1/3"), "{before}");
         page.click_on_stage(&before).await?;
-        page.shows("Inspector", "A crash leaves").await?;
+        page.shows("Inspector", "Survives a crash").await?;
         page.choose("Crash").await?;
         page.says("A crashes.").await?;
         page.shows("Inspector", "down").await?;
         page.click_in("Inspector", "button", "Restart").await?;
-        page.says("A restarts with what its stable storage holds.").await?;
+        page.says("A restarts from its stable storage.").await?;
         let after = page.card("proposer A").await?;
         ensure!(after.contains("state = idle, promises = 0/3"), "{after}");
         // The menu goes, which may stand before them.
@@ -85,9 +85,7 @@ async fn inspector_crashes_and_restarts_too() -> Result<()> {
     visit(SANDBOX, async |page| {
         let name = page.card("learner L").await?;
         page.click_on_stage(&name).await?;
-        for (verb, said) in
-            [("Crash", "L crashes."), ("Restart", "L restarts with what its stable storage holds.")]
-        {
+        for (verb, said) in [("Crash", "L crashes."), ("Restart", "L restarts from its stable storage.")] {
             let inspector = page.region("Inspector").await?;
             let button = page.by_role_in(&inspector, "button", verb).await?;
             page.press_on(Pointer::Mouse, &button).await?;

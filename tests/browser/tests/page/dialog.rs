@@ -40,10 +40,10 @@ async fn code_grows_for_the_back_row() -> Result<()> {
         page.wait_for(".qr-dark").await?;
         let small = page.evaluate(SHARE).await?;
         ensure!(small.as_f64().is_some_and(|share| (0.1..0.4).contains(&share)), "{small} of the height");
-        page.click("button", "Large, for the back row").await?;
+        page.click("button", "Enlarge").await?;
         let large = page.evaluate(SHARE).await?;
         ensure!(large.as_f64().is_some_and(|share| share > 0.7), "{large} of the height");
-        page.click("button", "Small again").await?;
+        page.click("button", "Shrink").await?;
         assert_eq!(page.evaluate(SHARE).await?, small);
         Ok(())
     })

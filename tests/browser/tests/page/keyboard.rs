@@ -83,12 +83,12 @@ async fn tab_reaches_a_message_and_enter_opens_its_menu() -> Result<()> {
         tab_to(page, "acceptor A₁: promised = none, accepted = none").await?;
         tab_to(page, "prepare (1,A), A to A₁").await?;
         page.key("Enter").await?;
-        let menu = page.by_role("toolbar", "What to do with it").await?;
+        let menu = page.by_role("toolbar", "Actions").await?;
         for name in ["Deliver", "Drop", "Duplicate", "Hold"] {
             page.by_role_in(&menu, "button", name).await?;
         }
         page.key("Escape").await?;
-        ensure!(page.by_role("toolbar", "What to do with it").await.is_err(), "Escape closes the menu");
+        ensure!(page.by_role("toolbar", "Actions").await.is_err(), "Escape closes the menu");
         assert_eq!(page.focus().await?, "prepare (1,A), A to A₁", "the focus is still on the message");
         page.keys(&["Enter", "Enter"]).await?;
         page.says("A₁ receives prepare (1,A) from A.").await
@@ -152,7 +152,7 @@ async fn t_fires_the_timer_of_the_node_that_has_the_focus() -> Result<()> {
         page.key("1").await?;
         tab_to(page, &page.card("proposer A").await?).await?;
         page.key("t").await?;
-        page.says("A runs out of patience and prepares again, with (3,A)").await
+        page.says("A times out and prepares again, with ballot (3,A)").await
     })
     .await
 }
@@ -196,7 +196,7 @@ async fn help_keeps_the_focus_and_gives_it_back() -> Result<()> {
     visit("#/lesson/two-proposers/5", async |page| {
         tab_to(page, "Help").await?;
         page.key("Enter").await?;
-        page.by_role("dialog", "Keys, messages, hands").await?;
+        page.by_role("dialog", "Controls and messages").await?;
         for _ in 0..6 {
             page.press("Tab").await?;
             let is_inside =
@@ -246,8 +246,7 @@ async fn lecturers_remote_steps_on_even_when_the_scrubber_has_the_focus() -> Res
 /// Who speaks to the machine types letters by accident: they can be switched off, for good.
 #[tokio::test]
 async fn letters_digits_and_signs_can_be_switched_off() -> Result<()> {
-    const LETTERS: &str =
-        "Single letters, digits and signs are keys, too. Switch them off if you speak to your machine.";
+    const LETTERS: &str = "Single-key shortcuts (turn off for voice control)";
     visit("#/sandbox", async |page| {
         page.key("?").await?;
         page.click("checkbox", LETTERS).await?;

@@ -54,7 +54,7 @@ async fn schedule_is_tried_on_the_next_rung_and_gone_on_with() -> Result<()> {
     visit("#/lesson/accepts-reordered/17", async |page| {
         page.click_in("Space–time", "button", "Ladder").await?;
         page.shows("Space–time", "Sequence numbers, unused").await?;
-        page.shows("Space–time", "Every step is possible there, too.").await?;
+        page.shows("Space–time", "Every step is also possible on that rung.").await?;
         page.click_in("Space–time", "button", "Below: Two servers").await?;
         page.shows("Space–time", "steps are not possible there").await?;
         page.click_in("Space–time", "button", "Above: Sequence numbers, unused").await?;
@@ -62,10 +62,10 @@ async fn schedule_is_tried_on_the_next_rung_and_gone_on_with() -> Result<()> {
             page.holds("document.querySelectorAll('.neighbour .paired').length === 2").await?,
             "two diagrams"
         );
-        page.click_in("Space–time", "button", "Go on there").await?;
+        page.click_in("Space–time", "button", "Continue there").await?;
         page.wait_until("location.hash.startsWith('#/sandbox?protocol=sequence-numbers')").await?;
         // The next one up discards what came too early.
-        page.shows("Space–time", "Discard what is out of order").await?;
+        page.shows("Space–time", "Discard out-of-order messages").await?;
         page.shows("Space–time", "not possible there").await?;
         page.key("Control+z").await?;
         page.is_at("#/explore/accepts-reordered/17").await
@@ -75,14 +75,16 @@ async fn schedule_is_tried_on_the_next_rung_and_gone_on_with() -> Result<()> {
 
 #[tokio::test]
 async fn all_rungs_are_told_with_what_breaks_them() -> Result<()> {
-    visit("#/", async |page| {
+    visit("#/deck/meling", async |page| {
         let link = page.by_role("link", "All rungs of the ladder").await?;
         page.press_on(Pointer::Mouse, &link).await?;
         page.is_at("#/ladder").await?;
         page.wait_until("document.querySelectorAll('.rung').length === 19").await?;
         let rung = "document.getElementById('two-servers').textContent";
         let words = page.words(rung).await?;
-        for part in ["Changes", "Fixes", "Still broken by", "4 steps", "Two servers, two orders"] {
+        for part in
+            ["Changes", "Fixes", "Remaining problem", "4 steps", "Replicas diverge without a common order"]
+        {
             ensure!(words.contains(part), "{part} is not in {words}");
         }
         ensure!(
@@ -94,7 +96,7 @@ async fn all_rungs_are_told_with_what_breaks_them() -> Result<()> {
             "there is no run to share"
         );
         // A failing lesson is one click away, and so is the sandbox.
-        let link = page.by_role("link", "Two servers, two orders").await?;
+        let link = page.by_role("link", "Replicas diverge without a common order").await?;
         page.press_on(Pointer::Mouse, &link).await?;
         page.is_at("#/lesson/whoops/0").await?;
         page.client.back().await?;
@@ -112,9 +114,9 @@ async fn many_requests_are_served_at_play_speed_and_counted() -> Result<()> {
         page.wait_until("/\\d\\d requests served/.test(document.querySelector('.costs')?.textContent)")
             .await?;
         page.key("Space").await?;
-        page.shows("Safety", "6.0 messages between servers for each")
+        page.shows("Safety", "6.0 messages between servers per request")
             .await
-            .or(page.shows("Safety", "round trips for each").await)
+            .or(page.shows("Safety", "round trips per request").await)
     })
     .await
 }

@@ -26,7 +26,7 @@ async fn speaks(page: &Visit, tag: &str) -> Result<()> {
 async fn lesson_goes_on_in_the_language_that_is_chosen() -> Result<()> {
     visit("#/lesson/duel/15", async |page| {
         page.key("ArrowRight").await?;
-        page.shows("Lesson", "A's accept sets out").await?;
+        page.shows("Lesson", "A enters phase 2").await?;
         let cards = "[...document.querySelectorAll('.card .card-text')].map(text => text.textContent)
             .filter(text => /\\d/.test(text))";
         let before = page.list(cards).await?;
@@ -41,7 +41,7 @@ async fn lesson_goes_on_in_the_language_that_is_chosen() -> Result<()> {
         page.is_at("#/lesson/duel/17?lang=de").await?;
         choose(page, "en").await?;
         page.is_at("#/lesson/duel/17?lang=en").await?;
-        page.shows("Lesson", "A's accept sets out").await
+        page.shows("Lesson", "A enters phase 2").await
     })
     .await
 }
@@ -56,7 +56,7 @@ async fn language_stays_when_the_page_is_loaded_anew_and_in_its_links() -> Resul
         // A link of the page leads on, with one entry in the history, and the language goes with it.
         let entries = page.evaluate("history.length").await?;
         page.evaluate("document.querySelector('.starts a').click()").await?;
-        page.is_at("#/lesson/first-minute/0?lang=de").await?;
+        page.is_at("#/lesson/course-problem/0?lang=de").await?;
         ensure!(
             page.evaluate("history.length").await?
                 == serde_json::Value::from(entries.as_u64().map(|n| n + 1)),
@@ -69,7 +69,7 @@ async fn language_stays_when_the_page_is_loaded_anew_and_in_its_links() -> Resul
             page.words("document.querySelector('h1').textContent").await? == "Paxos, Nachricht für Nachricht"
         );
         page.open(&page.server.url("/?again#/lesson/duel/3?lang=en")).await?;
-        page.shows("Lesson", "A opens with (8,A)").await
+        page.shows("Lesson", "A prepares ballot (8,A)").await
     })
     .await
 }

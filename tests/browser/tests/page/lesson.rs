@@ -11,11 +11,11 @@ const END: &str = "#/lesson/two-proposers/53";
 const DECISIVE: [&str; 7] = [
     "A prepares (8,A): it asks every acceptor for a promise.",
     "prepare (9,B) from B to top is lost.",
-    "B holds 2 promises for (9,B), and 2 are enough: it may send accept.",
+    "B has 2 promises for (9,B) (2 needed): it may send accept.",
     "mid ignores accept (8,A): it promised (9,B).",
-    "bar is chosen, with number (9,B), by mid, bot.",
+    "bar is chosen in ballot (9,B) by mid, bot.",
     "A must send accept (10,A) bar: the highest-numbered proposal reported is ((9,B), bar).",
-    "A hears of acceptance number 3 of ((10,A), bar), which is chosen already.",
+    "A now has 3 acceptances of ((10,A), bar), which is already chosen.",
 ];
 
 /// Steps on with a key until the next lesson would open, and answers what is asked. Returns what was said.
@@ -32,7 +32,7 @@ async fn step_to_the_end(page: &Visit, key: &str) -> Result<Vec<String>> {
             said.push(page.status().await?);
             questions += 1;
         }
-        if said.last().is_some_and(|last| last.contains("bar is chosen, with number (9,B)")) {
+        if said.last().is_some_and(|last| last.contains("bar is chosen in ballot (9,B)")) {
             bar_is_seen_to_be_chosen(page).await?;
         }
         if page.holds("document.querySelector('.next-step').textContent.includes('lesson “')").await? {
@@ -59,7 +59,7 @@ async fn bar_is_seen_to_be_chosen(page: &Visit) -> Result<()> {
 
 async fn is_at_the_end(page: &Visit) -> Result<()> {
     page.is_at(END).await?;
-    page.by_role("heading", "The loser spreads the winner's value").await?;
+    page.by_role("heading", "Two ballots, one value").await?;
     page.shows("Network", "bar is chosen").await?;
     for acceptor in ["top", "mid", "bot"] {
         let expected = format!(
@@ -68,12 +68,12 @@ async fn is_at_the_end(page: &Visit) -> Result<()> {
         );
         assert_eq!(page.card(&format!("acceptor {acceptor}")).await?, expected);
     }
-    page.shows("In flight", "No message is on its way.").await
+    page.shows("In flight", "No messages are in flight.").await
 }
 
 async fn is_at_the_start(page: &Visit) -> Result<()> {
     page.is_at(START).await?;
-    page.by_role("heading", "A prepares (8,A)").await?;
+    page.by_role("heading", "A prepares ballot (8,A)").await?;
     page.says("Nothing has happened yet").await?;
     page.shows("Network", "nothing chosen yet").await?;
     assert_eq!(
@@ -126,14 +126,14 @@ async fn example_two_is_stepped_to_its_end_with_a_lecturers_remote() -> Result<(
 async fn wrong_answer_is_explained_and_the_lesson_goes_on() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         let group = page.by_role("group", "Question").await?;
-        let first = page.by_role_in(&group, "button", "1 accepts it: 8 was prepared first").await?;
+        let first = page.by_role_in(&group, "button", "1 It accepts: ballot 8 was prepared first").await?;
         page.press_on(paxoscope_browser::Pointer::Mouse, &first).await?;
         page.shows(
             "Lesson",
-            "Not so. The answer is “ignores it: it promised (9,B)”. foo would be chosen by top and mid, and a few steps later bar by mid and bot",
+            "Not quite. The answer is “It ignores the message: it promised (9,B)”. top and mid would choose foo, and then mid and bot would choose bar",
         )
         .await?;
-        page.shows("Lesson", "What A was promised has been overtaken.").await?;
+        page.shows("Lesson", "An acceptor never accepts a ballot lower than the one it has promised.").await?;
         page.says("mid ignores accept (8,A): it promised (9,B).").await?;
         // The button that was pressed can't be pressed again; the keys must not die with it.
         page.key("ArrowRight").await?;
@@ -149,7 +149,7 @@ async fn wrong_answer_can_be_watched_coming_true() -> Result<()> {
         page.is_at("#/lesson/two-proposers/21").await?;
         page.click("link", "Watch it happen without the rule “Keep promises”").await?;
         page.wait_until("location.hash.startsWith('#/run/')").await?;
-        page.says("bar is chosen, with number (9,B), by mid, bot.").await?;
+        page.says("bar is chosen in ballot (9,B) by mid, bot.").await?;
         page.client.back().await?;
         page.is_at("#/lesson/two-proposers/21").await
     })
@@ -159,14 +159,14 @@ async fn wrong_answer_can_be_watched_coming_true() -> Result<()> {
 #[tokio::test]
 async fn parts_of_a_lesson_are_reached_by_list_and_by_key() -> Result<()> {
     visit(START, async |page| {
-        page.click_in("Lesson", "button", "bar is chosen").await?;
-        page.by_role("heading", "bar is chosen").await?;
+        page.click_in("Lesson", "button", "A quorum chooses bar").await?;
+        page.by_role("heading", "A quorum chooses bar").await?;
         page.key("]").await?;
-        page.by_role("heading", "B finds out").await?;
+        page.by_role("heading", "B learns the result").await?;
         page.keys(&["[", "["]).await?;
-        page.by_role("heading", "B asks for bar").await?;
+        page.by_role("heading", "B proposes bar").await?;
         page.key("Shift+ArrowRight").await?;
-        page.says("bar is chosen, with number (9,B), by mid, bot.").await
+        page.says("bar is chosen in ballot (9,B) by mid, bot.").await
     })
     .await
 }

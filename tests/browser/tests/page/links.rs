@@ -39,7 +39,7 @@ async fn what_is_sent_across_a_link_cut_on_the_stage_is_lost() -> Result<()> {
         let (x, y) = place[0].as_f64().zip(place[1].as_f64()).context("the link can be pointed at")?;
         page.press_at(Pointer::Mouse, x, y).await?;
         page.choose("Cut link").await?;
-        page.says("The link between A and A₁ is cut: what is sent across it from now on is lost.").await?;
+        page.says("The link between A and A₁ is cut: messages sent across it from now on are lost.").await?;
         page.key("1").await?;
         page.says("One message was sent across a cut link and is lost.").await?;
         page.shows("In flight", "In flight · 2").await?;
@@ -58,8 +58,8 @@ async fn links_are_cut_and_mended_in_the_inspector() -> Result<()> {
         page.shows("Inspector", "1 cut").await?;
         page.key("1").await?;
         page.says("One message was sent across a cut link and is lost.").await?;
-        page.click_in("Inspector", "button", "mend A – A₂").await?;
-        page.says("The link between A and A₂ works again.").await?;
+        page.click_in("Inspector", "button", "heal A – A₂").await?;
+        page.says("The link between A and A₂ is healed.").await?;
         page.hides("Inspector", "1 cut").await
     })
     .await
@@ -85,8 +85,8 @@ async fn network_splits_into_groups_and_heals() -> Result<()> {
         page.says("2 messages were sent across cut links and are lost.").await?;
         page.wait_until(&format!("{BAND}.title === 'split into {{A, A₁, A₂, L}} and {{B, A₃}}'")).await?;
         let split = page.evaluate(BAND).await?["width"].as_f64().context("a band")?;
-        page.click_in("Inspector", "button", "Mend all links").await?;
-        page.says("All links work again.").await?;
+        page.click_in("Inspector", "button", "Heal all links").await?;
+        page.says("All links are healed.").await?;
         page.wait_until(&format!("{BAND}.width > {split}")).await?;
         let healed = page.evaluate(BAND).await?;
         page.key("1").await?;
@@ -108,7 +108,7 @@ async fn one_group_is_refused_and_nothing_changes() -> Result<()> {
         let said = page.status().await?;
         fold_out(page).await?;
         page.click_in("Inspector", "button", "Split into these groups").await?;
-        page.alerts("each node belongs to exactly one of at least two groups").await?;
+        page.alerts("a partition needs at least two groups, with each node in exactly one").await?;
         assert_eq!(page.status().await?, said);
         page.key("Escape").await?;
         ensure!(

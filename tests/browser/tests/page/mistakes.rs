@@ -14,20 +14,20 @@ const BROKEN: [(&str, &str); 16] = [
     ("#/%%%", "There is no page “%%%” here."),
     ("#/lesson/none/0", "There is no lesson “none”."),
     ("#/lesson/two-proposers/999", "The lesson has no step 999: the last one is 53."),
-    ("#/lesson/two-proposers/x", "“x” is not a step: steps are numbers."),
+    ("#/lesson/two-proposers/x", "“x” is not a step number."),
     ("#/lesson/two-proposers/99999999999999999999999", "is not a step"),
     ("#/explore/two-proposers/999", "The lesson has no step 999"),
     (
         "#/sandbox?protocol=raft",
-        "There is no protocol “raft” here. The sandbox lists all that there are, under “Protocol”.",
+        "There is no protocol “raft”. The sandbox lists the available ones under “Protocol”.",
     ),
-    ("#/sandbox?acceptors=0", "A cluster has 1 to 9 acceptors, not 0."),
-    ("#/sandbox?acceptors=-1", "“-1” does not fit the setting “acceptors”."),
+    ("#/sandbox?acceptors=0", "A cluster must have 1 to 9 acceptors, not 0."),
+    ("#/sandbox?acceptors=-1", "“-1” is not a valid value for the setting “acceptors”."),
     ("#/sandbox?colour=red", "There is no setting “colour”."),
-    ("#/sandbox?proposers=%FF:1", "does not fit the setting “proposers”."),
+    ("#/sandbox?proposers=%FF:1", "is not a valid value for the setting “proposers”."),
     ("#/<img src=x onerror=window.harmed=1>", "There is no page “"),
-    ("#/run/", "This link is incomplete or was altered on its way. Ask for it again."),
-    ("#/run/1AAAAAAAA", "This link is incomplete or was altered on its way. Ask for it again."),
+    ("#/run/", "This link is incomplete or corrupted. Ask the sender for a new one."),
+    ("#/run/1AAAAAAAA", "This link is incomplete or corrupted. Ask the sender for a new one."),
     ("#/run/2AAAAAAAA", "This link comes from a newer version of this page."),
 ];
 
@@ -56,7 +56,7 @@ async fn broken_address_is_explained_and_the_lesson_stays() -> Result<()> {
             page.goto_route(route).await?;
             page.alerts(words).await?;
             assert_eq!(page.status().await?, said, "after {route}");
-            page.by_role("heading", "All acceptors are ready").await?;
+            page.by_role("heading", "The acceptors promise").await?;
             page.click("button", "Close").await?;
         }
         nothing_is_harmed(page).await?;
@@ -164,8 +164,8 @@ async fn a_page_that_has_stopped_says_so_and_leads_back_to_the_run() -> Result<(
         let messages = page.messages().await?;
         page.evaluate("void (Node.prototype.insertBefore = () => { throw new Error('no'); })").await?;
         page.press("1").await?;
-        page.by_role("alertdialog", "Paxoscope has stopped. This is our mistake.").await?;
-        assert_eq!(page.focus().await?, "Load the page anew");
+        page.by_role("alertdialog", "Paxoscope has stopped because of an internal error.").await?;
+        assert_eq!(page.focus().await?, "Reload the page");
         let errors = page.console_errors().await?;
         ensure!(errors.iter().any(|error| error.contains("panicked")), "{errors:?}");
         let link = page.words("document.querySelector('.panic a').href").await?;

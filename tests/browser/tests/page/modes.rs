@@ -11,8 +11,12 @@ const ZOOMED: Viewport = Viewport { width: 720, height: 450 };
 const HUGE: Viewport = Viewport { width: 3840, height: 2160 };
 
 /// A place of each kind.
-pub const PLACES: [&str; 7] = [
+pub const PLACES: [&str; 11] = [
     "#/",
+    "#/deck/meling",
+    "#/scenarios",
+    "#/challenges",
+    "#/experiments",
     "#/ladder",
     "#/glossary/quorum",
     "#/lesson/two-proposers/20",

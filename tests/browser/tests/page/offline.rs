@@ -131,9 +131,7 @@ async fn page_works_without_a_network_once_somebody_has_come_back() -> Result<()
     session.wait_until("document.querySelector('.share-body svg path')").await?;
     session.press("Escape").await?;
     session.press("?").await?;
-    session
-        .wait_until("document.querySelector('.about').innerText.includes('Works without a network.')")
-        .await
+    session.wait_until("document.querySelector('.about').innerText.includes('Available offline.')").await
 }
 
 #[tokio::test]
@@ -273,7 +271,7 @@ async fn who_counts_bytes_is_asked_first_in_chromium() -> Result<()> {
     open_twice(&session, &server.url("/")).await?;
     becomes(&session, "offer").await?;
     session.press("?").await?;
-    session.click("button", "Keep for use without a network (1 MB)").await?;
+    session.click("button", "Save for offline use (1 MB)").await?;
     becomes(&session, "ready").await
 }
 

@@ -99,7 +99,7 @@ async fn home_offers_to_go_on_with_the_lesson() -> Result<()> {
     visit("#/lesson/two-proposers/7", async |page| {
         page.key("o").await?;
         page.is_at("#/").await?;
-        page.click("link", "Continue: Two proposers, one value").await?;
+        page.click("link", "Continue: Competing proposers and value adoption").await?;
         page.is_at("#/lesson/two-proposers/7").await
     })
     .await

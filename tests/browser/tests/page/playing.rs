@@ -25,7 +25,7 @@ async fn keep_duelling_plays_by_itself_and_never_chooses() -> Result<()> {
         assert_eq!(page.card("proposer A").await?, numbers);
         page.key("r").await?;
         page.is_at("#/lesson/duel/0").await?;
-        page.by_role("heading", "A opens with (8,A)").await?;
+        page.by_role("heading", "A prepares ballot (8,A)").await?;
         page.says("Nothing has happened yet").await
     })
     .await
@@ -51,7 +51,7 @@ async fn listen(page: &Visit, player: &str, seed: &str) -> Result<Vec<String>> {
     page.evaluate("localStorage.clear()").await?;
     page.open(&page.server.url("/#/sandbox?eager=yes")).await?;
     page.click("button", "Details").await?;
-    let select = page.by_role("combobox", "Who chooses").await?;
+    let select = page.by_role("combobox", "Scheduler").await?;
     select.select_by_label(player).await?;
     page.settle().await?;
     page.fill("Seed", seed).await?;
@@ -69,7 +69,7 @@ async fn listen(page: &Visit, player: &str, seed: &str) -> Result<Vec<String>> {
 #[tokio::test]
 async fn chance_plays_the_same_run_from_the_same_seed() -> Result<()> {
     visit("#/", async |page| {
-        let player = "By chance: everything fails";
+        let player = "Random: anything can fail";
         let first = listen(page, player, "7").await?;
         assert_eq!(listen(page, player, "7").await?, first);
         assert_ne!(listen(page, player, "8").await?, first, "another seed, another run");

@@ -65,7 +65,7 @@ async fn remote_alone_begins_and_shows_an_answer_before_it_goes_on() -> Result<(
             page.key(key).await?;
             ensure!(place(page).await? == at, "{key}: {}", place(page).await?);
             let told =
-                "document.querySelector('.hall-question .explanation')?.textContent.startsWith('The answer is “no: one acceptor is not a majority”.')";
+                "document.querySelector('.hall-question .explanation')?.textContent.startsWith('The answer is “No: one acceptor is not a quorum”.')";
             ensure!(page.holds(told).await? == is_told, "{key}, {at}");
         }
         page.key("Escape").await?;
@@ -150,7 +150,7 @@ async fn speaker_sees_how_much_time_has_passed() -> Result<()> {
         )
         .await?;
         page.wait_until(&format!("{clock}.startsWith('11:')")).await?;
-        page.click("button", "Start again").await?;
+        page.click("button", "Reset timer").await?;
         page.wait_until(&format!("{clock}.startsWith('0:')")).await?;
         page.client.switch_to_window(hall).await?;
         Ok(())
@@ -243,9 +243,9 @@ async fn hall_answers_by_hands_and_by_key() -> Result<()> {
             }
             page.key("PageDown").await?;
         }
-        page.click("button", "One hand more for answer 2").await?;
-        page.click("button", "One hand more for answer 2").await?;
-        page.click("button", "One hand more for answer 1").await?;
+        page.click("button", "Add a hand for answer 2").await?;
+        page.click("button", "Add a hand for answer 2").await?;
+        page.click("button", "Add a hand for answer 1").await?;
         page.wait_until("location.hash.endsWith('/17')").await?;
         page.client.refresh().await?;
         page.wait_for(".quiz").await?;
@@ -256,7 +256,7 @@ async fn hall_answers_by_hands_and_by_key() -> Result<()> {
             page.list("[...document.querySelectorAll('.hands output')].map(o => o.textContent)").await?;
         ensure!(hands == ["1", "2", "0"], "{hands:?}");
         page.key("2").await?;
-        page.wait_until("document.querySelector('.explanation')?.textContent.startsWith('Not so. The answer is “none”. That one would have broken its word')").await
+        page.wait_until("document.querySelector('.explanation')?.textContent.startsWith('Not quite. The answer is “None”. That acceptor would break its promise')").await
     })
     .await
 }

@@ -8,7 +8,7 @@ use crate::support::{Visit, visit};
 const SANDBOX: &str = "#/sandbox";
 
 async fn place(page: &Visit) -> Result<String> {
-    let slider = page.by_role("slider", "Place in the run").await?;
+    let slider = page.by_role("slider", "Position in the run").await?;
     Ok(slider.attr("aria-valuetext").await?.unwrap_or_default())
 }
 
@@ -27,7 +27,7 @@ async fn a_moment_is_named_and_gone_back_to() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.click_in("Space–time", "button", "Runs").await?;
         page.keys(&["1", "ArrowRight"]).await?;
-        page.fill("Name of this moment", "A is asked").await?;
+        page.fill("Name this step", "A is asked").await?;
         page.key("Tab").await?;
         page.client.execute("document.activeElement.blur()", Vec::new()).await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
@@ -50,13 +50,13 @@ async fn what_is_being_typed_outlives_what_lights_up() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.click_in("Space–time", "button", "Runs").await?;
         page.key("1").await?;
-        let player = page.by_role("combobox", "Who chooses").await?;
-        player.select_by_label("By chance: everything fails").await?;
+        let player = page.by_role("combobox", "Scheduler").await?;
+        player.select_by_label("Random: anything can fail").await?;
         page.settle().await?;
         for (role, field, node) in [
-            ("textbox", "Name of this moment", "acceptor"),
+            ("textbox", "Name this step", "acceptor"),
             ("textbox", "Seed", "proposer"),
-            ("spinbutton", "Duplicated, of 1000", "acceptor"),
+            ("spinbutton", "Duplicated, per 1000", "acceptor"),
         ] {
             let input = page.by_role(role, field).await?;
             page.fill_element(&input, "777").await?;
@@ -68,7 +68,7 @@ async fn what_is_being_typed_outlives_what_lights_up() -> Result<()> {
             page.key("Tab").await?;
         }
         // More than this can't be, however often it is typed.
-        let copies = page.by_role("spinbutton", "Duplicated, of 1000").await?;
+        let copies = page.by_role("spinbutton", "Duplicated, per 1000").await?;
         assert_eq!(copies.prop("value").await?.as_deref(), Some("500"));
         page.fill_element(&copies, "1000").await?;
         page.key("Tab").await?;
@@ -103,9 +103,9 @@ async fn two_branches_are_compared() -> Result<()> {
         page.click_in("Space–time", "button", "Runs").await?;
         fork(page).await?;
         page.click_in("Runs", "button", "Compare: drop prepare (1,A) → A₁").await?;
-        page.click_in("Runs", "button", "Compare: The start").await?;
+        page.click_in("Runs", "button", "Compare: Initial state").await?;
         page.shows("Runs", "The first step is the same.").await?;
-        page.shows("Runs", "They never look the same again.").await?;
+        page.shows("Runs", "The runs never converge.").await?;
         let differing = page.words("document.querySelector('.pair [data-first=true]').textContent").await?;
         ensure!(differing.contains("2 first difference"), "{differing}");
         ensure!(differing.contains("drop prepare (1,A) → A₁deliver prepare (1,A) → A₁"), "{differing}");
@@ -131,7 +131,7 @@ async fn a_run_goes_on_to_a_goal_and_back_takes_it_back() -> Result<()> {
         page.click_in("Space–time", "button", "Runs").await?;
         page.key("1").await?;
         page.transport("Run to …").await?;
-        page.transport("The next change of a proposer’s phase").await?;
+        page.transport("A proposer’s next phase change").await?;
         page.wait_until("Number(document.querySelector('input[type=range]').value) > 1").await?;
         ensure!(
             page.card("proposer A").await?.contains("accepting") || page.status().await?.contains("prepares")
@@ -168,13 +168,15 @@ async fn a_run_goes_on_until_a_property_breaks_and_back_mends_it() -> Result<()>
         page.key("2").await?;
         let before = place(page).await?;
         page.shows("Safety", "Agreement").await?;
-        page.hides("Safety", "Broken").await?;
+        page.hides("Safety", "Violated").await?;
         page.transport("Run to …").await?;
-        page.transport("Until a property breaks").await?;
-        page.wait_until("document.body.textContent.includes('Broken: What is proposed is safe')").await?;
-        page.shows("Safety", "((2,B), bar) was proposed, but ((1,A), foo) was accepted below it").await?;
+        page.transport("Until a property is violated").await?;
+        page.wait_until("document.body.textContent.includes('Violated: Every proposed value is safe')")
+            .await?;
+        page.shows("Safety", "((2,B), bar) was proposed, but ((1,A), foo) was accepted in a lower ballot")
+            .await?;
         page.key("ArrowLeft").await?;
-        page.hides("Safety", "Broken").await?;
+        page.hides("Safety", "Violated").await?;
         assert_eq!(place(page).await?.split(" of ").next(), before.split(" of ").next());
         Ok(())
     })
@@ -197,8 +199,8 @@ async fn listen(page: &Visit, seed: &str) -> Result<Vec<String>> {
 }
 
 async fn choose_storm(page: &Visit) -> Result<()> {
-    let select = page.by_role("combobox", "Who chooses").await?;
-    select.select_by_label("By chance: everything fails").await?;
+    let select = page.by_role("combobox", "Scheduler").await?;
+    select.select_by_label("Random: anything can fail").await?;
     page.settle().await?;
     let delays = page.by_role("combobox", "Delays").await?;
     delays.select_by_label("mostly short, a few very long").await?;
@@ -230,9 +232,9 @@ async fn a_seed_gives_the_same_run_wherever_others_have_been() -> Result<()> {
 async fn what_fails_is_set_by_rates() -> Result<()> {
     for (rate, value, sign) in [
         ("Links cut per 1000 steps", "1000", "is cut"),
-        ("Lost, of 1000", "1000", "is lost"),
+        ("Lost, per 1000", "1000", "is lost"),
         ("Crashes per 1000 steps", "1000", "crashes"),
-        ("Duplicated, of 1000", "1000", "is duplicated"),
+        ("Duplicated, per 1000", "1000", "is duplicated"),
     ] {
         visit("#/sandbox?eager=yes", async |page| {
             choose_storm(page).await?;
@@ -260,7 +262,7 @@ async fn synchronous_rounds_and_turns_play_to_the_end() -> Result<()> {
         page.click_in("Space–time", "button", "Runs").await?;
         for player in ["Synchronous rounds: nothing fails", "Round-robin: nodes take turns"] {
             page.key("Home").await?;
-            let select = page.by_role("combobox", "Who chooses").await?;
+            let select = page.by_role("combobox", "Scheduler").await?;
             select.select_by_label(player).await?;
             page.settle().await?;
             page.client.execute("document.activeElement.blur()", Vec::new()).await?;

@@ -21,7 +21,7 @@ pub async fn verdict_says(page: &Visit, words: &str) -> Result<()> {
 async fn begin(page: &Visit) -> Result<()> {
     page.key("k").await?;
     page.click("button", "Check from the start").await?;
-    verdict_says(page, "worlds a second").await
+    verdict_says(page, "states per second").await
 }
 
 /// Sets a bound, so that the next search ends soon.
@@ -31,7 +31,7 @@ async fn set_bound(page: &Visit, name: &str, most: &str) -> Result<()> {
 }
 
 async fn says_where(page: &Visit, is_here: bool) -> Result<()> {
-    let says = "document.querySelector('.check').textContent.includes('on the page’s own thread')";
+    let says = "document.querySelector('.check').textContent.includes('on the main thread')";
     page.wait_until(&format!("{says} === {is_here}")).await
 }
 
@@ -58,8 +58,8 @@ async fn search_ends_when_its_memory_is_used_up() -> Result<()> {
         page.key("k").await?;
         set_bound(page, "memory, in MB", "4").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped when the memory was used up").await?;
-        verdict_says(page, "so this is no proof").await
+        verdict_says(page, "Stopped at the memory limit").await?;
+        verdict_says(page, "so this is not a proof").await
     })
     .await
 }
@@ -70,7 +70,7 @@ async fn without_a_worker_the_search_runs_on_the_page_and_says_so() -> Result<()
         page.client.execute(NO_WORKERS, Vec::new()).await?;
         page.key("k").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Broken in 6 steps, and no fewer").await?;
+        verdict_says(page, "Violated in 6 steps (shortest run)").await?;
         says_where(page, true).await
     })
     .await
@@ -84,9 +84,9 @@ async fn without_a_worker_a_search_is_cancelled_and_the_next_one_begins() -> Res
         begin(page).await?;
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
-        set_bound(page, "steps at most", "5").await?;
+        set_bound(page, "maximum steps", "5").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped at the greatest number of steps").await?;
+        verdict_says(page, "Stopped at the step limit").await?;
 // A running search reads the clock in every slice.
 page.evaluate("void (window.readings = 0, window.Date.now = (now => () => (window.readings++, now()))(window.Date.now))").await?;
 page.settle().await?;
@@ -95,7 +95,7 @@ ensure!(page.holds("window.readings < 3").await?, "the cancelled search goes on"
         page.client.execute("window.Worker = RealWorker", Vec::new()).await?;
         page.click("button", "Check from the start").await?;
         says_where(page, false).await?;
-        verdict_says(page, "Stopped at the greatest number of steps").await
+        verdict_says(page, "Stopped at the step limit").await
     })
     .await
 }
@@ -110,7 +110,7 @@ async fn crashed_search_is_reported_and_can_be_started_again() -> Result<()> {
         page.alerts("has stopped").await?;
         page.wait_until("workers[0].isEnded").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "worlds a second").await?;
+        verdict_says(page, "states per second").await?;
         page.click("button", "Cancel").await
     })
     .await

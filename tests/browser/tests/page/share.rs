@@ -138,7 +138,7 @@ async fn link_is_copied_or_left_to_be_copied_by_hand() -> Result<()> {
         make_a_run(page).await?;
         page.key("l").await?;
         let link = page.words("document.querySelector('#share-link').value").await?;
-        for (works, words) in [(true, "Copied."), (false, "copy it by hand")] {
+        for (works, words) in [(true, "Copied."), (false, "copy it manually")] {
             page.client.execute(CLIPBOARD, vec![json!(works)]).await?;
             page.click("button", "Copy").await?;
             page.wait_until(&format!(
@@ -191,11 +191,11 @@ async fn what_is_no_run_is_refused_and_the_run_stays() -> Result<()> {
         make_a_run(page).await?;
         for (text, words) in [
             (json!("<img src=x onerror=alert(1)>"), "line 1"),
-            (json!("{}"), "no run of paxoscope"),
+            (json!("{}"), "not a paxoscope run"),
             (json!("{\"paxoscope\": 99}"), "newer"),
             (json!(10_000_000), "line 1"),
-            (json!(FILE_MAX + 1), "the file has 17 mb. files have at most 16 mb"),
-            (json!("#/run/1AAAAAAAA"), "incomplete or was altered"),
+            (json!(FILE_MAX + 1), "the file is 17 mb. the limit is 16 mb"),
+            (json!("#/run/1AAAAAAAA"), "incomplete or corrupted"),
         ] {
             drop_file(page, "run.json", text).await?;
             page.wait_until("document.querySelector('.problem p')").await?;
@@ -225,16 +225,16 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
         page.key("l").await?;
         let mut count = 0;
         let diagram = ("the diagram", Motif::Diagram(Stretch { from: 0, to: 3 }));
-        let stage = ("the stage", Motif::Stage(3));
+        let stage = ("the network", Motif::Stage(3));
         for ((words, motif), form_words, form, end) in [
             (diagram, "SVG", Form::Svg, "svg"),
             (stage, "SVG", Form::Svg, "svg"),
-            (stage, "TikZ, to include", Form::Tikz, "tex"),
-            (diagram, "TikZ, a whole document", Form::TikzDocument, "tex"),
+            (stage, "TikZ snippet", Form::Tikz, "tex"),
+            (diagram, "TikZ document", Form::TikzDocument, "tex"),
             (diagram, "Mermaid", Form::Mermaid, "mmd"),
         ] {
-            page.client.execute(SELECT, vec![json!("What"), json!(words)]).await?;
-            page.client.execute(SELECT, vec![json!("As"), json!(form_words)]).await?;
+            page.client.execute(SELECT, vec![json!("View"), json!(words)]).await?;
+            page.client.execute(SELECT, vec![json!("Format"), json!(form_words)]).await?;
             page.settle().await?;
             page.click("button", "Download").await?;
             count += 1;
@@ -244,9 +244,9 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
             assert_eq!(text, exported(wanted), "{words} as {form_words}, byte for byte");
         }
         for (words, motif) in [diagram, stage] {
-            page.client.execute(SELECT, vec![json!("What"), json!(words)]).await?;
+            page.client.execute(SELECT, vec![json!("View"), json!(words)]).await?;
             page.settle().await?;
-            page.client.execute(SELECT, vec![json!("As"), json!("PNG")]).await?;
+            page.client.execute(SELECT, vec![json!("Format"), json!("PNG")]).await?;
             page.settle().await?;
             page.click("button", "Download").await?;
             count += 1;
@@ -289,7 +289,7 @@ async fn closed_tab_loses_nothing() -> Result<()> {
         let status = page.status().await?;
         page.wait_until("localStorage.getItem('paxoscope.run.1')?.split('\\n')[1]?.startsWith('1')").await?;
         page.open(&page.server.url("/#/")).await?;
-        let link = page.wait_for(".starts a:last-child").await?;
+        let link = page.wait_for(".hero .starts a:last-child").await?;
         ensure!(link.text().await?.starts_with("Continue where you were"), "{}", link.text().await?);
         link.click().await?;
         page.says(&status).await?;
@@ -308,10 +308,10 @@ async fn a_run_that_the_browser_does_not_keep_is_to_be_saved_by_hand() -> Result
     visit("#/sandbox", async |page| {
         page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
         page.key("1").await?;
-        page.alerts("This browser does not keep your run").await?;
+        page.alerts("This browser can’t store your run").await?;
         // Whoever goes on without a look has not read it yet.
         page.key("ArrowRight").await?;
-        page.alerts("This browser does not keep your run").await?;
+        page.alerts("This browser can’t store your run").await?;
         page.click("button", "Close").await?;
         page.wait_until("!document.querySelector('.problem p')").await
     })
@@ -344,7 +344,7 @@ async fn nothing_outside_a_nodes_past_is_shown_as_known() -> Result<()> {
         let grey = "[...document.querySelectorAll('.card[data-unknown=true] .card-name')].map(name => name.textContent)";
         assert_eq!(page.list(grey).await?, ["A", "B", "A₂", "A₃", "L"], "what others are like nobody sees");
         let heard = "[...document.querySelectorAll('.card-heard')].map(words => words.textContent)";
-        assert_eq!(page.list(heard).await?, ["prepare (1,A)", "unheard", "unheard", "unheard", "unheard"]);
+        assert_eq!(page.list(heard).await?, ["prepare (1,A)", "unknown", "unknown", "unknown", "unknown"]);
         ensure!(page.holds("!document.querySelector('.pill:not([data-unknown=true])')").await?);
         ensure!(page.holds("document.querySelectorAll('.drawing [data-unknown=true]').length > 0").await?);
         for part in [".arrow", ".row.message"] {
@@ -377,12 +377,12 @@ async fn ballot_table_is_saved_as_svg_tikz_and_png() -> Result<()> {
     visit("#/lesson/duel/20", async |page| {
         page.client.execute(CATCH, Vec::new()).await?;
         page.key("l").await?;
-        page.client.execute(SELECT, vec![json!("What"), json!("Ballots")]).await?;
+        page.client.execute(SELECT, vec![json!("View"), json!("Ballots")]).await?;
         for (count, (form, part)) in
-            (1..).zip([("SVG", ">closed<"), ("TikZ, to include", "closed}"), ("PNG", "IHDR")])
+            (1..).zip([("SVG", ">closed<"), ("TikZ snippet", "closed}"), ("PNG", "IHDR")])
         {
             page.settle().await?;
-            page.client.execute(SELECT, vec![json!("As"), json!(form)]).await?;
+            page.client.execute(SELECT, vec![json!("Format"), json!(form)]).await?;
             page.settle().await?;
             page.click("button", "Download").await?;
             ensure!(saved(page, count).await?.1.contains(part), "{form}");

@@ -44,17 +44,17 @@ async fn single_file_opens_by_itself_with_lessons_pictures_and_the_checker() -> 
     session.wait_until("location.hash === '#/lesson/duel/3'").await?;
     session.press("l").await?;
     session.wait_until("document.querySelector('.share-body svg path')").await?;
-    let is_told = "document.querySelector('.share-body').textContent.includes('the link opens here only')";
+    let is_told = "document.querySelector('.share-body').textContent.includes('works only on this computer')";
     ensure!(session.evaluate(is_told).await? == true, "others can't open a link to this computer");
     page.at("#/sandbox?protocol=attempt-2").await?;
     session.press("k").await?;
     let check = session.by_role("button", "Check from the start").await?;
     check.click().await?;
     session
-        .wait_until("document.querySelector('.verdict')?.textContent.includes('Broken in 6 steps')")
+        .wait_until("document.querySelector('.verdict')?.textContent.includes('Violated in 6 steps')")
         .await?;
     ensure!(
-        session.evaluate("document.body.textContent.includes('own thread')").await? == false,
+        session.evaluate("document.body.textContent.includes('main thread')").await? == false,
         "the search has a worker of its own"
     );
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
@@ -102,7 +102,7 @@ async fn single_file_takes_in_files_and_specifies_writes_and_prints() -> Result<
     session.press("l").await?;
     session.click("button", "Record as a lesson").await?;
     session
-        .wait_until("document.querySelector('.own-mistake')?.textContent.includes('It plays from beginning')")
+        .wait_until("document.querySelector('.own-mistake')?.textContent.includes('runs without errors')")
         .await?;
     drop_file(session, "tea.md", TEA).await?;
     session

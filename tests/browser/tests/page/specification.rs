@@ -73,7 +73,7 @@ async fn specification_is_saved_for_tlc_and_its_temporal_assertion_refuted() -> 
             page.wait_until(&format!("made.at(-1) === '{name}'")).await?;
         }
         page.click_in("Space–time", "button", "Look for a behaviour that never decides").await?;
-        verdict_says(page, "Livelock: after 6 steps a loop of 10").await?;
+        verdict_says(page, "Livelock: after 6 steps, a loop of 10 steps").await?;
         verdict_says(page, "No loop is shorter.").await
     })
     .await

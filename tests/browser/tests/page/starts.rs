@@ -21,19 +21,19 @@ async fn opens(page: &Visit, slug: &str, last: &str, before: &str) -> Result<()>
     page.is_at(&format!("#/start/{slug}")).await?;
     page.says(last).await?;
     page.client.back().await?;
-    page.is_at("#/").await
+    page.is_at("#/scenarios").await
 }
 
 #[tokio::test]
 async fn start_opens_at_its_end_and_back_shows_how_it_came_about() -> Result<()> {
-    visit("#/", async |page| {
+    visit("#/scenarios", async |page| {
         for (slug, last, before) in [
-            ("majority-crash", "A knows of 2 of the 3 acceptances", "A knows of 1 of the 3 acceptances"),
-            ("two-routes", "L₂ has heard of 1 of the 2 acceptances", "L₁ has heard of 2 acceptances"),
+            ("majority-crash", "A has 2 of the 3 acceptances", "A has 1 of the 3 acceptances"),
+            ("two-routes", "L₂ has received 1 of the 2 acceptances", "L₁ has received 2 acceptances"),
             (
                 "attempt-1-split",
-                "S₃ accepts blue: it had nothing yet",
-                "S₂ accepts green: it had nothing yet",
+                "S₃ accepts blue, the first value it has received",
+                "S₂ accepts green, the first value it has received",
             ),
         ] {
             opens(page, slug, last, before).await?;
@@ -46,14 +46,14 @@ async fn start_opens_at_its_end_and_back_shows_how_it_came_about() -> Result<()>
 #[tokio::test]
 async fn majority_crash_says_why_nothing_moves_and_a_restart_ends_it() -> Result<()> {
     visit("#/start/majority-crash", async |page| {
-        page.shows("Safety", "Only 2 of 5 that vote are up; 3 are needed").await?;
+        page.shows("Safety", "Only 2 of 5 acceptors are up (3 needed)").await?;
         page.shows("Network", "2 of 5 up, 3 needed").await?;
         page.shows("Network", "nothing chosen yet").await?;
         let card = page.card("acceptor V").await?;
         page.click_on_stage(&card).await?;
         page.key("c").await?;
         page.says("V restarts").await?;
-        page.hides("Safety", "that vote are up").await?;
+        page.hides("Safety", "acceptors are up").await?;
         page.click_on_stage("accept (1,A) foo, A to V").await?;
         page.key("d").await?;
         page.shows("Network", "foo is chosen").await
@@ -79,7 +79,7 @@ async fn run_of_ones_own_from_a_start_survives_a_reload() -> Result<()> {
 #[tokio::test]
 async fn unknown_start_is_an_alert() -> Result<()> {
     visit("#/start/nowhere", async |page| {
-        page.alerts("There is no start “nowhere”.").await?;
+        page.alerts("There is no scenario “nowhere”.").await?;
         page.is_at("#/start/nowhere").await
     })
     .await

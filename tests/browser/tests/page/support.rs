@@ -181,7 +181,7 @@ impl Visit {
 
     /// Presses a button of the menu beside what is selected.
     pub async fn choose(&self, name: &str) -> Result<()> {
-        let menu = self.by_role("toolbar", "What to do with it").await?;
+        let menu = self.by_role("toolbar", "Actions").await?;
         let button = self.by_role_in(&menu, "button", name).await?;
         self.press_on(Pointer::Mouse, &button).await
     }

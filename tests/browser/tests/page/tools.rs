@@ -48,10 +48,8 @@ async fn tools_that_stop_are_said_and_started_anew() -> Result<()> {
         // A worker that hears nothing any more, and then is gone.
         page.client.execute("workers[0].postMessage = () => {}", Vec::new()).await?;
         page.click("button", "ShiViz").await?;
-        page.wait_until(
-            "document.querySelector('.preparing').textContent.includes('.log” is being prepared')",
-        )
-        .await?;
+        page.wait_until("/Preparing “.*[.]log”/.test(document.querySelector('.preparing').textContent)")
+            .await?;
         page.client.execute("workers[0].dispatchEvent(new Event('error'))", Vec::new()).await?;
         refuses(page, "has stopped").await?;
         // The other buttons still work: each of them starts the tools.

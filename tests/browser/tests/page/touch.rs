@@ -31,13 +31,13 @@ async fn lesson_is_stepped_with_a_finger() -> Result<()> {
     visit("#/lesson/two-proposers/0", async |page| {
         page.resize(PHONE).await?;
         let transport = page.by_role("toolbar", "Transport").await?;
-        for next in ["A prepares (8,A)", "All acceptors are ready"] {
+        for next in ["A prepares (8,A)", "The acceptors promise"] {
             tap(page, &page.by_role_in(&transport, "button", next).await?).await?;
         }
         page.is_at("#/lesson/two-proposers/2").await?;
         page.goto_route("#/lesson/two-proposers/20").await?;
         page.is_at("#/lesson/two-proposers/20").await?;
-        tap_in(page, "Lesson", "2 ignores it: it promised (9,B)").await?;
+        tap_in(page, "Lesson", "2 It ignores the message: it promised (9,B)").await?;
         page.shows("Lesson", "Right.").await
     })
     .await
@@ -50,7 +50,7 @@ async fn messages_are_delivered_and_dropped_with_a_finger() -> Result<()> {
         tap_in(page, "In flight", "A prepares (1,A)").await?;
         page.says("A prepares (1,A)").await?;
         tap_in(page, "Network", "prepare (1,A), A to A₁").await?;
-        let menu = page.by_role("toolbar", "What to do with it").await?;
+        let menu = page.by_role("toolbar", "Actions").await?;
         tap(page, &page.by_role_in(&menu, "button", "Drop").await?).await?;
         page.says("prepare (1,A) from A to A₁ is lost.").await?;
         tap_in(page, "Network", "prepare (1,A), A to A₃").await?;
@@ -111,8 +111,8 @@ async fn letters_of_keys_are_shown_only_where_there_are_keys_in_chromium() -> Re
 
 /// What a finger presses instead of a command's keys, where no button is called as the command is.
 const BY_HAND: [(&str, &str); 17] = [
-    ("previous-part", "A prepares (8,A)"),
-    ("next-part", "All acceptors are ready"),
+    ("previous-part", "A prepares ballot (8,A)"),
+    ("next-part", "The acceptors promise"),
     ("choose", "A prepares (1,A)"),
     ("deliver", "Deliver"),
     ("drop", "Drop"),
@@ -123,8 +123,8 @@ const BY_HAND: [(&str, &str); 17] = [
     ("details", "Details"),
     ("crash", "Crash"),
     ("fire", "Fire"),
-    ("time", "Fold the diagram away"),
-    ("search", "Search lessons and starts"),
+    ("time", "Hide the diagram"),
+    ("search", "Search lessons and scenarios"),
     ("play", "Play"),
     ("close", "Close"),
     // Nothing to be done: it keeps a key from doing harm.
@@ -169,7 +169,7 @@ async fn every_command_can_be_given_with_a_finger_on_a_phone() -> Result<()> {
         tap(page, &page.by_role("button", "Present").await?).await?;
         page.wait_for(".hall").await?;
         names.extend(to_be_pressed(page).await?);
-        tap(page, &page.by_role("button", "Ask what the selected message or the next step will do").await?).await?;
+        tap(page, &page.by_role("button", "Predict what the selected message or the next step will do").await?).await?;
         page.wait_for(".hall-question").await?;
         names.extend(to_be_pressed(page).await?);
         let is_missing = |command: &&paxoscope::app::Command| {
@@ -180,7 +180,7 @@ async fn every_command_can_be_given_with_a_finger_on_a_phone() -> Result<()> {
         let missing: Vec<&str> =
             paxoscope::app::commands().iter().filter(is_missing).map(|command| command.id).collect();
         ensure!(missing.is_empty(), "only by key: {missing:?}");
-        tap(page, &page.by_role("button", "Present to a hall, or end that").await?).await?;
+        tap(page, &page.by_role("button", "Toggle presentation mode").await?).await?;
         page.wait_for(".banner").await?;
         Ok(())
     })
