@@ -61,10 +61,10 @@ fn a_part_that_begins_is_told_without_the_step_before() {
     let mut state = opened("#/lesson/two-proposers/1");
     assert_eq!(
         hear(&mut state, Action::Step),
-        "All acceptors are ready. To each of them 8 is the first number it ever sees."
+        "The acceptors promise. Watch each acceptor record (8,A) as its promised ballot, shown as highest proposed."
     );
     let words = hear(&mut state, Action::Step);
-    assert!(words.contains("top") && !words.contains("All acceptors"), "{words}");
+    assert!(words.contains("top") && !words.contains("The acceptors promise"), "{words}");
     assert_eq!(hear(&mut state, Action::Select(None)), "", "what is no step is not said");
 }
 
@@ -76,11 +76,11 @@ fn a_question_is_heard_with_its_answers_and_then_what_came_of_it() {
     let told = hear(&mut state, Action::Choose(1));
     assert!(told.contains("mid ignores accept (8,A)"), "what happened: {told}");
     assert!(
-        told.contains("Not so. The answer is “ignores it: it promised (9,B)”. foo would be chosen"),
+        told.contains("Not quite. The answer is “It ignores the message: it promised (9,B)”. top and mid would choose foo"),
         "and what that means: {told}"
     );
     let next = hear(&mut state, Action::Step);
-    assert!(!next.contains("Not so."), "{next}");
+    assert!(!next.contains("Not quite."), "{next}");
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn what_is_told_together_is_before_the_hall_together() {
     let state = opened("#/lesson/duel/0");
     let story: Vec<String> = state.narration().into_iter().map(Block::plain).collect();
     assert_eq!(story.len(), 2, "{story:?}");
-    assert!(story[0].starts_with("The slide called") && story[1].starts_with("It begins"), "{story:?}");
+    assert!(story[0].starts_with("Paxos can fail") && story[1].starts_with("A prepares"), "{story:?}");
 }
 
 /// What is chosen, and what the diagram would show of what comes, would answer for whoever is asked.

@@ -143,7 +143,7 @@ fn no_other_search_certifies() {
     let none = |state: &mut AppState, begin: CheckAction| {
         act(state, begin);
         serve(state);
-        assert!(state.finding().expect("a verdict").title.starts_with("Complete"));
+        assert!(state.finding().expect("a verdict").title.starts_with("No violation found"));
         assert_eq!(state.progress.solved.get("two-orders"), None);
         assert!(state.checker.challenge.as_ref().is_some_and(|taken_up| taken_up.hint.is_none()));
     };
@@ -197,7 +197,7 @@ fn a_run_with_more_than_is_allowed_does_not_count() {
     state.reduce(Action::Undo);
     let no = Event::Request(setup.node_named("P1").expect("a participant"), Value::new("no"));
     do_all(&mut state, &[no]);
-    assert_eq!(tried(&state).status, beyond("requests of your own"));
+    assert_eq!(tried(&state).status, beyond("manual requests"));
 }
 
 /// What each challenge says about all of them.
@@ -222,5 +222,5 @@ fn a_hint_counts_what_the_run_has_spent() {
     let wasted = world.timers().iter().find(|timer| of_client(timer.node)).expect("a client waits");
     do_all(&mut state, &[Event::Fire(wasted.node, wasted.timer)]);
     act(&mut state, CheckAction::Bound("timers", "9".into()));
-    assert_eq!(hint(&mut state).0, "From here no schedule within the bounds gets there. Step back.");
+    assert_eq!(hint(&mut state).0, "No schedule within the bounds reaches the goal from here. Step back.");
 }

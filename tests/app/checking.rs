@@ -57,7 +57,7 @@ fn what_is_found_becomes_a_branch_and_plays() {
     assert!(session.is_playing && session.history.position() == 0);
     assert!(session.history.len() > before, "nothing is lost");
     let view = state.finding().expect("words");
-    assert!(view.title.starts_with("Broken in 6 steps, and no fewer"), "{}", view.title);
+    assert!(view.title.starts_with("Violated in 6 steps (shortest run)"), "{}", view.title);
     assert_eq!((view.is_found, view.can_play), (Some(true), true));
     // It stops where it ends, and plays once more when it is asked to.
     for _ in 0..2 {
@@ -118,7 +118,7 @@ fn a_verdict_says_what_it_stands_on() {
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 50);
     let view = state.finding().expect("words");
-    assert!(view.title.starts_with("Complete"), "{}", view.title);
+    assert!(view.title.starts_with("No violation found"), "{}", view.title);
     assert!(view.within.contains("proposals per node 1"), "{}", view.within);
     assert!(view.note.contains("64-bit"));
     assert_eq!(view.figures[0].0, "142");
@@ -201,7 +201,7 @@ fn a_temporal_assertion_is_refuted_by_a_loop() {
     act(&mut state, CheckAction::Refute);
     serve(&mut state, 10_000);
     let view = state.finding().expect("words");
-    assert_eq!(view.title, "Livelock: after 6 steps a loop of 10");
+    assert_eq!(view.title, "Livelock: after 6 steps, a loop of 10 steps");
     assert!(view.note.ends_with("No loop is shorter."), "{}", view.note);
     act(&mut state, CheckAction::Bound("depth", "9".into()));
     act(&mut state, CheckAction::Begin { is_from_now: false });
@@ -212,17 +212,17 @@ fn a_temporal_assertion_is_refuted_by_a_loop() {
 /// Numbers that become higher, failure detectors that err, memory that did not do: each is said where it is so.
 #[test]
 fn what_a_loop_means_is_said_of_the_construction_in_which_it_is() {
-    let numbers = "all is as it was, but for higher numbers";
-    let detectors = "Failure detectors speak in it although nobody has failed";
+    let numbers = "returns to the same state with higher ballots";
+    let detectors = "failure detectors suspect servers that have not failed";
     for (key, setting, memory, said, unsaid) in [
         ("pmmc", ("acceptors", "1"), "256", [numbers, "No loop is shorter."], detectors),
         ("multi-paxos", ("clients", "1"), "256", [numbers, detectors], "memory"),
-        ("multi-paxos", ("clients", "1"), "1", [detectors, "The memory was used up"], "No loop is shorter"),
+        ("multi-paxos", ("clients", "1"), "1", [detectors, "reached its memory limit"], "No loop is shorter"),
         (
             "attempt-1",
             ("servers", "S1 wants a; S2 wants b; S3 wants c"),
             "256",
-            ["all is as it was.", ""],
+            ["returns to the same state, so", ""],
             numbers,
         ),
     ] {
@@ -255,7 +255,7 @@ fn that_there_is_no_livelock_is_said_within_depth_and_memory_only() {
     serve(&mut state, 10_000);
     let view = state.finding().expect("words");
     assert_eq!(view.title, "Complete: there is no livelock here");
-    assert_eq!(view.within, "Within: steps at most 100, memory, in MB 256.");
+    assert_eq!(view.within, "Within: maximum steps 100, memory, in MB 256.");
 }
 
 #[test]
@@ -303,12 +303,12 @@ fn a_rule_that_is_switched_off_is_off_in_the_search() {
 #[test]
 fn what_the_page_finds_comes_of_the_rule_that_is_switched_off() {
     for (key, title) in [
-        ("without-waiting", "Broken in 8 steps, and no fewer"),
-        ("minority-quorums", "Broken in 10 steps, and no fewer"),
-        ("without-promises", "Broken in 16 steps, and no fewer"),
-        ("without-adopting", "Broken in 16 steps, and no fewer"),
-        ("shared-numbers", "Broken in 16 steps, and no fewer"),
-        ("shared-refused", "Complete: no schedule within these bounds goes there"),
+        ("without-waiting", "Violated in 8 steps (shortest run)"),
+        ("minority-quorums", "Violated in 10 steps (shortest run)"),
+        ("without-promises", "Violated in 16 steps (shortest run)"),
+        ("without-adopting", "Violated in 16 steps (shortest run)"),
+        ("shared-numbers", "Violated in 16 steps (shortest run)"),
+        ("shared-refused", "No violation found within these bounds"),
     ] {
         let mut state = AppState::new(Progress::default());
         act(&mut state, CheckAction::Try(key));

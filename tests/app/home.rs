@@ -85,7 +85,7 @@ fn what_fails_at_the_end_of_a_lesson_is_marked() {
 
 #[test]
 fn a_mark_names_the_property_without_its_explanation() {
-    let home = home(&Progress::default(), "attempt 1 everybody keeps");
+    let home = home(&Progress::default(), "attempt 1 minimal split vote");
     let fails: Vec<_> = home.entries().flat_map(|entry| entry.fails.clone()).collect();
     assert_eq!(fails, ["3 Durability (liveness)"]);
 }
@@ -124,21 +124,23 @@ fn the_catalogue_says_how_far_each_lesson_was_read() {
 
 #[test]
 fn a_search_looks_at_titles_summaries_decks_chapters_scenes_and_parts() {
-    assert!(found("two proposers, one value").contains(&"Two proposers, one value".to_owned()));
-    assert!(found("CAMPAIGNING").contains(&"Two proposers, one value".to_owned()), "summary, in any letters");
-    assert!(found("marshall").contains(&"The duel".to_owned()), "lecturer");
-    assert!(found("marshall duel").contains(&"The duel".to_owned()), "words from two texts");
-    assert!(found("r-ex2").contains(&"Two proposers, one value".to_owned()), "scene");
-    assert!(found("paxos by example").contains(&"Phase 2: who wins?".to_owned()), "deck");
-    let home = home(&Progress::default(), "now higher number");
-    let hit = home.entries().find(|entry| entry.title == "Phase 2: who wins?").expect("by its part");
-    assert_eq!(hit.part, Some("Now A has the higher number"));
+    let competing = "Competing proposers and value adoption".to_owned();
+    let duel = "Duelling proposers and livelock".to_owned();
+    assert!(found("competing proposers and value adoption").contains(&competing));
+    assert!(found("ENSURES").contains(&competing), "summary, in any letters");
+    assert!(found("marshall").contains(&duel), "lecturer");
+    assert!(found("marshall duel").contains(&duel), "words from two texts");
+    assert!(found("r-ex2").contains(&competing), "scene");
+    assert!(found("paxos by example").contains(&"Phase 2: accept and choose".to_owned()), "deck");
+    let home = home(&Progress::default(), "selecting value ballot");
+    let hit = home.entries().find(|entry| entry.title == "Phase 2: accept and choose").expect("by its part");
+    assert_eq!(hit.part, Some("Selecting a value for ballot 6"));
 }
 
 #[test]
 fn a_search_finds_starts_and_clusters() {
-    assert_eq!(found("3–3–3"), ["Nine acceptors, split 3–3–3", "A crowd"]);
-    assert!(found("minority island").contains(&"A minority on an island".to_owned()));
+    assert_eq!(found("3–3–3"), ["Nine acceptors, split 3–3–3", "A large cluster"]);
+    assert!(found("minority partitioned").contains(&"A partitioned minority".to_owned()));
 }
 
 #[test]

@@ -172,7 +172,7 @@ fn a_remote_alone_goes_through_a_whole_lesson_and_back() {
         }
     }
     assert_eq!(told, 1, "the run answers the others");
-    assert_eq!(next(&state), "lesson “A majority is enough”");
+    assert_eq!(next(&state), "lesson “Majority quorums and fault tolerance”");
     press(&mut state, "PageDown");
     assert_eq!((stop(&state), slug(&state)), (0, "quorums".to_owned()));
     press(&mut state, "PageUp");
@@ -351,12 +351,14 @@ fn a_question_is_before_the_hall_until_the_lesson_goes_on() {
 fn a_report_tells_the_moment_its_notes_and_what_comes_next() {
     let state = opened("#/lesson/duel/1");
     let report = Report::of(&state).expect("a run");
-    assert_eq!(report.trail.last().map(String::as_str), Some("A opens with (8,A)"));
+    assert_eq!(report.trail.last().map(String::as_str), Some("A prepares ballot (8,A)"));
     assert_eq!((report.at, report.address.as_str()), (1, "#/lesson/duel/1"));
     let story: Vec<&str> = report.story.lines().collect();
-    assert!(story[0].starts_with("The slide called"), "{story:?}");
-    assert_eq!(story[1..], ["It begins like any other day: A asks, and everybody is ready."]);
-    assert_eq!(report.next.last().map(String::as_str), Some("B overtakes with (9,B)"));
+    assert!(story[0].starts_with("Paxos can fail"), "{story:?}");
+    let prose = "A prepares ballot (proposal number) (8,A). Each acceptor replies ready, a promise to refuse \
+                 lower ballots. Watch its promised ballot, shown as highest proposed.";
+    assert_eq!(story[1..], [prose]);
+    assert_eq!(report.next.last().map(String::as_str), Some("B prepares ballot (9,B)"));
     assert_ne!(report.step, "");
     assert_eq!(report.notes.len(), 2, "{:?}", report.notes);
     assert_eq!(Report::of(&opened("#/")), None);

@@ -55,7 +55,7 @@ fn a_code_is_asked_for_once_and_is_that_of_its_link() {
     let (link, other): (Rc<str>, Rc<str>) = (Rc::from("https://x.example/#/run/1"), Rc::from("another"));
     tools(&mut state, ToolsAction::Code(Rc::clone(&link)));
     tools(&mut state, ToolsAction::Code(Rc::clone(&link)));
-    assert_eq!(state.errands.words().as_deref(), Some("The QR code is being drawn …"));
+    assert_eq!(state.errands.words().as_deref(), Some("Generating the QR code…"));
     assert!(state.errands.code(&link).is_none());
     assert_eq!(work(&mut state), 1);
     assert!(state.errands.code(&link).is_some() && state.errands.code(&other).is_none());
@@ -93,7 +93,7 @@ fn files_are_prepared_and_given_away_once() {
     for (parcel, ..) in formats {
         take(&mut state, parcel);
     }
-    assert_eq!(state.errands.words().as_deref(), Some("“two-proposers.mmd” is being prepared …"));
+    assert_eq!(state.errands.words().as_deref(), Some("Preparing “two-proposers.mmd”…"));
     assert_eq!(work(&mut state), formats.len());
     assert_eq!(state.errands.finished().len(), formats.len());
     for (finished, (parcel, name, start)) in state.errands.finished().iter().zip(formats) {
@@ -121,7 +121,7 @@ fn a_run_that_is_brought_is_opened_and_undo_brings_back_the_one_before() {
     state.reduce(Action::Toggle(DialogKind::Share));
     state.reduce(Action::OpenText(file));
     assert_eq!(place(&state), before, "nothing changes until it is read");
-    assert_eq!(state.errands.words().as_deref(), Some("The file is being read …"));
+    assert_eq!(state.errands.words().as_deref(), Some("Reading the file…"));
     work(&mut state);
     assert_eq!((place(&state), state.sheet, state.problem.clone()), (kept, None, None));
     state.reduce(Action::Undo);
@@ -135,7 +135,9 @@ fn what_is_no_run_is_refused_in_a_sentence_and_the_run_stays() {
     state.reduce(Action::OpenText(Rc::from("<html>")));
     work(&mut state);
     let problem = state.problem.clone().expect("it is refused");
-    assert!(matches!(problem, Problem::Refused(_)) && problem.words().starts_with("The file is not JSON"));
+    assert!(
+        matches!(problem, Problem::Refused(_)) && problem.words().starts_with("The file is not valid JSON")
+    );
     assert!(!problem.can_be_tried_again());
     assert_eq!(place(&state), before);
     state.reduce(Action::Close);

@@ -102,13 +102,13 @@ fn a_lesson_runs_along_its_path_and_back() {
     assert!(page.waits_for_answer() && state.problem.is_none());
 }
 
-/// What is typed is a goal until which the run goes on: if that is so already, it stays where it is.
+/// What is typed is a goal until which the run goes on: if this is already true, it stays where it is.
 #[test]
 fn what_is_true_already_needs_no_step() {
     let mut state = opened("#/sandbox");
     state.reduce(Action::Step);
     state.reduce(Action::RunToTyped("B.state = idle".to_owned()));
-    assert_eq!((at(&state), words(&state).as_str()), (1, "B.state = idle: that is so already."));
+    assert_eq!((at(&state), words(&state).as_str()), (1, "B.state = idle: this is already true."));
     state.reduce(Action::RunToTyped("A1.promised = (1,A)".to_owned()));
     assert_eq!((at(&state) > 1, &state.problem), (true, &None));
 }
@@ -118,12 +118,15 @@ fn a_goal_that_never_comes_says_so() {
     let mut state = opened("#/sandbox");
     state.reduce(Action::SetPlayer(Schedule::Duel));
     state.reduce(Action::RunTo(Goal::Decision));
-    assert_eq!(words(&state), "The next decision: not in 5,000 steps. Back leads to where you were.");
+    assert_eq!(
+        words(&state),
+        "The next decision: not reached in 5,000 steps. Press Back to return to where you were."
+    );
     state.reduce(Action::Back);
     assert_eq!((at(&state), words(&state)), (0, String::new()));
     let mut state = opened("#/sandbox");
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
-    assert!(words(&state).starts_with("Until a property breaks: not before there was nothing"));
+    assert!(words(&state).starts_with("Until a property is violated: not reached before the run ended"));
     let end = at(&state);
     state.reduce(Action::RunTo(Goal::Phase));
     assert!(words(&state).ends_with("there is nothing left to do."), "{}", words(&state));
@@ -148,7 +151,7 @@ fn a_broken_property_is_found() {
 fn nothing_breaks_while_a_log_grows() {
     let mut state = opened("#/sandbox?protocol=pmmc");
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
-    assert!(words(&state).starts_with("Until a property breaks: not"), "{}", words(&state));
+    assert!(words(&state).starts_with("Until a property is violated: not"), "{}", words(&state));
     assert!(history(&state).world().ledger().chosen.len() > 1);
     assert!(runs(history(&state), Terms::Standard).rows.iter().all(|row| !row.is_broken));
 }
@@ -210,12 +213,12 @@ fn what_can_not_be_read_is_explained() {
             "top.phase = idle",
             "top has no field \"phase\". Its fields are: highest proposed, highest accepted",
         ),
-        ("top.promised = ", "After the sign stands"),
-        ("top.promised = foo", "“foo” is not a proposal number"),
+        ("top.promised = ", "Expected a value after the comparison operator"),
+        ("top.promised = foo", "“foo” is not a ballot"),
         ("top.promised = (3,C)", "There is no node \"C\""),
-        ("A.promises > many", "“many” is not a number of answers"),
-        ("A.phase = busy", "“busy” is none of: idle, preparing, accepting, chosen"),
-        ("l1.learned > foo", "“learned” has no order"),
+        ("A.promises > many", "“many” is not a valid number of replies"),
+        ("A.phase = busy", "“busy” is not one of: idle, preparing, accepting, chosen"),
+        ("l1.learned > foo", "“learned” can only be compared with = or !="),
     ] {
         let found = parse(text).expect_err(text);
         assert!(found.contains(why), "{text}: {found}");
@@ -296,7 +299,7 @@ fn two_runs_are_chosen_and_shown_side_by_side() {
     assert_eq!(pair.common, "The first 2 steps are the same.");
     assert_eq!((pair.rows.len(), pair.rows[0].step, pair.rows[0].is_first), (2, 3, true));
     assert_eq!(pair.rows[1].sides[1], None, "this run has ended");
-    assert_eq!(pair.agreement, "They never look the same again.");
+    assert_eq!(pair.agreement, "The runs never converge.");
     state.reduce(Action::Runs(RunsAction::Delete(other)));
     assert_eq!(compared(&state), None, "what is deleted is not compared");
     state.reduce(Action::Undo);

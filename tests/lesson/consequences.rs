@@ -52,10 +52,10 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
     assert_eq!(
         found,
         [
-            "An acceptor, which never lies, told l₁ that it accepted foo. May l₁ announce foo?",
-            "Can this go on for ever?",
-            "Among four leaders, L0 to L3: whose is 3.2, and is 0.3 above 1.0?",
-            "With single-decree Paxos once for every slot: how many round trips between leader and acceptors \
+            "One acceptor has truthfully told l₁ that it accepted foo. May l₁ announce foo?",
+            "Can this continue forever?",
+            "With four leaders, L0 to L3, which owns ballot 3.2? Is 0.3 higher than 1.0?",
+            "If each slot ran single-decree Paxos, how many round trips between leader and acceptors \
              would a command take?",
         ]
     );
@@ -132,9 +132,9 @@ fn a_trial_that_proves_nothing_is_refused() {
         assert!(error.starts_with(place) && error.contains(words), "{error}");
     };
     refused("> x {adoption: own; chosen = baz}", "21:6: ", "found chosen = bar, foo");
-    refused("> x {adoption: own; chosen = foo}", "21:6: ", "comes true in the lesson itself");
-    refused("> x {adoption: highest; chosen = foo}", "21:6: ", "can be otherwise: ");
-    refused("> x {adoption: own}", "21:6: ", "can be otherwise: ");
-    refused("> x {chosen = foo}", "21:6: ", "can be otherwise: ");
-    refused("> x {adoption: lowest; chosen = foo}", "21:16: ", "can’t be read");
+    refused("> x {adoption: own; chosen = foo}", "21:6: ", "also occurs in the lesson itself");
+    refused("> x {adoption: highest; chosen = foo}", "21:6: ", "can be changed: ");
+    refused("> x {adoption: own}", "21:6: ", "can be changed: ");
+    refused("> x {chosen = foo}", "21:6: ", "can be changed: ");
+    refused("> x {adoption: lowest; chosen = foo}", "21:16: ", "not a valid value");
 }

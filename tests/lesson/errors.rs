@@ -31,20 +31,20 @@ fn check_line(line: &str, column: usize, words: &str) {
 
 #[test]
 fn a_bad_head_is_told_where_and_why() {
-    check("", "1:1", "begins with its head");
-    check(&"x".repeat(100_001), "1:1", "longer than");
-    check("title: T\n", "1:1", "begins with its head");
-    check("---\ntitle: T\n", "1:1", "begins with its head");
+    check("", "1:1", "must begin with front matter");
+    check(&"x".repeat(100_001), "1:1", "exceeds the size limit");
+    check("title: T\n", "1:1", "must begin with front matter");
+    check("---\ntitle: T\n", "1:1", "must begin with front matter");
     check("---\ntitle\n---\n", "2:1", "key: value");
     check("---\n  tite: T\n---\n", "2:3", "The keys are: title, deck");
-    check("---\ntitle: # none\n---\n", "2:1", "Nothing stands after \"title:\"");
-    check("---\ntitle: T\ntitle: U\n---\n", "3:1", "twice");
+    check("---\ntitle: # none\n---\n", "2:1", "Missing value after \"title:\"");
+    check("---\ntitle: T\ntitle: U\n---\n", "3:1", "Duplicate front-matter key");
     check("---\ntitle: T\nsummary: S\nproposers: A\nacceptors: X Y Y\n---\n## P\n", "5:12", "the same name");
-    check("---\ntitle: T\n---\n", "1:1", "nothing about \"summary\"");
-    check("---\ntitle: T\nsummary: S\n---\n", "1:1", "nothing about \"proposers\"");
+    check("---\ntitle: T\n---\n", "1:1", "Missing front-matter key \"summary\"");
+    check("---\ntitle: T\nsummary: S\n---\n", "1:1", "Missing front-matter key \"proposers\"");
     let head = |lines: &str| format!("---\ntitle: T\nsummary: S\n{lines}\n---\n## P\n");
     let with = |line: &str| head(&format!("{line}\nproposers: A\nacceptors: a"));
-    check(&with("protocol: raft"), "4:11", "none of: synod");
+    check(&with("protocol: raft"), "4:11", "not one of: synod");
     check(&with("deck: lamport"), "4:7", "marshall, meling, helwer");
     check(&with("terms: klingon"), "4:8", "standard, marshall");
     check(&with("numbers: roman"), "4:10", "pairs, plain");
@@ -54,9 +54,9 @@ fn a_bad_head_is_told_where_and_why() {
     check(&with("eager: maybe"), "4:8", "no, yes");
     check(&with("quorums: 1"), "4:11", "whole number");
     check(&with("quorums: 0 1"), "4:10", "whole number");
-    check(&with("quorums: 2 1"), "4:10", "at most all of them");
-    check(&with("learners: 1st"), "4:11", "can't be a node's name");
-    check(&with("learners: a-b"), "4:11", "can't be a node's name");
+    check(&with("quorums: 2 1"), "4:10", "between 1 and the number of acceptors");
+    check(&with("learners: 1st"), "4:11", "Invalid node name");
+    check(&with("learners: a-b"), "4:11", "Invalid node name");
     check(&with("learners: w x y z"), "4:11", "at most 3 learners");
     check(&with("learners: a"), "4:11", "the same name");
     let proposers = |list: &str| head(&format!("proposers: {list}\nacceptors: a"));
@@ -64,7 +64,7 @@ fn a_bad_head_is_told_where_and_why() {
     check(&proposers("A likes foo"), "4:14", "NAME wants VALUE");
     check(&proposers("A; B wants foo from 0"), "4:32", "from 1 to 999,999");
     check(&proposers("A from x"), "4:19", "whole number");
-    check(&proposers("A;"), "4:14", "can't be a node's name");
+    check(&proposers("A;"), "4:14", "Invalid node name");
     check(&proposers("A; B; C; D; E; F"), "4:12", "1 to 5 proposers");
     check(&proposers(&format!("A wants {}", "x".repeat(25))), "4:12", "24 characters");
     check(&head("proposers: A\nacceptors: a b c d e f g h i j"), "5:12", "1 to 9 acceptors");
@@ -74,59 +74,59 @@ fn a_bad_head_is_told_where_and_why() {
 fn a_bad_body_is_told_where_and_why() {
     let body = |text: &str, place: &str, words: &str| check(&with_head(text), place, words);
     body("", "8:1", "no part");
-    body("# Title\n", "8:1", "begins with \"##\"");
+    body("# Title\n", "8:1", "Only \"##\" headings");
     body("## {R1}\n", "8:1", "no title");
-    body("## P {R1}\n", "8:1", "\"R1\" is no scene");
-    body("```run\nheal\n```\n", "9:1", "belongs into a part");
-    body("## P\n```rum\nheal\n```\n", "10:1", "\"rum\" is no kind of block");
-    body("## P\n```rum\n```\n", "9:1", "\"rum\" is no kind of block");
-    body("## P\n- x\n\n  ```run\n  heal\n  ```\n", "11:3", "not in a list");
+    body("## P {R1}\n", "8:1", "no scene \"R1\"");
+    body("```run\nheal\n```\n", "9:1", "must be inside a part");
+    body("## P\n```rum\nheal\n```\n", "10:1", "Unknown block type \"rum\"");
+    body("## P\n```rum\n```\n", "9:1", "Unknown block type \"rum\"");
+    body("## P\n- x\n\n  ```run\n  heal\n  ```\n", "11:3", "can't be nested in a list");
     body("## P\n\n<script>alert(1)</script>\n", "10:1", "HTML");
     body("## P\n\nHello <b>you</b>\n", "10:7", "HTML");
-    body("## P\n\n[x](javascript:alert(1))\n", "10:1", "not to \"javascript:alert(1)\"");
-    body("## P\n\n![x](https://x.y/z.png)\n", "10:1", "something else");
-    body("## P\n\n***\n", "10:1", "something else");
+    body("## P\n\n[x](javascript:alert(1))\n", "10:1", "Invalid link \"javascript:alert(1)\"");
+    body("## P\n\n![x](https://x.y/z.png)\n", "10:1", "Unsupported Markdown");
+    body("## P\n\n***\n", "10:1", "Unsupported Markdown");
     body(&format!("## P\n\n{}x\n", "> ".repeat(40)), "10:19", "too deeply");
     body("## P\n```ask\nWhy?\n- so\n= that\n```\n", "10:1", "at least two answers");
-    body("## P\n```ask\nWhy?\n- a\n- b\n= c\n```\n", "10:1", "exactly one of them is right");
+    body("## P\n```ask\nWhy?\n- a\n- b\n= c\n```\n", "10:1", "exactly one must be right");
     body("## P\n```ask\nWhy?\n- a\n+ b\n```\n", "10:1", "explanation");
-    body("## P\n```ask\n- a\n+ b\n= c\n```\n", "10:1", "not one paragraph");
-    body("## P\n```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n", "11:3", "not one paragraph");
+    body("## P\n```ask\n- a\n+ b\n= c\n```\n", "10:1", "must be a single paragraph");
+    body("## P\n```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n", "11:3", "must be a single paragraph");
 }
 
 #[test]
 fn a_bad_line_is_told_where_and_why() {
-    check_line("dance", 1, "\"dance\" is not understood");
-    check_line("  heal now", 3, "not understood");
+    check_line("dance", 1, "Unknown command \"dance\"");
+    check_line("  heal now", 3, "Unknown command");
     check_line("Z prepares 8", 1, "The nodes are: A, B, top, mid, bot, l1");
     check_line("A prepares eight", 12, "whole number");
     check_line("A prepares 4294967295", 12, "from 1 to 999,999");
-    check_line("A sends flowers", 9, "no kind of message");
+    check_line("A sends flowers", 9, "Unknown message kind");
     check_line("A sends promise", 9, "\"accept\" or \"success\"");
-    check_line("deliver prepare A to top", 9, "no message");
+    check_line("deliver prepare A to top", 9, "Invalid message");
     check_line("deliver prepaer A -> top", 9, "The kinds are: prepare, promise");
     check_line("deliver prepare A -> tip", 22, "no node \"tip\"");
     check_line("deliver prepare A -> top,", 26, "no node \"\"");
     check_line("deliver prepare A, B -> top, mid", 9, "several senders");
-    check_line("deliver prepare (8 A -> top", 17, "a number like (8,A)");
+    check_line("deliver prepare (8 A -> top", 17, "a ballot such as (8,A)");
     check_line("deliver prepare (8,C) A -> top", 20, "no node \"C\"");
     check_line("fire patience A", 6, "The timers are: retry, ");
     check_line("fire every patience", 12, "The timers are: retry");
     check_line("fire retry A, Z", 15, "no node \"Z\"");
     check_line("deliver every", 14, "The kinds are: prepare");
-    check_line("deliver every prepare A -> top", 15, "no kind of message");
+    check_line("deliver every prepare A -> top", 15, "Unknown message kind");
     check_line("expect leaders", 15, "leaders = NODE");
     check_line("expect leaders = A, Z", 21, "no node \"Z\"");
-    check_line("cut A top", 5, "no link");
+    check_line("cut A top", 5, "Invalid link");
     check_line("crash", 6, "no node \"\"");
     check_line("partition A top | B mid tip", 25, "no node \"tip\"");
-    check_line("expect", 7, "nothing that can be expected");
-    check_line("expect luck", 8, "nothing that can be expected");
+    check_line("expect", 7, "Unknown expectation");
+    check_line("expect luck", 8, "Unknown expectation");
     check_line("expect chosen bar", 15, "chosen = VALUE");
     check_line("expect in the air: 3", 11, "in flight: NUMBER");
     check_line("expect rule of-thumb at top", 13, "no rule \"of-thumb\"");
     check_line("expect rule accept on top", 20, "rule RULE at NODE");
-    check_line("expect agreement wobbles", 18, "\"holds\" or is \"broken\"");
+    check_line("expect agreement wobbles", 18, "\"holds\" or \"broken\"");
     check_line("expect top: promised (8,A)", 13, "FIELD = VALUE");
     check_line("expect top: learned = foo", 13, "Its fields are: promised, accepted");
     check_line("expect tip: up", 8, "no node \"tip\"");
@@ -173,13 +173,13 @@ fn what_can_not_happen_is_told_where_and_why() {
     check_line("B prepares", 1, "no value to propose");
     check_line("top prepares", 1, "does not have the role");
     check_line("A sends accept", 1, "must prepare first");
-    check_line("A wants", 1, "1 to 24 characters");
-    check_line("top wants foo", 1, "takes no requests");
+    check_line("A wants", 1, "1 to 24 printable characters");
+    check_line("top wants foo", 1, "does not take requests");
     check_line("crash A\nA prepares", 1, "the node is down");
     check_line("restart A", 1, "the node is up");
     check_line("fire retry A", 1, "the timer is not set");
-    check_line("cut A - B", 1, "exchange no messages");
-    check_line("cut A - top\ncut top - A", 1, "cut already");
+    check_line("cut A - B", 1, "no link between these nodes");
+    check_line("cut A - top\ncut top - A", 1, "already cut");
     check_line("mend A - top", 1, "not cut");
     check_line("heal", 1, "no link is cut");
     let many = format!("{}drop accept A -> top", "A prepares\n".repeat(5));
@@ -189,8 +189,8 @@ fn what_can_not_happen_is_told_where_and_why() {
         1,
         "; copy prepare (8,A) A -> top",
     );
-    check_line("partition A top | B mid bot", 1, "exactly one of at least two groups");
-    check_line("A prepares\nhold prepare A -> top\nhold prepare A -> top", 1, "held already");
+    check_line("partition A top | B mid bot", 1, "at least two groups, with each node in exactly one");
+    check_line("A prepares\nhold prepare A -> top\nhold prepare A -> top", 1, "already held");
     check_line("A prepares\nrelease prepare A -> top", 1, "not held");
 }
 
@@ -242,7 +242,7 @@ fn a_question_without_exactly_one_answer_that_comes_true_is_told_where_and_why()
         &format!("{mid}\n- bot {{bot: promised = (8,A)}}"),
         first,
         "10:1",
-        "None of the answers turns out to be right: expected mid: promised",
+        "None of the answers matches the run: expected mid: promised",
     );
     check_question(
         &format!("{mid}\n- A {{A: n = (8,A)}}\n- B\n- so {{chosen = none}}"),
@@ -254,23 +254,23 @@ fn a_question_without_exactly_one_answer_that_comes_true_is_told_where_and_why()
         "+ mid {mid: promised = (8,A)}\n- A {A: n = (8,A)}",
         first,
         "11:8",
-        "it does not turn out so: expected mid",
+        "does not match the run: expected mid",
     );
-    check_question(&format!("{mid}\n+ yes"), first, "10:1", "the right one has facts");
-    check_question("+ mid {mid: up}\n+ top {top: up}", first, "10:1", "\"+\" may stand before it");
+    check_question(&format!("{mid}\n+ yes"), first, "10:1", "the right one must have facts");
+    check_question("+ mid {mid: up}\n+ top {top: up}", first, "10:1", "\"+\" is optional");
     check_question(&format!("{mid}\n- top {{top: prmised = none}}"), first, "12:13", "no field");
     check_question(
         &format!("{mid}\n- none {{chosen = none}}"),
         "expect chosen = none",
         "10:1",
-        "Nothing happens",
+        "no step follows it",
     );
-    check_question("+ mid\n- top", "A prepares 8\nanswer", "17:1", "waits for its answer");
+    check_question("+ mid\n- top", "A prepares 8\nanswer", "17:1", "no open question to answer");
     check_question(
         &format!("{mid}\n- none {{chosen = none}}"),
         "A prepares 8\nanswer\nanswer",
         "18:1",
-        "waits for",
+        "no open question",
     );
 }
 

@@ -26,18 +26,18 @@ fn refuses(body: &str, place: &str, words: &str) {
 
 #[test]
 fn what_lessons_leave_out_is_refused_where_it_stands() {
-    refuses("a\n\n    code\n", "3:5", "something else");
-    refuses("- a\n\n      code\n", "3:7", "something else");
-    refuses("| a | b |\n|---|:-:|\n| 1 | 2 |\n", "1:1", "something else");
-    refuses("a | b\n--|--\n", "1:1", "something else");
-    refuses("a\nb\n---\n", "1:1", "begins with \"##\"");
-    refuses("a\n===\n", "1:1", "begins with \"##\"");
-    refuses("a\n\n### b\n", "3:1", "begins with \"##\"");
-    refuses("> ## a\n", "1:3", "something else");
-    refuses("a\n\n- - -\n", "3:1", "something else");
-    refuses("a ![b](https://x.y/z.png)\n", "1:3", "something else");
-    refuses("a [b](/c)\n", "1:3", "not to \"/c\"");
-    refuses("a <ftp://x.y>\n", "1:3", "not to \"ftp://x.y\"");
+    refuses("a\n\n    code\n", "3:5", "Unsupported Markdown");
+    refuses("- a\n\n      code\n", "3:7", "Unsupported Markdown");
+    refuses("| a | b |\n|---|:-:|\n| 1 | 2 |\n", "1:1", "Unsupported Markdown");
+    refuses("a | b\n--|--\n", "1:1", "Unsupported Markdown");
+    refuses("a\nb\n---\n", "1:1", "Only \"##\" headings");
+    refuses("a\n===\n", "1:1", "Only \"##\" headings");
+    refuses("a\n\n### b\n", "3:1", "Only \"##\" headings");
+    refuses("> ## a\n", "1:3", "Unsupported Markdown");
+    refuses("a\n\n- - -\n", "3:1", "Unsupported Markdown");
+    refuses("a ![b](https://x.y/z.png)\n", "1:3", "Unsupported Markdown");
+    refuses("a [b](/c)\n", "1:3", "Invalid link \"/c\"");
+    refuses("a <ftp://x.y>\n", "1:3", "Invalid link \"ftp://x.y\"");
     refuses("> a\nb <br/>\n", "2:3", "HTML");
     refuses("<!-- a\n\nb -->\n", "1:1", "HTML");
     refuses("a <b\nc> d\n", "1:3", "HTML");

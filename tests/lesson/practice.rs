@@ -43,5 +43,15 @@ fn one_answer_is_correct_and_every_unsafe_one_has_a_counterexample() {
 #[test]
 fn a_seed_always_gives_the_same_question() {
     let questions: Vec<_> = PracticeRole::ALL.iter().map(|&role| exercise(role, 1).question).collect();
-    assert_eq!(questions, [""]);
+    assert_eq!(
+        questions,
+        [
+            "You are A₂. Promised ballot: 5. Last accepted proposal: (5, x). Now “prepare 9” arrives from \
+             P₃. What do you do?",
+            "You are P₂ and want z. There are 5 acceptors. Your promises so far: A₁ reports no vote; \
+             A₄ reports no vote; A₂ reports no vote. What do you do?",
+            "You have heard every vote of the 5 acceptors: (1, x) from A₄; (6, y) from A₃; \
+             (7, y) from A₁, A₃, A₅. Is y chosen?",
+        ]
+    );
 }

@@ -37,7 +37,11 @@ fn a_start_of_another_shape_is_reported() {
         format!("## P\nx\n{run}{asks}"),
     ] {
         let report = report::check_starts(&[("odd.md", &format!("{head}{body}"))]);
-        assert!(!report.holds && report.text.starts_with("odd.md: a start has one part"), "{}", report.text);
+        assert!(
+            !report.holds && report.text.starts_with("odd.md: a scenario must have exactly one part"),
+            "{}",
+            report.text
+        );
     }
     assert!(report::check_starts(&[("fine.md", &format!("{head}## P\nx\n{run}"))]).holds);
 }
@@ -100,11 +104,11 @@ fn where_nothing_can_go_on_the_page_says_why() {
     };
     let (short, words) = why("majority-crash").expect("a standstill");
     assert_eq!(short, "2 of 5 up, 3 needed");
-    assert!(words.starts_with("Only 2 of 5 that vote are up; 3 are needed"), "{words}");
+    assert!(words.starts_with("Only 2 of 5 acceptors are up (3 needed)"), "{words}");
     let (short, words) = why("partition-3-3-3").expect("a standstill");
-    assert_eq!(short, "3 of 9 in reach, 5 needed");
-    assert!(words.starts_with("No proposer reaches more than 3 of 9"), "{words}");
-    assert_eq!(why("even-cluster").expect("a standstill").0, "2 of 4 in reach, 3 needed");
+    assert_eq!(short, "3 of 9 reachable, 5 needed");
+    assert!(words.starts_with("No proposer can reach more than 3 of 9"), "{words}");
+    assert_eq!(why("even-cluster").expect("a standstill").0, "2 of 4 reachable, 3 needed");
     assert_eq!(why("single-acceptor").expect("a standstill").0, "0 of 1 up, 1 needed");
     for slug in ["minority-crash", "minority-island", "stale-leader-returns", "nine-four-down"] {
         assert_eq!(why(slug), None, "{slug}");
@@ -114,7 +118,7 @@ fn where_nothing_can_go_on_the_page_says_why() {
     state.reduce(Action::Do(paxoscope::sim::Event::Crash(b)));
     let standstill =
         scene::safety(&state.session().expect("a run").view()).standstill.expect("nobody proposes");
-    assert_eq!(standstill.short, "nobody proposes");
+    assert_eq!(standstill.short, "no proposer is up");
 }
 
 #[test]

@@ -72,8 +72,9 @@ fn roles_are_those_of_the_lesson_in_its_words() {
     }
     let lesson = library().iter().find(|lesson| lesson.slug == "quorums").cloned().expect("it is built in");
     let figure = roles(&Notation { setup: &lesson.setup, terms: lesson.terms });
-    let spoken = "Proposers, A, B, send PREPARE to the acceptors, V, W, X, Y, Z, which answer PROMISE; then they send \
-                  ACCEPT, answered by ACCEPTED. A proposer tells the learners, L, by SUCCESS.";
+    let spoken = "The proposers, A, B, send PREPARE to the acceptors, V, W, X, Y, Z, which reply with PROMISE. \
+                  The proposers then send ACCEPT, and the acceptors reply with ACCEPTED. \
+                  A proposer sends SUCCESS to the learners, L.";
     assert_eq!(figure.spoken, spoken);
 }
 
@@ -86,9 +87,9 @@ fn a_figure_is_one_line_of_a_part() {
     assert_eq!(figure("failures 9 # f is 4"), [Item::Figure(Figure::Failures(9))]);
     assert_eq!(figure("roles"), [Item::Figure(Figure::Roles)]);
     for (line, column, words) in [
-        ("", 1, "is no figure"),
-        ("minorities 5", 1, "is no figure"),
-        ("roles 3", 1, "is no figure"),
+        ("", 1, "Unknown figure"),
+        ("minorities 5", 1, "Unknown figure"),
+        ("roles 3", 1, "Unknown figure"),
         ("majorities", 11, "an odd number of nodes"),
         ("majorities 4", 12, "an odd number of nodes"),
         ("failures 11", 10, "from 3 to 9"),

@@ -68,11 +68,16 @@ fn log_tells_accepted_learned_and_executed_apart() {
         played(settings, "S1 wants m1; S1 proposes m1; deliver every Acc; deliver every Lrn; S1 executes m1");
     assert_eq!(
         column(&shown(&history, None), 0),
-        ["m1, executed, round 1", "m1, learned, round 1", "m1, learned, round 1", "m1"]
+        ["m1, executed, ballot 1", "m1, learned, ballot 1", "m1, learned, ballot 1", "m1"]
     );
     assert_eq!(shown(&history, None).rows[0].cells[0].emphasis, Some(Emphasis::Latest));
+    let meling = grid(&history, &View::of(&history, Terms::Meling), GridWindow::default()).expect("a grid");
+    assert_eq!(column(&meling, 0)[0], "m1, executed, round 1");
     history.seek(2);
-    assert_eq!(column(&shown(&history, None), 0), ["m1, accepted, round 1", "", "", "1 of 2 votes, round 1"]);
+    assert_eq!(
+        column(&shown(&history, None), 0),
+        ["m1, accepted, ballot 1", "", "", "1 of 2 votes, ballot 1"]
+    );
 }
 
 #[test]

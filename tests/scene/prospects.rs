@@ -29,8 +29,7 @@ fn check(run: &Run, expected: &[(bool, &str)]) {
 
 #[test]
 fn at_first_everything_is_open() {
-    let free =
-        "nothing is accepted at top, mid, bot, so a number that is promised there may bring any value.";
+    let free = "top, mid, bot accepted nothing, so with that quorum a new proposal may carry any value.";
     let all = ["foo", "bar", "any other value"].map(|value| (true, format!("{value}: {free}")));
     assert_eq!(said(&Run::new(two())), all);
 }
@@ -45,11 +44,11 @@ fn an_accept_under_way_may_choose_and_once_it_has_nothing_else_can() {
             (true, "foo: top, mid, bot may still accept ((1,A), foo)."),
             (
                 true,
-                "bar: nothing is accepted at top, mid, bot, so a number that is promised there may bring any value.",
+                "bar: top, mid, bot accepted nothing, so with that quorum a new proposal may carry any value.",
             ),
             (
                 true,
-                "any other value: nothing is accepted at top, mid, bot, so a number that is promised there may bring any value.",
+                "any other value: top, mid, bot accepted nothing, so with that quorum a new proposal may carry any value.",
             ),
         ],
     );
@@ -58,13 +57,10 @@ fn an_accept_under_way_may_choose_and_once_it_has_nothing_else_can() {
         &run,
         &[
             (true, "foo: top accepted ((1,A), foo), and mid, bot still may."),
+            (true, "bar: mid, bot accepted nothing, so with that quorum a new proposal may carry any value."),
             (
                 true,
-                "bar: nothing is accepted at mid, bot, so a number that is promised there may bring any value.",
-            ),
-            (
-                true,
-                "any other value: nothing is accepted at mid, bot, so a number that is promised there may bring any value.",
+                "any other value: mid, bot accepted nothing, so with that quorum a new proposal may carry any value.",
             ),
         ],
     );
@@ -73,7 +69,10 @@ fn an_accept_under_way_may_choose_and_once_it_has_nothing_else_can() {
         &run,
         &[
             (true, "foo: it is chosen. top, mid accepted ((1,A), foo)."),
-            (false, "bar: no longer. Every quorum meets top, mid, who accepted ((1,A), foo)."),
+            (
+                false,
+                "bar: no longer possible. Every quorum includes one of top, mid, which accepted ((1,A), foo).",
+            ),
         ],
     );
 }
@@ -86,7 +85,7 @@ fn a_number_is_told_with_the_value_that_its_proposer_wants() {
     run.phase1("A", 1, ALL);
     let said = said(&run);
     assert_eq!(said[0].1, "foo: top, mid, bot may still accept ((1,A), foo).");
-    assert!(said[1].1.starts_with("bar: nothing is accepted at top, mid, bot"), "{}", said[1].1);
+    assert!(said[1].1.starts_with("bar: top, mid, bot accepted nothing"), "{}", said[1].1);
     run.play(&["ask A zap"]);
     let said = self::said(&run);
     assert!(
@@ -105,15 +104,15 @@ fn what_was_accepted_once_may_be_adopted() {
         &[
             (
                 true,
-                "foo: top may still accept ((1,A), foo). If top, mid, bot then promise a new number, ((1,A), foo) is the highest they report, so it is adopted.",
+                "foo: top may still accept ((1,A), foo). If top, mid, bot then promise a new ballot, ((1,A), foo) is the highest vote they report, so it is adopted.",
             ),
             (
                 true,
-                "bar: nothing is accepted at top, mid, bot, so a number that is promised there may bring any value.",
+                "bar: top, mid, bot accepted nothing, so with that quorum a new proposal may carry any value.",
             ),
             (
                 true,
-                "any other value: nothing is accepted at top, mid, bot, so a number that is promised there may bring any value.",
+                "any other value: top, mid, bot accepted nothing, so with that quorum a new proposal may carry any value.",
             ),
         ],
     );
@@ -123,15 +122,12 @@ fn what_was_accepted_once_may_be_adopted() {
         &[
             (
                 true,
-                "foo: if top, mid, bot promise a new number, ((1,A), foo) is the highest they report, so it is adopted.",
+                "foo: if top, mid, bot promise a new ballot, ((1,A), foo) is the highest vote they report, so it is adopted.",
             ),
+            (true, "bar: mid, bot accepted nothing, so with that quorum a new proposal may carry any value."),
             (
                 true,
-                "bar: nothing is accepted at mid, bot, so a number that is promised there may bring any value.",
-            ),
-            (
-                true,
-                "any other value: nothing is accepted at mid, bot, so a number that is promised there may bring any value.",
+                "any other value: mid, bot accepted nothing, so with that quorum a new proposal may carry any value.",
             ),
         ],
     );
@@ -147,12 +143,12 @@ fn a_value_that_every_quorum_hides_is_out() {
         &[
             (
                 true,
-                "foo: if top, bot promise a new number, ((1,A), foo) is the highest they report, so it is adopted.",
+                "foo: if top, bot promise a new ballot, ((1,A), foo) is the highest vote they report, so it is adopted.",
             ),
             (true, "bar: mid accepted ((2,B), bar), and top, bot still may."),
             (
                 false,
-                "baz: no. A quorum of promises needs one of top, mid, and what they report is something else.",
+                "baz: not possible. Every promise quorum includes one of top, mid, which would report a different value.",
             ),
         ],
     );
@@ -166,7 +162,7 @@ fn without(rule: &str, word: &str) -> Config {
 
 #[test]
 fn without_adopting_every_value_stays_open() {
-    let open = "proposers don’t adopt what is reported, so a new number can bring it.";
+    let open = "proposers don’t adopt reported values, so a new proposal may carry it.";
     let all = ["foo", "bar", "any other value"].map(|value| (true, format!("{value}: {open}")));
     assert_eq!(said(&Run::new(without("adoption", "own"))), all);
 }

@@ -96,7 +96,10 @@ fn what_no_step_takes_is_listed_with_the_reason() {
             .collect()
     };
     let unheard = reasons(&sheet(&history));
-    assert!(unheard.len() == 2 && unheard.iter().all(|why| why.contains("has not heard")), "{unheard:?}");
+    assert!(
+        unheard.len() == 2 && unheard.iter().all(|why| why.contains("has not yet received promises")),
+        "{unheard:?}"
+    );
     while let Some(id) = history.world().in_flight().first().map(|packet| packet.id) {
         history.act(&Event::Deliver(id)).expect("it is in flight");
     }

@@ -149,7 +149,7 @@ fn what_could_not_happen_is_said() {
     let pair = neighbour(&on_numbers, Terms::Meling, &Lanes::default(), true).expect("a rung above");
     let step = on_numbers.position() - 2;
     assert_eq!(pair.refused, [format!("Step {step}: S₂ executes m2")]);
-    assert_eq!(pair.titles, ["Sequence numbers, unused", "Discard what is out of order"]);
+    assert_eq!(pair.titles, ["Sequence numbers, unused", "Discard out-of-order messages"]);
     assert!(pair.diagrams[1].length < pair.diagrams[0].length);
 }
 

@@ -9,7 +9,7 @@ fn what_is_missing_shows_as_its_name() {
     assert_eq!(say("no-such-key", &[]), "[no-such-key]");
     assert_eq!(say_as("no-such-key", "marshall", &[]), "[no-such-key]");
     assert_eq!(say("", &[]), "[]");
-    assert_eq!(say("lesson-by", &[("of", Arg::from("Lamport"))]), "after {$by}");
+    assert_eq!(say("lesson-by", &[("of", Arg::from("Lamport"))]), "based on {$by}");
     assert!(!has("no-such-key") && !has("kind-promise.marshall") && !has(""));
 }
 
@@ -23,7 +23,7 @@ fn a_deck_has_words_of_its_own_or_the_common_ones() {
 
 #[test]
 fn of_two_arguments_of_a_name_the_latter_counts() {
-    assert_eq!(say("lesson-by", &[("by", Arg::from("A")), ("by", Arg::from("B"))]), "after B");
+    assert_eq!(say("lesson-by", &[("by", Arg::from("A")), ("by", Arg::from("B"))]), "based on B");
 }
 
 #[test]

@@ -228,10 +228,10 @@ fn whatever_holds_a_run_is_opened() {
         assert_eq!(parse_packed(&packed).as_ref(), Ok(&run));
     }
     for (text, words) in [
-        ("", "not JSON"),
-        ("{}", "no run of Paxoscope"),
+        ("", "not valid JSON"),
+        ("{}", "not a Paxoscope run"),
         ("{\"paxoscope\": 99}", "newer"),
-        ("#/run/1AAAAAAAA", "incomplete or was altered"),
+        ("#/run/1AAAAAAAA", "incomplete or corrupted"),
         ("{\"states\": [{}]}", "cluster"),
     ] {
         let found = ask(&WorkerRequest::Open(text)).expect_err("no run");
