@@ -32,6 +32,8 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         Item::Ask(question) => Some(quiz::of_lesson(dispatch, page, at, question, &met)),
         _ => None,
     });
+    // Sources cite the decks' slides, which a reader of any other lesson does not have.
+    let has_sources = lesson.is_none_or(|page| page.course.lesson.deck.is_some());
     let lang = lesson.and_then(|page| tongue(page.course.language));
     html! {
         <section class="narration" aria-label={phrase("region-narration")}>
@@ -59,7 +61,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
             }
             <div class="last-step" tabindex="0">
                 <p class="why">{ step.sentence }</p>
-                if let Some(reason) = step.reasons.last() {
+                if let Some(reason) = step.reasons.last().filter(|_| has_sources) {
                     <p class="source">{ &reason.source }</p>
                 }
                 { counters(state) }
