@@ -24,6 +24,16 @@ pub enum Command {
         after_help = "Exit status: 0 if nothing is found, 3 if something is, 4 if a limit stops the search."
     )]
     Explore(Explore),
+    /// Decide whether Paxos can leave the acceptors with these last votes
+    #[command(after_help = "The last line is `reachable` or `unreachable`; both exit with 0.")]
+    Reach(Reach),
+}
+
+#[derive(Args)]
+pub struct Reach {
+    /// One cell per acceptor, BALLOT:VALUE or -, as in "1:x - 3:y"
+    #[arg(required = true, allow_hyphen_values = true)]
+    pub cells: Vec<String>,
 }
 
 pub fn parse() -> Command {

@@ -143,7 +143,7 @@ pub fn load_run(source: &str, options: &Export) -> Result<LoadedRun> {
 
 /// An exported run: a file, a trace, or a link.
 fn carried_run(source: &str) -> Result<LoadedRun> {
-    let text = if source.contains("#/run/") {
+    let text = if ["#/run/", "#%2Frun%2F"].iter().any(|it| source.contains(it)) {
         source.to_owned()
     } else {
         ensure!(
@@ -152,6 +152,13 @@ fn carried_run(source: &str) -> Result<LoadedRun> {
         );
         files::read(source.as_ref())?
     };
+    if lesson::is_lesson(&text) {
+        for warning in lesson::warnings(&text) {
+            eprintln!("warning: {source}:{warning}");
+        }
+        let lesson = lesson::parse("", &text).map_err(|error| anyhow!("{source}:{error}"))?;
+        return play_lesson(&lesson, None).map_err(|error| anyhow!("{source}:{error}"));
+    }
     let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
     let history = run.history().map_err(|why| anyhow!(why.words()))?;
     let warnings = ignored_settings(&text, &run);
@@ -176,7 +183,11 @@ fn lesson_run(name: &str) -> Result<LoadedRun> {
         let slugs: Vec<&str> = lessons.iter().map(|lesson| lesson.slug.as_str()).collect();
         format!("unknown lesson `{slug}`; use one of: {}", slugs.join(", "))
     })?;
-    let played = lesson::run(lesson)?;
+    play_lesson(lesson, stop)
+}
+
+fn play_lesson(lesson: &lesson::Lesson, stop: Option<&str>) -> Result<LoadedRun> {
+    let (slug, played) = (&lesson.slug, lesson::run(lesson)?);
     let mut history = History::new(Rc::clone(&lesson.setup));
     for event in &played.events {
         history.act(event).expect("the event is enabled");

@@ -18,7 +18,7 @@ pub fn read(file: &Path) -> Result<String> {
         file.display(),
         FILE_MAX / 1_000_000
     );
-    String::from_utf8(bytes).with_context(|| format!("{} is not UTF-8 text", file.display()))
+    paxoscope::share::decode_text(&bytes).with_context(|| format!("cannot read {}", file.display()))
 }
 
 /// Writes a file atomically; `-` is standard output.

@@ -60,7 +60,10 @@ fn given(options: &Lessons) -> Result<report::Report> {
 fn warnings(name: &str, source: &str) -> Vec<String> {
     let lesson = parse(name, source).ok();
     let warnings = lesson.map(|lesson| warnings_of(&lesson.setup)).unwrap_or_default();
-    warnings.iter().map(|words| format!("{name}: {words}\n")).collect()
+    let of_lines = paxoscope::lesson::warnings(source)
+        .into_iter()
+        .map(|it| format!("{name}:{}:{}: warning: {}\n", it.line, it.column, it.message));
+    of_lines.chain(warnings.iter().map(|words| format!("{name}: {words}\n"))).collect()
 }
 
 fn print(text: &str) {

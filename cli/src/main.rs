@@ -6,6 +6,7 @@ mod export;
 mod files;
 mod lessons;
 mod page;
+mod reach;
 
 use anstream::eprintln;
 use arguments::Command;
@@ -18,6 +19,7 @@ fn main() -> ExitCode {
         Command::Dist(options) => page::dist(&options).map(done),
         Command::Lessons(options) => lessons::run(&options),
         Command::Export(options) => export::run(&options).map(done),
+        Command::Reach(options) => reach::run(&options).map(done),
         Command::Explore(options) => explore::run(&options),
     };
     result.unwrap_or_else(|error| {

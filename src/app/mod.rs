@@ -24,7 +24,7 @@ pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Read
 pub use catalogue::path::{PathLesson, learning_path};
 pub use catalogue::section::Section;
 #[cfg(feature = "ui")]
-pub(crate) use catalogue::{duel, section::redirect};
+pub(crate) use catalogue::{duel, home::SERVERS, section::redirect};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};

@@ -55,6 +55,11 @@ impl Trouble {
 }
 
 impl Experiment {
+    /// All experiments.
+    pub fn all() -> impl Iterator<Item = &'static Experiment> {
+        synod::experiments::MISCOUNTS.iter().chain(&EXPERIMENTS).chain(&LOG_EXPERIMENTS)
+    }
+
     /// The key of its name in the text catalogue.
     pub fn name_key(&self) -> String {
         format!("experiment-{}", self.key)
@@ -98,7 +103,7 @@ impl Experiment {
 
     /// The experiment with this key.
     pub fn named(key: &str) -> Option<&'static Experiment> {
-        EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS).find(|experiment| experiment.key == key)
+        Self::all().find(|experiment| experiment.key == key)
     }
 
     /// The cluster with the rule switched off. For single-decree Paxos it is minimal: two proposers, three acceptors
@@ -125,7 +130,13 @@ impl Bounds {
         for (key, value) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
             // An experiment's last setting is the rule that it is about.
             let is_about = |experiment: &&Experiment| experiment.settings.last() == Some(&(key, &value));
-            let experiment = checks(setup).experiments.iter().filter(|it| it.breaks.is_some()).find(is_about);
+            let experiment = checks(setup)
+                .experiments
+                .iter()
+                .copied()
+                .flatten()
+                .filter(|it| it.breaks.is_some())
+                .find(is_about);
             let storage = key.starts_with("keep-").then_some(Trouble::crashing(1));
             if let Some(trouble) = experiment.map(|experiment| experiment.trouble).or(storage) {
                 raise(&mut self.proposals, trouble.proposals.div_ceil(proposers));

@@ -18,6 +18,13 @@ pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
 pub use protocols::synod::choosable::{Choosable, Prospect, choosable, missing_rule};
 pub use protocols::synod::experiments::EXPERIMENTS;
 pub use protocols::synod::idle::{Idle, idle_actions};
+pub use protocols::synod::reach::{
+    Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, problem_sheet, reach,
+};
+pub(crate) use protocols::synod::reach::{
+    search::{Target, plan},
+    witness::witness,
+};
 pub use protocols::synod::refinement::{
     Breach, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, natural,
 };

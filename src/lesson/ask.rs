@@ -94,6 +94,12 @@ impl<'a> Draft<'a> {
     fn take_facts(&mut self) -> Option<Placed<'a>> {
         let last = self.lines.last_mut()?;
         let (text, facts) = last.strip_suffix("}")?.split_before_open('{', '}')?;
+        // A set such as `{top, mid}` is text. Every expectation has an operator or two words in a row.
+        let is_set =
+            !facts.text.contains([':', '=']) && facts.split(',').iter().all(|it| it.word().1.text.is_empty());
+        if is_set {
+            return None;
+        }
         *last = text;
         Some(facts)
     }
@@ -101,6 +107,9 @@ impl<'a> Draft<'a> {
     fn read(&self, block: Placed<'_>) -> Result<Vec<Inline>, LessonError> {
         let place: Place = self.lines.first().map_or(block.place, |line| line.place);
         let lines: Vec<&str> = self.lines.iter().map(|line| line.text).collect();
-        markdown::paragraph(Placed { text: lines.join(" ").trim(), place })
+        match lines.join(" ").trim() {
+            "" => Err(place.error("lesson-paragraph", &[])),
+            text => Ok(markdown::paragraph(Placed { text, place })),
+        }
     }
 }

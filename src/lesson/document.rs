@@ -157,6 +157,11 @@ impl Inline {
     pub fn plain(content: &[Inline]) -> String {
         let bare = |inline: &Inline| match inline {
             Inline::Text(text) | Inline::Code(text) => text.clone(),
+            Inline::Link { text, .. }
+                if inline.markup().is_some_and(|(markup, _)| markup != super::Markup::Math) =>
+            {
+                Inline::plain(text) + " "
+            }
             Inline::Emphasis(content) | Inline::Strong(content) | Inline::Link { text: content, .. } => {
                 Inline::plain(content)
             }

@@ -1,11 +1,12 @@
 //! Parses a lesson's expectations and checks them against the run.
 
 use super::source::{Place, Placed};
-use super::{Command, LessonError, Pattern, pattern, script};
+use super::{AcceptorStates, Command, LessonError, Pattern, given, pattern, script, synonyms, syntax};
 use crate::check::{Property, judge, properties};
 use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Set, Setup};
 use crate::sim::{Step, World};
-use crate::text::{Arg, Notation, in_english, say};
+use crate::text::{Arg, Notation, Terms, in_english, say};
+use unicode_normalization::UnicodeNormalization;
 
 /// What must be seen at a line of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,6 +42,8 @@ pub enum Wish {
     Property(Property, bool),
     /// These things can't happen now.
     Refused(Vec<Command>),
+    /// Some run from the initial state leads to these states of the acceptors, or none does.
+    Reachable(AcceptorStates, bool),
 }
 
 /// How one field of a node must read.
@@ -114,7 +117,7 @@ impl Evidence<'_> {
                 let key = if *is_up { "lesson-is-down" } else { "lesson-is-up" };
                 say(key, &[("node", world.setup().name(*node).into())])
             }),
-            Wish::Chosen(values) => self.chosen(values),
+            Wish::Chosen(values) => self.chosen(values, &expectation.text),
             Wish::InFlight(count) => (world.in_flight().len() != *count).then(|| {
                 let count = u32::try_from(world.in_flight().len()).unwrap_or(u32::MAX);
                 say("lesson-count-in-flight", &[("count", count.into()), ("list", in_flight().into())])
@@ -135,6 +138,7 @@ impl Evidence<'_> {
                 let key = if *holds { "lesson-is-broken" } else { "lesson-holds" };
                 say(key, &[("property", property.key().into())])
             }),
+            Wish::Reachable(states, wanted) => states.contradiction(*wanted),
             Wish::Refused(commands) => self.allows(commands),
         };
         found.map(|found| (expectation.place, found))
@@ -143,9 +147,16 @@ impl Evidence<'_> {
     /// The fields that read otherwise, and where the first of them is expected.
     fn fields(&self, node: NodeId, wishes: &[FieldWish]) -> Option<(Place, String)> {
         let fields = self.world.fields(node);
-        let reads = |field: &Field| squeezed(&in_english(|| self.notation.value(&field.value)));
+        // Standard terms also allow ballots written round.server.
+        let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
+        let reads = |field: &Field, text: &str| {
+            [self.notation.terms].into_iter().chain(dotted).any(|terms| {
+                squeezed(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)))
+                    == squeezed(text)
+            })
+        };
         let differs = |wish: &&FieldWish| {
-            let as_wished = |field: &Field| field.key == wish.key && reads(field) == squeezed(&wish.text);
+            let as_wished = |field: &Field| field.key == wish.key && reads(field, &wish.text);
             !fields.iter().any(as_wished)
         };
         let wrong: Vec<&FieldWish> = wishes.iter().filter(differs).collect();
@@ -155,10 +166,17 @@ impl Evidence<'_> {
         Some((place, found.join(", ")))
     }
 
-    fn chosen(&self, wanted: &Set<String>) -> Option<String> {
+    fn chosen(&self, wanted: &Set<String>, text: &str) -> Option<String> {
         let values: Set<_> = self.world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
         let chosen: Set<String> = values.iter().map(|value| squeezed(value.as_str())).collect();
-        (chosen != *wanted).then(|| {
+        // A single value may contain commas, as `1,000` does, or be written in quotes, as `"none"` must be.
+        let written = text.split_once('=').map(|(_, values)| squeezed(values)).unwrap_or_default();
+        let is_whole = chosen.len() == 1 && !wanted.is_empty() && chosen.contains(written.trim_matches('"'));
+        if wanted.is_empty() && chosen.contains("none") {
+            return Some(say("lesson-value-none", &[]));
+        }
+        let is_none = chosen.is_empty() && written.eq_ignore_ascii_case("none");
+        (chosen != *wanted && !is_whole && !is_none).then(|| {
             let values: Vec<&str> = values.iter().map(|value| value.as_str()).collect();
             if values.is_empty() {
                 say("lesson-nothing-chosen", &[])
@@ -210,19 +228,27 @@ pub(super) fn squeezed(text: &str) -> String {
             || RAISED.chars().position(|other| other == c).and_then(|digit| u32::try_from(digit).ok());
         index.or_else(raised).and_then(|digit| char::from_digit(digit, 10)).unwrap_or(c)
     };
-    text.chars().filter(|c| !c.is_whitespace() && *c != '_').map(plain).collect()
+    text.nfc().filter(|c| !c.is_whitespace() && *c != '_').map(plain).collect()
 }
 
 /// Reads what follows the word `expect`.
 pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Expectation, LessonError> {
-    let (first, rest) = text.word();
-    let wish = match first.text {
+    let (mut first, mut rest) = text.word();
+    if let Some(at) = first.text.find('=') {
+        (first, rest) = (text.part(&text.text[..at]), text.part(&text.text[at..]));
+    }
+    let is_node = notation.setup.node_named(first.text.trim_end_matches(':')).is_some();
+    let keyword = if is_node { first.text.to_owned() } else { first.text.to_lowercase() };
+    let wish = match keyword.as_str() {
+        "reachable:" | "unreachable:" | "reachable" | "unreachable" if !is_node => {
+            Wish::Reachable(given::parse(notation, rest.place, [rest])?, keyword.starts_with('r'))
+        }
         "chosen" => chosen(rest)?,
         "in" => in_flight(notation, rest)?,
         "no" => Wish::Absent(pattern::parse(notation, rest)?),
         "rule" => rule(notation, rest)?,
         "leaders" => leaders(notation, rest)?,
-        "cannot:" => Wish::Refused(script::commands(notation, rest)?),
+        "cannot:" => Wish::Refused(syntax::commands(notation, rest)?),
         name => match Property::ALL.into_iter().find(|property| property.key() == name) {
             Some(property) => verdict(property, rest)?,
             None => node_state(notation, text)?,
@@ -268,14 +294,14 @@ fn rule(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonError> 
         return Err(key.complaint("lesson-unknown-rule"));
     }
     let (at, name) = place.word();
-    if at.text != "at" {
+    if !at.is("at") {
         return Err(at.complaint("lesson-bad-rule"));
     }
     Ok(Wish::Rule(key.text.to_owned(), pattern::node(notation, name)?))
 }
 
 fn verdict(property: Property, text: Placed<'_>) -> Result<Wish, LessonError> {
-    match text.text {
+    match synonyms::keyword(text).as_str() {
         "holds" => Ok(Wish::Property(property, true)),
         "broken" => Ok(Wish::Property(property, false)),
         _ => Err(text.complaint("lesson-bad-verdict")),
@@ -285,12 +311,14 @@ fn verdict(property: Property, text: Placed<'_>) -> Result<Wish, LessonError> {
 fn node_state(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonError> {
     let (name, state) = text.split_once(":").ok_or_else(|| text.complaint("lesson-unknown-expectation"))?;
     let node = pattern::node(notation, name)?;
-    match state.text {
+    match state.text.to_lowercase().as_str() {
         "up" => return Ok(Wish::IsUp(node, true)),
-        "down" => return Ok(Wish::IsUp(node, false)),
+        "down" | "crashed" => return Ok(Wish::IsUp(node, false)),
         _ => {}
     }
-    let wishes = state.split(',').into_iter();
+    // With a single field, a comma belongs to the value.
+    let is_single = state.text.matches('=').count() == 1;
+    let wishes = if is_single { vec![state] } else { state.split(',') }.into_iter();
     let wishes = wishes.map(|wish| field_wish(notation, node, wish));
     Ok(Wish::Fields(node, wishes.collect::<Result<_, _>>()?))
 }
@@ -309,7 +337,11 @@ pub(super) fn field_key(
 ) -> Result<FieldKey, LessonError> {
     let fields = notation.setup.start()[node.index()].fields(notation.setup, node);
     let keys: Vec<FieldKey> = fields.iter().map(|field| field.key).collect();
-    in_english(|| notation.terms.field_named(name.text, &keys)).ok_or_else(|| {
+    let by_any_deck = |key: &FieldKey| Terms::ALL.iter().any(|(_, terms)| name.is(&terms.field(*key)));
+    in_english(|| {
+        notation.terms.field_named(name.text, &keys).or_else(|| keys.iter().copied().find(by_any_deck))
+    })
+    .ok_or_else(|| {
         let known: Vec<String> = in_english(|| fields.iter().map(|f| notation.terms.field(f.key)).collect());
         let node = Arg::from(notation.setup.name(node));
         let args = [("text", name.text.into()), ("node", node), ("fields", known.join(", ").into())];

@@ -1,11 +1,11 @@
 //! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
 use super::source::Placed;
-use super::{Deck, LessonError, decks};
+use super::{Deck, LessonError, decks, yaml};
 use crate::protocol::synod::{
-    Adoption, Config, Layout, Learning, ProposerConfig, Rejections, Switch, Switches,
+    Adoption, BallotNotation, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, Switches,
 };
-use crate::protocol::{ConfigError, Map, Numbering, Setup, Value, is_letter, is_letter_or_digit};
+use crate::protocol::{ConfigError, Map, Member, Numbering, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -59,12 +59,14 @@ const ADOPTION: [(&str, Adoption); 4] = [
 ];
 
 /// Reads the head of a lesson: lines `key: value` between two lines `---`.
-pub(super) fn parse(source: &str) -> Result<Front, LessonError> {
-    let (entries, end) = Entries::read(source)?;
-    // What is not known at all is told before what is missing.
+pub(super) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
+    let (pairs, end) = yaml::read(source)?;
+    let mut entries = Entries::new(Placed::within(source, 0..0), &pairs)?;
     let in_words = entries.protocol()?;
+    entries.drop_unknown(in_words.as_ref(), warnings);
+    entries.check_separators(warnings);
     let title = entries.require("title")?.text.to_owned();
-    let summary = entries.require("summary")?.text.to_owned();
+    let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
     let setup = match in_words {
         None => Setup::Synod(entries.config()?),
         Some(usual) => entries.set_up(usual)?,
@@ -88,34 +90,18 @@ struct Entries<'a> {
 }
 
 impl<'a> Entries<'a> {
-    fn read(source: &'a str) -> Result<(Self, usize), LessonError> {
-        let start = Placed::within(source, 0..0);
+    fn new(start: Placed<'a>, pairs: &'a [yaml::Pair]) -> Result<Self, LessonError> {
         let mut values = Map::default();
-        let mut end = 0;
-        for (index, line) in source.split_inclusive('\n').enumerate() {
-            let placed = Placed::within(source, end..end + line.len());
-            let content = placed.without_comment().trim();
-            end += line.len();
-            match (index, content.text) {
-                (0, "---") => {}
-                (0, _) => break,
-                (_, "---") => return Ok((Entries { start, values }, end)),
-                (_, "") => {}
-                _ => Self::add(&mut values, content)?,
+        for pair in pairs {
+            let (key, value) = (
+                Placed { text: &pair.key, place: pair.key_place },
+                Placed { text: &pair.value, place: pair.value_place },
+            );
+            if values.insert(key.text, (key, value)).is_some() {
+                return Err(key.complaint("lesson-key-twice"));
             }
         }
-        Err(start.error("lesson-no-head", &[]))
-    }
-
-    fn add(values: &mut Map<&'a str, (Placed<'a>, Placed<'a>)>, line: Placed<'a>) -> Result<(), LessonError> {
-        let (key, value) = line.split_once(":").ok_or_else(|| line.complaint("lesson-bad-head-line"))?;
-        if value.text.is_empty() {
-            return Err(key.complaint("lesson-empty-key"));
-        }
-        match values.insert(key.text, (key, value)) {
-            None => Ok(()),
-            Some(_) => Err(key.complaint("lesson-key-twice")),
-        }
+        Ok(Entries { start, values })
     }
 
     fn get(&self, key: &str) -> Option<Placed<'a>> {
@@ -133,17 +119,17 @@ impl<'a> Entries<'a> {
         let Some(value) = self.get(key) else {
             return Ok(options.next().expect("there is something to choose from").1);
         };
-        let chosen = options.find(|(word, _)| *word == value.text);
+        let chosen = options.find(|(word, _)| means(value, word));
         chosen.map(|(_, option)| option).ok_or_else(|| {
             value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", words.into())])
         })
     }
 
     fn deck(&self) -> Result<Option<&'static Deck>, LessonError> {
-        let Some(key) = self.get("deck").filter(|key| key.text != "none") else {
+        let Some(key) = self.get("deck").filter(|key| !key.is("none")) else {
             return Ok(None);
         };
-        let deck = decks().iter().find(|deck| deck.key == key.text);
+        let deck = decks().iter().find(|deck| key.is(deck.key));
         deck.map(Some).ok_or_else(|| {
             let keys: Vec<&str> = decks().iter().map(|deck| deck.key).collect();
             let args = [("text", key.text.into()), ("words", keys.join(", ").into())];
@@ -151,27 +137,18 @@ impl<'a> Entries<'a> {
         })
     }
 
-    /// The usual cluster of the protocol; none for single-decree Paxos with roles apart, whose settings are its own. There
-    /// are no keys but those that the protocol has.
+    /// The protocol's default cluster; `None` for `synod`, whose nodes are listed by role.
     fn protocol(&self) -> Result<Option<Setup>, LessonError> {
-        let Some(value) = self.get("protocol").filter(|value| value.text != Setup::KEYS[0]) else {
-            let keys: Vec<&str> = APART.into_iter().chain(Switch::ALL.map(Switch::key)).collect();
-            return self.know_keys(&keys).map(|()| None);
-        };
-        let setup = Setup::usual(value.text).ok_or_else(|| {
-            let args = [("text", value.text.into()), ("words", Setup::KEYS.join(", ").into())];
-            value.error("lesson-bad-choice", &args)
-        })?;
-        let mut settings: Vec<&str> = setup.cluster().settings().into_iter().map(|(key, _)| key).collect();
-        settings.extend(setup.cluster().rules().into_iter().map(|(key, _)| key));
-        self.know_keys(&settings).map(|()| Some(setup))
+        let key = self.choose("protocol", Setup::KEYS.map(|key| (key, key)))?;
+        Ok(Setup::usual(key).filter(|setup| setup.apart().is_none()))
     }
 
     /// Applies the settings in words.
     fn set_up(&self, mut setup: Setup) -> Result<Setup, LessonError> {
         for (key, (_, value)) in self.values.iter().filter(|(key, _)| !COMMON.contains(key)) {
             let words = setup.cluster().options(key).join(", ");
-            setup.cluster_mut().set(key, value.text).map_err(|_| {
+            let word = option(*value, setup.cluster().options(key));
+            setup.cluster_mut().set(key, word).map_err(|_| {
                 if words.is_empty() {
                     value.complaint("lesson-bad-setting")
                 } else {
@@ -186,17 +163,71 @@ impl<'a> Entries<'a> {
         }
     }
 
-    /// Whether there are only keys that every lesson may have, and these.
-    fn know_keys(&self, known: &[&str]) -> Result<(), LessonError> {
-        let unknown = self.values.iter().find(|(key, _)| !COMMON.contains(key) && !known.contains(key));
-        let Some((_, (key, _))) = unknown else { return Ok(()) };
-        let keys: Vec<&str> = COMMON.iter().chain(known).copied().collect();
-        Err(key.error("lesson-unknown-key", &[("text", key.text.into()), ("keys", keys.join(", ").into())]))
+    fn drop_unknown(&mut self, setup: Option<&Setup>, warnings: &mut Vec<LessonError>) {
+        let mut known = COMMON.to_vec();
+        match setup {
+            Some(setup) => known.extend(setup.all_settings().into_iter().map(|(key, _)| key)),
+            None => known.extend(APART.into_iter().chain(Setting::all().map(Setting::key))),
+        }
+        let unknown: Vec<_> =
+            self.values.values().map(|(key, _)| *key).filter(|key| !known.contains(&key.text)).collect();
+        for key in unknown {
+            let distances = known.iter().map(|other| (strsim::osa_distance(key.text, other), *other));
+            warnings.push(
+                match distances.min().filter(|(distance, _)| *distance <= key.text.len().div_ceil(3)) {
+                    Some((_, nearest)) => key.error(
+                        "lesson-misspelt-key",
+                        &[("text", key.text.into()), ("nearest", nearest.into())],
+                    ),
+                    None => key.complaint("lesson-unknown-key"),
+                },
+            );
+            self.values.remove(key.text);
+        }
+    }
+
+    /// Values may contain commas, so `A wants x, B wants y` is one node. That is rarely intended.
+    fn check_separators(&self, warnings: &mut Vec<LessonError>) {
+        let entries = ["proposers", "servers", "participants"]
+            .into_iter()
+            .filter_map(|key| self.get(key))
+            .flat_map(|list| list.split(';'));
+        warnings.extend(
+            entries
+                .filter(|it| it.text.matches(" wants ").count() > 1)
+                .map(|it| it.complaint("lesson-separator")),
+        );
+    }
+
+    /// If the proposers are among the acceptors, all nodes are servers that play both roles.
+    fn combine_roles(&self, config: &mut Config) -> Result<(), LessonError> {
+        let wish = |name: &String| config.proposers.iter().find(|proposer| proposer.name == *name);
+        let shared = config.acceptors.iter().filter_map(wish).count();
+        if shared == 0 {
+            return Ok(());
+        }
+        let proposers = self.require("proposers")?;
+        let has_first =
+            config.proposers.iter().zip(1..).any(|(it, position)| ![1, position].contains(&it.first));
+        if shared != config.proposers.len() || !config.learners.is_empty() || has_first {
+            return Err(proposers.error("lesson-both-roles", &[]));
+        }
+        let members = config
+            .acceptors
+            .iter()
+            .map(|name| Member { name: name.clone(), wants: wish(name).and_then(|it| it.wants.clone()) });
+        config.set_servers(&members.collect::<Vec<_>>());
+        (config.layout, config.learning) = (Layout::Together, Learning::ViaProposer);
+        if self.get("notation").is_none() && self.get("terms").is_none() {
+            config.switches.notation = BallotNotation::RoundServer;
+        }
+        Ok(())
     }
 
     fn config(&self) -> Result<Config, LessonError> {
         let (promise_quorum, accept_quorum) = self.quorums()?.unzip();
-        let config = Config {
+        let is_first_vote = self.get("learning").is_some_and(|value| value.is("first-vote"));
+        let mut config = Config {
             layout: Layout::Apart,
             proposers: self.proposers()?,
             acceptors: names_or_none(self.require("acceptors")?)?,
@@ -204,14 +235,24 @@ impl<'a> Entries<'a> {
             numbering: self.choose("numbers", [("pairs", Numbering::Pairs), ("plain", Numbering::Plain)])?,
             rejections: self
                 .choose("rejections", [("silent", Rejections::Silent), ("answered", Rejections::Answered)])?,
-            learning: self
-                .choose("learning", [("proposer", Learning::ViaProposer), ("direct", Learning::Direct)])?,
+            learning: self.choose(
+                "learning",
+                [
+                    ("proposer", Learning::ViaProposer),
+                    ("direct", Learning::Direct),
+                    ("first-vote", Learning::Direct),
+                ],
+            )?,
             adoption: self.choose("adoption", ADOPTION)?,
             switches: self.switches()?,
             promise_quorum,
             accept_quorum,
             eager: self.choose("eager", [("no", false), ("yes", true)])?,
         };
+        if is_first_vote {
+            config.switches.learns = Learns::FirstVote;
+        }
+        self.combine_roles(&mut config)?;
         match config.validate() {
             Ok(_) => Ok(config),
             Err(error) => Err(self.refuse(error)),
@@ -221,9 +262,9 @@ impl<'a> Entries<'a> {
     /// The rules that are switched off.
     fn switches(&self) -> Result<Switches, LessonError> {
         let mut switches = Switches::default();
-        for switch in Switch::ALL {
+        for switch in Setting::all() {
             let Some(value) = self.get(switch.key()) else { continue };
-            switches.turn(switch, value.text).map_err(|_| {
+            switches.set(switch, option(value, switch.options())).map_err(|_| {
                 let words = switch.options().join(", ");
                 value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", words.into())])
             })?;
@@ -232,16 +273,18 @@ impl<'a> Entries<'a> {
     }
 
     fn proposers(&self) -> Result<Vec<ProposerConfig>, LessonError> {
-        let entries = self.require("proposers")?.split(';').into_iter();
+        let entries =
+            self.require("proposers")?.split(';').into_iter().filter(|entry| !entry.text.is_empty());
         entries.zip(1..).map(|(entry, position)| proposer(entry, position)).collect()
     }
 
     /// `majority`, or how many promises and how many acceptances.
     fn quorums(&self) -> Result<Option<(u32, u32)>, LessonError> {
-        let Some(value) = self.get("quorums").filter(|value| value.text != "majority") else {
+        let Some(value) = self.get("quorums").filter(|value| !value.is("majority")) else {
             return Ok(None);
         };
-        let (promises, acceptances) = value.word();
+        let (promises, acceptances) =
+            value.split_once(";").or_else(|| value.split_once(",")).unwrap_or_else(|| value.word());
         Ok(Some((promises.number()?, acceptances.number()?)))
     }
 
@@ -249,7 +292,9 @@ impl<'a> Entries<'a> {
     fn taken_name(&self) -> &'static str {
         let text = |key: &str| self.get(key).map_or("", |value| value.text);
         let proposers = text("proposers").split(';').filter_map(|entry| entry.split_whitespace().next());
-        let named = |key: &'static str| text(key).split_whitespace().map(move |name| (key, name));
+        let named = |key: &'static str| {
+            self.get(key).into_iter().flat_map(Placed::items).map(move |name| (key, name.text))
+        };
         let others = ["acceptors", "learners"].into_iter().flat_map(named);
         let all: Vec<(&str, &str)> = proposers.map(|name| ("proposers", name)).chain(others).collect();
         let is_taken = |index: &usize| all[..*index].iter().any(|(_, other)| *other == all[*index].1);
@@ -289,11 +334,17 @@ impl<'a> Entries<'a> {
 /// else is said, which keeps the sequences apart.
 fn proposer(entry: Placed<'_>, position: u32) -> Result<ProposerConfig, LessonError> {
     let (name, rest) = entry.word();
-    let (wish, first) = match (rest.strip_prefix("from "), rest.rsplit_once(" from ")) {
-        (Some(number), _) => (None, number.number()?),
-        (None, Some((wish, number))) => (Some(wish), number.number()?),
-        (None, None) => (Some(rest).filter(|rest| !rest.text.is_empty()), position),
+    if name.text.ends_with(',') {
+        return Err(entry.complaint("lesson-separator"));
+    }
+    let (wish, first) = match rest.rsplit_at_word("from") {
+        // In `wants pizza from Rome`, all of it is the value.
+        Some((wish, number)) if wish.text.is_empty() || !number.text.starts_with(is_letter) => {
+            (wish, number.number()?)
+        }
+        _ => (rest, position),
     };
+    let wish = Some(wish).filter(|wish| !wish.text.is_empty());
     let value = |wish: Placed<'_>| {
         let value = wish.strip_prefix("wants ");
         value.map_or_else(|| Err(wish.complaint("lesson-bad-proposer")), |v| Ok(Value::new(v.text)))
@@ -301,26 +352,23 @@ fn proposer(entry: Placed<'_>, position: u32) -> Result<ProposerConfig, LessonEr
     Ok(ProposerConfig { name: self::name(name)?, wants: wish.map(value).transpose()?, first })
 }
 
-/// Names of nodes, or the word for none of them.
 fn names_or_none(value: Placed<'_>) -> Result<Vec<String>, LessonError> {
-    if value.text == "none" { Ok(Vec::new()) } else { names(value) }
+    if ["none", "[]"].contains(&value.text) { Ok(Vec::new()) } else { value.items().map(name).collect() }
 }
 
-fn names(mut text: Placed<'_>) -> Result<Vec<String>, LessonError> {
-    let mut names = Vec::new();
-    while !text.text.is_empty() {
-        let (word, rest) = text.word();
-        names.push(name(word)?);
-        text = rest;
-    }
-    Ok(names)
+/// Whether a value stands for an option. YAML's booleans mean yes and no.
+fn means(value: Placed<'_>, option: &str) -> bool {
+    value.is(option)
+        || [("true", "yes"), ("on", "yes"), ("false", "no"), ("off", "no")]
+            .iter()
+            .any(|(word, it)| value.is(word) && *it == option)
+}
+
+fn option<'a>(value: Placed<'a>, options: &[&'a str]) -> &'a str {
+    options.iter().copied().find(|option| means(value, option)).unwrap_or(value.text)
 }
 
 /// A name that can't be taken for a number, a list or an arrow, and that fits on a node's card.
 fn name(word: Placed<'_>) -> Result<String, LessonError> {
-    const LENGTH_MAX: usize = 12;
-    let is_name = word.text.starts_with(is_letter)
-        && word.text.chars().all(is_letter_or_digit)
-        && word.text.chars().count() <= LENGTH_MAX;
-    if is_name { Ok(word.text.to_owned()) } else { Err(word.complaint("lesson-bad-name")) }
+    if is_name(word.text) { Ok(word.text.to_owned()) } else { Err(word.complaint("lesson-bad-name")) }
 }

@@ -10,12 +10,15 @@
 
 mod ask;
 mod document;
+mod dollars;
 mod expect;
 mod figure;
 mod front;
+mod given;
 mod index;
 mod library;
 mod markdown;
+mod markup;
 mod parse;
 mod pattern;
 mod practice;
@@ -26,17 +29,22 @@ mod refusal;
 mod run;
 mod script;
 mod source;
+mod synonyms;
+mod syntax;
 mod trial;
 mod verdict;
+mod yaml;
 
 pub use document::{Block, Choice, Consequence, Inline, Item, Lesson, Part, Question};
 pub use expect::{Expectation, FieldWish, Wish};
 pub use figure::Figure;
+pub use given::AcceptorStates;
 pub use index::{Deck, Entry, decks, index, starts};
 pub use library::{
     BUILT_IN, BUILT_IN_STARTS, Scene, SceneKind, TRANSLATIONS, library, scenes, start_library,
 };
-pub use parse::parse;
+pub use markup::{Markup, mathml};
+pub use parse::{is_lesson, parse, warnings};
 pub use pattern::{Number, Pattern};
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
 pub use predicate::{Comparison, Predicate};

@@ -1,8 +1,8 @@
 //! Parses a lesson's source text.
 
-use super::markdown::Piece;
+use super::markdown::{Fence, Piece};
 use super::source::Placed;
-use super::{Deck, Item, Lesson, LessonError, Part, ask, figure, front, markdown, script};
+use super::{Deck, Item, Lesson, LessonError, Part, ask, figure, front, markdown, syntax};
 use crate::text::Notation;
 
 /// The longest lesson, in bytes. A lecture's notes are a tenth of it; more is some other file, dropped by mistake.
@@ -10,70 +10,84 @@ const LENGTH_MAX: usize = 100_000;
 
 /// Reads a lesson. Whatever the source holds, the answer is a lesson or what is wrong with it and where.
 pub fn parse(slug: &str, source: &str) -> Result<Lesson, LessonError> {
+    read(slug, source, &mut Vec::new())
+}
+
+/// The parts of a lesson that are ignored or ambiguous, such as unknown keys.
+pub fn warnings(source: &str) -> Vec<LessonError> {
+    const WARNINGS_MAX: usize = 20;
+    let mut warnings = Vec::new();
+    drop(read("", source, &mut warnings));
+    warnings.sort_by_key(|warning| warning.line);
+    warnings.truncate(WARNINGS_MAX);
+    warnings
+}
+
+/// Whether a file is meant to be a lesson, rather than a run or a trace.
+pub fn is_lesson(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}').trim_start();
+    text.starts_with("---") || !text.starts_with('{') && text.contains("\n```")
+}
+
+fn read(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Lesson, LessonError> {
     if source.len() > LENGTH_MAX {
         return Err(Placed::within(source, 0..0).error("lesson-too-long", &[]));
     }
-    let front = front::parse(source)?;
+    let source = &source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let front = front::parse(source, warnings)?;
     let notation = Notation { setup: &front.setup, terms: front.terms };
-    let mut intro = Vec::new();
-    let mut parts: Vec<Part> = Vec::new();
-    for piece in markdown::parse(source, front.end)? {
-        match (piece, parts.last_mut()) {
-            (Piece::Heading(place, text), _) => parts.push(heading(place, &text, front.deck)?),
-            (Piece::Prose(block), None) => intro.push(block),
-            (Piece::Prose(block), Some(part)) => part.items.push(Item::Prose(block)),
-            (Piece::Fence(content, language), Some(part)) if language == "notes" => {
-                part.notes.extend([content.text.trim(), "\n"]);
+    let untitled =
+        || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
+    let (mut intro, mut parts) = (Vec::new(), Vec::new());
+    for piece in markdown::parse(Placed::within(source, front.end..source.len()), warnings)? {
+        match piece {
+            Piece::Heading(place, text) => {
+                parts.push(heading(untitled(), place, &text, front.deck, warnings));
             }
-            (Piece::Fence(content, language), Some(part)) => {
-                part.items.push(fence(&notation, content, &language)?);
+            Piece::Prose(block) => match parts.last_mut() {
+                Some(part) => part.items.push(Item::Prose(block)),
+                None => intro.push(block),
+            },
+            Piece::Fence(content, fence) => {
+                let mut part = parts.pop().unwrap_or_else(untitled);
+                match fence {
+                    Fence::Run => part.items.push(Item::Run(syntax::parse(&notation, content)?)),
+                    Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content)?)),
+                    Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),
+                    Fence::Notes => part.notes.extend([content.text.trim(), "\n"]),
+                }
+                parts.push(part);
             }
-            (Piece::Fence(content, _), None) => return Err(content.error("lesson-fence-before-part", &[])),
         }
     }
     if parts.is_empty() {
-        return Err(Placed::within(source, source.len()..source.len()).error("lesson-no-part", &[]));
+        parts.push(untitled());
     }
-    Ok(Lesson {
-        slug: slug.to_owned(),
-        title: front.title,
-        deck: front.deck,
-        chapter: front.chapter,
-        summary: front.summary,
-        terms: front.terms,
-        beside: front.beside,
-        setup: front.setup,
-        intro,
-        parts,
-    })
+    let front::Front { title, deck, chapter, summary, setup, terms, beside, .. } = front;
+    Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })
 }
 
-fn fence(notation: &Notation<'_>, content: Placed<'_>, language: &str) -> Result<Item, LessonError> {
-    match language {
-        "run" => Ok(Item::Run(script::parse(notation, content)?)),
-        "ask" => Ok(Item::Ask(ask::parse(notation, content)?)),
-        "figure" => Ok(Item::Figure(figure::parse(content)?)),
-        _ => Err(content.error("lesson-unknown-fence", &[("text", language.into())])),
+/// Gives a section its title. Braces at the end hold scenes of the deck or an anchor; otherwise they are text.
+fn heading(
+    mut part: Part,
+    place: Placed<'_>,
+    mut text: &str,
+    deck: Option<&Deck>,
+    warnings: &mut Vec<LessonError>,
+) -> Part {
+    if let Some((title, braced)) = text.strip_suffix('}').and_then(|text| text.rsplit_once('{')) {
+        let ids = braced.split(',').map(str::trim);
+        match deck.map(|deck| ids.clone().find(|id| deck.scenes().all(|scene| scene != *id))) {
+            _ if braced.starts_with(['#', '.']) => text = title,
+            Some(None) => (text, part.scenes) = (title, ids.map(str::to_owned).collect()),
+            Some(Some(stray)) => {
+                warnings.push(place.error("lesson-unknown-scene", &[("text", stray.into())]));
+            }
+            None => {}
+        }
     }
-}
-
-/// Reads `A prepares (8,A) {R-ex2}`: the part's title and the deck's scenes that it covers.
-fn heading(place: Placed<'_>, text: &str, deck: Option<&Deck>) -> Result<Part, LessonError> {
-    let (title, scenes) = match text.strip_suffix('}').and_then(|text| text.rsplit_once('{')) {
-        Some((title, scenes)) => (title.trim(), scenes.split(',').map(str::trim).collect()),
-        None => (text.trim(), Vec::new()),
-    };
-    if title.is_empty() {
-        return Err(place.error("lesson-no-title", &[]));
+    if !text.trim().is_empty() {
+        text.trim().clone_into(&mut part.title);
     }
-    let is_of_deck = |id: &str| deck.is_some_and(|deck| deck.scenes().any(|scene| scene == id));
-    if let Some(&stray) = scenes.iter().find(|&&id| !is_of_deck(id)) {
-        return Err(place.error("lesson-unknown-scene", &[("text", stray.into())]));
-    }
-    Ok(Part {
-        title: title.to_owned(),
-        scenes: scenes.into_iter().map(str::to_owned).collect(),
-        items: Vec::new(),
-        notes: String::new(),
-    })
+    part
 }

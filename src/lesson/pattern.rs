@@ -1,8 +1,8 @@
 //! Patterns that select a message in flight, such as `accept (8,A) A -> mid`.
 
-use super::LessonError;
 use super::expect::squeezed;
 use super::source::Placed;
+use super::{LessonError, synonyms};
 use crate::protocol::{Ballot, Message, MessageKind, NodeId, Value};
 use crate::sim::{Packet, World};
 use crate::text::{Notation, Terms, in_english};
@@ -88,17 +88,29 @@ impl Pattern {
 /// Reads `[2nd] [copy] KIND [NUMBER] [REQUEST] FROM -> TO`, or `learn [INDEX] FROM -> TO`, with a list of nodes on one side: one
 /// pattern per entry, in order.
 pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Pattern>, LessonError> {
-    let arrow = text.rsplit_once("->").or_else(|| text.rsplit_once("→"));
+    let arrow = synonyms::arrow(text);
     let (message, receivers) = arrow.ok_or_else(|| text.complaint("lesson-no-arrow"))?;
     let (word, rest) = message.word();
-    let nth = ordinal(word.text);
+    let nth = ordinal(&word.text.to_lowercase());
     let message = if nth.is_some() { rest } else { message };
     let (is_copy, message) = match message.word() {
-        (word, rest) if word.text == "copy" => (true, rest),
+        (word, rest) if word.is("copy") => (true, rest),
         _ => (false, message),
     };
-    let (pattern, from) =
-        by_fields(notation, message).or_else(|error| by_label(notation, message).ok_or(error))?;
+    let (pattern, from) = by_fields(notation, message, senders).or_else(|error| {
+        // Replies may list their senders without commas, unless the first name is also a value.
+        let listed = by_fields(notation, message, nodes).ok().filter(|(it, from)| {
+            it.kind.is_answer()
+                && it.request.is_none()
+                && notation
+                    .setup
+                    .cluster()
+                    .values()
+                    .iter()
+                    .all(|value| value.as_str() != notation.setup.name(from[0]))
+        });
+        listed.or_else(|| by_label(notation, message)).ok_or(error)
+    })?;
     let to = nodes(notation, receivers)?;
     if from.len() > 1 && to.len() > 1 {
         return Err(text.complaint("lesson-two-lists"));
@@ -119,7 +131,11 @@ struct Description {
 }
 
 /// Reads `KIND [INDEX] [NUMBER] [REQUEST] SENDERS`.
-fn by_fields(notation: &Notation<'_>, text: Placed<'_>) -> Result<(Description, Vec<NodeId>), LessonError> {
+fn by_fields(
+    notation: &Notation<'_>,
+    text: Placed<'_>,
+    read_senders: impl Fn(&Notation<'_>, Placed<'_>) -> Result<Vec<NodeId>, LessonError>,
+) -> Result<(Description, Vec<NodeId>), LessonError> {
     let (kind_word, text) = text.word();
     let kind = kind(notation, kind_word)?;
     let (index, text) = match kind {
@@ -128,20 +144,19 @@ fn by_fields(notation: &Notation<'_>, text: Placed<'_>) -> Result<(Description, 
     };
     let (number, text) = leading_number(notation, text)?;
     let (request, senders) = leading_request(notation, text);
-    Ok((Description { kind, number, index, request }, nodes(notation, senders)?))
+    Ok((Description { kind, number, index, request }, read_senders(notation, senders)?))
 }
 
 /// Reads a message's label as it is printed, such as `promise 9, (8, foo)` or `⟨Acc, 1, m1⟩`, followed by the senders.
 fn by_label(notation: &Notation<'_>, text: Placed<'_>) -> Option<(Description, Vec<NodeId>)> {
     let mut gaps = text.text.match_indices(' ').map(|(at, _)| text.text.split_at(at));
     let (label, senders) = gaps.find_map(|(label, senders)| {
-        let senders = nodes(notation, text.part(senders)).ok().filter(|_| !label.ends_with(','))?;
+        let senders = self::senders(notation, text.part(senders)).ok().filter(|_| !label.ends_with(','))?;
         Some((label, senders))
     })?;
     let name = label.trim_start_matches('⟨').split([' ', ',', '(', '⟩']).next()?;
     // Meling's deck writes requests and replies without a name.
-    let kind = in_english(|| notation.terms.kind_named(name))
-        .or(label.starts_with('⟨').then_some(MessageKind::Request))?;
+    let kind = synonyms::kind(notation, name).or(label.starts_with('⟨').then_some(MessageKind::Request))?;
     // A misspelt ballot keeps its own error.
     let (_, content) = text.word();
     let is_dotted = content
@@ -175,7 +190,7 @@ pub(super) fn ordinal_words(nth: usize) -> String {
 
 /// Reads the name of a kind of message, in the deck's terms or the standard ones.
 pub(super) fn kind(notation: &Notation<'_>, name: Placed<'_>) -> Result<MessageKind, LessonError> {
-    in_english(|| notation.terms.kind_named(name.text)).ok_or_else(|| {
+    synonyms::kind(notation, name.text).ok_or_else(|| {
         let kinds = in_english(|| MessageKind::ALL.map(|kind| notation.terms.kind(kind)).join(", "));
         name.error("lesson-unknown-kind", &[("text", name.text.into()), ("kinds", kinds.into())])
     })
@@ -204,13 +219,19 @@ pub(super) fn describe(notation: &Notation<'_>, world: &World, packet: &Packet) 
 
 /// Reads names of nodes, separated by commas.
 pub(super) fn nodes(notation: &Notation<'_>, names: Placed<'_>) -> Result<Vec<NodeId>, LessonError> {
-    names.split(',').into_iter().map(|name| node(notation, name)).collect()
+    let is_name = |word: &Placed<'_>| !word.is("and") || notation.setup.node_named(word.text).is_some();
+    match notation.setup.node_named(names.text.trim()) {
+        None if names.items().next().is_some() => {
+            names.items().filter(is_name).map(|name| node(notation, name)).collect()
+        }
+        _ => Ok(vec![node(notation, names.trim())?]),
+    }
 }
 
 /// Takes `slot N` off the front, if that stands there.
 fn slot(text: Placed<'_>) -> Result<(Option<u32>, Placed<'_>), LessonError> {
     match text.word() {
-        (word, rest) if word.text == "slot" => {
+        (word, rest) if word.is("slot") => {
             let (number, rest) = rest.word();
             let slot = if number.text == "0" { 0 } else { number.number()? };
             Ok((Some(slot), rest))
@@ -250,8 +271,11 @@ pub(super) fn leading_number<'a>(
     if text.text.starts_with(|c: char| c.is_ascii_digit()) {
         let (round, rest) = text.word();
         if let Some((first, second)) = round.split_once(".")
-            && let (server, round) =
-                if notation.terms.has_round_first() { (second, first) } else { (first, second) }
+            && let (server, round) = if notation.has_round_first() || notation.terms != Terms::Helwer {
+                (second, first)
+            } else {
+                (first, second)
+            }
             && let Some(proposer) = notation.server_named(server.text)
         {
             // The deck's ballots begin with 0.1.
@@ -262,6 +286,11 @@ pub(super) fn leading_number<'a>(
         return Ok((Some(number), rest));
     }
     Ok((None, text))
+}
+
+/// Nodes separated by commas, which set them apart from the message's content.
+fn senders(notation: &Notation<'_>, names: Placed<'_>) -> Result<Vec<NodeId>, LessonError> {
+    names.split(',').into_iter().map(|name| node(notation, name)).collect()
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! Writes a lesson that replays a recorded run. Every generated line is checked with the parser.
 
 use super::expect::{self, Evidence};
-use super::pattern;
-use super::script::{self, Verb};
+use super::script::Verb;
 use super::source::{Place, Placed};
+use super::{pattern, syntax};
 use crate::check::{Property, Verdict, judge, properties};
 use crate::protocol::synod::{Config, Layout, Learning, Rejections};
 use crate::protocol::{Act, Cluster as _, Map, MessageKind, NodeId, Numbering, Setup, Value};
@@ -68,7 +68,7 @@ fn head(title: &str, setup: &Setup, terms: Terms) -> String {
     if terms != Terms::Standard {
         entries.push(("terms", terms.key().to_owned()));
     }
-    let lines = entries.into_iter().map(|(key, value)| format!("{key}: {value}\n"));
+    let lines = entries.into_iter().map(|(key, value)| format!("{key}: {}\n", super::yaml::quoted(&value)));
     format!("---\n{}---\n", lines.collect::<String>())
 }
 
@@ -94,10 +94,8 @@ fn apart(config: &Config) -> Vec<(&'static str, String)> {
         let quorums = Setup::Synod(config.clone()).cluster().quorums();
         entries.extend(quorums.map(|quorums| ("quorums", format!("{} {}", quorums.promise, quorums.accept))));
     }
-    entries.extend(config.unusual_rules());
-    // The head knows how a proposer chooses under its usual name only.
+    entries.extend(config.switches.changed().map(|(key, word)| (key, word.to_owned())));
     let adoption = config.rules().into_iter().find(|(key, _)| *key == "adoption");
-    entries.retain(|(key, _)| *key != "adoption");
     entries.extend(adoption);
     entries
 }
@@ -200,7 +198,7 @@ impl Recorder<'_> {
     /// Whether a line means exactly this event.
     fn means(&self, world: &World, line: &str, event: &Event) -> bool {
         let placed = Placed { text: line, place: Place::default() };
-        let commands = script::commands(&self.notation, placed);
+        let commands = syntax::commands(&self.notation, placed);
         let Ok([command]) = commands.as_deref() else { return false };
         command.events(&self.notation, world).is_ok_and(|events| events == [event.clone()])
     }

@@ -166,7 +166,13 @@ impl Player<'_> {
             Order::Do(commands) => {
                 for command in commands {
                     self.happen(line.place, command)?;
-                    self.pause(part, item + 1);
+                    match self.run.stops.last_mut() {
+                        // The lesson opens in the given state.
+                        Some(stop) if matches!(command, Command::Given(_)) => {
+                            stop.events = self.run.events.len();
+                        }
+                        _ => self.pause(part, item + 1),
+                    }
                 }
             }
         }
@@ -213,7 +219,7 @@ impl Player<'_> {
 /// How many items are to be seen before the next event at or after an item: all up to the one that holds it.
 fn next_events(items: &[Item], from: usize) -> usize {
     let moves = |item: &Item| match item {
-        Item::Run(lines) => lines.iter().any(|line| matches!(line.order, Order::Do(_))),
+        Item::Run(lines) => lines.iter().any(|line| line.order.is_step()),
         Item::Prose(_) | Item::Ask(_) | Item::Figure(_) => false,
     };
     let next = items.iter().skip(from).position(moves);

@@ -1,8 +1,8 @@
-//! Parses the lines of a `run` block: node commands, network commands and expectations.
+//! The commands of a `run` block, and the events that they stand for.
 
-use super::source::{Place, Placed};
-use super::{Expectation, LessonError, Pattern, expect, pattern};
-use crate::protocol::{Act, Link, MessageKind, NodeId, NodeSet, Role, Timer, Value};
+use super::source::Place;
+use super::{Expectation, Pattern, pattern};
+use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
 use crate::sim::{Event, MsgId, Packet, World};
 use crate::text::{Notation, say};
 use std::rc::Rc;
@@ -42,6 +42,10 @@ pub enum Command {
     MoveEvery(Verb, MessageKind),
     /// Every timer of this kind that is set fires, by the order of the nodes.
     FireEvery(Timer),
+    /// A broadcast that goes only to these nodes. The other copies are dropped at once.
+    Multicast(Box<Command>, NodeSet),
+    /// The events that lead to the state of the `given` lines.
+    Given(Vec<Event>),
 }
 
 /// A step that is about one of several requests.
@@ -57,10 +61,17 @@ pub enum About {
     Reply,
 }
 
+impl Order {
+    /// Whether the reader steps through this line.
+    pub(super) fn is_step(&self) -> bool {
+        matches!(self, Order::Do(commands) if !matches!(commands[..], [Command::Given(_)]))
+    }
+}
+
 impl About {
     const VERBS: [&'static str; 4] = ["proposes", "resends", "executes", "replies"];
 
-    fn named(verb: &str) -> Option<Self> {
+    pub(super) fn named(verb: &str) -> Option<Self> {
         let about = [About::Propose, About::Resend, About::Execute, About::Reply];
         About::VERBS.iter().position(|other| *other == verb).map(|place| about[place])
     }
@@ -110,7 +121,7 @@ impl Verb {
         ("release", Verb::Release),
     ];
 
-    fn named(name: &str) -> Option<Self> {
+    pub(super) fn named(name: &str) -> Option<Self> {
         Verb::KEYS.into_iter().find(|(key, _)| *key == name).map(|(_, verb)| verb)
     }
 
@@ -146,6 +157,11 @@ impl Command {
                 nodes.sort_unstable();
                 nodes.into_iter().map(|node| Event::Fire(node, *timer)).collect()
             }
+            Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
+            Command::Given(_) => return Err(say("lesson-given-late", &[])),
+            Command::Multicast(command, to) => {
+                return multicast(notation, world, command.event(notation, world)?, *to);
+            }
             _ => return self.event(notation, world).map(|event| vec![event]),
         };
         match (self, events.is_empty()) {
@@ -164,7 +180,9 @@ impl Command {
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {
             Command::Happen(event) => Ok(event.clone()),
-            Command::MoveEvery(..) | Command::FireEvery(_) => unreachable!("they mean several"),
+            Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
+                unreachable!("they mean several")
+            }
             Command::PrepareNext(node) => {
                 let acts = world.acts(*node);
                 let next = acts.into_iter().find(|act| matches!(act, Act::Prepare { .. }));
@@ -221,127 +239,20 @@ pub(super) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
     }
 }
 
-/// Reads the content of a `run` block.
-pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Vec<Line>, LessonError> {
-    let lines = block.lines().map(|line| line.without_comment().trim());
-    let lines = lines.filter(|line| !line.text.is_empty());
-    lines.map(|line| parse_line(notation, line)).collect()
-}
-
-fn parse_line(notation: &Notation<'_>, text: Placed<'_>) -> Result<Line, LessonError> {
-    let order = match text.word() {
-        (word, rest) if word.text == "expect" => Order::Expect(expect::parse(notation, rest)?),
-        _ if text.text == "answer" => Order::Answer,
-        _ => Order::Do(commands(notation, text)?),
-    };
-    Ok(Line { place: text.place, order })
-}
-
-/// Reads an order to the network or to a node.
-pub(super) fn commands(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Command>, LessonError> {
-    let (first, rest) = text.word();
-    if let Some(verb) = Verb::named(first.text) {
-        if let Some(kind) = every(rest) {
-            return Ok(vec![Command::MoveEvery(verb, pattern::kind(notation, kind)?)]);
-        }
-        let patterns = pattern::parse(notation, rest)?;
-        return Ok(patterns.into_iter().map(|pattern| Command::Move(verb, pattern)).collect());
+fn multicast(
+    notation: &Notation<'_>,
+    world: &World,
+    event: Event,
+    to: NodeSet,
+) -> Result<Vec<Event>, String> {
+    // If the event is not enabled, the caller finds out why.
+    let Ok((_, step)) = world.step(&event) else { return Ok(vec![event]) };
+    if let Some(stray) =
+        to.iter().find(|&node| step.sent.iter().chain(&step.lost).all(|packet| packet.to != node))
+    {
+        return Err(say("lesson-not-a-receiver", &[("node", notation.setup.name(stray).into())]));
     }
-    let event = match first.text {
-        "fire" => return fire(notation, rest),
-        "crash" => Event::Crash(pattern::node(notation, rest)?),
-        "restart" => Event::Restart(pattern::node(notation, rest)?),
-        "cut" => Event::Cut(link(notation, rest)?),
-        "mend" => Event::Mend(link(notation, rest)?),
-        "partition" => Event::Partition(groups(notation, rest)?),
-        "heal" if rest.text.is_empty() => Event::Heal,
-        _ => return Ok(vec![deed(notation, text)?]),
-    };
-    Ok(vec![Command::Happen(event)])
-}
-
-/// Reads what a node does: `A prepares 8`, `A sends accept`, `A wants foo`.
-fn deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonError> {
-    let (name, rest) = text.word();
-    let (verb, object) = rest.word();
-    if !["prepares", "sends", "wants", "asks"].contains(&verb.text) && !About::VERBS.contains(&verb.text) {
-        return Err(text.complaint("lesson-unknown-line"));
-    }
-    let node = pattern::node(notation, name)?;
-    if let Some(about) = About::named(verb.text) {
-        return Ok(Command::Act(node, about, Value::new(object.text)));
-    }
-    let event = match (verb.text, object.text) {
-        ("asks", "") => Event::Act(node, Act::Ask),
-        ("prepares", "") => return Ok(Command::PrepareNext(node)),
-        ("prepares", _) => {
-            let round = match pattern::leading_number(notation, object) {
-                Ok((Some(number), rest)) if rest.text.is_empty() && number.proposer == Some(node) => {
-                    number.round
-                }
-                _ => object.number()?,
-            };
-            Event::Act(node, Act::Prepare { round })
-        }
-        ("sends", _) => match pattern::kind(notation, object)? {
-            MessageKind::Accept => Event::Act(node, Act::SendAccept),
-            MessageKind::Success => Event::Act(node, Act::SendSuccess),
-            MessageKind::Check => Event::Act(node, Act::SendCheck),
-            MessageKind::CanCommit => Event::Act(node, Act::Begin),
-            // Only Gray's coordinator says it like this; a proposer prepares with a number.
-            MessageKind::Prepare if notation.setup.role(node) == Role::Coordinator => {
-                Event::Act(node, Act::Begin)
-            }
-            MessageKind::Commit => Event::Act(node, Act::SendCommit),
-            MessageKind::Abort => Event::Act(node, Act::SendAbort),
-            _ => return Err(object.complaint("lesson-not-sent-by-itself")),
-        },
-        _ => Event::Request(node, Value::new(object.text)),
-    };
-    Ok(Command::Happen(event))
-}
-
-/// What follows the word `every`, if it stands here.
-fn every(text: Placed<'_>) -> Option<Placed<'_>> {
-    let (word, rest) = text.word();
-    (word.text == "every").then_some(rest)
-}
-
-/// Reads `TIMER NODE`, `TIMER NODE, NODE` or `every TIMER`.
-fn fire(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Command>, LessonError> {
-    if let Some(all) = every(text) {
-        return Ok(vec![Command::FireEvery(timer(all)?)]);
-    }
-    let (word, names) = text.word();
-    let timer = timer(word)?;
-    let fire = |node| Command::Happen(Event::Fire(node, timer));
-    Ok(pattern::nodes(notation, names)?.into_iter().map(fire).collect())
-}
-
-fn timer(name: Placed<'_>) -> Result<Timer, LessonError> {
-    Timer::named(name.text).ok_or_else(|| {
-        let known = Timer::ALL.map(Timer::key).join(", ");
-        name.error("lesson-unknown-timer", &[("text", name.text.into()), ("timers", known.into())])
-    })
-}
-
-fn link(notation: &Notation<'_>, text: Placed<'_>) -> Result<Link, LessonError> {
-    let (a, b) = text
-        .split_once("-")
-        .or_else(|| text.split_once("–"))
-        .ok_or_else(|| text.complaint("lesson-bad-link"))?;
-    Ok(Link::new(pattern::node(notation, a)?, pattern::node(notation, b)?))
-}
-
-fn groups(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<NodeSet>, LessonError> {
-    let group = |mut names: Placed<'_>| {
-        let mut group = NodeSet::default();
-        while !names.text.is_empty() {
-            let (name, rest) = names.word();
-            group.insert(pattern::node(notation, name)?);
-            names = rest;
-        }
-        Ok(group)
-    };
-    text.split('|').into_iter().map(group).collect()
+    let unsent =
+        step.sent.iter().filter(|packet| !to.contains(packet.to)).map(|packet| Event::Drop(packet.id));
+    Ok([event].into_iter().chain(unsent).collect())
 }

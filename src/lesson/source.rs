@@ -49,6 +49,24 @@ pub(super) struct Placed<'a> {
 }
 
 impl<'a> Placed<'a> {
+    /// Whether this is the keyword, in any letter case.
+    pub fn is(self, keyword: &str) -> bool {
+        self.text.eq_ignore_ascii_case(keyword)
+    }
+
+    /// The items of a list that is separated by spaces, commas or semicolons, with or without brackets.
+    pub fn items(self) -> impl Iterator<Item = Placed<'a>> {
+        let items = self.text.split(|c: char| c.is_whitespace() || ",;[]{}".contains(c));
+        items.filter(|item| !item.is_empty()).map(move |item| self.part(item))
+    }
+
+    /// Splits around the last occurrence of a keyword.
+    pub fn rsplit_at_word(self, keyword: &str) -> Option<(Self, Self)> {
+        let word = self.text.split_whitespace().rfind(|word| word.eq_ignore_ascii_case(keyword))?;
+        let at = word.as_ptr().addr() - self.text.as_ptr().addr();
+        Some((self.part(&self.text[..at]).trim(), self.part(&self.text[at + word.len()..]).trim()))
+    }
+
     /// A stretch of a lesson's source.
     pub fn within(source: &'a str, range: Range<usize>) -> Self {
         let start = Place { line: 1, column: 1 };
@@ -86,7 +104,10 @@ impl<'a> Placed<'a> {
 
     /// The lines.
     pub fn lines(self) -> impl Iterator<Item = Placed<'a>> {
-        self.text.lines().map(move |line| self.part(line))
+        self.text.lines().enumerate().map(move |(index, text)| {
+            let column = if index == 0 { self.place.column } else { 1 };
+            Placed { text, place: Place { line: self.place.line + index, column } }
+        })
     }
 
     /// What stands before and after the separator, trimmed.
@@ -111,7 +132,8 @@ impl<'a> Placed<'a> {
 
     /// The rest of the text if it begins with this.
     pub fn strip_prefix(self, prefix: &str) -> Option<Self> {
-        self.text.strip_prefix(prefix).map(|rest| self.part(rest).trim())
+        let (start, rest) = self.text.split_at_checked(prefix.len())?;
+        start.eq_ignore_ascii_case(prefix).then(|| self.part(rest).trim())
     }
 
     /// The rest of the text if it ends with this.

@@ -34,7 +34,7 @@ pub(super) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
     });
     let lines: Vec<(LineId, &Order)> = lines.collect();
     let first = |is_it: fn(&Order) -> bool| lines.iter().find(|(_, order)| is_it(order)).map(|(id, _)| *id);
-    first(|order| matches!(order, Order::Answer)).or_else(|| first(|order| matches!(order, Order::Do(_))))
+    first(|order| matches!(order, Order::Answer)).or_else(|| first(Order::is_step))
 }
 
 /// The answer that is right now. Exactly one must be, and no other may be marked so.

@@ -37,6 +37,15 @@ pub fn is_letter(sign: char) -> bool {
     is_letter_or_digit(sign) && !sign.is_ascii_digit()
 }
 
+/// Whether a node may have this name in a lesson or a setting. A longer one would not fit on a card.
+pub(crate) fn is_name(text: &str) -> bool {
+    const LENGTH_MAX: usize = 12;
+    text.starts_with(is_letter)
+        && !text.ends_with('-')
+        && text.chars().all(|c| is_letter_or_digit(c) || matches!(c, '-' | '_'))
+        && text.chars().count() <= LENGTH_MAX
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -42,6 +42,7 @@ pub use chunks::{Chunks, Slots};
 pub use cluster::{Cluster, ConfigError, ConfigWarning, Link, Quorums};
 pub use fields::{Count, Field, FieldKey, FieldValue, LearnEntry, SlotEntry};
 pub use ids::{Ballot, NodeId, NodeSet, Numbering, Proposal, Role, Value};
+pub(crate) use letters::is_name;
 pub use letters::{is_letter, is_letter_or_digit, is_plain};
 pub use message::{Content, ProtocolMessage};
 pub use node::{Effects, Input};

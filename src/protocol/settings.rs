@@ -1,7 +1,7 @@
 //! Cluster settings as text keys and values. Lessons, URLs, files and the sandbox form all use this representation, so
 //! they need no code for a new protocol's settings.
 
-use super::{ConfigError, Set, Value, is_letter, is_letter_or_digit, is_plain};
+use super::{ConfigError, Set, Value, is_plain};
 
 /// Why a setting can't be set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
@@ -27,9 +27,6 @@ pub struct Member {
 pub(super) const NO_YES: [&str; 2] = ["no", "yes"];
 
 impl Member {
-    /// A longer name would not fit on a card.
-    const NAME_MAX: usize = 12;
-
     /// `S1 wants foo` and so on: members numbered from 1, the first ones with these wishes.
     pub fn numbered(letter: char, count: usize, wishes: &[Option<&str>]) -> Vec<Member> {
         let wish = |index: usize| wishes.get(index).copied().flatten().map(Value::new);
@@ -47,11 +44,12 @@ impl Member {
         let (name, wish) =
             entry.split_once(" wants ").map_or((entry, None), |(name, wish)| (name, Some(wish)));
         let name = name.trim();
-        let is_name = name.starts_with(is_letter)
-            && name.chars().all(is_letter_or_digit)
-            && name.chars().count() <= Self::NAME_MAX;
         let wants = wish.map(|wish| Value::new(wish.trim()));
-        if is_name { Ok(Member { name: name.to_owned(), wants }) } else { Err(SettingError::Bad) }
+        if super::is_name(name) {
+            Ok(Member { name: name.to_owned(), wants })
+        } else {
+            Err(SettingError::Bad)
+        }
     }
 
     /// Writes what [`Member::parse_list`] reads.

@@ -1,6 +1,7 @@
 //! Protocol-independent queries on a cluster configuration.
 
 use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, synod};
+use unicode_normalization::UnicodeNormalization;
 
 impl Setup {
     /// The configuration, if this is single-decree Paxos with separate roles. Its URLs, links and files use a dedicated
@@ -48,7 +49,9 @@ impl Setup {
     pub fn node_named(&self, name: &str) -> Option<NodeId> {
         let find = |name: &str| self.nodes().find(|&node| self.name(node) == name);
         let plain = |c: char| char::from_digit(u32::from(c).wrapping_sub('₀'.into()), 10).unwrap_or(c);
-        find(name).or_else(|| find(&name.chars().map(plain).collect::<String>()))
+        find(name)
+            .or_else(|| find(&name.chars().map(plain).collect::<String>()))
+            .or_else(|| self.nodes().find(|&node| self.name(node).nfc().eq(name.nfc())))
     }
 
     /// Every setting and every rule, each once, with its value.

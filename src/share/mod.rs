@@ -12,6 +12,7 @@ mod run;
 mod trace;
 
 pub use errors::{shortened, too_large_words};
+pub use file::encoding::{EncodingError, decode_text};
 pub use file::json::NotJson;
 pub use file::lint::ignored_settings;
 pub use file::schema::BadMember;
@@ -27,6 +28,10 @@ pub use route::cluster::{ClusterError, default_cluster, parse_cluster, write_clu
 pub use route::escape::escaped;
 pub use route::{
     Route, RouteError, is_of_others, is_same_place, language_of, parse_route, with_language, write_route,
+};
+pub(crate) use route::{
+    escape::unescaped,
+    repair::{repaired, unwrapped},
 };
 pub use run::{Run, RunError};
 pub use trace::itf::{STATES_MAX, TraceError, parse_itf, write_itf};

@@ -1,6 +1,7 @@
 //! Formats ballots, proposals, messages and state in a deck's notation: `8` or `(8,A)`, `((8,A), foo)`.
 
 use super::{Arg, say, say_as};
+use crate::protocol::synod::BallotNotation;
 use crate::protocol::{
     Ballot, Content, Fact, Field, FieldKey, FieldValue, Message, MessageKind, NodeId, NodeState, Numbering,
     Proposal, Rule, Setup, Value,
@@ -128,6 +129,12 @@ pub struct Notation<'a> {
 }
 
 impl Notation<'_> {
+    /// Whether ballots are written round.server.
+    pub(crate) fn has_round_first(&self) -> bool {
+        self.terms.has_round_first()
+            || matches!(self.setup, Setup::Synod(it) if it.switches.notation == BallotNotation::RoundServer)
+    }
+
     /// A node's name as it is shown: digits at its end become an index, `A2` is A₂.
     pub fn node(&self, node: NodeId) -> String {
         node_label(self.setup.name(node))
@@ -142,7 +149,7 @@ impl Notation<'_> {
     pub fn ballot(&self, ballot: Ballot) -> String {
         match self.setup.numbering() {
             Numbering::Plain => ballot.round.to_string(),
-            Numbering::Pairs if self.terms.has_round_first() => {
+            Numbering::Pairs if self.has_round_first() => {
                 format!("{}.{}", ballot.round, self.server(ballot.proposer))
             }
             Numbering::Pairs if self.terms.has_dotted_numbers() => {
@@ -156,15 +163,21 @@ impl Notation<'_> {
 
     /// The proposer that numbers with a dot call this; none where numbers are written otherwise.
     pub fn server_named(&self, server: &str) -> Option<NodeId> {
-        let mut proposers = self.setup.proposers().filter(|_| self.terms.has_dotted_numbers());
-        proposers.find(|&node| self.server(node) == server)
+        self.setup.proposers().find(|&node| self.server(node) == server)
     }
 
     /// What numbers call a proposer by: the number of its server, the 5 of S5, or else its name.
     fn server(&self, node: NodeId) -> &str {
         let name = self.setup.name(node);
         let number = name.trim_start_matches(|c: char| !c.is_ascii_digit());
-        if number.is_empty() { name } else { number }
+        // Two proposers must not look the same.
+        let is_shared = || {
+            self.setup.proposers().any(|other| {
+                other != node
+                    && self.setup.name(other).trim_start_matches(|c: char| !c.is_ascii_digit()) == number
+            })
+        };
+        if number.is_empty() || !self.terms.has_dotted_numbers() && is_shared() { name } else { number }
     }
 
     /// A proposal: `(8, foo)` or `((8,A), foo)`; without numbers, the value.
@@ -344,7 +357,7 @@ pub fn state_word(state: NodeState) -> String {
 /// A node's name as it is shown: digits after letters become an index, so `A2` reads A₂.
 pub fn node_label(name: &str) -> String {
     let letters = name.trim_end_matches(|c: char| c.is_ascii_digit());
-    if letters.is_empty() {
+    if letters.is_empty() || letters.ends_with(['-', '_']) {
         return name.to_owned();
     }
     let index =

@@ -1,6 +1,8 @@
 //! Parses imported files.
 
-use crate::share::{FileError, Route, RouteError, Run, TraceError, parse_file, parse_itf, parse_route};
+use crate::share::{
+    FileError, Route, RouteError, Run, TraceError, parse_file, parse_itf, parse_route, unwrapped,
+};
 
 /// Why there is no run in a text.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -27,9 +29,10 @@ impl Unreadable {
 
 /// A run in a text that somebody brought: a file, a trace, or a link.
 pub fn read_run(text: &str) -> Result<Run, Unreadable> {
-    let start = text.trim_start();
-    if let Some(at) = start.find("#/run/").filter(|_| !start.starts_with('{')) {
-        return match parse_route(start[at..].trim_end()) {
+    let start = text.trim_start_matches('\u{feff}').trim_start();
+    let link = start.find("#/run/").or_else(|| start.find("#%2Frun%2F")).filter(|_| !start.starts_with('{'));
+    if let Some(at) = link {
+        return match parse_route(&unwrapped(&start[at..])) {
             Ok(Route::Run(run)) => Ok(*run),
             Ok(_) => Err(Unreadable::File(FileError::NotOurs)),
             Err(error) => Err(Unreadable::Route(error)),

@@ -255,7 +255,7 @@ fn that_there_is_no_livelock_is_said_within_depth_and_memory_only() {
     serve(&mut state, 10_000);
     let view = state.finding().expect("words");
     assert_eq!(view.title, "Complete: there is no livelock here");
-    assert_eq!(view.within, "Within: maximum steps 100, memory, in MB 256.");
+    assert_eq!(view.within, "Within: maximum steps 100, memory (MB) 256.");
 }
 
 #[test]

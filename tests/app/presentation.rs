@@ -84,7 +84,7 @@ fn a_step_at_a_question_shows_its_answer_and_the_next_one_goes_on() {
 #[test]
 fn a_question_with_words_behind_it_is_before_the_hall_too() {
     let mut state = opened("#/lesson/duel/47");
-    let item = state.current_question().expect("whether this can go on for ever");
+    let item = state.current_question().expect("whether this can go on forever");
     press(&mut state, "PageDown");
     assert!(lesson(&state).is_settled(item));
 }

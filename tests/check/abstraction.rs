@@ -53,7 +53,7 @@ impl Tally {
 
 /// Every word of every rule.
 fn rules() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let keys = Switch::ALL.map(Switch::key).into_iter().chain(["adoption"]);
+    let keys = Switch::ALL.map(Switch::key).into_iter().chain(["adoption", "counting", "learns"]);
     keys.flat_map(|key| Config::rule_options(key).iter().map(move |word| (key, *word)))
 }
 
@@ -101,4 +101,12 @@ fn so_they_do_where_proposers_try_again() {
         }
     }
     assert!(tally.found > 5 && tally.brief * 10 < tally.whole, "{tally:?}");
+}
+
+#[test]
+fn both_searches_find_stale_promises_equally_soon() {
+    let (mut tally, config) =
+        (Tally::default(), Config { accept_quorum: Some(1), ..cluster(0, ("counting", "stale")) });
+    tally.compare(&config, "proposals=2 depth=13", &goals()[0]);
+    assert_eq!(tally.found, 1);
 }

@@ -1,7 +1,7 @@
 //! What the search says of each rule that is switched off, as it does on the page after one click: the shortest run that goes
 //! wrong, or that there is none. Each proposer may prepare as often as the experiment allows, and nothing stopped the search.
 
-use paxoscope::check::{EXPERIMENTS, Experiment, Finder, Goal, Outcome, judge, properties};
+use paxoscope::check::{Experiment, Finder, Goal, Outcome, judge, properties};
 use paxoscope::sim::World;
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ fn start(experiment: &Experiment) -> World {
 
 #[test]
 fn every_switch_has_its_shortest_counterexample_or_none() {
-    for experiment in &EXPERIMENTS {
+    for experiment in Experiment::all().filter(|it| it.construction == "synod") {
         let key = experiment.key;
         let root = start(experiment);
         let goals: Vec<Goal> = match experiment.breaks {

@@ -14,6 +14,7 @@ mod pmmc_experiments;
 mod pmmc_abstraction;
 mod pmmc_linear;
 mod quorums;
+mod reach;
 mod refinement;
 mod search;
 mod spec_search;

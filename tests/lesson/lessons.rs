@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 #[test]
 fn the_built_in_lessons_hold() {
     let report = report::check(BUILT_IN);
-    assert_eq!(report.text, "126 lessons, 3694 steps, 2359 expectations: all hold");
+    assert_eq!(report.text, "127 lessons, 3742 steps, 2365 expectations: all hold");
     assert!(report.holds);
 }
 

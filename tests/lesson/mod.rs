@@ -2,6 +2,7 @@
 
 mod consequences;
 mod errors;
+mod files;
 mod lessons;
 mod markdown;
 mod practice;

@@ -3,6 +3,7 @@
 mod files;
 mod fuzz;
 mod links;
+mod mangled;
 mod settings_golden;
 mod switches;
 mod traces;

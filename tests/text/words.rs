@@ -193,6 +193,7 @@ fn every_key_of_the_catalogue_is_used() {
             setup.cluster().settings().into_iter().chain(setup.cluster().rules()).map(|(key, _)| key),
         );
     }
+    literals.insert("round-server");
     let patterns: Vec<&str> = literals.iter().copied().filter(|literal| is_pattern(literal)).collect();
     // The groups of starts stand in their list.
     let groups: BTreeSet<String> =
@@ -202,8 +203,11 @@ fn every_key_of_the_catalogue_is_used() {
         .into_iter()
         .flat_map(|switch| switch.options().iter().map(move |option| (switch.key(), *option)));
     let adoptions = ["own", "first", "most-frequent"].map(|option| ("adoption", option));
-    let options: BTreeSet<String> =
-        switches.chain(adoptions).map(|(key, option)| format!("option-switch-{key}-{option}")).collect();
+    let options: BTreeSet<String> = switches
+        .chain(adoptions)
+        .chain([("counting", "stale"), ("counting", "messages")])
+        .map(|(key, option)| format!("option-switch-{key}-{option}"))
+        .collect();
     // So do the terms of the glossary.
     let of_terms =
         |term: &text::Term| ["term-", "meaning-", "forms-"].map(|prefix| [prefix, term.key].concat());

@@ -27,6 +27,8 @@ pub enum Task {
     Export(Forwarded),
     /// Search every schedule of a protocol, or every state of the specification
     Explore(Forwarded),
+    /// Decide whether Paxos can leave the acceptors with these last votes
+    Reach(Forwarded),
     /// Write archives of the page and the command into target/release-page/
     Release(Release),
     /// Take screenshots

@@ -38,7 +38,7 @@ fn run(task: Option<Task>) -> anyhow::Result<ExitCode> {
         Some(Task::Shots(options)) => page::shots(&workspace, &options)?,
         Some(Task::Release(options)) => release::run(&workspace, &options)?,
         Some(Task::Bench(options)) => bench::run(&workspace, &options)?,
-        Some(Task::Lessons(_) | Task::Export(_)) => return forward(&workspace, "dev"),
+        Some(Task::Lessons(_) | Task::Export(_) | Task::Reach(_)) => return forward(&workspace, "dev"),
         Some(Task::Explore(_)) => return forward(&workspace, "release"),
         Some(Task::Shrink) => println!("The page needs no post-processing; this hook can be removed."),
         None => Arguments::command().print_help()?,

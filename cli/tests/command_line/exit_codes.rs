@@ -64,3 +64,21 @@ fn released_arguments_keep_their_exit_codes() {
         assert_eq!(output.status.code(), Some(code), "{line}: {}", String::from_utf8_lossy(&output.stderr));
     }
 }
+
+#[test]
+fn reach_ends_with_its_verdict() {
+    for (table, code, last) in
+        [("- 1:x 3:y", 0, "reachable"), ("1:x 2:y 3:z", 0, "unreachable"), ("1=x", 1, "")]
+    {
+        let output = paxoscope(&["reach", table]);
+        assert_eq!((output.status.code(), last_line(&output).as_str()), (Some(code), last));
+    }
+}
+
+#[test]
+fn export_reads_a_lesson_file() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/lessons/duel.md");
+    let [of_file, built_in] =
+        [file, "lesson:duel"].map(|source| last_line(&paxoscope(&["export", source, "--link", "-"])));
+    assert!(of_file.starts_with("#/run/") && of_file == built_in, "{of_file}");
+}

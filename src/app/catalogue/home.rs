@@ -36,10 +36,11 @@ pub struct StartGroup {
 const BY_HAND: &str = "by-hand";
 
 /// The clusters to start from, by key, as they stand in addresses.
-const CLUSTERS: [(&str, &str); 5] = [
+const CLUSTERS: [(&str, &str); 6] = [
     ("two-proposers", "proposers=foo:1,bar:2&acceptors=3&learners=1"),
     ("five-acceptors", "proposers=foo:1,bar:2&acceptors=5&learners=2&rejections=answered"),
     ("told-by-proposer", "proposers=foo:8,bar:9&acceptors=3&learners=3&learning=proposer"),
+    ("servers", SERVERS),
     ("crowd", "proposers=foo:1,bar:2,baz:3&acceptors=9&learners=1&eager=yes"),
     ("split-quorums", "proposers=foo:1,bar:2&acceptors=4&learners=1&quorums=2,2"),
 ];
@@ -220,6 +221,10 @@ pub(super) fn reading(reached: Reached) -> Reading {
         Reached { .. } => Reading::Begun,
     }
 }
+
+/// Five servers that are each proposer and acceptor, with ballots written round.server.
+pub(crate) const SERVERS: &str =
+    "protocol=attempt-4-continued&servers=S1%20wants%20X;S2;S3;S4;S5%20wants%20Y&notation=round.server";
 
 #[cfg(test)]
 mod tests {

@@ -3,7 +3,7 @@
 use crate::app::{AppState, CHALLENGES, CheckAction, Page};
 use crate::check::Experiment;
 use crate::lesson::{Deck, PracticeRole, decks};
-use crate::share::Route;
+use crate::share::{Route, escaped, repaired, unescaped};
 use crate::text::say;
 
 /// A page under the home page.
@@ -27,7 +27,14 @@ pub enum Section {
     Experiments,
     /// "Play a role", with the seed of the situation.
     Practice(PracticeRole, u32),
+    /// "Can this state happen?", with the cells of the table as typed.
+    Reach(Vec<String>),
+    /// A sheet of such questions, with its seed.
+    Problems(u32),
 }
+
+/// Enough cells to report that a table is too large.
+const CELLS_MAX: usize = 20;
 
 fn segments(hash: &str) -> Vec<&str> {
     hash.split('?').next().unwrap_or_default().trim_matches(['#', '/']).split('/').collect()
@@ -36,7 +43,7 @@ fn segments(hash: &str) -> Vec<&str> {
 impl Section {
     /// The section at an address.
     pub fn parse(hash: &str) -> Option<Self> {
-        Some(match segments(hash)[..] {
+        Some(match segments(&repaired(hash))[..] {
             ["learn"] => Section::Learn,
             ["learn", "raft"] => Section::Raft,
             ["deck", "none"] => Section::Deck(None),
@@ -44,6 +51,12 @@ impl Section {
             ["scenarios"] => Section::Scenarios,
             ["challenges"] => Section::Challenges,
             ["experiments"] => Section::Experiments,
+            ["reach"] => Section::Reach(Vec::new()),
+            ["reach", cells] => Section::Reach(
+                unescaped(cells)?.split([',', ' ']).take(CELLS_MAX).map(str::to_owned).collect(),
+            ),
+            ["problems"] => Section::Problems(1),
+            ["problems", seed] => Section::Problems(seed.parse().ok()?),
             ["practice"] => Section::Practice(PracticeRole::Acceptor, 1),
             ["practice", role] => Section::Practice(role.parse().ok()?, 1),
             ["practice", role, seed] => Section::Practice(role.parse().ok()?, seed.parse().ok()?),
@@ -61,6 +74,12 @@ impl Section {
             Section::Scenarios => "#/scenarios".to_owned(),
             Section::Challenges => "#/challenges".to_owned(),
             Section::Experiments => "#/experiments".to_owned(),
+            Section::Reach(cells) if cells.is_empty() => "#/reach".to_owned(),
+            Section::Reach(cells) => format!(
+                "#/reach/{}",
+                escaped(&cells.join(",")).replace("%3A", ":").replace("%2C", ",").replace('.', "%2E")
+            ),
+            Section::Problems(seed) => format!("#/problems/{seed}"),
             Section::Practice(role, seed) => format!("#/practice/{}/{seed}", role.key()),
         }
     }
@@ -76,6 +95,8 @@ impl Section {
             Section::Scenarios => "what-if-title",
             Section::Challenges => "challenges-title",
             Section::Experiments => "experiments-title",
+            Section::Reach(_) => "reach-title",
+            Section::Problems(_) => "problems-title",
             Section::Practice(..) => "practice-title",
         };
         say(key, &[])
@@ -84,7 +105,7 @@ impl Section {
 
 /// The action for the address of one challenge or experiment. Such an address redirects to the sandbox.
 pub(crate) fn redirect(hash: &str) -> Option<CheckAction> {
-    match segments(hash)[..] {
+    match segments(&repaired(hash))[..] {
         ["challenges", key] => Some(CheckAction::TakeUp(CHALLENGES.iter().find(|it| it.key == key)?.key)),
         ["experiments", key] => Some(CheckAction::Try(Experiment::named(key)?.key)),
         _ => None,

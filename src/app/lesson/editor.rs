@@ -4,6 +4,7 @@
 //! rule both to edits and to drafts saved by other tabs.
 
 use crate::app::{AppState, Course, ExportFormat, Finished, LessonPage, Page, Problem};
+use crate::lesson::warnings;
 use crate::share::{OWN, OwnPlace, Route};
 use crate::tools::drafts;
 use std::rc::Rc;
@@ -37,6 +38,11 @@ pub fn merge_drafts(here: &str, last: &str, kept: &str) -> String {
 }
 
 impl Author {
+    /// The line of the error, from 1.
+    pub fn error_line(&self) -> Option<usize> {
+        self.mistake.split(':').next()?.parse().ok()
+    }
+
     /// All drafts that were written here, the latest first, each with its title.
     pub fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
         self.kept.split(GAP).filter(|draft| !draft.is_empty()).map(|draft| (title(draft), draft))
@@ -44,7 +50,10 @@ impl Author {
 }
 
 fn title(draft: &str) -> &str {
-    draft.lines().find_map(|line| line.strip_prefix("title:")).map_or("…", str::trim)
+    let mut entries = draft.lines().filter_map(|line| line.split_once(':'));
+    entries
+        .find(|(key, _)| key.eq_ignore_ascii_case("title"))
+        .map_or("…", |(_, title)| title.trim().trim_matches('"'))
 }
 
 /// Something that an author does.
@@ -180,11 +189,20 @@ impl AppState {
 
     /// Shows a lesson at `stop`, or else at the current stop.
     fn show_own(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
-        let (course, warning) =
-            Course::play(OWN, source).map_err(|error| drafts::describe(&error, source))?;
+        let (course, warning) = Course::play(OWN, source).map_err(|error| {
+            // A misspelt key is often the cause.
+            warnings(source)
+                .iter()
+                .fold(drafts::describe(&error, source), |text, warning| format!("{text}\n{warning}"))
+        })?;
         let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
-        if let Some(warning) = warning {
-            self.refuse(drafts::describe(&warning, source));
+        let warnings: Vec<_> = warning
+            .iter()
+            .map(|it| drafts::describe(it, source))
+            .chain(warnings(source).iter().map(ToString::to_string))
+            .collect();
+        if !warnings.is_empty() {
+            self.refuse(warnings.join("\n"));
         }
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),

@@ -1,6 +1,6 @@
 //! The cluster form's draft, which holds the input as typed until it is applied.
 
-use crate::protocol::synod::{Config, ProposerConfig, Switch};
+use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{Map, Member, SettingError, Setup, Value};
 use crate::share::{ClusterError, escaped, parse_cluster, write_cluster};
 
@@ -159,8 +159,8 @@ impl ApartDraft {
             settings.insert("adoption", "highest".to_owned());
         }
         let words = |quorum: Option<u32>| quorum.map_or_else(String::new, |quorum| quorum.to_string());
-        for rule in Switch::ALL {
-            settings.insert(rule.key(), config.switches.word(rule).to_owned());
+        for rule in Setting::all() {
+            settings.insert(rule.key(), config.switches.get(rule).to_owned());
         }
         settings.insert("promise", words(config.promise_quorum));
         settings.insert("accept", words(config.accept_quorum));
@@ -207,7 +207,7 @@ impl ApartDraft {
 
     fn build(&self) -> Result<Setup, String> {
         let mut query: Vec<String> = NAMES.iter().map(|name| format!("{name}={}", self.get(name))).collect();
-        query.extend(Switch::ALL.map(|rule| format!("{}={}", rule.key(), self.get(rule.key()))));
+        query.extend(Setting::all().map(|rule| format!("{}={}", rule.key(), self.get(rule.key()))));
         let proposer =
             |(wants, first): &(String, String)| format!("{}:{}", escaped(wants.trim()), first.trim());
         query

@@ -195,8 +195,7 @@ impl AppState {
 
     /// Imports a run from text, opening it once the worker has parsed it.
     pub(crate) fn open_text(&mut self, text: &str) {
-        // A lesson file starts with front matter.
-        if text.starts_with("---") {
+        if crate::lesson::is_lesson(text) {
             return self.bring_lesson(text, None);
         }
         self.errands.add(Purpose::Open(text.into()), &WorkerRequest::Open(text));

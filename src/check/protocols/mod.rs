@@ -25,7 +25,7 @@ pub(crate) struct Checks<'a> {
     pub needed_quorum: NeededQuorum,
     pub livelock: Result<&'a dyn Contention, NoLivelock>,
     pub reduction: Option<&'a dyn Reducible>,
-    pub experiments: &'static [Experiment],
+    pub experiments: &'static [&'static [Experiment]],
 }
 
 /// The quorum that must be reachable for a new proposal to be chosen.

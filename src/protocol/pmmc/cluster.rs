@@ -47,6 +47,7 @@ impl Config {
             application: Application::Store,
             operations: String::new(),
             is_eager: true,
+            fills_gaps: false,
             firsts: (0..8).map(command_name).collect(),
         })
     }
@@ -175,6 +176,10 @@ impl Cluster for Config {
     }
 
     fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError> {
+        // A leader does not know which slots belong to its configuration, so it could fill another one's.
+        if self.fills_gaps && self.configurations > 1 {
+            return Err(ConfigError::Switches("gaps"));
+        }
         let counts = [
             (1..=5).contains(&self.replicas),
             (1..=4).contains(&self.leaders),

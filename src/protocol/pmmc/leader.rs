@@ -236,6 +236,14 @@ impl Leader {
                 out.rule(Rule::TakeOverPvalue { slot, command: vote.command.value.clone() });
             }
         }
+        if ctx.config.fills_gaps {
+            // No acceptor of the quorum voted in these slots, so any command is safe (Paxos Made Simple §3).
+            for slot in self.progress.collected.max(ctx.config.first_slot)..scout.pvalues.end() {
+                if self.proposals.get(slot).is_none() {
+                    self.proposals.set(slot, Proposal { command: Command::nothing(), is_decided: false });
+                }
+            }
+        }
         if ctx.config.elects_per_slot && self.undecided().next().is_none() {
             // An election for no slot is over as soon as it is won.
             self.is_active = false;

@@ -114,6 +114,8 @@ pub struct Config {
     pub is_eager: bool,
     /// The first commands, for the palette.
     firsts: Vec<Value>,
+    /// Whether a new leader proposes no-ops for empty slots below the highest accepted one.
+    fills_gaps: bool,
 }
 
 /// Which pvalues an acceptor accepts.

@@ -43,6 +43,7 @@ pub(super) enum Choice {
     Adoption = 16,
     Waits = 17,
     Ballots = 18,
+    Gaps = 19,
 }
 
 impl Choice {
@@ -67,6 +68,7 @@ impl Choice {
             | Choice::Waits => &NO_YES,
             Choice::FirstSlot => &["1", "0"],
             Choice::Adoption => &Adoption::WORDS,
+            Choice::Gaps => &["wait", "no-op"],
             Choice::Ballots => &["higher", "every"],
         }
     }
@@ -93,6 +95,7 @@ impl Config {
             Choice::Eager => usize::from(self.is_eager),
             Choice::Adoption => self.adoption as usize,
             Choice::Waits => usize::from(self.waits),
+            Choice::Gaps => usize::from(self.fills_gaps),
             Choice::Ballots => usize::from(self.adopts_every),
             Choice::FirstSlot => usize::from(self.first_slot == 0),
         }
@@ -118,6 +121,7 @@ impl Config {
             Choice::Eager => self.is_eager = is_second,
             Choice::Adoption => self.adoption = Adoption::ALL[code],
             Choice::Waits => self.waits = is_second,
+            Choice::Gaps => self.fills_gaps = is_second,
             Choice::Ballots => self.adopts_every = is_second,
             Choice::FirstSlot => self.first_slot = u32::from(!is_second),
         }

@@ -1,6 +1,8 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
-use super::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections, Switch, Switches};
+use super::{
+    Adoption, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, Switch, Switches,
+};
 use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
@@ -12,6 +14,7 @@ const MAJORITY: &str = "majority";
 
 /// What an acceptor does with what it refuses.
 const REJECTIONS: [&str; 2] = ["answered", "silent"];
+const NUMBERS: [&str; 2] = ["pairs", "plain"];
 
 impl Config {
     /// The default cluster, if `key` names this protocol.
@@ -73,7 +76,7 @@ impl Config {
 impl Config {
     /// A rule's options, with the correct one first. Empty for numeric settings and other keys.
     pub fn rule_options(key: &str) -> &'static [&'static str] {
-        if key == "adoption" { &Adoption::WORDS } else { Switch::named(key).map_or(&[], Switch::options) }
+        if key == "adoption" { &Adoption::WORDS } else { Setting::named(key).map_or(&[], Setting::options) }
     }
 
     fn all_rules(&self) -> Vec<(&'static str, String)> {
@@ -83,7 +86,7 @@ impl Config {
             rules.push(("promise-quorum", words(self.promise_quorum)));
             rules.push(("accept-quorum", words(self.accept_quorum)));
         }
-        rules.extend(Switch::ALL.map(|switch| (switch.key(), self.switches.word(switch).to_owned())));
+        rules.extend(Setting::rules().map(|rule| (rule.key(), self.switches.get(rule).to_owned())));
         rules
     }
 
@@ -92,7 +95,7 @@ impl Config {
         self.all_rules().into_iter().filter(|(key, word)| match *key {
             "adoption" => self.adoption as usize > 1,
             "promise-quorum" | "accept-quorum" => word != MAJORITY,
-            _ => Switch::named(key).is_some_and(|switch| self.is_off(switch)),
+            _ => self.switches.changed().any(|(other, _)| other == *key),
         })
     }
 
@@ -106,7 +109,10 @@ impl Config {
             "adoption" => self.adoption = Adoption::ALL[option(&Adoption::WORDS, word)?],
             "promise-quorum" => self.promise_quorum = need()?,
             "accept-quorum" => self.accept_quorum = need()?,
-            _ => self.switches.turn(Switch::named(key).ok_or(SettingError::Unknown)?, word)?,
+            "learning" if word == "first-vote" => {
+                (self.learning, self.switches.learns) = (Learning::Direct, Learns::FirstVote);
+            }
+            _ => self.switches.set(Setting::named(key).ok_or(SettingError::Unknown)?, word)?,
         }
         Ok(())
     }
@@ -205,6 +211,10 @@ impl Cluster for Config {
             ("rejections", rejections.to_owned()),
             ("eager", NO_YES[usize::from(self.eager)].to_owned()),
         ];
+        if self.layout == Layout::Together {
+            settings.push(("numbers", NUMBERS[usize::from(self.numbering == Numbering::Plain)].to_owned()));
+            settings.push(("notation", self.switches.get(Setting::Notation).to_owned()));
+        }
         settings.extend(self.unusual_rules());
         settings
     }
@@ -218,6 +228,7 @@ impl Cluster for Config {
             "servers" => self.set_servers(&Member::parse_list(value)?),
             "rejections" if option(&REJECTIONS, value)? == 0 => self.rejections = Rejections::Answered,
             "rejections" => self.rejections = Rejections::Silent,
+            "numbers" => self.numbering = [Numbering::Pairs, Numbering::Plain][option(&NUMBERS, value)?],
             "eager" => self.eager = option(&NO_YES, value)? == 1,
             _ => return self.set_rule(key, value),
         }
@@ -227,6 +238,7 @@ impl Cluster for Config {
     fn options(&self, key: &str) -> &'static [&'static str] {
         match key {
             "rejections" => &REJECTIONS,
+            "numbers" => &NUMBERS,
             "eager" => &NO_YES,
             _ => Config::rule_options(key),
         }

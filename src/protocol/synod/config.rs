@@ -1,6 +1,6 @@
 //! The cluster and the options of single-decree Paxos.
 
-use super::{Switch, Switches};
+use super::{Setting, Switch, Switches};
 use crate::protocol::{
     Ballot, ConfigError, ConfigWarning, Member, NodeId, NodeSet, Numbering, Value, is_plain,
 };
@@ -159,6 +159,9 @@ impl Config {
             warnings.push(ConfigWarning::RuleOff("adoption"));
         }
         warnings.extend(self.switches.unsafe_ones().map(|switch| ConfigWarning::RuleOff(switch.key())));
+        let miscounts =
+            [Setting::Counting, Setting::Learns].into_iter().filter(|&rule| self.switches.code(rule) != 0);
+        warnings.extend(miscounts.map(|rule| ConfigWarning::RuleOff(rule.key())));
         Ok(warnings)
     }
 

@@ -9,6 +9,7 @@ mod config;
 mod fields;
 mod learner;
 mod message;
+mod options;
 mod proposer;
 mod rule;
 mod server;
@@ -20,6 +21,7 @@ pub use acceptor::Acceptor;
 pub use config::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
 pub use learner::Learner;
 pub use message::Message;
+pub(crate) use options::{BallotNotation, Counting, Learns, Setting};
 pub use proposer::Proposer;
 pub use rule::Rule;
 pub use server::Server;
@@ -121,7 +123,9 @@ impl Actor for Node {
             Node::Acceptor(acceptor) => {
                 variants::acceptor::on_message(acceptor, context.config, from, message, out);
             }
-            Node::Learner(learner) => learner.on_message(context.config, from, message, out),
+            Node::Learner(learner) => {
+                learner.on_message(&variants::for_learning(context.config), from, message, out);
+            }
             Node::Server(server) => server.on_message(context, from, message, out),
         }
     }

@@ -1,6 +1,7 @@
 //! Rules of single-decree Paxos that can be switched off to show their purpose. `check/protocols/synod/experiments.rs`
 //! lists the consequences.
 
+use super::{BallotNotation, Counting, Learns};
 use crate::protocol::SettingError;
 use crate::protocol::settings::option;
 use strum::{FromRepr, IntoStaticStr, VariantNames};
@@ -97,7 +98,12 @@ impl Switch {
 
 /// The selected option of each switch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Switches([u8; COUNT]);
+pub struct Switches {
+    codes: [u8; COUNT],
+    pub(crate) counting: Counting,
+    pub(crate) learns: Learns,
+    pub(crate) notation: BallotNotation,
+}
 
 impl Switches {
     pub(crate) fn promises(self) -> Promises {
@@ -110,7 +116,7 @@ impl Switches {
 
     /// The index of the selected option; 0 is the Paxos rule.
     pub fn place(self, switch: Switch) -> u8 {
-        self.0[switch as usize]
+        self.codes[switch as usize]
     }
 
     /// Whether this rule departs from the default.
@@ -126,7 +132,7 @@ impl Switches {
     /// Selects an option by name.
     pub fn turn(&mut self, switch: Switch, word: &str) -> Result<(), SettingError> {
         let place = option(switch.options(), word)?;
-        self.0[switch as usize] = u8::try_from(place).map_err(|_| SettingError::Bad)?;
+        self.codes[switch as usize] = u8::try_from(place).map_err(|_| SettingError::Bad)?;
         Ok(())
     }
 

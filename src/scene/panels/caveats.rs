@@ -6,14 +6,16 @@ use crate::scene::rule_name;
 use crate::text::{has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
-const NOT_RULES: [&str; 11] = [
+const NOT_RULES: [&str; 13] = [
     "application",
     "begins",
     "collect",
     "drives",
     "eager",
     "first-slot",
+    "gaps",
     "learning",
+    "notation",
     "numbers",
     "office",
     "rejections",

@@ -1,5 +1,6 @@
 //! Run files: a run with all its branches as human-readable JSON. See `docs/files.md` for the format.
 
+pub(crate) mod encoding;
 pub(crate) mod json;
 pub(crate) mod lint;
 pub(crate) mod schema;

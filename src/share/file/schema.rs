@@ -1,7 +1,7 @@
 //! The JSON representation of clusters, schedules and events.
 
 use super::json::{as_list, as_number};
-use crate::protocol::synod::{Config, Layout, ProposerConfig, Switch, Switches};
+use crate::protocol::synod::{Config, Layout, ProposerConfig, Setting, Switches};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::share::NAME_MAX;
 use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, named, word_of};
@@ -99,8 +99,8 @@ pub(crate) fn cluster_json(setup: &Setup) -> Json {
         "eager": config.eager,
     });
     // The rules of Paxos go without saying, so that older versions read what they know.
-    for switch in config.switches.off() {
-        json[switch.key()] = json!(config.switches.word(switch));
+    for (key, word) in config.switches.changed() {
+        json[key] = json!(word);
     }
     json
 }
@@ -139,8 +139,8 @@ fn read_synod(json: &Json) -> Result<Config, BadMember> {
         })
     });
     let mut switches = Switches::default();
-    for switch in Switch::ALL {
-        let word = |value: &Json| switches.turn(switch, value.as_str()?).ok();
+    for switch in Setting::all() {
+        let word = |value: &Json| switches.set(switch, value.as_str()?).ok();
         optional(json, switch.key(), word)?;
     }
     Ok(Config {

@@ -2,7 +2,7 @@
 //! values.
 
 use super::bits::{BitReader, BitWriter};
-use crate::protocol::synod::{Config, ProposerConfig, Switch};
+use crate::protocol::synod::{Config, ProposerConfig, Setting, Switch};
 use crate::protocol::{Setup, Value};
 use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, word_of};
 use crate::share::route::cluster::{in_words, usual_synod};
@@ -155,7 +155,7 @@ fn write_options(bits: &mut BitWriter, config: &Config) {
         config.accept_quorum.unwrap_or(0) as usize,
         usize::from(config.eager),
     ];
-    let has_switches = config.switches.off().next().is_some();
+    let has_switches = config.switches.changed().next().is_some();
     let is_unusual = has_switches || options.iter().any(|&option| option != 0);
     bits.bit(is_unusual);
     if is_unusual {
@@ -167,7 +167,15 @@ fn write_options(bits: &mut BitWriter, config: &Config) {
             for switch in Switch::ALL {
                 bits.number(config.switches.place(switch).into(), 0);
             }
-            bits.bit(false);
+            let further = Setting::FURTHER.map(|setting| config.switches.code(setting));
+            let has_further = further.iter().any(|&code| code != 0);
+            bits.bit(has_further);
+            if has_further {
+                for code in further {
+                    bits.number(code.into(), 0);
+                }
+                bits.bit(false);
+            }
         }
     }
 }
@@ -186,12 +194,17 @@ fn read_options(bits: &mut BitReader<'_>, config: &mut Config) -> Result<(), Lin
     if !bits.bit()? {
         return Ok(());
     }
-    for switch in Switch::ALL {
-        let place = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
-        let word = switch.options().get(place).ok_or(LinkError::Newer)?;
-        config.switches.turn(switch, word).map_err(|_| LinkError::Damaged)?;
+    for group in [&Switch::ALL.map(Setting::Switch)[..], &Setting::FURTHER] {
+        for &setting in group {
+            let code = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
+            let word = setting.options().get(code).ok_or(LinkError::Newer)?;
+            config.switches.set(setting, word).map_err(|_| LinkError::Damaged)?;
+        }
+        if !bits.bit()? {
+            return Ok(());
+        }
     }
-    if bits.bit()? { Err(LinkError::Newer) } else { Ok(()) }
+    Err(LinkError::Newer)
 }
 
 /// The entry of a table by its place. Tables only grow, so a place beyond the end is of a later version.

@@ -3,7 +3,7 @@
 //! Omitted settings come from [`default_cluster`]. Unknown settings are errors, so that typos are noticed.
 
 use super::escape::{escaped, unescaped};
-use crate::protocol::synod::{Config, ProposerConfig, Switch};
+use crate::protocol::synod::{Config, ProposerConfig};
 use crate::protocol::{ConfigError, SettingError, Setup, Value};
 use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, named, word_of};
 
@@ -84,7 +84,9 @@ fn apply(config: &mut Config, setting: &str, value: &str) -> Result<(), ClusterE
         ("learners", _) => config.learners = Config::learner_names(count()?),
         ("numbers", value) => config.numbering = named(&NUMBERS, value).ok_or_else(bad)?,
         ("rejections", value) => config.rejections = named(&REJECTIONS, value).ok_or_else(bad)?,
-        ("learning", value) => config.learning = named(&LEARNING, value).ok_or_else(bad)?,
+        ("learning", value) if value != "first-vote" => {
+            config.learning = named(&LEARNING, value).ok_or_else(bad)?;
+        }
         ("adoption", value) => config.adoption = named(&ADOPTION, value).ok_or_else(bad)?,
         ("eager", "no") => config.eager = false,
         ("eager", "yes") => config.eager = true,
@@ -148,8 +150,8 @@ pub fn write_cluster(setup: &Setup) -> String {
         (0, _) => String::new(),
         (_, word) => format!("&adoption={word}"),
     };
-    let word = |switch: Switch| format!("&{}={}", switch.key(), config.switches.word(switch));
-    let rules: String = config.switches.off().map(word).collect();
+    let word = |(key, word)| format!("&{key}={word}");
+    let rules: String = config.switches.changed().map(word).collect();
     format!(
         "protocol={}&proposers={}&acceptors={}&learners={}&numbers={numbers}&rejections={rejections}\
          &learning={learning}{adoption}&quorums={quorums}&eager={}{rules}",

@@ -2,6 +2,7 @@
 
 pub(crate) mod cluster;
 pub(crate) mod escape;
+pub(crate) mod repair;
 
 use super::link::lesson::{OWN_LINK, OwnPlace};
 use super::link::parse_payload;
@@ -78,6 +79,17 @@ pub enum RouteError {
 
 /// Parses a URL fragment, with or without its `#`. An empty fragment is the home page.
 pub fn parse_route(hash: &str) -> Result<Route, RouteError> {
+    let exact = parse_exact(hash);
+    // The values of a cluster may contain anything, so its address is repaired only as far as necessary.
+    if matches!(exact, Ok(Route::Sandbox(_) | Route::Run(_)))
+        || hash.len() > LENGTH_MAX && !hash.contains("own")
+    {
+        return exact;
+    }
+    parse_exact(&repair::without_tracking(hash)).or_else(|_| parse_exact(&repair::repaired(hash))).or(exact)
+}
+
+fn parse_exact(hash: &str) -> Result<Route, RouteError> {
     if hash.len() > LENGTH_MAX && !hash.starts_with("#/run/") && !hash.starts_with(OWN_LINK) {
         // What it was, from its beginning.
         let page = hash.chars().filter(|&c| c != '#').take(LENGTH_MAX).collect();

@@ -47,7 +47,30 @@ pub fn author_field(dispatch: &Dispatch, author: &Author) -> Html {
             <p role="status" class="own-mistake" data-sound={words::flag(author.mistake.is_empty())}>
                 { if author.mistake.is_empty() { word("own-sound") } else { Html::from(author.mistake.to_string()) } }
             </p>
+            if let Some(line) = author.error_line() {
+                <p class="actions">
+                    { button("line small", say("own-go-to-line", &[("line", line.to_string().into())]), Callback::from(move |_| select_line(line))) }
+                </p>
+            }
             { leaf("p", "quiet", word("own-hint")) }
         </>
     }
+}
+
+/// Selects a line of the source and scrolls to it.
+fn select_line(line: usize) {
+    let Some(field) =
+        browser::all(".own-source").pop().map(JsCast::unchecked_into::<web_sys::HtmlTextAreaElement>)
+    else {
+        return;
+    };
+    let source = field.value();
+    let offset = |lines| {
+        u32::try_from(source.split_inclusive('\n').take(lines).flat_map(str::encode_utf16).count())
+            .unwrap_or(u32::MAX)
+    };
+    let start = offset(line.saturating_sub(1));
+    // Browsers scroll to the caret when a field gets the focus, but not to a selection.
+    let _ = field.set_selection_range(start, start).and(field.blur()).and(field.focus());
+    let _ = field.set_selection_range(start, offset(line));
 }

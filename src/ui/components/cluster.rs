@@ -1,10 +1,10 @@
 //! The cluster settings. A valid change starts a new run at once, and undo brings back the previous one.
 
 use super::words::{flag, leaf, word};
-use crate::app::{Action, ApartDraft, Draft, WordsDraft, warnings_of};
+use crate::app::{Action, ApartDraft, Draft, SERVERS, WordsDraft, warnings_of};
 use crate::check::{QuorumPair, quorum_pairs};
 use crate::protocol::Setup;
-use crate::protocol::synod::{Config, Switch};
+use crate::protocol::synod::{Config, Setting};
 use crate::text::{Arg, say};
 use crate::ui::platform::browser;
 use crate::ui::store::{send, use_dispatch, use_language};
@@ -82,10 +82,11 @@ fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
             { number("role-acceptors", apart.get("acceptors"), 1..=Config::ACCEPTORS_MAX, &set("acceptors")) }
             { number("role-learners", apart.get("learners"), 0..=Config::LEARNERS_MAX, &set("learners")) }
             { for (0..apart.proposers.len()).map(|index| proposer(draft, apart, index)) }
+            <p class="actions"><a class="button line small" href={format!("#/sandbox?{SERVERS}")}>{ word("start-servers") }</a></p>
             for (name, options) in CHOICES {
                 { choice(name, apart.get(name), &options, set(name)) }
             }
-            { rules(["adoption"].into_iter().chain(Switch::ALL.map(Switch::key)).map(rule_of)) }
+            { rules(["adoption"].into_iter().chain(Setting::rules().map(Setting::key)).map(rule_of)) }
             <label class="field">{ word("cluster-promise-quorum") }{ text(apart.get("promise"), &say("cluster-majority", &[]), set("promise")) }</label>
             <label class="field">{ word("cluster-accept-quorum") }{ text(apart.get("accept"), &say("cluster-majority", &[]), set("accept")) }</label>
             { quorum_chart(draft, apart) }
@@ -232,8 +233,9 @@ fn change<T: Clone + 'static>(
 }
 
 /// The settings with a few possible values.
-const CHOICES: [(&str, [&str; 2]); 4] = [
+const CHOICES: [(&str, [&str; 2]); 5] = [
     ("numbers", ["pairs", "plain"]),
+    ("notation", ["pairs", "round.server"]),
     ("rejections", ["silent", "answered"]),
     ("learning", ["direct", "proposer"]),
     ("eager", ["no", "yes"]),
@@ -293,7 +295,7 @@ fn choice(name: &str, value: &str, options: &[&'static str], on: Callback<String
     // A protocol has the same name everywhere.
     let words = |option: &str| match name {
         "protocol" => say(&format!("protocol-{option}"), &[]),
-        _ => say(&format!("option-{name}-{option}"), &[]),
+        _ => say(&format!("option-{name}-{option}").replace('.', "-"), &[]),
     };
     html! {
         <label class="field"><span>{ say(&format!("cluster-{name}"), &[]) }</span>

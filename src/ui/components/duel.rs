@@ -35,7 +35,10 @@ pub fn LiveDuel() -> Html {
     };
     html! {
         <section class="duel" aria-label={phrase("duel-label")}>
-            <div onclick={advance.clone()}><Replay history={Rc::clone(&run)} from=1 step_ms=420 /></div>
+            <div>
+                <Replay history={Rc::clone(&run)} from=1 step_ms=420 />
+                <button type="button" aria-label={phrase(label)} onclick={advance.clone()} />
+            </div>
             <p>
                 <span aria-live="polite">{ status }</span>
                 { button("solid small", word(label), advance) }

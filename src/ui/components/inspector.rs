@@ -4,7 +4,8 @@ use super::icons::icon;
 use super::links::{Links, link_list};
 use super::words::{flag, leaf, nothing, phrase, unknown, word};
 use crate::app::Action;
-use crate::protocol::{NodeId, Role, Value};
+use crate::protocol::synod::Config;
+use crate::protocol::{Act, NodeId, Role, Value};
 use crate::scene::{self, Knowledge, MessagePanel, Target, View};
 use crate::sim::Event;
 use crate::text::Met;
@@ -84,6 +85,9 @@ fn node_view(
             if takes_requests {
                 <Propose {node} label={propose_label(view.setup().role(node))} />
             }
+            if view.world.check(&Event::Act(node, Act::Prepare { round: Config::FIRST_MAX })).is_ok() {
+                <PrepareRound {node} label="prepare-round" />
+            }
         </div>
     }
 }
@@ -138,6 +142,26 @@ pub fn Propose(props: &ProposeProps) -> Html {
                 <input ref={field} type="text" maxlength={Value::LENGTH_MAX.to_string()} required={true} autocomplete="off" />
             </label>
             <button type="submit" class="line small">{ word("propose-button") }</button>
+        </form>
+    }
+}
+
+/// Starts phase 1 in a round of the user's choice.
+#[component]
+fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
+    use_language();
+    let (dispatch, field) = (use_dispatch(), use_node_ref());
+    let input = field.clone();
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(round) = input.cast::<HtmlInputElement>().and_then(|input| input.value().parse().ok()) {
+            dispatch.dispatch(Action::Do(Event::Act(node, Act::Prepare { round })));
+        }
+    };
+    html! {
+        <form class="propose" {onsubmit}>
+            <label>{ word(label) }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
+            <button type="submit" class="line small">{ word("prepare-round-button") }</button>
         </form>
     }
 }

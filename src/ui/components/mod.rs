@@ -17,6 +17,7 @@ pub mod in_flight;
 pub mod inspector;
 pub mod lesson;
 pub mod links;
+pub mod math;
 pub mod narration;
 pub mod neighbour;
 pub mod network;

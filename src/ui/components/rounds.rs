@@ -46,6 +46,8 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
     let choices = picked.as_ref().map(|ticked| {
         let toggled = |own: &[MsgId]| -> Vec<MsgId> { messages.iter().copied().filter(|id| ticked.contains(id) != own.contains(id)).collect() };
         let (close, deliver) = (pick(None), send(&dispatch, Intent::Messages(Fate::Deliver, toggled(&[]))));
+        let others = messages.iter().copied().filter(|id| !ticked.contains(id)).collect();
+        let drop_others = send(&dispatch, Intent::Messages(Fate::Drop, others));
         let onclick = move |event| {
             close.emit(event);
             deliver.emit(());
@@ -56,6 +58,7 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
                     <label><input type="checkbox" checked={ticked.contains(&own[0])} onclick={pick(Some(toggled(own)))} />{ name }</label>
                 }
                 <button type="button" class="solid" disabled={ticked.is_empty()} {onclick}>{ word("offer-deliver") }</button>
+                if !ticked.is_empty() && ticked.len() < messages.len() { { button("line", word("round-drop-others"), drop_others) } }
             </>
         }
     });

@@ -2,7 +2,7 @@
 
 use super::focus::leave_field;
 use crate::app::{Action, AppState, LocaleSource, Problem, redirect};
-use crate::share::language_of;
+use crate::share::{language_of, repaired};
 use crate::ui::platform::browser;
 use crate::ui::store::Dispatch;
 use gloo_events::EventListener;
@@ -18,7 +18,7 @@ const ADDRESS_AFTER_MS: u32 = 400;
 /// The page that the address asks for, on arrival and whenever it changes.
 pub fn arrival(mut act: impl FnMut(Action)) {
     let hash = browser::hash();
-    if let Some(tag) = language_of(&hash) {
+    if let Some(tag) = language_of(&repaired(&hash)) {
         act(Action::Speak(tag.to_owned(), LocaleSource::Link));
     }
     act(Action::Arrive(hash));

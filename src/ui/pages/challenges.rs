@@ -1,7 +1,7 @@
 //! The lists of challenges and experiments.
 
 use crate::app::AppState;
-use crate::check::{EXPERIMENTS, Experiment, LOG_EXPERIMENTS};
+use crate::check::Experiment;
 use crate::text::say;
 use crate::ui::components::words::word;
 use yew::prelude::*;
@@ -28,18 +28,18 @@ pub fn experiments() -> Html {
     html! {
         <>
             <p class="lead">{ word("experiments-lead") }</p>
-            { group("protocol-synod", &EXPERIMENTS) }
-            { group("protocol-pmmc", &LOG_EXPERIMENTS) }
+            { group("synod") }
+            { group("pmmc") }
         </>
     }
 }
 
-fn group(title: &str, experiments: &[Experiment]) -> Html {
+fn group(protocol: &str) -> Html {
     html! {
         <section>
-            <h2>{ word(title) }</h2>
+            <h2>{ word(&format!("protocol-{protocol}")) }</h2>
             <div class="tiles wide">
-                for experiment in experiments {
+                for experiment in Experiment::all().filter(|it| it.construction == protocol) {
                     <a class="tile" href={format!("#/experiments/{}", experiment.key)}>
                         <b>{ word(&experiment.name_key()) }</b>
                         <span>{ outcome(experiment) }</span>

@@ -69,6 +69,7 @@ fn overview(home: &Home, progress: &Progress) -> Html {
                     { tile(Section::Challenges.address(), say("home-break", &[]), "home-challenges") }
                     { section(Section::Experiments, "home-experiments") }
                     { section(learn::PRACTICE, "practice-lead") }
+                    { section(Section::Reach(Vec::new()), "home-reach") }
                 </div>
             </section>
         </>

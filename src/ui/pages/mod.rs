@@ -9,5 +9,7 @@ pub mod learn;
 pub mod practice;
 pub mod presentation;
 pub mod print;
+pub mod problems;
+pub mod reach;
 pub mod run;
 pub mod section;

@@ -1,6 +1,9 @@
 //! Chooses the page under the home page.
 
-use super::{catalogue, challenges, home::HomePage, learn, practice::PracticePage};
+use super::{
+    catalogue, challenges, home::HomePage, learn, practice::PracticePage, problems::ProblemSheet,
+    reach::ReachPage,
+};
 use crate::app::Section;
 use crate::text::ENGLISH;
 use crate::ui::components::words::tongue;
@@ -24,6 +27,8 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Scenarios => catalogue::scenarios(&state.progress),
         Section::Challenges => challenges::challenges(state),
         Section::Experiments => challenges::experiments(),
+        Section::Reach(ref cells) => html! { <ReachPage key={section.address()} cells={cells.clone()} /> },
+        Section::Problems(seed) => html! { <ProblemSheet {seed} /> },
         Section::Practice(role, seed) => html! { <PracticePage key={section.address()} {role} {seed} /> },
     };
     let lang = tongue(ENGLISH).filter(|_| matches!(section, Section::Deck(Some(_))));

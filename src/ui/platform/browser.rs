@@ -4,7 +4,7 @@
 use super::storage::{load, save};
 use crate::app::{Progress, Section, Theme, merge_changed, merge_drafts, merge_progress};
 use crate::scene::{Rect, Size};
-use crate::share::is_same_place;
+use crate::share::{is_same_place, unwrapped};
 use crate::text::{direction, spoken};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -238,10 +238,15 @@ pub fn is_file() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
-/// Whether the URL's query has a parameter with this name.
+/// Whether the address that opened the page turns this parameter on, before or after the `#`.
 pub fn has_parameter(name: &str) -> bool {
-    let query = window().location().search().unwrap_or_default();
-    web_sys::UrlSearchParams::new_with_str(&query).is_ok_and(|query| query.has(name))
+    thread_local! {
+    static QUERY: String = window().location().search().unwrap_or_default().replace("&amp;", "&") + "&" + &unwrapped(&hash());
+    }
+    QUERY.with(|query| {
+        let mut pairs = query.split(['?', '&']).map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+        pairs.any(|(key, value)| key == name && !["false", "0", "no", "off"].contains(&value))
+    })
 }
 
 /// Whether the page stands in a frame of another one's, as its address says.

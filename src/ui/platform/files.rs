@@ -2,10 +2,9 @@
 
 use super::browser;
 use crate::app::{Action, Problem};
-use crate::share::FILE_MAX;
+use crate::share::{FILE_MAX, decode_text};
 use crate::ui::store::Dispatch;
 use js_sys::{Array, Function, Uint8Array};
-use std::rc::Rc;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -100,10 +99,10 @@ pub fn read_file(file: &File, dispatch: &Dispatch) {
     }
     let dispatch = dispatch.clone();
     let read = Closure::once_into_js(move |buffer: JsValue| {
-        let bytes = Uint8Array::new(&buffer).to_vec();
-        // What is no text is no run: the reader of files says so.
-        let text = String::from_utf8_lossy(&bytes);
-        dispatch.dispatch(Action::OpenText(Rc::from(&*text)));
+        dispatch.dispatch(match decode_text(&Uint8Array::new(&buffer).to_vec()) {
+            Ok(text) => Action::OpenText(text.into()),
+            Err(error) => Action::Fail(Problem::Refused(error.to_string().into())),
+        });
     });
     let _ = file.array_buffer().then_with_function(&read);
 }

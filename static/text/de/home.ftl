@@ -93,3 +93,5 @@ raft-chosen = Gewählt, ausgeführt
     .raft = Committed, applied
 raft-adoption = Jeder Server kann Leader werden und übernimmt die gemeldeten Werte.
     .raft = Ein Server stimmt nur für einen Kandidaten, dessen Log mindestens so aktuell ist wie sein eigenes.
+start-servers = Server in beiden Rollen
+start-servers-summary = Fünf Server, die vorschlagen und akzeptieren, mit Ballots in der Form Runde.Server.

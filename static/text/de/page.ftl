@@ -428,3 +428,17 @@ own-hint = Was du tippst, wird sofort gespielt. Fehler werden mit Zeile und Spal
 time-spec = Spezifikation
 
 # Welche Größen von Quoren zusammen sicher sind.
+round-drop-others = Die anderen verwerfen
+prepare-round = Phase 1 beginnen in Runde
+prepare-round-button = Beginnen
+cluster-notation = Schreibweise für Paare
+option-notation-pairs = (3,S4)
+option-notation-round-server = 3.4 (Runde.Server)
+option-gaps-wait = bleiben den Repliken überlassen
+option-gaps-no-op = werden mit No-ops gefüllt
+cluster-switch-counting = Jeden Acceptor einmal je Ballot zählen
+cluster-why-counting = alte und doppelte Antworten zählen nicht
+option-switch-counting-stale = veraltete Versprechen zählen
+option-switch-counting-messages = Duplikate zählen doppelt
+cluster-switch-learns = Nur von einem Quorum lernen
+cluster-why-learns = eine Stimme wählt keinen Wert

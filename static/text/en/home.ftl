@@ -93,3 +93,5 @@ raft-chosen = Chosen, executed
     .raft = Committed, applied
 raft-adoption = Any server can lead, and adopts the values that promises report.
     .raft = A server votes only for a candidate whose log is at least as up to date as its own.
+start-servers = Servers in both roles
+start-servers-summary = Five servers that propose and accept, with ballots written round.server.

@@ -64,7 +64,7 @@ impl Session {
             const moving = () => element.getAnimations().some(animation => animation.playState === 'running');
             const look = () => {
                 if (moving()) return requestAnimationFrame(look);
-                const box = element.getBoundingClientRect();
+                const box = element.getClientRects()[0] ?? element.getBoundingClientRect();
                 const at = [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
                 const top = document.elementFromPoint(...at);
                 if (element.contains(top)) return done(at);

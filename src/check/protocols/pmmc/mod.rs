@@ -38,6 +38,6 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         },
         livelock: Ok(config),
         reduction: Some(config),
-        experiments: &experiments::LOG_EXPERIMENTS,
+        experiments: &[&experiments::LOG_EXPERIMENTS],
     }
 }

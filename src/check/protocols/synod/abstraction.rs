@@ -26,7 +26,7 @@ use super::canonical::proposer;
 use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
 use crate::check::{Bounds, Goal, Property, Spent};
 use crate::protocol::synod::{
-    Accepting, Adoption, Config, Layout, Learning, Message, Node, Promises, Rejections, Switch,
+    Accepting, Adoption, Config, Counting, Layout, Learning, Message, Node, Promises, Rejections, Switch,
 };
 use crate::protocol::{self, Ballot, NodeId, NodeSet, Numbering, Phase, Proposal, Role, Value};
 use crate::sim::{Event, Packet, World};
@@ -237,14 +237,17 @@ impl State<'_> {
 
     /// Whether a proposer would count an acceptor's promise, now or once it uses the ballot again.
     fn is_counted(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
-        self.is_counted_now(id, acceptor, n) || self.comes_again(id, n)
+        self.is_counted_now(id, acceptor, n)
+            || self.comes_again(id, n)
+            || self.config.switches.counting == Counting::Stale && self.goes_on(id)
     }
 
     fn is_counted_now(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
         proposer(self.world, id).is_some_and(|proposer| {
             proposer.phase == Phase::Preparing
-                && proposer.last == Some(n.round)
-                && !proposer.promises.contains(acceptor)
+                && (proposer.last == Some(n.round) || self.config.switches.counting == Counting::Stale)
+                && (!proposer.promises.contains(acceptor)
+                    || self.config.switches.counting == Counting::Messages)
         })
     }
 
@@ -253,7 +256,9 @@ impl State<'_> {
         let protocol::Message::Synod(message) = &packet.message else { return false };
         let forgets = |switch| self.may_forget(packet.to, switch);
         match message {
-            Message::Promise(..) | Message::Reject(..) => forgets(Switch::KeepNumber),
+            Message::Promise(..) | Message::Reject(..) => {
+                forgets(Switch::KeepNumber) || self.config.switches.counting != Counting::Senders
+            }
             Message::Accepted(_) | Message::Success(_) => false,
             Message::Prepare(n) | Message::Accept(Proposal { ballot: n, .. }) => {
                 forgets(Switch::KeepPromise)
@@ -286,6 +291,7 @@ impl State<'_> {
             Adoption::MostFrequent => false,
         };
         !self.interest.promises
+            && self.config.switches.counting == Counting::Senders
             && self.is_given(packet)
             && (accepted.is_none() || changes_nothing)
             && self.is_counted_now(packet.to, packet.from, *n)
@@ -360,7 +366,8 @@ impl State<'_> {
         let next = goes_on.then(|| self.next_round(id, 0));
         let wants = proposer.wants.as_ref().filter(|_| is_preparing || goes_on);
         let values: Vec<&Value> = proposer.reports.iter().map(|report| &report.value).collect();
-        let reported = is_preparing.then(|| (self.report(proposer.reported.as_ref()), values));
+        let reported =
+            is_preparing.then(|| (self.report(proposer.reported.as_ref()), values, proposer.promises.len()));
         of(&(self.world.is_down(id), is_preparing, last, next, wants, reported))
     }
 }

@@ -12,7 +12,7 @@
 //! compares it with a search.
 
 use super::pending::{Bid, bids, wish};
-use crate::protocol::synod::{Adoption, Config, Switch};
+use crate::protocol::synod::{Adoption, Config, Counting, Switch};
 use crate::protocol::{Ballot, NodeId, NodeSet, Proposal, Setup, Value};
 use crate::sim::World;
 
@@ -81,7 +81,11 @@ pub fn missing_rule(setup: &Setup) -> Option<&'static str> {
     let is_needed = |switch: &Switch| !matches!(switch, Switch::Repeats | Switch::Choice);
     let adopts_otherwise = matches!(config.adoption, Adoption::First | Adoption::MostFrequent);
     let switch = || config.switches.off().find(is_needed).map(Switch::key);
-    if adopts_otherwise { Some("adoption") } else { switch() }
+    if adopts_otherwise {
+        Some("adoption")
+    } else {
+        switch().or((config.switches.counting != Counting::Senders).then_some("counting"))
+    }
 }
 
 /// The choosable values; `None` for other protocols or if a required rule is off.

@@ -96,3 +96,20 @@ pub(crate) fn cluster(experiment: &Experiment) -> Setup {
     }
     Setup::Synod(config)
 }
+
+/// Bugs in counting replies.
+pub(crate) const MISCOUNTS: [Experiment; 3] = [
+    synod("stale-promise", &[("counting", "stale")], Trouble::proposals(3), Some(two_chosen(17))),
+    synod(
+        "duplicate-counted",
+        &[("counting", "messages")],
+        Trouble { proposals: 2, crashes: 0, duplicates: 1 },
+        Some(two_chosen(16)),
+    ),
+    synod(
+        "first-vote",
+        &[("learns", "first-vote")],
+        Trouble::proposals(1),
+        Some(Damage { property: Property::LearnedIsChosen, steps: 8 }),
+    ),
+];

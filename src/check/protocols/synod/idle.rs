@@ -103,7 +103,7 @@ fn reason(world: &World, config: &Config, action: &Taken) -> Option<Idle> {
             };
             let Some(id) = config.proposer_ids().find(is_its) else { return Some(Idle::GivenUp) };
             let Node::Synod(node) = world.node(id) else { return None };
-            let promises = node.proposer()?.promises;
+            let promises = node.proposer()?.promises.intersection(world.setup().quorums()?.voters);
             Some(match world.node(id).phase() {
                 _ if world.is_down(id) => Idle::Down(id),
                 Phase::Preparing if config.may_lead(promises) => Idle::OtherValue(id),

@@ -6,6 +6,7 @@ pub(crate) mod choosable;
 pub(crate) mod experiments;
 pub(crate) mod idle;
 pub(crate) mod pending;
+pub(crate) mod reach;
 pub(crate) mod refinement;
 
 use super::{Checks, NeededQuorum};
@@ -34,6 +35,6 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         needed_quorum: NeededQuorum::BothPhases,
         livelock: Ok(config),
         reduction: Some(config),
-        experiments: &experiments::EXPERIMENTS,
+        experiments: &[&experiments::MISCOUNTS, &experiments::EXPERIMENTS],
     }
 }

@@ -5,3 +5,14 @@
 
 pub(super) mod acceptor;
 pub(super) mod proposer;
+
+use super::{Config, Learns};
+use std::borrow::Cow;
+
+/// Bug: learning from one vote. Returns the cluster as a node that counts votes sees it.
+pub(super) fn for_learning(config: &Config) -> Cow<'_, Config> {
+    match config.switches.learns {
+        Learns::Quorum => Cow::Borrowed(config),
+        Learns::FirstVote => Cow::Owned(Config { accept_quorum: Some(1), ..config.clone() }),
+    }
+}

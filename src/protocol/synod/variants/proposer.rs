@@ -1,18 +1,41 @@
 //! Proposers that depart from Paxos.
 
-use crate::protocol::synod::{Adoption, Config, Context, Message, Out, Proposer, Rule, Switch};
-use crate::protocol::{Ballot, NodeId, Phase, Proposal, Value};
+use crate::protocol::synod::{Adoption, Config, Context, Counting, Message, Out, Proposer, Rule, Switch};
+use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Value};
 
 pub fn on_message(proposer: &mut Proposer, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
     match message {
-        Message::Promise(n, accepted) => on_promise(proposer, ctx, from, *n, accepted.as_ref(), out),
-        Message::Accepted(proposal) if counts_equal_value(proposer, ctx.config, proposal) => {
-            proposer.count_vote(ctx.config, from, proposal, out);
+        Message::Promise(n, accepted) => {
+            let (from, n) =
+                (credited_sender(ctx.config, from, proposer.promises), credited_ballot(proposer, ctx, *n));
+            on_promise(proposer, ctx, from, n, accepted.as_ref(), out);
         }
-        Message::Accepted(proposal) => proposer.on_accepted(ctx.config, from, proposal, out),
+        Message::Accepted(proposal) => {
+            let (from, config) =
+                (credited_sender(ctx.config, from, proposer.acceptances), &super::for_learning(ctx.config));
+            if counts_equal_value(proposer, config, proposal) {
+                proposer.count_vote(config, from, proposal, out);
+            } else {
+                proposer.on_accepted(config, from, proposal, out);
+            }
+        }
         Message::Reject(n, promised) => proposer.on_reject(ctx, *n, *promised, out),
         Message::Prepare(_) | Message::Accept(_) | Message::Success(_) => {}
     }
+}
+
+/// Bug: counting messages instead of senders. A duplicate is credited to an id that no node has.
+fn credited_sender(config: &Config, from: NodeId, counted: NodeSet) -> NodeId {
+    let counts_again = config.switches.counting == Counting::Messages
+        && counted.contains(from)
+        && counted.len() < config.acceptor_count();
+    if counts_again { NodeSet(!counted.0).iter().last().unwrap_or(from) } else { from }
+}
+
+/// Bug: taking a promise for an earlier ballot as one for the current ballot.
+fn credited_ballot(proposer: &Proposer, ctx: Context<'_>, n: Ballot) -> Ballot {
+    let counts_stale = ctx.config.switches.counting == Counting::Stale && proposer.phase == Phase::Preparing;
+    proposer.ballot(ctx).filter(|_| counts_stale).unwrap_or(n)
 }
 
 /// Bug: counting a vote for the same value in another ballot.
@@ -83,6 +106,12 @@ pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
     }
     out.rule(rule);
     proposer.send_accept(ctx.config, Proposal { ballot: n, value }, out);
+    // The ledger records who really promised, without the ids of `credited_sender`.
+    for observation in &mut out.observations {
+        if let Observation::Led(_, promises) = observation {
+            *promises = promises.intersection(ctx.config.acceptor_ids().collect());
+        }
+    }
 }
 
 /// Bug: a last ballot that is not on stable storage, and so may be used again.

@@ -2,6 +2,7 @@
 
 mod cards;
 pub(crate) mod prospects;
+pub(crate) mod reach;
 pub(crate) mod specification;
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};

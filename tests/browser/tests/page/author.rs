@@ -222,3 +222,30 @@ async fn draft_that_cannot_be_stored_gets_a_warning() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn math_and_tables_are_typeset_and_an_error_leads_to_its_line() -> Result<()> {
+    let source = TEA.replace(
+        "```run",
+        "$n < \\frac{a}{2} \\text{<img src=x>}$ <i>raw</i>\n\n| a |\n|-|\n| 1 |\n\n```run",
+    );
+    let link = paxoscope::share::write_own_link(&source).unwrap();
+    visit(&format!("{link})."), async |page| {
+        page.wait_for(".told math mfrac").await?;
+        page.wait_for(".told table td").await?;
+        ensure!(page.holds("document.querySelector('mfrac') instanceof MathMLElement").await?);
+        ensure!(page.holds("!document.querySelector('.told :is(img, i)')").await?);
+        page.shows("Lesson", "<i>raw</i>").await?;
+        page.click_in("Lesson", "button", "Edit the lesson").await?;
+        let edit = "const it = document.querySelector('.own-source');
+            it.value = it.value.replace('A prepares', 'Z prepares');
+            it.dispatchEvent(new InputEvent('input', { bubbles: true }))";
+        page.client.execute(edit, Vec::new()).await?;
+        has_written(page, "Z prepares").await?;
+        page.click_in("Lesson", "button", "Go to line 20").await?;
+        let selected = "(it => it.value.slice(it.selectionStart, it.selectionEnd))(document.activeElement)";
+        assert_eq!(page.words(selected).await?.trim(), "Z prepares 1");
+        Ok(())
+    })
+    .await
+}

@@ -35,6 +35,7 @@ mod dialog;
 mod single;
 mod spacetime;
 mod specification;
+mod reach;
 mod runs;
 mod search;
 mod starts;

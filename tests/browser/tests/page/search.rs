@@ -56,7 +56,7 @@ async fn search_goes_on_beside_the_page_and_cancelling_ends_its_worker() -> Resu
 async fn search_ends_when_its_memory_is_used_up() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.key("k").await?;
-        set_bound(page, "memory, in MB", "4").await?;
+        set_bound(page, "memory (MB)", "4").await?;
         page.click("button", "Check from the start").await?;
         verdict_says(page, "Stopped at the memory limit").await?;
         verdict_says(page, "so this is not a proof").await

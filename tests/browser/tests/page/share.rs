@@ -157,7 +157,7 @@ async fn link_is_copied_or_left_to_be_copied_by_hand() -> Result<()> {
 fn long_run() -> Run {
     let mut history = History::new(Rc::new(default_cluster()));
     while history.position() < 4_000 {
-        let event = Schedule::Duel.next(history.world()).expect("a duel goes on for ever");
+        let event = Schedule::Duel.next(history.world()).expect("a duel goes on forever");
         history.act(&event).expect("a schedule chooses what is enabled");
     }
     Run::of(&history, Terms::Standard, Some(Schedule::Duel))

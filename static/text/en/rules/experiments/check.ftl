@@ -1,5 +1,5 @@
 # The checker’s panel, verdicts and challenges.
-check-lead = Searches every schedule within these bounds, shortest runs first. Any message may be delayed for ever, which is equivalent to losing it.
+check-lead = Searches every schedule within these bounds, shortest runs first. Any message may be delayed forever, which is equivalent to losing it.
 check-goal = Look for
 check-goal-all = any violated property
 check-goal-chosen = a value being chosen
@@ -22,7 +22,7 @@ verdict-chosen = Chosen
 verdict-stuck = Deadlocked
 verdict-livelock = Livelock
 verdict-found-loop = Livelock: after { $begin } steps, a loop of { $steps } steps
-verdict-loop = The run shows one pass through the loop. Every message arrives, every enabled step is taken, and the system returns to the same state with higher ballots, so the loop can repeat for ever.
+verdict-loop = The run shows one pass through the loop. Every message arrives, every enabled step is taken, and the system returns to the same state with higher ballots, so the loop can repeat forever.
 verdict-loop-shortest = No loop is shorter.
 verdict-loop-memory = The search reached its memory limit, so there may be a shorter loop.
 verdict-loop-cut = States more than { $depth } steps away were not explored, so there may be a shorter loop.
@@ -119,7 +119,7 @@ bound-timers = timeouts
 bound-partitions = partitions
 bound-requests = manual requests
 bound-depth = maximum steps
-bound-memory = memory, in MB
+bound-memory = memory (MB)
 problem-goal = “{ $goal }” does not apply to this protocol.
 problem-bound-unknown = Unknown bound “{ $key }”.
 problem-bound = “{ $name }” must be a whole number up to { $most }, not “{ $text }”. The bound is unchanged.

@@ -37,7 +37,7 @@ source-idle-acceptance = Helwer, slide 4: messages can be duplicated and delayed
 event-send-check = { $node } asks what has been accepted
 offer-send-check = Ask what has been accepted
 notice-chosen-unnumbered = { $value } is chosen: { $nodes } have accepted it
-verdict-loop-same = The run shows one pass through the loop. Every message arrives, every enabled step is taken, and the system returns to the same state, so the loop can repeat for ever.
+verdict-loop-same = The run shows one pass through the loop. Every message arrives, every enabled step is taken, and the system returns to the same state, so the loop can repeat forever.
 
 # Message descriptions in the help dialog.
 help-kind-check = asks whether a value has been accepted (attempt #3)

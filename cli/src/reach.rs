@@ -1,0 +1,22 @@
+//! `reach`: can the acceptors end up with these last votes?
+
+use crate::arguments::Reach;
+use anyhow::{Error, Result};
+use paxoscope::scene::reach_view;
+use paxoscope::share::{Run, write_link};
+use paxoscope::text::Terms;
+
+pub fn run(options: &Reach) -> Result<()> {
+    let view = reach_view(&options.cells.join(" ")).map_err(Error::msg)?;
+    let mut lines = view.explanation;
+    if let Some(run) = &view.run {
+        lines.extend(
+            view.quorums
+                .iter()
+                .map(|(quorum, value)| format!("With promises from {quorum}, a new proposer sends {value}")),
+        );
+        lines.extend(write_link(&Run::of_line(run, Terms::Standard, None)));
+    }
+    lines.push(if view.run.is_some() { "reachable\n" } else { "unreachable\n" }.to_owned());
+    crate::files::write("-".as_ref(), &lines.join("\n"))
+}

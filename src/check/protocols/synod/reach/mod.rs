@@ -1,0 +1,51 @@
+//! "Can this state happen?": whether single-decree Paxos can leave the acceptors with given last votes.
+
+mod problems;
+pub(crate) mod search;
+mod table;
+pub(crate) mod witness;
+
+pub use problems::problem_sheet;
+pub use table::{LastVote, ReachError, VoteTable};
+
+use crate::sim::History;
+
+/// The answer for a [`VoteTable`].
+#[non_exhaustive]
+pub enum Reachability {
+    /// This run leads to the table. It has been played on the simulator, and its last proposer has not acted yet.
+    Reachable(Box<History>),
+    /// No run leads to the table.
+    Unreachable(Obstacle),
+}
+
+/// The impossible vote with the lowest ballot.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Obstacle {
+    /// The index of the acceptor.
+    pub acceptor: usize,
+    /// Why the vote is impossible.
+    pub cause: Impossibility,
+}
+
+/// Why a vote is impossible.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Impossibility {
+    /// The acceptor with this index has another value in the same ballot.
+    SameBallot(usize),
+    /// A majority shows this lower vote for another value.
+    AlreadyChosen(LastVote),
+    /// However the lower ballots ran, no majority's promises allow the value.
+    NoQuorum,
+}
+
+/// Decides whether a table can happen. Quorums are majorities, and any ballot from 1 up may have been used.
+pub fn reach(table: &VoteTable) -> Result<Reachability, ReachError> {
+    let target = search::Target { votes: table.votes().to_vec(), promises: vec![None; table.votes().len()] };
+    Ok(match search::plan(&target)? {
+        Ok(plan) => Reachability::Reachable(Box::new(witness::of_table(table, &target, &plan))),
+        Err(obstacle) => Reachability::Unreachable(obstacle),
+    })
+}

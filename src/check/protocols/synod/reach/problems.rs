@@ -1,0 +1,55 @@
+//! Seeded problem sheets.
+
+use super::search::{Target, plan};
+use super::{Impossibility, LastVote, VoteTable};
+use crate::protocol::{Set, Value};
+use crate::sim::Chance;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Direct,
+    NeedsHiddenBallot,
+    EvidentlyUnreachable,
+    NoQuorum,
+}
+
+/// Eight tables: one of each kind of problem with three acceptors, then with five, in random order.
+pub fn problem_sheet(seed: u32) -> Vec<VoteTable> {
+    let mut chance = Chance::for_exercise(seed);
+    let mut tables = Vec::new();
+    for acceptors in [3, 5] {
+        let mut kinds =
+            vec![Kind::Direct, Kind::NeedsHiddenBallot, Kind::EvidentlyUnreachable, Kind::NoQuorum];
+        while !kinds.is_empty() {
+            let wanted = kinds.remove(chance.within(0..=kinds.len() - 1));
+            tables.extend(
+                std::iter::repeat_with(|| random_table(acceptors, &mut chance))
+                    .find(|it| kind(it) == Some(wanted)),
+            );
+        }
+    }
+    tables
+}
+
+fn random_table(acceptors: usize, chance: &mut Chance) -> VoteTable {
+    let values: Vec<_> = (0..7).map(|_| Value::new(["x", "y", "z"][chance.within(0..=4) / 2])).collect();
+    let vote = |_| {
+        Some(chance.up_to(6))
+            .filter(|&ballot| ballot > 0)
+            .map(|ballot| LastVote { ballot, value: values[ballot as usize].clone() })
+    };
+    VoteTable((0..acceptors).map(vote).collect())
+}
+
+/// `None` for a table with fewer than two values, which is trivial.
+fn kind(table: &VoteTable) -> Option<Kind> {
+    let votes: Set<_> = table.0.iter().flatten().collect();
+    let values: Set<_> = votes.iter().map(|vote| &vote.value).collect();
+    let kind = match plan(&Target { votes: table.0.clone(), promises: vec![None; table.0.len()] }).ok()? {
+        Ok(plan) if plan.len() > votes.len() => Kind::NeedsHiddenBallot,
+        Ok(_) => Kind::Direct,
+        Err(obstacle) if obstacle.cause == Impossibility::NoQuorum => Kind::NoQuorum,
+        Err(_) => Kind::EvidentlyUnreachable,
+    };
+    (values.len() > 1).then_some(kind)
+}

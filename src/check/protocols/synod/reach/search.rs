@@ -1,0 +1,266 @@
+//! The search over tables.
+//!
+//! An acceptor promises and votes in ascending ballot order, so every run can be reordered ballot by ballot. A ballot
+//! then maps one table to the next: a majority reports its votes, which fixes the value or leaves it free, and some
+//! acceptors vote. A ballot is *visible* if the target shows it, and *hidden* if all its votes are overwritten.
+//!
+//! Three observations keep the search small without losing a run:
+//!
+//! - A vote that is overwritten matters only as the highest report of a later ballot. Without it, its acceptor would
+//!   report something lower. So hidden ballots carry only values that a later visible ballot needs.
+//! - The vote of a ballot that stays available longest can stand in for all the others. So a hidden ballot has one
+//!   voter. A visible one needs an extra voter only if the target limits what its own voters may promise.
+//! - Only the order of the votes matters, and a vote that is highest in no majority never becomes so. Of two tables
+//!   that are equal in this sense, the one that leaves more ballots unused is kept.
+
+use super::{Impossibility, LastVote, Obstacle, ReachError, VoteTable};
+use crate::protocol::{Set, Value};
+use std::collections::{BTreeMap, VecDeque};
+
+type Votes = Vec<Option<LastVote>>;
+
+/// The state to reach, by acceptor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Target {
+    pub votes: Votes,
+    /// The promised ballots, where they are prescribed. 0 means no promise.
+    pub promises: Vec<Option<u32>>,
+}
+
+/// One ballot of a run.
+#[derive(Clone)]
+pub(crate) struct PlannedBallot {
+    pub vote: LastVote,
+    pub quorum: Vec<usize>,
+    pub voters: Vec<usize>,
+}
+
+/// The ballots that lead to the target, or the obstacle. Plans with few hidden ballots are tried first.
+pub(crate) fn plan(target: &Target) -> Result<Result<Vec<PlannedBallot>, Obstacle>, ReachError> {
+    let visible: Set<&LastVote> = target.votes.iter().flatten().collect();
+    let visible: Vec<&LastVote> = visible.iter().copied().collect();
+    let mut queue = VecDeque::from([(0, Vec::<PlannedBallot>::new())]);
+    let (mut seen, mut furthest) = (BTreeMap::new(), 0);
+    while let Some((done, plan)) = queue.pop_front() {
+        let Some(&next) = visible.get(done) else { return Ok(Ok(plan)) };
+        furthest = furthest.max(done);
+        if let Some(cause) = target.evident_cause(next) {
+            return Ok(Err(target.obstacle(next, cause)));
+        }
+        let votes = target.after(&plan);
+        let unused = plan.last().map_or(1, |last| last.vote.ballot + 1);
+        for ballot in target.successors(&votes, unused, &visible[done..]) {
+            let (number, is_visible) = (ballot.vote.ballot, ballot.vote == *next);
+            let (done, mut votes) = (done + usize::from(is_visible), votes.clone());
+            ballot.apply(&mut votes);
+            let lowest = seen.entry((done, canonical(&votes))).or_insert(u32::MAX);
+            if number < *lowest {
+                *lowest = number;
+                let longer = (done, plan.iter().cloned().chain([ballot]).collect());
+                if is_visible { queue.push_front(longer) } else { queue.push_back(longer) }
+            }
+        }
+        if seen.len() > VoteTable::STATES_MAX as usize {
+            return Err(ReachError::TooHard);
+        }
+    }
+    Ok(Err(target.obstacle(visible[furthest], Impossibility::NoQuorum)))
+}
+
+impl PlannedBallot {
+    fn apply(&self, votes: &mut Votes) {
+        for &voter in &self.voters {
+            votes[voter] = Some(self.vote.clone());
+        }
+    }
+}
+
+impl Target {
+    fn majority(&self) -> usize {
+        self.votes.len() / 2 + 1
+    }
+
+    fn holders(&self, vote: &LastVote) -> Vec<usize> {
+        (0..self.votes.len()).filter(|&index| self.votes[index].as_ref() == Some(vote)).collect()
+    }
+
+    fn may_promise(&self, acceptor: usize, ballot: u32) -> bool {
+        self.promises[acceptor].is_none_or(|promised| ballot <= promised)
+    }
+
+    fn obstacle(&self, vote: &LastVote, cause: Impossibility) -> Obstacle {
+        Obstacle { acceptor: self.holders(vote)[0], cause }
+    }
+
+    fn evident_cause(&self, vote: &LastVote) -> Option<Impossibility> {
+        let mut others =
+            self.votes.iter().flatten().filter(|other| *other < vote && other.value != vote.value);
+        others.find_map(|other| match self.holders(other) {
+            holders if other.ballot == vote.ballot => Some(Impossibility::SameBallot(holders[0])),
+            holders => {
+                (holders.len() >= self.majority()).then(|| Impossibility::AlreadyChosen(other.clone()))
+            }
+        })
+    }
+
+    fn after(&self, plan: &[PlannedBallot]) -> Votes {
+        let mut votes = vec![None; self.votes.len()];
+        for ballot in plan {
+            ballot.apply(&mut votes);
+        }
+        votes
+    }
+
+    /// The next visible ballot, and the hidden ones that could come before it.
+    fn successors(&self, votes: &Votes, unused: u32, remaining: &[&LastVote]) -> Vec<PlannedBallot> {
+        let next = remaining[0];
+        let voting_later = |ballot| {
+            (0..votes.len())
+                .filter(move |&index| self.votes[index].as_ref().is_some_and(|last| last.ballot > ballot))
+        };
+        let mut ballots = Vec::new();
+        let holders = self.holders(next);
+        if let Some(quorum) = self.quorum(votes, next)
+            && holders.iter().all(|&it| self.may_promise(it, next.ballot))
+        {
+            let is_limited = holders.iter().all(|&holder| self.promises[holder].is_some());
+            for extra in voting_later(next.ballot).filter(|_| is_limited).map(Some).chain([None]) {
+                ballots.push(PlannedBallot {
+                    vote: next.clone(),
+                    quorum: quorum.clone(),
+                    voters: holders.iter().copied().chain(extra).collect(),
+                });
+            }
+        }
+        let values: Set<&Value> =
+            remaining.iter().map(|vote| &vote.value).filter(|_| unused < next.ballot).collect();
+        for &value in values.iter() {
+            let vote = LastVote { ballot: unused, value: value.clone() };
+            let Some(quorum) = self.quorum(votes, &vote) else { continue };
+            ballots.extend(voting_later(unused).map(|voter| PlannedBallot {
+                vote: vote.clone(),
+                quorum: quorum.clone(),
+                voters: vec![voter],
+            }));
+        }
+        ballots
+    }
+
+    /// A majority whose promises allow the proposal: it reports nothing, or its highest report has that value.
+    fn quorum(&self, votes: &Votes, proposal: &LastVote) -> Option<Vec<usize>> {
+        let mut ascending: Vec<_> =
+            (0..votes.len()).filter(|&it| self.may_promise(it, proposal.ballot)).collect();
+        ascending.sort_by_key(|&index| &votes[index]);
+        let (lower, higher) = ascending.split_at_checked(self.majority() - 1)?;
+        let highest = higher
+            .iter()
+            .find(|&&index| votes[index].as_ref().is_none_or(|it| it.value == proposal.value))?;
+        Some([lower, &[*highest]].concat())
+    }
+}
+
+/// The rank and value of each vote that is highest in some majority.
+fn canonical(votes: &Votes) -> Vec<Option<(usize, Value)>> {
+    let ranked = |vote: &Option<LastVote>| {
+        let rank = votes.iter().filter(|other| *other <= vote).count();
+        vote.as_ref().filter(|_| rank > votes.len() / 2).map(|vote| (rank, vote.value.clone()))
+    };
+    votes.iter().map(ranked).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::witness;
+    use crate::protocol::synod::Config;
+    use crate::protocol::{Ballot, NodeId, Numbering};
+    use std::collections::BTreeSet;
+
+    /// An acceptor's last ballot, its value and its promise. 0 means none.
+    type Cell = (u8, u8, u8);
+
+    /// Every sorted table that the ballots can produce, with any promisers, quorum and voters.
+    fn all_reachable(count: usize, ballots: u8, values: u8, has_promises: bool) -> BTreeSet<Vec<Cell>> {
+        let subsets: Vec<Vec<usize>> =
+            (0..1 << count).map(|bits| (0..count).filter(|it| bits >> it & 1 == 1).collect()).collect();
+        let mut tables = BTreeSet::from([vec![(0, 0, 0); count]]);
+        for ballot in 1..=ballots {
+            for table in tables.clone() {
+                let mut moves = BTreeSet::new();
+                for promisers in if has_promises { &subsets[..] } else { &subsets[subsets.len() - 1..] } {
+                    moves.insert((promisers, 0));
+                    for quorum in subsets
+                        .iter()
+                        .filter(|it| it.len() > count / 2 && it.iter().all(|a| promisers.contains(a)))
+                    {
+                        let forced = quorum.iter().map(|&it| table[it]).max().unwrap().1;
+                        moves.extend(
+                            (1..=values).filter(|&it| forced == 0 || it == forced).map(|it| (promisers, it)),
+                        );
+                    }
+                }
+                for (promisers, value) in moves {
+                    for voters in subsets.iter().filter(|voters| value > 0 || voters.is_empty()) {
+                        let (mut next, promise) = (table.clone(), ballot * u8::from(has_promises));
+                        for &it in promisers {
+                            next[it].2 = promise;
+                        }
+                        for &it in voters {
+                            next[it] = (ballot, value, promise);
+                        }
+                        next.sort_unstable();
+                        tables.insert(next);
+                    }
+                }
+            }
+        }
+        tables
+    }
+
+    #[test]
+    fn the_search_agrees_with_unpruned_enumeration() {
+        for (count, ballots, values, has_promises) in
+            [(3, 7, 3, false), (4, 5, 3, false), (5, 6, 3, false), (3, 5, 2, true), (4, 4, 2, true)]
+        {
+            let reachable = all_reachable(count, ballots, values, has_promises);
+            let votes = [(0, 0)]
+                .into_iter()
+                .chain((1..=ballots).flat_map(|ballot| (1..=values).map(move |it| (ballot, it))));
+            let cells: Vec<Cell> = votes
+                .flat_map(|(b, v)| {
+                    (0..=ballots * u8::from(has_promises))
+                        .filter(move |it| !has_promises || it + 1 >= b)
+                        .map(move |it| (b, v, it))
+                })
+                .collect();
+            let longer = |table: &Vec<Cell>| {
+                cells
+                    .iter()
+                    .filter(|&it| table.last() <= Some(it))
+                    .map(|&it| [&table[..], &[it]].concat())
+                    .collect::<Vec<_>>()
+            };
+            let config = Config { numbering: Numbering::Plain, ..Config::apart(1, count, 0) };
+            for table in
+                (0..count).fold(vec![Vec::new()], |tables, _| tables.iter().flat_map(longer).collect())
+            {
+                let vote = |it: &Cell| {
+                    (it.0 > 0).then(|| LastVote { ballot: it.0.into(), value: Value::new(&it.1.to_string()) })
+                };
+                let target = Target {
+                    votes: table.iter().map(vote).collect(),
+                    promises: table.iter().map(|it| has_promises.then_some(it.2.into())).collect(),
+                };
+                let found = plan(&target).unwrap();
+                assert_eq!(found.is_ok(), reachable.contains(&table), "{table:?}");
+                if let Ok(plan) = found {
+                    assert!(
+                        witness(&config, &target, &plan, |round| Ballot { round, proposer: NodeId(0) })
+                            .is_some(),
+                        "{table:?}"
+                    );
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! A table of last votes, and its text form: `1:x - 3:y`.
+
+use crate::protocol::synod::Config;
+use crate::protocol::{Value, is_letter_or_digit};
+use std::fmt;
+use std::str::FromStr;
+
+/// The last proposal that an acceptor accepted.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub struct LastVote {
+    /// The ballot, from 1.
+    pub ballot: u32,
+    /// The value.
+    pub value: Value,
+}
+
+/// Each acceptor's last vote, if it has one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct VoteTable(pub(super) Vec<Option<LastVote>>);
+
+/// Why a table gets no answer.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum ReachError {
+    /// A cell cannot be read.
+    #[error("invalid cell {0:?}: write BALLOT:VALUE or -")]
+    Cell(String),
+    /// There are too few or too many cells.
+    #[error("a table has 1 to 9 acceptors, not {0}")]
+    Acceptors(usize),
+    /// The search exceeds [`VoteTable::STATES_MAX`].
+    #[error("the table needs too large a search")]
+    TooHard,
+}
+
+impl VoteTable {
+    /// The highest ballot.
+    pub const BALLOT_MAX: u32 = 100_000;
+    /// The most intermediate tables that a search may visit.
+    pub const STATES_MAX: u32 = 100_000;
+
+    /// The votes, by acceptor.
+    pub fn votes(&self) -> &[Option<LastVote>] {
+        &self.0
+    }
+
+    /// Every smallest majority, with the vote whose value a new proposer must send after its promises.
+    pub fn quorums(&self) -> Vec<(Vec<usize>, Option<&LastVote>)> {
+        let count = self.0.len();
+        let subsets = (0..1_u32 << count)
+            .map(|bits| (0..count).filter(|index| bits >> index & 1 == 1).collect::<Vec<_>>());
+        let mut quorums: Vec<_> = subsets
+            .filter(|members| members.len() == count / 2 + 1)
+            .map(|members| {
+                let highest = members.iter().filter_map(|&index| self.0[index].as_ref()).max();
+                (members, highest)
+            })
+            .collect();
+        quorums.sort();
+        quorums
+    }
+}
+
+impl FromStr for VoteTable {
+    type Err = ReachError;
+
+    fn from_str(text: &str) -> Result<Self, ReachError> {
+        let text = text.split(':').map(str::trim).collect::<Vec<_>>().join(":");
+        let cells =
+            text.split(|c: char| c.is_whitespace() || matches!(c, ',' | ';')).filter(|cell| !cell.is_empty());
+        let votes: Vec<_> = cells
+            .map(|cell| match cell {
+                "-" | "–" | "—" => Ok(None),
+                _ => vote(cell).map(Some).ok_or_else(|| ReachError::Cell(cell.chars().take(40).collect())),
+            })
+            .collect::<Result<_, _>>()?;
+        if (1..=Config::ACCEPTORS_MAX).contains(&votes.len()) {
+            Ok(VoteTable(votes))
+        } else {
+            Err(ReachError::Acceptors(votes.len()))
+        }
+    }
+}
+
+fn vote(cell: &str) -> Option<LastVote> {
+    let (ballot, text) = cell.split_once(':')?;
+    let ballot = ballot.parse().ok().filter(|ballot| (1..=VoteTable::BALLOT_MAX).contains(ballot))?;
+    let value = Value::new(text);
+    (value.is_sound() && text.contains(is_letter_or_digit) && !text.contains(':'))
+        .then_some(LastVote { ballot, value })
+}
+
+impl fmt::Display for LastVote {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}", self.ballot, self.value)
+    }
+}
+
+impl fmt::Display for VoteTable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let cells = self.0.iter().map(|vote| vote.as_ref().map_or("-".to_owned(), LastVote::to_string));
+        f.write_str(&cells.collect::<Vec<_>>().join(" "))
+    }
+}

@@ -1,0 +1,125 @@
+//! Plays a plan on the simulator and checks that it ends in the target.
+
+use super::VoteTable;
+use super::search::{PlannedBallot, Target};
+use crate::protocol::synod::{Config, ProposerConfig};
+use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, Numbering, Proposal, Set, Setup, Value};
+use crate::sim::{Event, History};
+
+/// The run for a table, with a proposer for each value and a new one to continue with.
+pub(super) fn of_table(table: &VoteTable, target: &Target, plan: &[PlannedBallot]) -> History {
+    let used: Set<&Value> = table.votes().iter().flatten().map(|vote| &vote.value).collect();
+    let names = ["z", "w", "v", "u", "t", "s", "r", "q", "p", "o"].map(Value::new);
+    let fresh = names.iter().find(|value| !used.contains(value));
+    let values: Vec<_> = used.iter().copied().take(Config::PROPOSERS_MAX - 1).chain(fresh).collect();
+    let mut config =
+        Config { numbering: Numbering::Plain, ..Config::apart(values.len(), table.votes().len(), 0) };
+    let (highest, count) = (plan.last().map_or(0, |last| last.vote.ballot), config.stride());
+    config.proposers = (1..)
+        .zip(&values)
+        .map(|(number, &value)| ProposerConfig {
+            name: format!("P{number}"),
+            wants: Some(value.clone()),
+            first: highest + 1 + number % count,
+        })
+        .collect();
+    let ballot = |round| {
+        let is_owner = |id: &NodeId| {
+            plan.iter().any(|it| it.vote.ballot == round && it.vote.value == *values[id.index()])
+        };
+        Ballot { round, proposer: config.proposer_ids().find(is_owner).unwrap_or(NodeId(0)) }
+    };
+    witness(&config, target, plan, ballot).expect("the simulator confirms every plan")
+}
+
+/// The run of a plan, in which all other messages are lost. `ballot` maps the plan's numbers to the cluster's ballots.
+/// Afterwards proposers want their configured values again. Returns `None` unless the run ends in the target.
+pub(crate) fn witness(
+    config: &Config,
+    target: &Target,
+    plan: &[PlannedBallot],
+    ballot: impl Fn(u32) -> Ballot,
+) -> Option<History> {
+    let mut player = Player {
+        history: History::new(Setup::Synod(config.clone()).into()),
+        acceptors: config.acceptor_ids().collect(),
+    };
+    let promised = target.promises.iter().flatten().copied().filter(|&number| number > 0);
+    let numbers: Set<u32> = plan.iter().map(|it| it.vote.ballot).chain(promised).collect();
+    for &number in numbers.iter() {
+        let promisers: Vec<_> =
+            (0..target.votes.len()).filter(|&it| target.promises[it] == Some(number)).collect();
+        player.play(ballot(number), plan.iter().find(|it| it.vote.ballot == number), &promisers)?;
+    }
+    for (id, proposer) in config.proposer_ids().zip(&config.proposers) {
+        if let Some(value) = &proposer.wants {
+            player.want(id, value)?;
+        }
+    }
+    let is_reached = player.acceptors.iter().enumerate().all(|(index, &id)| {
+        let node = player.history.world().node(id);
+        let vote = target.votes[index]
+            .as_ref()
+            .map(|it| Proposal { ballot: ballot(it.ballot), value: it.value.clone() });
+        node.accepted() == vote.as_ref()
+            && target.promises[index].is_none_or(|it| node.promised() == (it > 0).then(|| ballot(it)))
+    });
+    is_reached.then_some(player.history)
+}
+
+struct Player {
+    history: History,
+    acceptors: Vec<NodeId>,
+}
+
+impl Player {
+    /// Plays one ballot. The promises of `promisers` are given but not counted.
+    fn play(
+        &mut self,
+        Ballot { round, proposer }: Ballot,
+        planned: Option<&PlannedBallot>,
+        promisers: &[usize],
+    ) -> Option<()> {
+        let (quorum, voters) = planned.map(|it| (&it.quorum[..], &it.voters[..])).unwrap_or_default();
+        // A proposer needs some value to prepare, even if it never sends it.
+        let value =
+            planned.map(|it| &it.vote.value).or(self.wanted(proposer)).map_or(Value::new("?"), Value::clone);
+        self.want(proposer, &value)?;
+        self.act(&Event::Act(proposer, Act::Prepare { round }))?;
+        self.settle(MessageKind::Prepare, &[quorum, promisers].concat())?;
+        self.settle(MessageKind::Promise, quorum)?;
+        if planned.is_some() && !self.history.world().setup().is_eager() {
+            self.act(&Event::Act(proposer, Act::SendAccept))?;
+        }
+        self.settle(MessageKind::Accept, voters)?;
+        self.settle(MessageKind::Accepted, &[])
+    }
+
+    fn wanted(&self, proposer: NodeId) -> Option<&Value> {
+        let Node::Synod(node) = self.history.world().node(proposer) else { return None };
+        node.proposer()?.wants.as_ref()
+    }
+
+    fn want(&mut self, proposer: NodeId, value: &Value) -> Option<()> {
+        if self.wanted(proposer) == Some(value) {
+            Some(())
+        } else {
+            self.act(&Event::Request(proposer, value.clone()))
+        }
+    }
+
+    /// Delivers the messages of a kind to or from these acceptors, and drops the others.
+    fn settle(&mut self, kind: MessageKind, acceptors: &[usize]) -> Option<()> {
+        let world = self.history.world().clone();
+        for packet in world.in_flight().iter().filter(|packet| packet.message.kind() == kind) {
+            let acceptor = if kind.is_answer() { packet.from } else { packet.to };
+            let arrives = acceptors.iter().any(|&index| self.acceptors[index] == acceptor);
+            self.act(&if arrives { Event::Deliver(packet.id) } else { Event::Drop(packet.id) })?;
+        }
+        Some(())
+    }
+
+    fn act(&mut self, event: &Event) -> Option<()> {
+        self.history.act(event).ok().map(drop)
+    }
+}

@@ -1,0 +1,125 @@
+//! `given` lines and `expect unreachable`: acceptor states, decided by the search over tables.
+
+use super::source::{Place, Placed};
+use super::{LessonError, expect, pattern};
+use crate::check::{LastVote, Target, VoteTable, plan, witness};
+use crate::protocol::synod::{Adoption, Config};
+use crate::protocol::{Ballot, Cluster, FieldKey, NodeId, Numbering, Quorums, Setup, Value};
+use crate::sim::Event;
+use crate::text::{Notation, say};
+
+/// What the acceptors have accepted and promised. An acceptor that is not mentioned has accepted nothing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AcceptorStates {
+    config: Box<Config>,
+    target: Target,
+}
+
+/// Parses lists such as `A1: accepted = (1, x), promised = 2; A2: accepted = none`.
+pub(super) fn parse<'a>(
+    notation: &Notation<'_>,
+    place: Place,
+    lists: impl IntoIterator<Item = Placed<'a>>,
+) -> Result<AcceptorStates, LessonError> {
+    let config = match notation.setup {
+        Setup::Synod(config) if is_standard(config) => config,
+        _ => return Err(place.error("lesson-given-protocol", &[])),
+    };
+    let count = config.acceptors.len();
+    let mut target = Target { votes: vec![None; count], promises: vec![None; count] };
+    let mut stated = Vec::new();
+    for state in lists.into_iter().flat_map(|list| list.split(';')) {
+        let invalid = || state.complaint("lesson-bad-given");
+        let (name, fields) = state.split_once(":").ok_or_else(invalid)?;
+        let node = pattern::node(notation, name)?;
+        let index = config.acceptor_ids().position(|id| id == node).ok_or_else(invalid)?;
+        for field in fields.split(',') {
+            let (key, value) = field.split_once("=").ok_or_else(invalid)?;
+            let (key, is_none) = (expect::field_key(notation, node, key)?, value.is("none") || value.is("-"));
+            match key {
+                _ if stated.contains(&(node, key)) => return Err(field.complaint("lesson-given-twice")),
+                FieldKey::Accepted if is_none => {}
+                FieldKey::Accepted => {
+                    let pair =
+                        value.strip_prefix("(").and_then(|it| it.strip_suffix(")")).ok_or_else(invalid)?;
+                    let [ballot, value] = pair.split(',')[..] else { return Err(invalid()) };
+                    let value = Some(Value::new(value.text)).filter(Value::is_sound).ok_or_else(invalid)?;
+                    target.votes[index] = Some(LastVote { ballot: rank(notation, config, ballot)?, value });
+                }
+                FieldKey::Promised => {
+                    target.promises[index] = Some(if is_none { 0 } else { rank(notation, config, value)? });
+                }
+                _ => return Err(invalid()),
+            }
+            stated.push((node, key));
+        }
+    }
+    Ok(AcceptorStates { config: Box::new(config.clone()), target })
+}
+
+fn is_standard(config: &Config) -> bool {
+    config.adoption == Adoption::Highest
+        && config.unusual_rules().next().is_none()
+        && config.quorums().is_some_and(|it| it == Quorums::majority(it.voters))
+}
+
+fn proposer_count(config: &Config) -> u32 {
+    u32::try_from(config.proposers.len()).expect("at most 9 proposers")
+}
+
+/// The position of a ballot among all ballots of the cluster, from 1.
+fn rank(notation: &Notation<'_>, config: &Config, text: Placed<'_>) -> Result<u32, LessonError> {
+    if config.numbering == Numbering::Plain {
+        return text.number();
+    }
+    match pattern::leading_number(notation, text)? {
+        (Some(pattern::Number { round: round @ 1.., proposer: Some(owner) }), rest)
+            if rest.text.is_empty() && config.owns_numbers(owner) =>
+        {
+            Ok((round - 1) * proposer_count(config) + u32::from(owner.0) + 1)
+        }
+        _ => Err(text.complaint("lesson-given-pair")),
+    }
+}
+
+impl AcceptorStates {
+    /// The inverse of [`rank`]. Plain ballots all go to the last proposer.
+    fn ballot(&self, rank: u32) -> Ballot {
+        let count = proposer_count(&self.config);
+        let (round, owner) = if self.config.numbering == Numbering::Plain {
+            (rank, count - 1)
+        } else {
+            ((rank - 1) / count + 1, (rank - 1) % count)
+        };
+        Ballot { round, proposer: NodeId(u8::try_from(owner).expect("at most 9 proposers")) }
+    }
+
+    /// A run that leads here, or a sentence that names the impossible vote. The outer error means no answer.
+    fn search(&self) -> Result<Result<Vec<Event>, String>, String> {
+        let found = plan(&self.target)
+            .map_err(|_| say("reach-too-hard", &[("max", VoteTable::STATES_MAX.into())]))?;
+        Ok(match found {
+            Ok(plan) => {
+                let run = witness(&self.config, &self.target, &plan, |rank| self.ballot(rank));
+                Ok(run.expect("the simulator confirms every plan").events().cloned().collect())
+            }
+            Err(obstacle) => Err(say(
+                "lesson-impossible-vote",
+                &[("node", self.config.acceptors[obstacle.acceptor].as_str().into())],
+            )),
+        })
+    }
+
+    pub(super) fn events(&self, place: Place) -> Result<Vec<Event>, LessonError> {
+        self.search().flatten().map_err(|why| place.error("lesson-impossible", &[("why", why.into())]))
+    }
+
+    /// What was found, if it is not what the lesson expects.
+    pub(super) fn contradiction(&self, is_reachable: bool) -> Option<String> {
+        match self.search() {
+            Ok(found) if found.is_ok() == is_reachable => None,
+            Ok(Ok(events)) => Some(say("lesson-reachable", &[("steps", events.len().to_string().into())])),
+            Ok(Err(why)) | Err(why) => Some(why),
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! The other ways in which people write a script's keywords, message kinds and arrows.
+
+use super::source::Placed;
+use crate::protocol::MessageKind;
+use crate::text::{Notation, Terms, in_english};
+
+/// The standard spelling of a keyword.
+pub(super) fn keyword(word: Placed<'_>) -> String {
+    match word.text.to_lowercase().as_str() {
+        "reboot" | "recover" | "restarts" | "reboots" | "recovers" => "restart",
+        "kill" | "fail" | "crashes" | "fails" => "crash",
+        "lose" => "drop",
+        "dup" => "duplicate",
+        "delay" => "hold",
+        "assert" => "expect",
+        "all" => "every",
+        "violated" => "broken",
+        "prepare" => "prepares",
+        "send" => "sends",
+        other => other,
+    }
+    .to_owned()
+}
+
+/// The same for the first word of a line, where a node may be called `Drop` or `reboot`.
+pub(super) fn opening(notation: &Notation<'_>, word: Placed<'_>) -> String {
+    if notation.setup.node_named(word.text).is_some() { word.text.to_owned() } else { keyword(word) }
+}
+
+/// A message kind by the lesson's own term, or else by any name that fits a message of the protocol.
+pub(super) fn kind(notation: &Notation<'_>, name: &str) -> Option<MessageKind> {
+    use MessageKind::{Accept, Accepted, Prepare, Promise, Reject, Success};
+    in_english(|| {
+        let (exact, kinds) = (notation.terms.kind_named(name), notation.setup.cluster().kinds());
+        let common = match name.to_lowercase().as_str() {
+            "1a" => Some(Prepare),
+            "1b" => Some(Promise),
+            "2a" | "accept!" => Some(Accept),
+            "2b" => Some(Accepted),
+            "nack" | "nak" | "refusal" => Some(Reject),
+            "decide" | "decided" => Some(Success),
+            _ => None,
+        };
+        let by =
+            |terms: Terms| kinds.iter().copied().find(|&kind| terms.kind(kind).eq_ignore_ascii_case(name));
+        exact
+            .or(common)
+            .or_else(|| by(notation.terms))
+            .or_else(|| Terms::ALL.into_iter().find_map(|(_, terms)| by(terms)))
+    })
+}
+
+/// Splits a message at its arrow.
+pub(super) fn arrow(text: Placed<'_>) -> Option<(Placed<'_>, Placed<'_>)> {
+    let arrows = ["->>", "->", "→", "=>", "–>", "—>", "⟶", "⇒", "⟹", "➔", "➜", "↦"];
+    let (before, after) =
+        arrows.into_iter().find_map(|arrow| text.rsplit_once(arrow)).or_else(|| text.rsplit_at_word("to"))?;
+    Some((before.part(before.text.trim_end_matches(['-', '='])).trim(), after))
+}

@@ -1,0 +1,110 @@
+//! Splits front matter into keys and values.
+//!
+//! Each entry is read as YAML by itself. An entry that is not valid YAML, such as `title: Paxos: one vote`, means the
+//! text after its first colon. So does unquoted free text, in which `#3`, `*this*` and `[that]` are not YAML syntax.
+
+use super::LessonError;
+use super::source::{Place, Placed};
+use yaml_rust2::parser::{Event, Parser};
+
+const FREE_TEXT: [&str; 3] = ["title", "summary", "chapter"];
+/// Lists whose items contain the author's own values.
+const VALUE_LISTS: [&str; 4] = ["proposers", "servers", "participants", "operations"];
+
+pub(super) struct Pair {
+    /// In lower case, with hyphens.
+    pub key: String,
+    pub key_place: Place,
+    /// The items of a list are joined with semicolons.
+    pub value: String,
+    pub value_place: Place,
+}
+
+/// The entries that have a value, and the offset at which the body starts.
+pub(super) fn read(source: &str) -> Result<(Vec<Pair>, usize), LessonError> {
+    let whole = Placed::within(source, 0..source.len());
+    let mut lines = whole.lines().skip_while(|line| line.text.trim().is_empty());
+    let is_delimiter = |line: &Placed<'_>| ["---", "..."].contains(&line.without_comment().text.trim());
+    let missing = || whole.error("lesson-no-head", &[]);
+    lines.next().filter(is_delimiter).ok_or_else(missing)?;
+    let mut entries: Vec<Vec<Placed<'_>>> = Vec::new();
+    for line in lines {
+        if is_delimiter(&line) {
+            let pairs = entries.iter().map(|lines| entry(lines)).collect::<Result<Vec<_>, _>>()?;
+            let end = source.split_inclusive('\n').take(line.place.line).map(str::len).sum();
+            return Ok((pairs.into_iter().flatten().filter(|pair| !pair.value.is_empty()).collect(), end));
+        }
+        let text = line.trim();
+        match entries.last_mut() {
+            _ if text.text.is_empty() || text.text.starts_with('#') => {}
+            Some(entry)
+                if text.place.column > entry[0].trim().place.column
+                    || text.text.starts_with(['-', ']', '}']) =>
+            {
+                entry.push(line);
+            }
+            _ => entries.push(vec![line]),
+        }
+    }
+    Err(missing())
+}
+
+fn entry(lines: &[Placed<'_>]) -> Result<Vec<Pair>, LessonError> {
+    let mut pair = literal(lines[0])?;
+    let is_yaml = lines.len() > 1
+        || match pair.key.as_str() {
+            key if FREE_TEXT.contains(&key) => pair.value.starts_with(['"', '\'']),
+            key if VALUE_LISTS.contains(&key) => pair.value.starts_with(['"', '\'', '[', '{']),
+            _ => true,
+        };
+    let text: Vec<_> = lines.iter().map(|line| line.text).collect();
+    match is_yaml.then(|| value(&text.join("\n "))).flatten() {
+        Some(value) => pair.value = value,
+        None => return lines.iter().copied().map(literal).collect(),
+    }
+    Ok(vec![pair])
+}
+
+fn literal(line: Placed<'_>) -> Result<Pair, LessonError> {
+    let line = line.without_comment().trim();
+    let (key, value) = line.split_once(":").ok_or_else(|| line.complaint("lesson-bad-head-line"))?;
+    let name = key.text.trim_matches(['"', '\'']).to_lowercase().replace(['_', ' '], "-");
+    Ok(Pair { key: name, key_place: key.place, value: value.text.to_owned(), value_place: value.place })
+}
+
+/// The value of a YAML mapping with one key, as text. A nested `A: foo` becomes `A wants foo`.
+fn value(yaml: &str) -> Option<String> {
+    let mut parser = Parser::new_from_str(yaml);
+    let (mut items, mut mappings, mut key) = (Vec::new(), 0, None);
+    loop {
+        match parser.next_token().ok()?.0 {
+            Event::StreamEnd => break,
+            Event::MappingStart(..) => mappings += 1,
+            Event::MappingEnd => mappings -= 1,
+            Event::Scalar(text, ..) => {
+                let text = if ["~", "null"].contains(&text.as_str()) {
+                    String::new()
+                } else {
+                    text.trim().replace('\n', " ")
+                };
+                match key.take() {
+                    None if mappings > 1 => key = Some(text),
+                    None => items.push(text),
+                    Some(key) if text.is_empty() => items.push(key),
+                    Some(key) => items.push(format!("{key} wants {text}")),
+                }
+            }
+            _ => {}
+        }
+    }
+    items.get(1..).filter(|values| !values.is_empty()).map(|values| values.join("; "))
+}
+
+/// A value as it must be written to be read back unchanged.
+pub(super) fn quoted(value: &str) -> String {
+    if value.starts_with(['"', '\'']) || value.contains(" #") {
+        serde_json::json!(value).to_string()
+    } else {
+        value.to_owned()
+    }
+}

@@ -1,0 +1,48 @@
+//! Undoes what mail programs and course platforms do to a link.
+
+use super::escape::unescaped;
+
+/// Parameters that are added for tracking, or that are not about the route.
+const FOREIGN: [&str; 11] = [
+    "fbclid", "gclid", "msclkid", "igshid", "mc_cid", "mc_eid", "_hsenc", "_hsmi", "_ga", "embed", "present",
+];
+
+/// Decodes an address that was escaped as a whole, and removes the punctuation of the sentence around it.
+pub(crate) fn unwrapped(hash: &str) -> String {
+    let hash = decoded(hash);
+    let mut text = hash.as_str();
+    loop {
+        let trimmed = text.trim_end_matches(|c: char| c.is_whitespace() || ".,;:!?)]>/\"'".contains(c));
+        let escapes =
+            ["%20", "%3E", "%3e", "%22", "%29", "%5D", "%0A", "%0D", "%C2%A0", "%E2%80%9D", "%E2%80%8B"];
+        match escapes.into_iter().find_map(|end| trimmed.strip_suffix(end)) {
+            Some(shorter) => text = shorter,
+            None => return trimmed.to_owned(),
+        }
+    }
+}
+
+fn decoded(hash: &str) -> String {
+    let is_escaped = ["%2F", "%2f"].iter().any(|slash| hash.trim_start_matches('#').starts_with(slash));
+    is_escaped.then(|| unescaped(hash)).flatten().as_deref().unwrap_or(hash).replace("&amp;", "&")
+}
+
+/// The address without foreign parameters. Its end is kept, since a value in a query may end in punctuation.
+pub(super) fn without_tracking(hash: &str) -> String {
+    let hash = decoded(hash);
+    let (path, query) = hash.split_once(['?', '&']).unwrap_or((&hash, ""));
+    let is_ours = |pair: &&str| {
+        !pair.starts_with("utm_") && !FOREIGN.contains(&pair.split('=').next().unwrap_or_default())
+    };
+    let path = unwrapped(path);
+    // Encoded runs and lessons, and the values of a table, are case-sensitive.
+    let has_data =
+        ["run/", "own/", "reach/"].iter().any(|start| path.trim_start_matches(['#', '/']).starts_with(start));
+    let query = query.split(['?', '&']).filter(is_ours).collect::<Vec<_>>().join("&");
+    format!("{}?{query}", if has_data { path } else { path.to_ascii_lowercase() })
+}
+
+/// The address with every repair applied.
+pub(crate) fn repaired(hash: &str) -> String {
+    unwrapped(&without_tracking(hash))
+}

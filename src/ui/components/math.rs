@@ -1,0 +1,71 @@
+//! Formulas. Only the listed elements and attributes reach the page; any other formula is shown as its source.
+
+use super::words::leaf;
+use crate::lesson::{Markup, mathml};
+use wasm_bindgen::JsCast;
+use web_sys::{DomParser, Element, Node, SupportedType};
+use yew::Html;
+use yew::virtual_dom::VTag;
+
+const ELEMENTS: &[&str] = &[
+    "math",
+    "mfrac",
+    "mi",
+    "mn",
+    "mo",
+    "mover",
+    "mroot",
+    "mrow",
+    "mspace",
+    "msqrt",
+    "msub",
+    "msubsup",
+    "msup",
+    "mtable",
+    "mtd",
+    "mtext",
+    "mtr",
+    "munder",
+    "munderover",
+];
+const ATTRIBUTES: &[&str] = &[
+    "display",
+    "displaystyle",
+    "largeop",
+    "linethickness",
+    "mathvariant",
+    "maxsize",
+    "minsize",
+    "movablelimits",
+    "scriptlevel",
+    "stretchy",
+    "symmetric",
+    "width",
+];
+const DEPTH_MAX: usize = 40;
+
+pub fn formula(tex: &str, kind: Markup) -> Html {
+    let typeset = || {
+        let document = DomParser::new()
+            .ok()?
+            .parse_from_string(&mathml(tex, kind)?, SupportedType::ApplicationXml)
+            .ok()?;
+        copy(&document.document_element()?.into(), 0)
+    };
+    typeset().unwrap_or_else(|| leaf("code", "", format!("${tex}$")))
+}
+
+fn copy(node: &Node, depth: usize) -> Option<Html> {
+    let Some(element) = node.dyn_ref::<Element>() else { return Some(node.text_content()?.into()) };
+    let name = element.tag_name();
+    let mut tag = VTag::new(*ELEMENTS.iter().find(|known| **known == name && depth < DEPTH_MAX)?);
+    for &attribute in ATTRIBUTES {
+        if let Some(value) = element.get_attribute(attribute) {
+            tag.add_attribute(attribute, value);
+        }
+    }
+    for child in std::iter::successors(node.first_child(), Node::next_sibling) {
+        tag.add_child(copy(&child, depth + 1)?);
+    }
+    Some(tag.into())
+}

@@ -1,0 +1,61 @@
+//! A printable sheet of "Can this state happen?" problems. The answer key prints on a page of its own if it is open.
+
+use crate::app::Section;
+use crate::check::{VoteTable, problem_sheet};
+use crate::scene::reach_view;
+use crate::text::{node_label, say};
+use crate::ui::components::words::{button, word};
+use crate::ui::platform::browser;
+use crate::ui::store::use_language;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct SheetProps {
+    pub seed: u32,
+}
+
+#[component]
+pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
+    use_language();
+    let tables = use_memo(seed, |&seed| problem_sheet(seed));
+    html! {
+        <div class="problems">
+            <p class="lead">{ say("problems-lead", &[("seed", seed.to_string().into())]) }</p>
+            <p class="actions">
+                { button("solid", word("problems-print"), Callback::from(|_| drop(browser::window().print()))) }
+                <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ word("problems-next") }</a>
+            </p>
+            <ol>{ for tables.iter().map(problem) }</ol>
+            <details>
+                <summary>{ word("problems-key") }</summary>
+                <ol>{ for tables.iter().map(answer) }</ol>
+            </details>
+        </div>
+    }
+}
+
+fn cells(table: &VoteTable) -> Vec<String> {
+    table.to_string().split(' ').map(str::to_owned).collect()
+}
+
+fn problem(table: &VoteTable) -> Html {
+    html! {
+        <li>
+            <table class="plain-table">
+                <thead><tr>for number in 1..=table.votes().len() { <th scope="col">{ node_label(&format!("A{number}")) }</th> }</tr></thead>
+                <tbody><tr>for cell in cells(table) { <td>{ cell }</td> }</tr></tbody>
+            </table>
+        </li>
+    }
+}
+
+fn answer(table: &VoteTable) -> Html {
+    let view = reach_view(&table.to_string()).expect("a sheet has only tables that were decided");
+    let address = browser::address_without_hash() + &Section::Reach(cells(table)).address();
+    html! {
+        <li>
+            <b>{ word(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ ". " }</b>{ view.explanation.join(" ") }
+            <p><a href={address.clone()}>{ address }</a></p>
+        </li>
+    }
+}

@@ -1,0 +1,109 @@
+//! "Can this state happen?": a form for the acceptors' last votes, and the answer.
+
+use super::section::link;
+use crate::app::{Intent, Section};
+use crate::protocol::synod::Config;
+use crate::scene::{ReachView, reach_view};
+use crate::share::{Run, write_link};
+use crate::text::{Terms, node_label, spoken};
+use crate::ui::components::replay::Replay;
+use crate::ui::components::words::word;
+use crate::ui::store::{use_dispatch, use_language};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ReachProps {
+    pub cells: Vec<String>,
+}
+
+#[component]
+pub fn ReachPage(ReachProps { cells }: &ReachProps) -> Html {
+    use_language();
+    let answer =
+        use_memo((cells.join(" "), spoken()), |(text, _)| (!text.is_empty()).then(|| reach_view(text)));
+    let run = answer.as_ref().as_ref().and_then(|answer| answer.as_ref().ok()?.run.clone());
+    html! {
+        <div class="exercise">
+            <div>
+                <p>{ word("reach-lead") }</p>
+                <VoteForm cells={cells.clone()} />
+                <div class="feedback">
+                    { match &*answer {
+                        None => Html::default(),
+                        Some(Err(error)) => html! { <p class="error" role="alert">{ error }</p> },
+                        Some(Ok(view)) => verdict(view),
+                    } }
+                </div>
+                <p class="actions">{ link(&Section::Problems(1)) }</p>
+            </div>
+            if let Some(run) = run { <Replay history={Rc::new(run)} from=0 step_ms=500 has_details=true /> }
+        </div>
+    }
+}
+
+fn verdict(view: &ReachView) -> Html {
+    html! {
+        <>
+            <div role="alert"><h2>{ word(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }</h2></div>
+            for sentence in &view.explanation { <p>{ sentence }</p> }
+            if let Some(run) = &view.run {
+                <p><a class="button solid" href={write_link(&Run::of_line(run, Terms::Standard, None)).ok()}>{ word("reach-continue") }</a></p>
+                <table class="plain-table">
+                    <thead><tr><th scope="col">{ word("reach-quorum") }</th><th scope="col">{ word("reach-must-send") }</th></tr></thead>
+                    <tbody>for (quorum, value) in &view.quorums { <tr><th scope="row">{ quorum }</th><td>{ value }</td></tr> }</tbody>
+                </table>
+            }
+        </>
+    }
+}
+
+#[component]
+fn VoteForm(ReachProps { cells }: &ReachProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let draft = use_state(|| {
+        if cells.is_empty() { ["1:x", "2:y", "3:x"].map(str::to_owned).to_vec() } else { cells.clone() }
+    });
+    let field = |(index, cell): (usize, &String)| {
+        let draft = draft.clone();
+        let oninput = move |event: InputEvent| {
+            let mut cells = draft.to_vec();
+            cells[index] = event.target_unchecked_into::<HtmlInputElement>().value();
+            draft.set(cells);
+        };
+        html! {
+            <label>{ node_label(&format!("A{}", index + 1)) }
+                <input type="text" value={cell.clone()} placeholder="-" autocomplete="off" autocapitalize="off" {oninput} />
+            </label>
+        }
+    };
+    let resize = |label, count: usize| {
+        let (draft, mut cells) = (draft.clone(), draft.to_vec());
+        let disabled = count == 0 || count > Config::ACCEPTORS_MAX.max(cells.len());
+        cells.resize(count, String::new());
+        html! { <button type="button" class="line small" {disabled} onclick={move |_| draft.set(cells.clone())}>{ word(label) }</button> }
+    };
+    let asked = Section::Reach(draft.iter().map(|typed| cell(typed)).collect());
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        dispatch.dispatch(Intent::Open(asked.clone()));
+    };
+    html! {
+        <form {onsubmit}>
+            <div class="votes">{ for draft.iter().enumerate().map(field) }</div>
+            <p class="actions">
+                <button type="submit" class="solid">{ word("reach-ask") }</button>
+                { resize("reach-more", draft.len() + 1) }{ resize("reach-fewer", draft.len() - 1) }
+            </p>
+        </form>
+    }
+}
+
+/// Turns one field into one cell. `(3, x)` and `3 x` mean `3:x`.
+fn cell(typed: &str) -> String {
+    let parts: Vec<_> =
+        typed.split(|c: char| c.is_whitespace() || "(),;:".contains(c)).filter(|it| !it.is_empty()).collect();
+    if parts.is_empty() { "-".to_owned() } else { parts.join(":") }
+}
