@@ -1,6 +1,7 @@
 //! Writing lessons in the page: recorded, typed, dropped, linked.
 
 use paxoscope::app::{Action, AppState, AuthorAction, Page, Problem, Progress, merge_drafts};
+use paxoscope::lesson::{Block, Inline, Item};
 use paxoscope::share::{OWN_LINK, parse_own_link, parse_route, write_own_link};
 use std::rc::Rc;
 
@@ -120,7 +121,9 @@ fn what_a_lesson_brings_stays_text() {
     let hostile = SMALL.replace("Ask.", "[x](javascript:alert(1)) & more");
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(&*hostile)));
-    assert!(matches!(state.problem, Some(Problem::Refused(_))), "{:?}", state.problem);
+    assert_eq!(state.problem, None);
+    let text = Inline::Text("[x](javascript:alert(1)) & more".to_owned());
+    assert_eq!(lesson(&state).course.lesson.parts[0].items[0], Item::Prose(Block::Paragraph(vec![text])));
     let hostile = SMALL.replace("title: Mine", "title: <img src=x onerror=alert(1)>");
     state.reduce(Action::OpenText(Rc::from(&*hostile)));
     assert_eq!(lesson(&state).course.lesson.title, "<img src=x onerror=alert(1)>", "a title is a text");
@@ -188,7 +191,7 @@ fn of_a_draft_whose_head_has_a_mistake_there_is_a_place_to_mend_it() {
     for (sound, mistake, title) in [
         ("title: Mine", "titel: Mine", "…"),
         ("proposers: A", "proposers A", "…"),
-        ("summary: s", "summary: s\nsun: s", "Mine"),
+        ("summary: s", "summary: s\neager: maybe", "Mine"),
     ] {
         let mut state = opened("#/");
         state.author.kept = Rc::from(SMALL.replace(sound, mistake));
@@ -196,6 +199,16 @@ fn of_a_draft_whose_head_has_a_mistake_there_is_a_place_to_mend_it() {
         assert!(state.is_writing() && !state.author.mistake.is_empty(), "{mistake}: {:?}", state.problem);
         assert_eq!(lesson(&state).course.lesson.title, title, "{mistake}");
     }
+}
+
+#[test]
+fn a_draft_with_an_unknown_key_opens_with_a_warning() {
+    let mut state = opened("#/");
+    state.author.kept = Rc::from(SMALL.replace("summary: s", "summary: s\nsun: s"));
+    state.reduce(Action::Go(parse_route("#/lesson/own/0").expect("an address")));
+    assert_eq!(lesson(&state).course.lesson.title, "Mine");
+    let warning = "4:1: Unknown front-matter key \"sun\" is ignored";
+    assert_eq!(state.problem, Some(Problem::Refused(warning.into())));
 }
 
 #[test]

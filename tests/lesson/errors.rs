@@ -1,7 +1,7 @@
 //! Bad lessons: each is told where it is wrong and why, and no input makes the parser or the player panic.
 
 use crate::common::seeds;
-use paxoscope::lesson::{BUILT_IN, examine, parse, run};
+use paxoscope::lesson::{BUILT_IN, examine, parse, run, warnings};
 use paxoscope::sim::NotEnabled;
 use proptest::prelude::*;
 
@@ -36,11 +36,11 @@ fn a_bad_head_is_told_where_and_why() {
     check("title: T\n", "1:1", "must begin with front matter");
     check("---\ntitle: T\n", "1:1", "must begin with front matter");
     check("---\ntitle\n---\n", "2:1", "key: value");
-    check("---\n  tite: T\n---\n", "2:3", "The keys are: title, deck");
-    check("---\ntitle: # none\n---\n", "2:1", "Missing value after \"title:\"");
+    check("---\n  tite: T\n---\n", "1:1", "Missing front-matter key \"title\"");
+    check("---\ntitle: # none\n---\n", "1:1", "Missing front-matter key \"title\"");
     check("---\ntitle: T\ntitle: U\n---\n", "3:1", "Duplicate front-matter key");
     check("---\ntitle: T\nsummary: S\nproposers: A\nacceptors: X Y Y\n---\n## P\n", "5:12", "the same name");
-    check("---\ntitle: T\n---\n", "1:1", "Missing front-matter key \"summary\"");
+    check("---\ntitle: T\n---\n", "1:1", "Missing front-matter key \"proposers\"");
     check("---\ntitle: T\nsummary: S\n---\n", "1:1", "Missing front-matter key \"proposers\"");
     let head = |lines: &str| format!("---\ntitle: T\nsummary: S\n{lines}\n---\n## P\n");
     let with = |line: &str| head(&format!("{line}\nproposers: A\nacceptors: a"));
@@ -56,7 +56,7 @@ fn a_bad_head_is_told_where_and_why() {
     check(&with("quorums: 0 1"), "4:10", "whole number");
     check(&with("quorums: 2 1"), "4:10", "between 1 and the number of acceptors");
     check(&with("learners: 1st"), "4:11", "Invalid node name");
-    check(&with("learners: a-b"), "4:11", "Invalid node name");
+    check(&with("learners: a-"), "4:11", "Invalid node name");
     check(&with("learners: w x y z"), "4:11", "at most 3 learners");
     check(&with("learners: a"), "4:11", "the same name");
     let proposers = |list: &str| head(&format!("proposers: {list}\nacceptors: a"));
@@ -64,7 +64,7 @@ fn a_bad_head_is_told_where_and_why() {
     check(&proposers("A likes foo"), "4:14", "NAME wants VALUE");
     check(&proposers("A; B wants foo from 0"), "4:32", "from 1 to 999,999");
     check(&proposers("A from x"), "4:19", "whole number");
-    check(&proposers("A;"), "4:14", "Invalid node name");
+    check(&proposers("A; 2"), "4:15", "Invalid node name");
     check(&proposers("A; B; C; D; E; F"), "4:12", "1 to 5 proposers");
     check(&proposers(&format!("A wants {}", "x".repeat(25))), "4:12", "24 characters");
     check(&head("proposers: A\nacceptors: a b c d e f g h i j"), "5:12", "1 to 9 acceptors");
@@ -73,40 +73,60 @@ fn a_bad_head_is_told_where_and_why() {
 #[test]
 fn a_bad_body_is_told_where_and_why() {
     let body = |text: &str, place: &str, words: &str| check(&with_head(text), place, words);
-    body("", "8:1", "no part");
-    body("# Title\n", "8:1", "Only \"##\" headings");
-    body("## {R1}\n", "8:1", "no title");
-    body("## P {R1}\n", "8:1", "no scene \"R1\"");
-    body("```run\nheal\n```\n", "9:1", "must be inside a part");
-    body("## P\n```rum\nheal\n```\n", "10:1", "Unknown block type \"rum\"");
-    body("## P\n```rum\n```\n", "9:1", "Unknown block type \"rum\"");
+    body("```run\nheal\n```\n", "9:1", "no link is cut");
     body("## P\n- x\n\n  ```run\n  heal\n  ```\n", "11:3", "can't be nested in a list");
-    body("## P\n\n<script>alert(1)</script>\n", "10:1", "HTML");
-    body("## P\n\nHello <b>you</b>\n", "10:7", "HTML");
-    body("## P\n\n[x](javascript:alert(1))\n", "10:1", "Invalid link \"javascript:alert(1)\"");
-    body("## P\n\n![x](https://x.y/z.png)\n", "10:1", "Unsupported Markdown");
-    body("## P\n\n***\n", "10:1", "Unsupported Markdown");
-    body(&format!("## P\n\n{}x\n", "> ".repeat(40)), "10:19", "too deeply");
     body("## P\n```ask\nWhy?\n- so\n= that\n```\n", "10:1", "at least two answers");
     body("## P\n```ask\nWhy?\n- a\n- b\n= c\n```\n", "10:1", "exactly one must be right");
     body("## P\n```ask\nWhy?\n- a\n+ b\n```\n", "10:1", "explanation");
-    body("## P\n```ask\n- a\n+ b\n= c\n```\n", "10:1", "must be a single paragraph");
-    body("## P\n```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n", "11:3", "must be a single paragraph");
+    body("## P\n```ask\n- a\n+ b\n= c\n```\n", "10:1", "is missing");
+}
+
+/// Checks that a lesson is read with one warning, at `line:column`.
+fn warns(source: &str, place: &str, words: &str) {
+    parse("t", source).expect(source);
+    let found = warnings(source);
+    let [warning] = &found[..] else { panic!("{source}\n{found:?}") };
+    assert_eq!(format!("{}:{}", warning.line, warning.column), place, "{warning}");
+    assert!(warning.message.contains(words), "{warning}");
+}
+
+#[test]
+fn ignored_input_gets_a_warning() {
+    warns(&with_head("").replace("summary", "sumary"), "3:1", "Did you mean \"summary\"?");
+    warns(&with_head("").replace("summary", "author"), "3:1", "\"author\" is ignored");
+    warns(&with_head("## P\n```rum\nheal\n```\n"), "9:1", "Did you mean \"run\"?");
+    warns(&with_head("## P\n```rum\n```\n"), "9:1", "shown as code");
+    warns(&with_head("## P {R1}\n").replace("summary: S", "deck: helwer"), "8:1", "no scene \"R1\"");
+    assert!(warnings("---\n  tite: T\n---\n")[0].message.contains("Did you mean \"title\"?"));
+}
+
+#[test]
+fn headings_are_optional_and_may_contain_braces() {
+    for (body, title) in [("", "T"), ("# Title\n", "T"), ("## {R1}\n", "{R1}"), ("## P {R1}\n", "P {R1}")] {
+        assert_eq!(parse("t", &with_head(body)).expect(body).parts[0].title, title);
+    }
+}
+
+#[test]
+fn hyphens_and_trailing_separators_are_accepted() {
+    let source = "---\ntitle: T\nproposers: A wants x;\nacceptors: a-b c\n---\n```run\nA prepares\n\
+                  deliver prepare A to a-b\ndeliver prepare A -> c,\nexpect in flight: promise a-b, c -> A\n```\n";
+    assert_eq!(examine(&parse("t", source).expect("valid")).1, []);
 }
 
 #[test]
 fn a_bad_line_is_told_where_and_why() {
     check_line("dance", 1, "Unknown command \"dance\"");
-    check_line("  heal now", 3, "Unknown command");
+    check_line("  heal now", 8, "Invalid link");
     check_line("Z prepares 8", 1, "The nodes are: A, B, top, mid, bot, l1");
     check_line("A prepares eight", 12, "whole number");
     check_line("A prepares 4294967295", 12, "from 1 to 999,999");
     check_line("A sends flowers", 9, "Unknown message kind");
     check_line("A sends promise", 9, "\"accept\" or \"success\"");
-    check_line("deliver prepare A to top", 9, "Invalid message");
+    check_line("deliver prepare A top", 9, "Invalid message");
     check_line("deliver prepaer A -> top", 9, "The kinds are: prepare, promise");
     check_line("deliver prepare A -> tip", 22, "no node \"tip\"");
-    check_line("deliver prepare A -> top,", 26, "no node \"\"");
+    check_line("deliver prepare A ->", 21, "no node \"\"");
     check_line("deliver prepare A, B -> top, mid", 9, "several senders");
     check_line("deliver prepare (8 A -> top", 17, "a ballot such as (8,A)");
     check_line("deliver prepare (8,C) A -> top", 20, "no node \"C\"");

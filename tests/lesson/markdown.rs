@@ -1,7 +1,7 @@
 //! Markdown in lessons: what it becomes, and where errors point.
 
 use crate::common::seeds;
-use paxoscope::lesson::{Block, Inline, Item, LessonError, parse};
+use paxoscope::lesson::{Block, Inline, Item, LessonError, Markup, parse};
 use proptest::prelude::*;
 
 const HEAD: &str = "---\ntitle: T\nsummary: S\nproposers: A wants foo from 8\nacceptors: top\n---\n";
@@ -16,31 +16,58 @@ fn soup(alphabet: &'static str, length: usize) -> impl Strategy<Value = String> 
     prop::collection::vec(alphabet, 0..length).prop_map(|tokens| tokens.concat())
 }
 
-/// Checks that a body is refused at this place of it, `line:column`, with a message that contains these words.
-fn refuses(body: &str, place: &str, words: &str) {
-    let error = ours(body).expect_err(body);
-    let head = HEAD.lines().count() + 2;
-    assert_eq!(format!("{}:{}", error.line - head, error.column), place, "{body}\n{error}");
-    assert!(error.message.contains(words), "{body}\n{error}");
+/// The content of a body that is one paragraph.
+fn paragraph(body: &str) -> Vec<Inline> {
+    let items = ours(body).expect(body);
+    let [Item::Prose(Block::Paragraph(content))] = &items[..] else { panic!("{body}\n{items:?}") };
+    content.clone()
 }
 
 #[test]
-fn what_lessons_leave_out_is_refused_where_it_stands() {
-    refuses("a\n\n    code\n", "3:5", "Unsupported Markdown");
-    refuses("- a\n\n      code\n", "3:7", "Unsupported Markdown");
-    refuses("| a | b |\n|---|:-:|\n| 1 | 2 |\n", "1:1", "Unsupported Markdown");
-    refuses("a | b\n--|--\n", "1:1", "Unsupported Markdown");
-    refuses("a\nb\n---\n", "1:1", "Only \"##\" headings");
-    refuses("a\n===\n", "1:1", "Only \"##\" headings");
-    refuses("a\n\n### b\n", "3:1", "Only \"##\" headings");
-    refuses("> ## a\n", "1:3", "Unsupported Markdown");
-    refuses("a\n\n- - -\n", "3:1", "Unsupported Markdown");
-    refuses("a ![b](https://x.y/z.png)\n", "1:3", "Unsupported Markdown");
-    refuses("a [b](/c)\n", "1:3", "Invalid link \"/c\"");
-    refuses("a <ftp://x.y>\n", "1:3", "Invalid link \"ftp://x.y\"");
-    refuses("> a\nb <br/>\n", "2:3", "HTML");
-    refuses("<!-- a\n\nb -->\n", "1:1", "HTML");
-    refuses("a <b\nc> d\n", "1:3", "HTML");
+fn tables_subheadings_and_rules_are_markup() {
+    for (body, kind, words) in [
+        ("| a | b |\n|---|:-:|\n| 1 | 2 |\n", Markup::Table, "ab12"),
+        ("a | b\n--|--\n", Markup::Table, "ab"),
+        ("a\n===\n", Markup::Heading, "a"),
+        ("### b\n", Markup::Heading, "b"),
+        ("- - -\n", Markup::Rule, ""),
+        ("***\n", Markup::Rule, ""),
+    ] {
+        let content = paragraph(body);
+        assert_eq!(content[0].markup().expect(body).0, kind);
+        assert_eq!(Inline::plain(&content).replace(' ', ""), words);
+    }
+}
+
+#[test]
+fn only_a_top_level_heading_starts_a_part() {
+    assert_eq!(parse("t", &format!("{HEAD}a\nb\n---\n")).expect("valid").parts[0].title, "a b");
+    let quote = Block::Quote(vec![Block::Paragraph(paragraph("### a\n"))]);
+    assert_eq!(ours("> ## a\n"), Ok(vec![Item::Prose(quote)]));
+}
+
+#[test]
+fn indented_text_is_code() {
+    let blocks = vec![Block::Paragraph(paragraph("a")), Block::Code("code\n".to_owned())];
+    assert_eq!(ours("a\n\n    code\n"), Ok(blocks.iter().cloned().map(Item::Prose).collect()));
+    assert_eq!(ours("- a\n\n      code\n"), Ok(vec![Item::Prose(Block::List(None, vec![blocks]))]));
+}
+
+#[test]
+fn images_and_relative_links_are_links() {
+    for (body, to) in [("![b](https://x.y/z.png)", "https://x.y/z.png"), ("[b](/c)", "/c")] {
+        assert_eq!(paragraph(body), [Inline::Link { to: to.to_owned(), text: paragraph("b") }]);
+    }
+}
+
+#[test]
+fn comments_are_hidden_and_other_html_is_text() {
+    assert_eq!(ours("<!-- a\n\nb -->\n"), Ok(Vec::new()));
+    assert_eq!(Inline::plain(&paragraph("a <b\nc> d\n")).replace('\n', " "), "a <b c> d");
+    let quote = Block::Quote(vec![Block::Paragraph(vec![Inline::Text("a b <br/>".to_owned())])]);
+    assert_eq!(ours("> a\nb <br/>\n"), Ok(vec![Item::Prose(quote)]));
+    let question = ours("```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n").expect("valid");
+    assert!(format!("{question:?}").contains("Text(\"a <i>\")"), "{question:?}");
 }
 
 #[test]
@@ -63,6 +90,10 @@ fn the_rest_is_text() {
         "`a",
         ":-)",
         "<8@A>",
+        "<script>alert(1)</script>",
+        "Hello <b>you</b>",
+        "[x](javascript:alert(1))",
+        "a <ftp://x.y>",
     ];
     for text in texts {
         let expected = Item::Prose(Block::Paragraph(vec![Inline::Text(text.to_owned())]));
@@ -89,8 +120,9 @@ fn nesting_is_limited() {
     for mark in ["> ", "- ", "1. "] {
         assert!(ours(&format!("{}a\n", mark.repeat(8))).is_ok(), "{mark}");
         for depth in [9, 30_000] {
-            let error = ours(&format!("{}a\n", mark.repeat(depth))).expect_err(mark);
-            assert!(error.message.contains("too deeply"), "{error}");
+            let tree = format!("{:?}", ours(&format!("{}a\n", mark.repeat(depth))).expect(mark));
+            assert_eq!(tree.matches("Quote(").count() + tree.matches("List(").count(), 9, "{mark}");
+            assert!(tree.contains(&format!("{}a", mark.repeat(depth - 9))), "deeper levels are text: {mark}");
         }
     }
 }

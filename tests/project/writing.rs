@@ -1,6 +1,6 @@
 //! The tutorial for authors: its lessons hold, and its mistakes are told with just the words that stand below them.
 
-use paxoscope::lesson::{Inline, Item, Lesson, parse, report};
+use paxoscope::lesson::{Inline, Item, Lesson, parse, report, warnings};
 use paxoscope::share::{Route, parse_route};
 
 const TUTORIAL: &str = include_str!("../../docs/writing-lessons.md");
@@ -30,7 +30,12 @@ fn the_mistakes_are_told_in_these_words() {
         let report = report::check(&[("tea.md", source)]);
         assert!(!report.holds, "{source}");
         let printed = after.trim_start().strip_prefix("```text\n").and_then(|text| text.split_once("\n```"));
-        assert_eq!(printed.map(|(text, _)| text), Some(&*report.text), "{source}");
+        let mut lines: Vec<String> = warnings(source)
+            .iter()
+            .map(|it| format!("tea.md:{}:{}: warning: {}", it.line, it.column, it.message))
+            .collect();
+        lines.push(report.text);
+        assert_eq!(printed.map(|(text, _)| text), Some(&*lines.join("\n")), "{source}");
     }
 }
 

@@ -83,7 +83,7 @@ fn usual_clusters_do_not_change() {
     let words =
         |key: &str| format!("{key} {:?}\n", Setup::usual(key).expect("a construction").cluster().settings());
     let all: String = Setup::KEYS.into_iter().map(words).collect();
-    assert_eq!(digest_of(&all), 0x0424_d795_e25c_ffa3, "{all}");
+    assert_eq!(digest_of(&all), 0x8ab8_5896_4a2b_064c, "{all}");
 }
 
 /// Links that somebody may have kept.

@@ -62,7 +62,7 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
         // A mistake is told with its place, and the run stays.
         page.evaluate(
             "(() => { const field = document.querySelector('.own-source');
-                field.value = field.value.replace('## ', '## <b>bold</b> ');
+                field.value = field.value.replace('```run', '```figure');
                 field.dispatchEvent(new Event('input', { bubbles: true })); })()",
         )
         .await?;
@@ -73,7 +73,7 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
         );
         page.evaluate(
             "(() => { const field = document.querySelector('.own-source');
-                field.value = field.value.replace('<b>bold</b> ', 'My part: ');
+                field.value = field.value.replace('```figure', '```run').replace('## ', '## My part: ');
                 field.dispatchEvent(new Event('input', { bubbles: true })); })()",
         )
         .await?;
