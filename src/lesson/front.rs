@@ -65,6 +65,7 @@ pub(super) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Fro
     let in_words = entries.protocol()?;
     entries.drop_unknown(in_words.as_ref(), warnings);
     entries.check_separators(warnings);
+    entries.check_names(warnings);
     let title = entries.require("title")?.text.to_owned();
     let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
     let setup = match in_words {
@@ -188,15 +189,28 @@ impl<'a> Entries<'a> {
 
     /// Values may contain commas, so `A wants x, B wants y` is one node. That is rarely intended.
     fn check_separators(&self, warnings: &mut Vec<LessonError>) {
-        let entries = ["proposers", "servers", "participants"]
+        let is_numbered_name = |it: &Placed<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
+let entries = ["proposers", "servers", "participants"]
             .into_iter()
             .filter_map(|key| self.get(key))
             .flat_map(|list| list.split(';'));
         warnings.extend(
             entries
-                .filter(|it| it.text.matches(" wants ").count() > 1)
+                .filter(|it| it.text.matches(" wants ").count() > 1 || it.split(',').iter().skip(1).any(is_numbered_name))
                 .map(|it| it.complaint("lesson-separator")),
         );
+    }
+
+    /// Warns about valid node names that were probably meant as something else, such as `and` or `A1-A5`.
+    fn check_names(&self, warnings: &mut Vec<LessonError>) {
+        let is_numbered = |text: &str| text.ends_with(|c: char| c.is_ascii_digit());
+        let is_suspect = |name: &Placed<'_>| {
+            let is_range = name.text.split_once('-').is_some_and(|(first, last)| is_numbered(first) && is_numbered(last));
+            is_range || (name.text != "none" && ["and", "none", "wants"].iter().any(|word| name.is(word)))
+        };
+        let listed = ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Placed::items);
+        let proposers = self.get("proposers").into_iter().flat_map(|list| list.split(';')).map(|entry| entry.word().0);
+        warnings.extend(listed.chain(proposers).filter(is_suspect).map(|name| name.complaint("lesson-suspect-name")));
     }
 
     /// If the proposers are among the acceptors, all nodes are servers that play both roles.
@@ -212,8 +226,10 @@ impl<'a> Entries<'a> {
         if shared != config.proposers.len() || !config.learners.is_empty() || has_first {
             return Err(proposers.error("lesson-both-roles", &[]));
         }
-        let members = config
-            .acceptors
+        if let Some(learning) = self.get("learning").filter(|_| config.learning != Learning::ViaProposer) {
+ return Err(learning.error("lesson-bad-choice", &[("text", learning.text.into()), ("words", "proposer".into())]));
+ }
+let members = config.acceptors
             .iter()
             .map(|name| Member { name: name.clone(), wants: wish(name).and_then(|it| it.wants.clone()) });
         config.set_servers(&members.collect::<Vec<_>>());

@@ -28,7 +28,7 @@ pub(super) fn parse<'a>(
     let count = config.acceptors.len();
     let mut target = Target { votes: vec![None; count], promises: vec![None; count] };
     let mut stated = Vec::new();
-    for state in lists.into_iter().flat_map(|list| list.split(';')) {
+    for state in lists.into_iter().flat_map(|list| list.split(';')).filter(|state| !state.text.is_empty()) {
         let invalid = || state.complaint("lesson-bad-given");
         let (name, fields) = state.split_once(":").ok_or_else(invalid)?;
         let node = pattern::node(notation, name)?;
@@ -47,7 +47,7 @@ pub(super) fn parse<'a>(
                     target.votes[index] = Some(LastVote { ballot: rank(notation, config, ballot)?, value });
                 }
                 FieldKey::Promised => {
-                    target.promises[index] = Some(if is_none { 0 } else { rank(notation, config, value)? });
+                    target.promises[index] = Some(if is_none || value.is("0") { 0 } else { rank(notation, config, value)? });
                 }
                 _ => return Err(invalid()),
             }

@@ -221,7 +221,7 @@ pub(super) fn describe(notation: &Notation<'_>, world: &World, packet: &Packet) 
 pub(super) fn nodes(notation: &Notation<'_>, names: Placed<'_>) -> Result<Vec<NodeId>, LessonError> {
     let is_name = |word: &Placed<'_>| !word.is("and") || notation.setup.node_named(word.text).is_some();
     match notation.setup.node_named(names.text.trim()) {
-        None if names.items().next().is_some() => {
+        None if names.items().any(|word| is_name(&word)) => {
             names.items().filter(is_name).map(|name| node(notation, name)).collect()
         }
         _ => Ok(vec![node(notation, names.trim())?]),

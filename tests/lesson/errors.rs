@@ -350,3 +350,26 @@ proptest! {
         survives(&if head { with_head(&text) } else { text });
     }
 }
+
+#[test]
+fn input_that_may_be_misread_gets_a_warning() {
+    for (from, to, words) in [
+        ("top mid bot", "top, mid and bot", "\"and\" is read as the name"),
+        ("top mid bot", "A1-A5", "\"A1-A5\" is read as the name"),
+        ("l1", "None", "\"None\" is read as the name"),
+        ("A wants foo from 8; B from 9", "P1 wants x, P2", "read as one node"),
+        ("Text", "    ```run\n    heal\n    ```", "not run"),
+        ("Text", "```python\nx\n\n```run\nheal\n```", "not run"),
+    ] {
+        let found = warnings(&with_head("## P\n\nText\n").replace(from, to));
+        assert!(found.iter().any(|warning| warning.message.contains(words)), "{to}: {found:?}");
+    }
+}
+
+#[test]
+fn a_list_needs_at_least_one_node() {
+    for line in ["deliver promise and -> A", "crash and", "A prepares to and", "expect no prepare A -> and"] {
+        let error = parse("t", &with_head(&format!("```run\n{line}\n```\n"))).expect_err(line);
+        assert!(error.message.contains("\"and\""), "{line}: {error}");
+    }
+}

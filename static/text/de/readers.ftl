@@ -204,3 +204,5 @@ lesson-impossible-vote = kein Lauf führt zu diesem Zustand, denn die Stimme von
 lesson-reachable = ein Lauf mit { $steps } Schritten, der dorthin führt
 file-encoding = Zeile { $line } ist weder UTF-8 noch UTF-16. Öffne die Datei in einem Editor und speichere sie als UTF-8
 own-go-to-line = Zu Zeile { $line }
+lesson-suspect-name = „{ $text }“ wird als Name eines Knotens gelesen. Nenne die Knoten einzeln oder schreibe „none“
+lesson-hidden-script = Ein „run“-Block wird hier als Code angezeigt und nicht ausgeführt. Entferne die Einrückung oder schließe den Block davor

@@ -203,3 +203,5 @@ lesson-impossible-vote = no run leads to this state, because the vote of { $node
 lesson-reachable = a run of { $steps } steps that leads there
 file-encoding = Line { $line } is neither UTF-8 nor UTF-16 text. Open the file in an editor and save as UTF-8
 own-go-to-line = Go to line { $line }
+lesson-suspect-name = "{ $text }" is read as the name of one node. List nodes one by one, or write "none"
+lesson-hidden-script = A "run" block here is shown as code and not run. Remove its indentation, or close the block before it
