@@ -78,7 +78,7 @@ pub mod share;
 pub mod scene;
 pub mod picture;
 pub mod tools;
-#[cfg(feature = "ui")]
+#[cfg(feature = "worker")]
 pub mod worker;
 pub mod app;
 #[cfg(feature = "ui")]

@@ -168,8 +168,11 @@ pub struct ExploreProtocol {
     /// A property to violate, chosen, "chosen VALUE", stuck or livelock (default: all properties)
     #[arg(long = "goal", value_name = "GOAL")]
     pub goals: Vec<String>,
-    /// Merge equivalent states
+    /// Start from the protocol's standard cluster, bounds and goal, and reduce the search
     #[arg(long)]
+    pub preset: bool,
+    /// Skip equivalent states and orders of steps
+    #[arg(long, visible_alias = "reduce")]
     pub symmetry: bool,
     /// Print the run that is found
     #[arg(long)]

@@ -1,5 +1,11 @@
 //! `explore`: searches every schedule of a protocol, or every state of the specification.
 
+use paxoscope::app::{loopless, preset_words};
+use paxoscope::check::{
+    Bounds, BoundsError, Coverage, Finder, Goal, Limit, Outcome, Preset, Progress, Property, Search,
+    properties,
+};
+use paxoscope::scene::{changed_rules, coverage_words, event_words, untried_faults};
 use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
@@ -9,15 +15,10 @@ use std::time::Instant;
 use anstream::println;
 use anyhow::{Context as _, Result, anyhow, bail};
 use indicatif::{ProgressBar, ProgressStyle};
-use paxoscope::app::loopless;
 use paxoscope::check::spec::{
     Action, Broken, Constants, ConstantsError, SpecOptions, SpecReport, TlcFile, explore_spec_with_progress,
 };
-use paxoscope::check::{
-    Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, Property, Search, properties,
-};
 use paxoscope::protocol::Setup;
-use paxoscope::scene::{changed_rules, event_words, untried_faults};
 use paxoscope::share::parse_cluster;
 use paxoscope::sim::{Event, World};
 use paxoscope::text::Terms;
@@ -62,12 +63,12 @@ fn progress_bar() -> ProgressBar {
     ProgressBar::new_spinner().with_style(style.expect("a valid template"))
 }
 
-fn search(mut finder: Finder) -> (Outcome, Progress) {
+fn search(mut finder: Finder) -> (Option<Coverage>, (Outcome, Progress)) {
     let bar = progress_bar();
     while finder.advance(10_000).is_none() {
         bar.set_position(finder.progress().states);
     }
-    finder.run()
+    (finder.coverage(), finder.run())
 }
 
 /// Writes what TLC needs.
@@ -140,8 +141,8 @@ fn action_words(action: &Action) -> String {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
-fn worlds(options: &ExploreProtocol) -> Result<Ending> {
+/// The state to start from, the bounds and the goals. Explicit options override the preset.
+fn problem(options: &ExploreProtocol) -> Result<(World, Bounds, Vec<Goal>)> {
     if !Setup::KEYS.contains(&options.protocol.as_str()) {
         bail!("unknown protocol `{}`; use one of: {}", options.protocol, Setup::KEYS.join(", "));
     }
@@ -149,29 +150,53 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
     let settings = options.settings.iter().map(|(key, value)| format!("&{key}={value}"));
     let query = format!("protocol={}{}", options.protocol, settings.collect::<String>());
     let setup = parse_cluster(&query).map_err(|error| anyhow!("{}", error.words()))?;
-    let bounds =
-        Bounds::parse(&format!("{} {}", Bounds::default().exercising(&setup).write(), options.bounds))
-            .map_err(|error| bad_bound(&error))?;
-    let goals = goals(&options.goals, &setup)?;
-    print_caveat(&changed_rules(&setup));
-    if bounds.partitions > 0 && !Bounds::can_split(&setup) {
+    let bounds = |base: Bounds| {
+        Bounds::parse(&format!("{} {}", base.write(), options.bounds)).map_err(|error| bad_bound(&error))
+    };
+    if !options.preset {
+        let (bounds, goals) = (bounds(Bounds::default().exercising(&setup))?, goals(&options.goals, &setup)?);
+        return Ok((World::new(Rc::new(setup)), bounds, goals));
+    }
+    let mut preset = Preset::of(&setup);
+    if setup.apart().is_some() {
+        preset.setup = setup;
+    } else {
+        for (key, value) in setup.cluster().settings() {
+            if options.settings.iter().any(|(given, _)| given == key) {
+                preset.setup.cluster_mut().set(key, &value)?;
+            }
+        }
+    }
+    preset.bounds = bounds(preset.bounds)?;
+    let names = if options.goals.is_empty() {
+        preset.goal.iter().map(Goal::write).collect()
+    } else {
+        options.goals.clone()
+    };
+    let goals = goals(&names, &preset.setup)?;
+    preset.goal = goals.first().filter(|_| names.len() == 1).cloned();
+    let start = preset.start().context("the preset's first steps are not possible with these settings")?;
+    println!("{}", preset_words(&preset));
+    Ok((World::clone(start.world()), preset.bounds, goals))
+}
+
+#[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
+fn worlds(options: &ExploreProtocol) -> Result<Ending> {
+    let (world, bounds, goals) = problem(options)?;
+    let setup = world.setup();
+    print_caveat(&changed_rules(setup));
+    if bounds.partitions > 0 && !Bounds::can_split(setup) {
         println!("partitions are not tried: more than {} nodes", Bounds::SPLIT_MAX);
     }
-    let terms = Terms::usual(&setup);
-    let world = World::new(Rc::new(setup));
     if options.symmetry && !Finder::is_reduced(&world, &bounds, &goals) {
-        bail!(
-            "`--symmetry` supports goals about chosen, learned, promised or proposed values in `synod` with separate roles, and \
-             `slot-agreement` in `pmmc`, without clients, faults, `collect`, `ballots=every` or `phase-1=every-slot`, \
-             where each leader runs once"
-        );
+        bail!("`--symmetry` supports safety goals only, not `stuck`, `livelock` or `non-blocking`");
     }
     // In a livelock nothing fails, and proposals are unbounded.
     let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
     let within =
         if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
     let begun = Instant::now();
-    let (outcome, progress) = if options.symmetry {
+    let (coverage, (outcome, progress)) = if options.symmetry || options.preset {
         search(Finder::new(world.clone(), bounds, goals))
     } else {
         search(Finder::Whole(Box::new(Search::new(world.clone(), bounds, goals))))
@@ -183,7 +208,11 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
         Outcome::Stopped(_) => Ending::Stopped,
         Outcome::Complete => Ending::Nothing,
     };
-    if ending != Ending::Found && !is_loop {
+    if let Some(coverage) = coverage.filter(|_| ending != Ending::Found) {
+        print_caveat(&coverage_words(&coverage, setup));
+        if !options.preset && (!coverage.is_adequate() || outcome == Outcome::Stopped(Limit::Memory)) {
+            println!("For a cluster and bounds that suit this protocol, use --preset");
+        }
         print_caveat(&untried_faults(&bounds));
     }
     match outcome {
@@ -192,7 +221,7 @@ fn worlds(options: &ExploreProtocol) -> Result<Ending> {
             let is_cut = progress.frontier > 0 || progress.depth >= bounds.depth;
             println!("{}", found_words(&goal, events.len(), is_cut));
             if options.trace {
-                print_events(world.clone(), terms, &events);
+                print_events(world.clone(), Terms::usual(setup), &events);
             }
             if goal == Goal::Breaks(Property::SafeProposals) {
                 let agreement = if Property::Agreement.applies_to(world.setup()) {

@@ -1,5 +1,9 @@
 //! `export`: writes the same pictures and traces as the page, without a browser.
 
+use paxoscope::share::{
+    EVENTS_MAX, FILE_MAX, Run, can_reopen_itf, file_warning, ignored_settings, itf_warning, parse_cluster,
+    parse_file, stream_itf, write_events, write_file, write_link, write_shiviz, write_shiviz_file,
+};
 use std::path::Path;
 use std::rc::Rc;
 
@@ -9,10 +13,6 @@ use paxoscope::lesson::{self, Entry, library, start_library};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_grid};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch};
-use paxoscope::share::{
-    EVENTS_MAX, Run, ignored_settings, parse_cluster, parse_file, write_events, write_file, write_itf,
-    write_link, write_shiviz, write_shiviz_file,
-};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::{ENGLISH, Terms, languages, say, speak};
 use paxoscope::tools::read_run;
@@ -55,19 +55,19 @@ pub fn run(options: &Export) -> Result<()> {
         wanted => Ok(export(subject, wanted)),
     };
     let line = Run::of_line(&run.history, run.terms, None);
-    let formats: [(_, &dyn Fn() -> Result<String>); 9] = [
-        (&options.svg, &|| picture(Form::Svg)),
-        (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_letters(tikz))),
-        (&options.mermaid, &|| picture(Form::Mermaid)),
-        (&options.json, &|| Ok(write_file(run.tree.as_ref().unwrap_or(&line)))),
-        (&options.itf, &|| Ok(write_itf(&line))),
-        (&options.shiviz, &|| Ok(write_shiviz(&line))),
-        (&options.shiviz_file, &|| Ok(write_shiviz_file(&line))),
-        (&options.events, &|| Ok(write_events(&line))),
-        (&options.link, &|| Ok(write_link(&line).map_err(|why| anyhow!(why.words()))? + "\n")),
+    let formats: [(_, &dyn Fn() -> Result<Output>); 9] = [
+        (&options.svg, &|| picture(Form::Svg).map(Output::Text)),
+        (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_letters(tikz)).map(Output::Text)),
+        (&options.mermaid, &|| picture(Form::Mermaid).map(Output::Text)),
+        (&options.json, &|| Ok(Output::Text(run_file(run.tree.as_ref().unwrap_or(&line))))),
+        (&options.itf, &|| Ok(Output::Trace)),
+        (&options.shiviz, &|| Ok(Output::Text(write_shiviz(&line)))),
+        (&options.shiviz_file, &|| Ok(Output::Text(write_shiviz_file(&line)))),
+        (&options.events, &|| Ok(Output::Text(write_events(&line)))),
+        (&options.link, &|| Ok(Output::Text(write_link(&line).map_err(|why| anyhow!(why.words()))? + "\n"))),
     ];
     // Nothing is written until every output is ready.
-    let mut outputs: Vec<(&Path, String)> = Vec::new();
+    let mut outputs: Vec<(&Path, Output)> = Vec::new();
     for (file, render) in formats {
         let is_lossless = run.is_complete_file && *file == options.json;
         let Some(file) = file else { continue };
@@ -82,7 +82,31 @@ pub fn run(options: &Export) -> Result<()> {
         );
         outputs.push((file, render()?));
     }
-    outputs.iter().try_for_each(|(file, text)| files::write(file, text))
+    outputs.iter().try_for_each(|(file, output)| match output {
+        Output::Text(text) => files::write(file, text),
+        Output::Trace => write_trace(file, &line),
+    })
+}
+
+enum Output {
+    Text(String),
+    /// An ITF trace, which may not fit in memory.
+    Trace,
+}
+
+fn run_file(run: &Run) -> String {
+    let text = write_file(run);
+    if text.len() > FILE_MAX {
+        eprintln!("warning: {}", file_warning());
+    }
+    text
+}
+
+fn write_trace(file: &Path, run: &Run) -> Result<()> {
+    if !can_reopen_itf(run) {
+        eprintln!("warning: {}", itf_warning());
+    }
+    files::stream(file, |out| stream_itf(run, out))
 }
 
 fn warn_of_missing_letters(tikz: &str) {

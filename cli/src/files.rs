@@ -23,10 +23,15 @@ pub fn read(file: &Path) -> Result<String> {
 
 /// Writes a file atomically; `-` is standard output.
 pub fn write(file: &Path, text: &str) -> Result<()> {
+    stream(file, |out| out.write_all(text.as_bytes()))
+}
+
+/// Like [`write()`], for contents that are produced piece by piece.
+pub fn stream(file: &Path, produce: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
     let result = if file == "-" {
-        io::stdout().write_all(text.as_bytes())
+        produce(&mut io::stdout().lock())
     } else {
-        paxoscope_site::write_atomically(file, text.as_bytes())
+        paxoscope_site::stream_atomically(file, produce)
     };
     match result {
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),

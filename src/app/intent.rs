@@ -19,6 +19,10 @@ pub enum Intent {
     Messages(Fate, Vec<MsgId>),
     /// The same for the round of this message, or else of the selected or newest one.
     Round(Fate, Option<Target>),
+    /// Replays the next slice of a long run that is being opened.
+    ContinueImport,
+    /// Runs the standard check of the current protocol.
+    CheckPreset,
     /// Downloads the log grid or ballot table in this picture's format, under this title.
     ExportGrid(ExportFormat, Rc<str>),
 }
@@ -60,6 +64,8 @@ impl AppState {
         match intent.into() {
             Intent::Action(action) => return self.reduce(action),
             Intent::Open(section) => self.open_section(section),
+            Intent::ContinueImport => self.continue_import(),
+            Intent::CheckPreset => self.run_preset(),
             Intent::Layout(change) => self.change_layout(change),
             Intent::Messages(fate, messages) => self.settle_messages(fate, &messages),
             Intent::Round(fate, target) => {

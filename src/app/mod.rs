@@ -66,3 +66,4 @@ pub use crate::compat::quiz::{numbered, outcome};
 pub use crate::compat::renamed::{
     AskedOfHall, Errands, Hall, HallAction, HallView, Heard, Parcel, Sheet, Shelf, Speech, Wisher,
 };
+pub use checker::preset::preset_words;

@@ -5,12 +5,14 @@
 //! and `protocols/` holds the protocol-specific parts.
 
 mod experiments;
+mod preset;
 mod properties;
 mod protocols;
 mod search;
 pub mod spec;
 
 pub use experiments::{Damage, Experiment, Trouble};
+pub use preset::Preset;
 pub use properties::quorums::{QuorumPair, quorum_pairs};
 pub use properties::standstill::{Lack, lack};
 pub use properties::{Property, Verdict, judge, properties};
@@ -30,6 +32,8 @@ pub use protocols::synod::refinement::{
 };
 pub(crate) use protocols::{NoLivelock, checks};
 pub(crate) use search::canonical::Contention;
+pub use search::coverage::Coverage;
+pub(crate) use search::coverage::Milestone;
 pub use search::{
     Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, ReducedSearch, Search, Spent,
     canonical_fingerprint,

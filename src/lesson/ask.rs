@@ -93,12 +93,14 @@ impl<'a> Draft<'a> {
     /// What stands in braces at the end.
     fn take_facts(&mut self) -> Option<Placed<'a>> {
         let is_alone = self.lines.len() == 1;
-let last = self.lines.last_mut()?;
+        let last = self.lines.last_mut()?;
         let (text, facts) = last.strip_suffix("}")?.split_before_open('{', '}')?;
         // A set such as `{top, mid}` is text. Every expectation has an operator or two words in a row.
         let is_set =
             !facts.text.contains([':', '=']) && facts.split(',').iter().all(|it| it.word().1.text.is_empty());
-        if is_set || (is_alone && text.text.trim().is_empty() && !facts.text.contains([':', '='])) { return None; }
+        if is_set || (is_alone && text.text.trim().is_empty() && !facts.text.contains([':', '='])) {
+            return None;
+        }
         *last = text;
         Some(facts)
     }

@@ -189,14 +189,18 @@ impl<'a> Entries<'a> {
 
     /// Values may contain commas, so `A wants x, B wants y` is one node. That is rarely intended.
     fn check_separators(&self, warnings: &mut Vec<LessonError>) {
-        let is_numbered_name = |it: &Placed<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
-let entries = ["proposers", "servers", "participants"]
+        let is_numbered_name =
+            |it: &Placed<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
+        let entries = ["proposers", "servers", "participants"]
             .into_iter()
             .filter_map(|key| self.get(key))
             .flat_map(|list| list.split(';'));
         warnings.extend(
             entries
-                .filter(|it| it.text.matches(" wants ").count() > 1 || it.split(',').iter().skip(1).any(is_numbered_name))
+                .filter(|it| {
+                    it.text.matches(" wants ").count() > 1
+                        || it.split(',').iter().skip(1).any(is_numbered_name)
+                })
                 .map(|it| it.complaint("lesson-separator")),
         );
     }
@@ -205,12 +209,19 @@ let entries = ["proposers", "servers", "participants"]
     fn check_names(&self, warnings: &mut Vec<LessonError>) {
         let is_numbered = |text: &str| text.ends_with(|c: char| c.is_ascii_digit());
         let is_suspect = |name: &Placed<'_>| {
-            let is_range = name.text.split_once('-').is_some_and(|(first, last)| is_numbered(first) && is_numbered(last));
+            let is_range = name
+                .text
+                .split_once('-')
+                .is_some_and(|(first, last)| is_numbered(first) && is_numbered(last));
             is_range || (name.text != "none" && ["and", "none", "wants"].iter().any(|word| name.is(word)))
         };
-        let listed = ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Placed::items);
-        let proposers = self.get("proposers").into_iter().flat_map(|list| list.split(';')).map(|entry| entry.word().0);
-        warnings.extend(listed.chain(proposers).filter(is_suspect).map(|name| name.complaint("lesson-suspect-name")));
+        let listed =
+            ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Placed::items);
+        let proposers =
+            self.get("proposers").into_iter().flat_map(|list| list.split(';')).map(|entry| entry.word().0);
+        warnings.extend(
+            listed.chain(proposers).filter(is_suspect).map(|name| name.complaint("lesson-suspect-name")),
+        );
     }
 
     /// If the proposers are among the acceptors, all nodes are servers that play both roles.
@@ -227,9 +238,13 @@ let entries = ["proposers", "servers", "participants"]
             return Err(proposers.error("lesson-both-roles", &[]));
         }
         if let Some(learning) = self.get("learning").filter(|_| config.learning != Learning::ViaProposer) {
- return Err(learning.error("lesson-bad-choice", &[("text", learning.text.into()), ("words", "proposer".into())]));
- }
-let members = config.acceptors
+            return Err(learning.error(
+                "lesson-bad-choice",
+                &[("text", learning.text.into()), ("words", "proposer".into())],
+            ));
+        }
+        let members = config
+            .acceptors
             .iter()
             .map(|name| Member { name: name.clone(), wants: wish(name).and_then(|it| it.wants.clone()) });
         config.set_servers(&members.collect::<Vec<_>>());

@@ -47,7 +47,8 @@ pub(super) fn parse<'a>(
                     target.votes[index] = Some(LastVote { ballot: rank(notation, config, ballot)?, value });
                 }
                 FieldKey::Promised => {
-                    target.promises[index] = Some(if is_none || value.is("0") { 0 } else { rank(notation, config, value)? });
+                    target.promises[index] =
+                        Some(if is_none || value.is("0") { 0 } else { rank(notation, config, value)? });
                 }
                 _ => return Err(invalid()),
             }

@@ -119,11 +119,13 @@ impl<'a, 'm> Reader<'a, 'm> {
                     .error("lesson-unknown-fence", &[("text", language.into()), ("nearest", nearest.into())]),
             );
         }
-        let hides_script = text.lines().any(|line| line.trim().trim_start_matches(['`', '~']) == "run" && line.trim() != "run");
-if hides_script && !["markdown", "md"].contains(&language) {
- self.warnings.push(self.at(range).error("lesson-hidden-script", &[]));
-}
-Piece::Prose(Block::Code(text))
+        let hides_script = text
+            .lines()
+            .any(|line| line.trim().trim_start_matches(['`', '~']) == "run" && line.trim() != "run");
+        if hides_script && !["markdown", "md"].contains(&language) {
+            self.warnings.push(self.at(range).error("lesson-hidden-script", &[]));
+        }
+        Piece::Prose(Block::Code(text))
     }
 
     /// The block that `event` starts; `None` if nothing is shown in its place.

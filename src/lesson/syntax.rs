@@ -154,8 +154,10 @@ fn timer(name: Placed<'_>) -> Result<Timer, LessonError> {
 /// Two nodes with a dash between them. Names may contain dashes too.
 fn link(notation: &Notation<'_>, text: Placed<'_>) -> Result<Link, LessonError> {
     const SPLITS_MAX: usize = 24;
-// Links have no direction.
-if text.text.contains(" -> ") { return Err(text.complaint("lesson-bad-link")); }
+    // Links have no direction.
+    if text.text.contains(" -> ") {
+        return Err(text.complaint("lesson-bad-link"));
+    }
     let dashes =
         ["-", "–", "—", "--", "<->", "↔", ","].into_iter().flat_map(|dash| text.text.match_indices(dash));
     let node = |name| pattern::node(notation, text.part(name).trim());

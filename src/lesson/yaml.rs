@@ -29,12 +29,16 @@ pub(super) fn read(source: &str) -> Result<(Vec<Pair>, usize), LessonError> {
     lines.next().filter(is_delimiter).ok_or_else(missing)?;
     let mut entries: Vec<Vec<Placed<'_>>> = Vec::new();
     for line in lines {
-let is_block_text = |entry: &&mut Vec<Placed<'_>>| {
- let first = entry[0].trim();
- line.trim().place.column > first.place.column && first.split_once(":").is_some_and(|(_, it)| [">", "|", ">-", "|-"].contains(&it.text))
-};
-if let Some(entry) = entries.last_mut().filter(is_block_text) { entry.push(line); continue; }
-if is_delimiter(&line) {
+        let is_block_text = |entry: &&mut Vec<Placed<'_>>| {
+            let first = entry[0].trim();
+            line.trim().place.column > first.place.column
+                && first.split_once(":").is_some_and(|(_, it)| [">", "|", ">-", "|-"].contains(&it.text))
+        };
+        if let Some(entry) = entries.last_mut().filter(is_block_text) {
+            entry.push(line);
+            continue;
+        }
+        if is_delimiter(&line) {
             let pairs = entries.iter().map(|lines| entry(lines)).collect::<Result<Vec<_>, _>>()?;
             let end = source.split_inclusive('\n').take(line.place.line).map(str::len).sum();
             return Ok((pairs.into_iter().flatten().filter(|pair| !pair.value.is_empty()).collect(), end));
@@ -64,7 +68,7 @@ fn entry(lines: &[Placed<'_>]) -> Result<Vec<Pair>, LessonError> {
         };
     let text: Vec<_> = lines.iter().map(|line| line.text).collect();
     let nesting = usize::from(VALUE_LISTS.contains(&pair.key.as_str()));
-match is_yaml.then(|| value(&text.join("\n "), nesting)).flatten() {
+    match is_yaml.then(|| value(&text.join("\n "), nesting)).flatten() {
         Some(value) => pair.value = value,
         None => return lines.iter().copied().map(literal).collect(),
     }
@@ -86,7 +90,7 @@ fn value(yaml: &str, nesting: usize) -> Option<String> {
         match parser.next_token().ok()?.0 {
             Event::StreamEnd => break,
             Event::MappingStart(..) if mappings > nesting => return None,
-Event::MappingStart(..) => mappings += 1,
+            Event::MappingStart(..) => mappings += 1,
             Event::MappingEnd => mappings -= 1,
             Event::Scalar(text, ..) => {
                 let text = if ["~", "null"].contains(&text.as_str()) {

@@ -1,100 +1,100 @@
-//! A persistent list. Clones share chunks, and a modification copies only the affected chunk.
+//! Persistent lists. A clone takes constant time, and a modification copies only a path of the underlying tree.
 
-use std::rc::Rc;
-
-/// A list whose copies share what they have in common, by chunks of `N`.
+/// A list whose copies share what they have in common, in a tree with about `N` children per node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Chunks<T, const N: usize> {
-    /// All full but the last.
-    chunks: Vec<Rc<Vec<T>>>,
-}
+pub struct Chunks<T, const N: usize>(rpds::Vector<T>);
 
 impl<T, const N: usize> Default for Chunks<T, N> {
     fn default() -> Self {
-        Chunks { chunks: Vec::new() }
+        Chunks(rpds::Vector::new_with_bits(u8::try_from(N.max(2).ilog2()).expect("at most 63")))
     }
 }
 
 impl<T: Clone, const N: usize> Chunks<T, N> {
-    /// How many entries there are.
+    /// The number of entries.
     pub fn len(&self) -> usize {
-        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * N + last.len())
+        self.0.len()
     }
 
-    /// Whether there is none.
+    /// Whether the list is empty.
     pub fn is_empty(&self) -> bool {
-        self.chunks.is_empty()
+        self.0.is_empty()
     }
 
-    /// The entry at a place, if there is one.
+    /// The entry at an index.
     pub fn get(&self, place: usize) -> Option<&T> {
-        self.chunks.get(place / N)?.get(place % N)
+        self.0.get(place)
     }
 
-    /// The entry at a place, to be changed.
+    /// The entry at an index, copied first if it is shared.
     pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        Rc::make_mut(self.chunks.get_mut(place / N)?).get_mut(place % N)
+        self.0.get_mut(place)
     }
 
-    /// Adds an entry at the end.
+    /// Appends an entry.
     pub fn push(&mut self, entry: T) {
-        match self.chunks.last_mut() {
-            Some(last) if last.len() < N => Rc::make_mut(last).push(entry),
-            _ => {
-                let mut chunk = Vec::with_capacity(N);
-                chunk.push(entry);
-                self.chunks.push(Rc::new(chunk));
-            }
-        }
+        self.0.push_back_mut(entry);
     }
 
     /// The entries in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
-        self.chunks.iter().flat_map(|chunk| chunk.iter())
+        (0..self.len()).map(|index| &self.0[index])
     }
 }
 
 /// Entries of a log by their sequence numbers, counted from 1; any may be missing.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Slots<T>(Chunks<Option<T>, 16>);
+pub struct Slots<T> {
+    entries: Chunks<Option<T>, 16>,
+    /// The number of empty slots at the start, which iteration skips.
+    vacant: u32,
+}
 
 impl<T> Default for Slots<T> {
     fn default() -> Self {
-        Slots(Chunks::default())
+        Slots { entries: Chunks::default(), vacant: 0 }
     }
 }
 
 impl<T: Clone> Slots<T> {
     /// What stands under a sequence number.
     pub fn get(&self, slot: u32) -> Option<&T> {
-        self.0.get((slot as usize).checked_sub(1)?)?.as_ref()
+        self.entries.get((slot as usize).checked_sub(1)?)?.as_ref()
     }
 
     /// Puts something under a sequence number, in place of what stood there.
     pub fn set(&mut self, slot: u32, entry: T) {
         let place = slot as usize - 1;
-        while self.0.len() <= place {
-            self.0.push(None);
+        while self.entries.len() <= place {
+            self.entries.push(None);
         }
-        if let Some(old) = self.0.get_mut(place) {
+        if let Some(old) = self.entries.get_mut(place) {
             *old = Some(entry);
         }
+        self.skip_vacant(self.vacant.min(slot - 1));
+    }
+
+    fn skip_vacant(&mut self, from: u32) {
+        self.vacant =
+            (from..self.highest()).find(|before| self.get(before + 1).is_some()).unwrap_or(self.highest());
     }
 
     /// Empties a sequence number, and says what stood there.
     pub fn take(&mut self, slot: u32) -> Option<T> {
         self.get(slot)?;
-        self.0.get_mut((slot as usize).checked_sub(1)?)?.take()
+        let entry = self.entries.get_mut(slot as usize - 1)?.take();
+        self.skip_vacant(self.vacant);
+        entry
     }
 
     /// The highest sequence number that was ever taken, or 0.
     pub fn highest(&self) -> u32 {
-        u32::try_from(self.0.len()).unwrap_or(u32::MAX)
+        u32::try_from(self.entries.len()).unwrap_or(u32::MAX)
     }
 
     /// Whether nothing stands anywhere.
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.entries.is_empty()
     }
 
     /// The lowest sequence number from this one on under which nothing stands.
@@ -104,7 +104,7 @@ impl<T: Clone> Slots<T> {
 
     /// Sequence numbers with what stands there, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (u32, &T)> {
-        let numbered = (1..=self.highest()).map(|slot| (slot, self.get(slot)));
+        let numbered = (self.vacant + 1..=self.highest()).map(|slot| (slot, self.get(slot)));
         numbered.filter_map(|(slot, entry)| Some((slot, entry?)))
     }
 }
@@ -134,5 +134,8 @@ mod tests {
         assert_eq!((slots.highest(), slots.free_from(1), slots.free_from(3)), (3, 2, 4));
         slots.set(3, 'd');
         assert_eq!(slots.iter().collect::<Vec<_>>(), [(1, &'a'), (3, &'d')]);
+        assert_eq!((slots.take(1), slots.vacant), (Some('a'), 2));
+        slots.set(2, 'b');
+        assert_eq!(slots.iter().collect::<Vec<_>>(), [(2, &'b'), (3, &'d')]);
     }
 }

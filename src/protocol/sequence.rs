@@ -17,6 +17,8 @@ struct Link {
     length: u32,
     /// Of all values so far: sequences of equal length and digest are the same.
     digest: u64,
+    /// All values so far, for fast membership tests.
+    members: rpds::RedBlackTreeSet<Value>,
 }
 
 impl Sequence {
@@ -24,7 +26,9 @@ impl Sequence {
     #[must_use]
     pub fn then(&self, value: Value) -> Sequence {
         let (length, digest) = (self.len() + 1, mix(self.digest(), value.as_str()));
-        Sequence(Some(Rc::new(Link { value, before: self.clone(), length, digest })))
+        let members =
+            self.0.as_ref().map(|link| link.members.clone()).unwrap_or_default().insert(value.clone());
+        Sequence(Some(Rc::new(Link { value, before: self.clone(), length, digest, members })))
     }
 
     /// How many values there are.
@@ -51,12 +55,12 @@ impl Sequence {
 
     /// Whether a value was executed.
     pub fn contains(&self, value: &Value) -> bool {
-        self.latest_first().any(|other| other == value)
+        self.0.as_ref().is_some_and(|link| link.members.contains(value))
     }
 
     /// The sequence as it was when this value had just been executed.
     pub fn through(&self, value: &Value) -> Option<Sequence> {
-        let mut rest = self;
+        let mut rest = Some(self).filter(|it| it.contains(value))?;
         while let Some(link) = &rest.0 {
             if link.value == *value {
                 return Some(rest.clone());

@@ -159,6 +159,11 @@ impl LinkTooLong {
     }
 }
 
+/// The warning for an exported run file that is larger than [`FILE_MAX`].
+pub fn file_warning() -> String {
+    say("export-file-unreadable", &[("megabytes", (FILE_MAX / 1_000_000).to_string().into())])
+}
+
 /// The error message for a file larger than [`FILE_MAX`]. The size in megabytes is rounded up so that it exceeds the
 /// limit.
 pub fn too_large_words(bytes: usize) -> String {

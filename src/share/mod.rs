@@ -11,6 +11,7 @@ mod route;
 mod run;
 mod trace;
 
+pub use errors::file_warning;
 pub use errors::{shortened, too_large_words};
 pub use file::encoding::{EncodingError, decode_text};
 pub use file::json::NotJson;
@@ -21,6 +22,7 @@ pub use link::base64::{Signs, decode, encode};
 pub use link::consequences::OWN;
 pub(crate) use link::consequences::{linear_run, link_consequences};
 pub use link::lesson::{OWN_LINK, OwnPlace, parse_own_link, write_own_link};
+pub(crate) use link::packed::Unpacker;
 pub use link::packed::{parse_packed, write_packed};
 pub use link::qr::Qr;
 pub use link::{LINK_MAX, LinkError, LinkTooLong, parse_link, write_link};
@@ -34,7 +36,9 @@ pub(crate) use route::{
     repair::{repaired, unwrapped},
 };
 pub use run::{Run, RunError};
-pub use trace::itf::{STATES_MAX, TraceError, parse_itf, write_itf};
+pub(crate) use trace::itf::write::itf_states_exceed;
+pub use trace::itf::write::{can_reopen_itf, itf_warning, stream_itf, write_itf};
+pub use trace::itf::{STATES_MAX, TraceError, parse_itf};
 pub use trace::{write_events, write_shiviz, write_shiviz_file};
 
 /// The maximum length of an imported node name, in characters.

@@ -105,14 +105,7 @@ impl Run {
         for (parent, event) in &self.events {
             growing.grow(*parent, event)?;
         }
-        let mut history = growing.history;
-        for (id, name) in &self.names {
-            history.load_name(*id, name);
-        }
-        history.travel(self.end);
-        history.leave_line();
-        history.travel(self.cursor);
-        Ok(history)
+        Ok(growing.finish(self))
     }
 
     /// The events of the current branch, in order.
@@ -167,6 +160,7 @@ impl Run {
 }
 
 /// A history that grows event by event, and no larger than a page bears.
+#[derive(Clone, Debug)]
 pub(super) struct Growing {
     history: History,
     weight: usize,
@@ -175,6 +169,18 @@ pub(super) struct Growing {
 impl Growing {
     pub fn new(setup: &Rc<Setup>) -> Self {
         Growing { history: History::new(Rc::clone(setup)), weight: 0 }
+    }
+
+    /// The history with the run's names, branch and cursor, once all its events have been added.
+    pub fn finish(self, run: &Run) -> History {
+        let mut history = self.history;
+        for (id, name) in &run.names {
+            history.load_name(*id, name);
+        }
+        history.travel(run.end);
+        history.leave_line();
+        history.travel(run.cursor);
+        history
     }
 
     /// The state at a moment.

@@ -7,10 +7,13 @@ use crate::lesson;
 use crate::picture::{Subject, export};
 use crate::scene::Lanes;
 use crate::share::{
-    LinkError, OWN, Qr, Run, RunError, parse_packed, write_events, write_file, write_itf, write_packed,
-    write_shiviz_file,
+    LinkError, OWN, Qr, Run, RunError, itf_states_exceed, parse_packed, write_events, write_file, write_itf,
+    write_packed, write_shiviz_file,
 };
 use crate::text::say;
+
+/// The page holds several copies of a download in memory.
+const TRACE_MEGABYTES_MAX: u32 = 100;
 
 /// What comes of a request at once.
 pub enum Begun {
@@ -22,6 +25,11 @@ pub enum Begun {
 
 /// Begins to do what is requested.
 pub fn begin(request: &str) -> Begun {
+    begin_with(request, answer)
+}
+
+/// Starts a search, and passes any other request to `answer`.
+pub(crate) fn begin_with(request: &str, answer: fn(&str) -> Option<String>) -> Begun {
     if apply_locale(request) {
         return Begun::Answered(None);
     }
@@ -53,6 +61,9 @@ fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
             let run = unpack(run)?;
             Ok(match writing {
                 Writing::File => write_file(&run),
+                Writing::Itf if itf_states_exceed(&run, TRACE_MEGABYTES_MAX as usize * 1_000_000) => {
+                    return Err(say("export-itf-huge", &[("megabytes", TRACE_MEGABYTES_MAX.into())]));
+                }
                 Writing::Itf => write_itf(&run),
                 Writing::ShiViz => write_shiviz_file(&run),
                 Writing::Events => write_events(&run),

@@ -1,7 +1,7 @@
 //! Runs a model-checking request in slices and reports its progress.
 
 use super::message::{Check, Reply, write_reply};
-use super::report::{Report, SearchState, write_report};
+use super::report::{Report, SearchState, write_covered};
 use crate::check::{Bounds, BoundsError, Finder, Goal, Outcome, Spent, properties};
 use crate::share::{LinkError, Run, RunError, parse_packed, write_packed};
 use crate::sim::History;
@@ -49,7 +49,10 @@ impl Job {
             _ => String::new(),
         };
         let is_over = state != SearchState::Searching;
-        let report = write_report(&Report { state, progress: self.search.progress(), ms, run: &run });
+        let report = write_covered(
+            &Report { state, progress: self.search.progress(), ms, run: &run },
+            self.search.coverage(),
+        );
         write_reply(if is_over { Reply::Done(self.id, &report) } else { Reply::Progress(self.id, &report) })
     }
 

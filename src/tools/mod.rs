@@ -25,3 +25,6 @@ pub use crate::compat::STOP;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::renamed::{Errand, heed_speech, write_speech};
+#[cfg(feature = "worker")]
+pub(crate) use answer::begin_with;
+pub(crate) use report::parse_coverage;

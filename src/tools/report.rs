@@ -1,7 +1,7 @@
 //! The progress and result of a search.
 
 use super::frame;
-use crate::check::{Goal, Limit, Outcome, Progress};
+use crate::check::{Coverage, Goal, Limit, Outcome, Progress};
 use serde::{Deserialize, Serialize};
 
 /// What a search reports.
@@ -50,20 +50,26 @@ enum WireState {
     Found(String),
 }
 
+type Header = (WireState, Progress, u32, Option<Coverage>);
+
 /// Encodes a report.
 pub fn write_report(report: &Report<'_>) -> String {
+    write_covered(report, None)
+}
+
+pub(super) fn write_covered(report: &Report<'_>, coverage: Option<Coverage>) -> String {
     let state = match &report.state {
         SearchState::Searching => WireState::Searching,
         SearchState::Complete => WireState::Complete,
         SearchState::Stopped(limit) => WireState::Stopped(*limit),
         SearchState::Found(goal) => WireState::Found(goal.write()),
     };
-    frame::write(&(state, report.progress, report.ms), &[report.run])
+    frame::write(&(state, report.progress, report.ms, coverage), &[report.run])
 }
 
 /// Decodes a report.
 pub fn parse_report(text: &str) -> Option<Report<'_>> {
-    let ((state, progress, ms), texts) = frame::parse(text)?;
+    let ((state, progress, ms, _), texts) = frame::parse::<Header>(text)?;
     let state = match state {
         WireState::Searching => SearchState::Searching,
         WireState::Complete => SearchState::Complete,
@@ -71,4 +77,9 @@ pub fn parse_report(text: &str) -> Option<Report<'_>> {
         WireState::Found(goal) => SearchState::Found(Goal::parse(&goal)?),
     };
     Some(Report { state, progress, ms, run: texts.first()? })
+}
+
+pub(crate) fn parse_coverage(text: &str) -> Option<Coverage> {
+    let ((.., coverage), _) = frame::parse::<Header>(text)?;
+    coverage
 }

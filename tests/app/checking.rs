@@ -334,3 +334,22 @@ fn an_experiment_is_one_click_from_its_search() {
         assert_eq!(state.checker.goal, goal, "{}", experiment.key);
     }
 }
+
+#[test]
+fn the_standard_check_opens_its_cluster_and_undo_returns() {
+    let mut state = sandbox("paxos");
+    state.reduce(Action::Step);
+    let before = state.session().expect("a run").run();
+    state.apply(paxoscope::app::Intent::CheckPreset);
+    serve(&mut state, 10_000);
+    let view = state.finding().expect("a verdict");
+    assert!(
+        view.note.starts_with("Some runs chose a value for 1 slot. Some changed leader"),
+        "{}",
+        view.note
+    );
+    assert_eq!(state.checker.bounds.timers, 2);
+    state.reduce(Action::Undo);
+    assert_eq!(state.session().expect("a run").run(), before);
+    assert_eq!(state.checker.bounds.timers, 0);
+}

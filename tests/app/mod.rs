@@ -17,3 +17,4 @@ mod tab;
 mod verdicts;
 mod layout;
 mod rounds;
+mod long_runs;

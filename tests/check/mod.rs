@@ -13,6 +13,7 @@ mod numbers;
 mod pmmc_experiments;
 mod pmmc_abstraction;
 mod pmmc_linear;
+mod presets;
 mod quorums;
 mod reach;
 mod refinement;

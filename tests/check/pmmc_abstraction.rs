@@ -88,20 +88,3 @@ fn of_a_shortest_run_the_rest_is_shortest() {
         assert_eq!(found, Some(rest.len()), "{key}");
     }
 }
-
-/// Where more may happen, or more is asked for, everything counts.
-#[test]
-fn it_is_not_enough_for_everything() {
-    let is_brief = |settings: &str, bounds: &str, goal: Goal| {
-        let bounds = Bounds::parse(bounds).expect("bounds");
-        Finder::is_reduced(&cluster(settings), &bounds, &[goal])
-    };
-    assert!(is_brief("clients=0", "drops=1 partitions=1", GOAL));
-    for bounds in ["proposals=2", "crashes=1", "duplicates=1", "timers=1"] {
-        assert!(!is_brief("clients=0", bounds, GOAL), "{bounds}");
-    }
-    for settings in ["office=at-once", "phase-1=every-slot", "ballots=every", "collect=yes", "clients=1"] {
-        assert!(!is_brief(&format!("clients=0 {settings}"), "", GOAL), "{settings}");
-    }
-    assert!(!is_brief("clients=0", "", Goal::Breaks(Property::LogsAgree)));
-}

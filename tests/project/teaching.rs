@@ -26,7 +26,7 @@ fn links(text: &str) -> Vec<(&str, &str)> {
 
 #[test]
 fn every_link_leads_into_the_page_from_the_document() {
-    let links = COURSE.matches("](").count();
+    let links = COURSE.matches("](").count() - COURSE.matches(".md#").count();
     assert!(links > 80, "{links} links");
     assert_eq!(COURSE.matches(&format!("{PAGE}#/")).count(), links, "a link leads nowhere");
 }

@@ -132,9 +132,11 @@ pub struct Shots {
 
 #[derive(Args)]
 pub struct Bench {
-    /// Compare the search with Stateright and TLC, and update docs/performance.md
-    #[arg(value_parser = ["check"])]
-    pub subject: Option<String>,
+    /// The measurement to run (default: all except `check`)
+    pub subject: Option<crate::bench::Subject>,
+    /// With `page`: only the rows whose title contains this text
+    #[arg(long, value_name = "TEXT")]
+    pub row: Option<String>,
     /// Use a page that is already built
     #[arg(long, value_name = "DIR")]
     pub page: Option<PathBuf>,

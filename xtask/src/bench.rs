@@ -1,5 +1,4 @@
-//! `cargo xtask bench`: the page's size and speed. A new measurement is a new row in [`MEASUREMENTS`].
-//! `cargo xtask bench check` measures only the search.
+//! `cargo xtask bench [NAME]`: the measurements behind docs/performance.md.
 
 mod chromium;
 mod contest;
@@ -9,6 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::Result;
+use clap::ValueEnum;
 
 use crate::arguments::Bench;
 use crate::browsers;
@@ -16,40 +16,53 @@ use crate::page;
 use crate::process;
 use crate::workspace::Workspace;
 
-/// Something that is measured and printed.
-struct Measurement {
-    title: &'static str,
-    /// Takes the measurement, given the folder of the built page.
-    run: fn(&Workspace, &Path) -> Result<()>,
+/// A measurement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Subject {
+    /// The page's download size
+    Size,
+    /// Events per second with five acceptors and two proposers
+    Simulator,
+    /// Steps per second for 3,000 requests from three clients
+    MultiPaxos,
+    /// Time and memory for 10,000 and 100,000 steps
+    LongRuns,
+    /// Every protocol's preset, with and without reduction
+    Presets,
+    /// The page in Chromium
+    Page,
+    /// The search against Stateright and TLC; updates docs/performance.md
+    Check,
 }
 
-const MEASUREMENTS: &[Measurement] = &[
-    Measurement { title: "size of the page", run: page_size },
-    Measurement { title: "the simulator on this machine, five acceptors and two proposers", run: simulator },
-    Measurement { title: "Multi-Paxos on this machine, 3,000 requests from three clients", run: multi_paxos },
-    Measurement { title: "the page in Chromium", run: page_in_chromium },
-];
-
-/// Runs all measurements.
+/// Runs the named measurement, or all except `check`.
 pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
-    if options.subject.is_some() {
-        return contest::measure(workspace);
-    }
-    let page = page::given_or_built(workspace, options.page.as_deref())?;
-    for measurement in MEASUREMENTS {
-        println!("\n── {}", measurement.title);
-        (measurement.run)(workspace, &page)?;
+    let page = || page::given_or_built(workspace, options.page.as_deref());
+    let is_wanted =
+        |subject: &&Subject| options.subject.map_or(**subject != Subject::Check, |it| it == **subject);
+    for subject in Subject::value_variants().iter().filter(is_wanted) {
+        println!("\n── {subject:?}");
+        match subject {
+            Subject::Size => page_size(&page()?),
+            Subject::Simulator => simulator(workspace),
+            Subject::MultiPaxos => multi_paxos(workspace),
+            Subject::LongRuns => process::run(&mut example(workspace, "long_runs")),
+            Subject::Presets => process::run(&mut example(workspace, "presets")),
+            Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),
+            Subject::Check => contest::measure(workspace),
+        }?;
     }
     Ok(())
 }
 
-fn page_size(_: &Workspace, page: &Path) -> Result<()> {
-    println!("{} bytes gzipped", paxoscope_site::Site::read(page)?.gzipped_size());
+fn page_size(page: &Path) -> Result<()> {
+    let site = paxoscope_site::Site::read(page)?;
+    println!("{} bytes gzipped, {} with the search module", site.first_visit_size(), site.gzipped_size());
     Ok(())
 }
 
 /// Three runs per fault profile, so that background load shows as an outlier.
-fn simulator(workspace: &Workspace, _: &Path) -> Result<()> {
+fn simulator(workspace: &Workspace) -> Result<()> {
     for fault_profile in ["stormy", "calm"] {
         for _ in 0..3 {
             let mut command = example(workspace, "events_per_second");
@@ -63,7 +76,7 @@ fn simulator(workspace: &Workspace, _: &Path) -> Result<()> {
 }
 
 /// Three runs, as for the simulator.
-fn multi_paxos(workspace: &Workspace, _: &Path) -> Result<()> {
+fn multi_paxos(workspace: &Workspace) -> Result<()> {
     for _ in 0..3 {
         process::run(&mut example(workspace, "multi_paxos"))?;
     }
@@ -78,7 +91,8 @@ fn example(workspace: &Workspace, name: &str) -> Command {
     command
 }
 
-fn page_in_chromium(workspace: &Workspace, page: &Path) -> Result<()> {
-    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", "bench"]);
+fn page_in_chromium(workspace: &Workspace, page: &Path, row: Option<&str>) -> Result<()> {
+    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", "bench", "--"]);
+    command.args(row);
     process::run(command.envs(browsers::chromium(workspace)?).env("PAXOSCOPE_DIST", page))
 }

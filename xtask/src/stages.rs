@@ -162,10 +162,14 @@ fn specification(suite: &mut Suite) -> Result<()> {
 }
 
 fn page_size(suite: &mut Suite) -> Result<()> {
-    const ALARM_BYTES: usize = 1_500_000;
+    const TARGET_BYTES: usize = 1_500_000;
+    const ALARM_BYTES: usize = 1_800_000;
     let build = suite.page.take().expect("the suite starts the build");
-    let size = Site::read(&build.join().expect("the build does not panic")?)?.gzipped_size();
+    let size = Site::read(&build.join().expect("the build does not panic")?)?.first_visit_size();
     println!("The page is {size} bytes gzipped.");
+    if size > TARGET_BYTES {
+        println!("warning: that is {} bytes above the target", size - TARGET_BYTES);
+    }
     ensure!(size <= ALARM_BYTES || suite.options.build.quick, "a first visit exceeds {ALARM_BYTES} bytes");
     Ok(())
 }

@@ -1,10 +1,11 @@
 //! Builds the page: `cargo build`, wasm-bindgen, and the assets that `index.html` lists for Trunk.
 
-use super::{INDEX, Site, attribute, digest};
+use super::{INDEX, SEARCH, Site, attribute, digest};
 use anyhow::{Context, Result, bail, ensure};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 use std::{env, fs};
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -27,19 +28,39 @@ pub enum Profile {
     Quick,
 }
 
+#[derive(Clone, Copy)]
+enum Module {
+    Page(Profile),
+    Search,
+}
+
+/// The start of the names of the page's generated files.
+const STEM: &str = "paxoscope";
+
 /// Builds the page of the repository at `root`, with `target` as Cargo's target directory.
 pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
-    let module = compile(root, target, profile)?;
-    let mut output = Bindgen::new()
-        .input_path(module)
-        .remove_name_section(profile == Profile::Web)
-        .web(true)?
-        .generate_output()?;
+    let toolchain =
+        env::var("RUSTUP_TOOLCHAIN").map(|name| format!(" --toolchain {name}")).unwrap_or_default();
+    ensure!(
+        has_target(root)?,
+        "the WebAssembly target is missing; add it with: rustup target add {TARGET}{toolchain}"
+    );
+    // Each build spends most of its time on one core.
+    let (page, search) = thread::scope(|scope| {
+        let search = (profile == Profile::Web).then(|| scope.spawn(|| compile(root, target, Module::Search)));
+        (
+            compile(root, target, Module::Page(profile)),
+            search.map(|it| it.join().expect("the build does not panic")),
+        )
+    });
     let mut site = Site::default();
-    let bindings = site.insert_hashed("js", output.js().as_bytes());
-    let module = site.insert_hashed("wasm", &output.wasm_mut().emit_wasm());
+    let [bindings, module] = site.insert_module(STEM, &page?, profile)?;
+    let search = search.map(|path| site.insert_module(SEARCH, &path?, profile)).transpose()?;
+    let search = search
+        .map(|files| format!(r#"<meta name="{SEARCH}" content="{}" />"#, files.join(" ")))
+        .unwrap_or_default();
     let main = format!("import init from './{bindings}';\nawait init({{ module_or_path: './{module}' }});\n");
-    let main = site.insert_hashed("js", main.as_bytes());
+    let main = site.insert_hashed(STEM, "js", main.as_bytes());
 
     let (mut index, mut styles) = (String::new(), String::new());
     let read =
@@ -54,7 +75,7 @@ pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
             Some(other) => bail!("{INDEX}: unsupported asset type `{other}`"),
         }
     }
-    let styles = site.insert_hashed("css", styles.as_bytes());
+    let styles = site.insert_hashed(STEM, "css", styles.as_bytes());
     let policy = DEPLOY.lines().find_map(|line| line.strip_prefix("Content-Security-Policy: "));
     let policy = policy.context("docs/deploy.md states no policy")?;
     let head = format!(
@@ -62,6 +83,7 @@ pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
     <link rel="stylesheet" href="{styles}" />
     <link rel="modulepreload" href="{bindings}" />
     <link rel="preload" href="{module}" as="fetch" crossorigin />
+    {search}
     <script type="module" src="{main}"></script>
     <title>"#
     );
@@ -74,16 +96,11 @@ pub fn has_target(root: &Path) -> Result<bool> {
     Ok(sysroot(root)?.join("lib/rustlib").join(TARGET).is_dir())
 }
 
-fn compile(root: &Path, target: &Path, profile: Profile) -> Result<PathBuf> {
-    let toolchain =
-        env::var("RUSTUP_TOOLCHAIN").map(|name| format!(" --toolchain {name}")).unwrap_or_default();
-    ensure!(
-        has_target(root)?,
-        "the WebAssembly target is missing; add it with: rustup target add {TARGET}{toolchain}"
-    );
-    let profile = match profile {
-        Profile::Web => "web",
-        Profile::Quick => "quick",
+fn compile(root: &Path, target: &Path, module: Module) -> Result<PathBuf> {
+    let (binary, feature, profile) = match module {
+        Module::Page(Profile::Web) => ("paxoscope-page", "ui", "web"),
+        Module::Page(Profile::Quick) => ("paxoscope-page", "ui", "quick"),
+        Module::Search => (SEARCH, "worker", "search"),
     };
     // Panic messages contain source paths, which must not reveal the builder's folders.
     let cargo_home =
@@ -93,13 +110,14 @@ fn compile(root: &Path, target: &Path, profile: Profile) -> Result<PathBuf> {
         folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
     let status = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
         .current_dir(root)
-        .args(["build", "--bin", "paxoscope-page", "--target", TARGET, "--profile", profile, "--target-dir"])
+        .args(["build", "--bin", binary, "--no-default-features", "--features", feature])
+        .args(["--target", TARGET, "--profile", profile, "--target-dir"])
         .arg(target)
         .env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"))
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "the page does not compile");
-    Ok(target.join(TARGET).join(profile).join("paxoscope-page.wasm"))
+    Ok(target.join(TARGET).join(profile).join(binary).with_extension("wasm"))
 }
 
 fn sysroot(root: &Path) -> Result<PathBuf> {
@@ -109,9 +127,22 @@ fn sysroot(root: &Path) -> Result<PathBuf> {
 }
 
 impl Site {
+    /// Runs wasm-bindgen, and returns the names of the bindings and the binary.
+    fn insert_module(&mut self, stem: &str, path: &Path, profile: Profile) -> Result<[String; 2]> {
+        let mut output = Bindgen::new()
+            .input_path(path)
+            .remove_name_section(profile == Profile::Web)
+            .web(true)?
+            .generate_output()?;
+        Ok([
+            self.insert_hashed(stem, "js", output.js().as_bytes()),
+            self.insert_hashed(stem, "wasm", &output.wasm_mut().emit_wasm()),
+        ])
+    }
+
     /// Adds a file under a name that changes with its contents, and returns that name.
-    fn insert_hashed(&mut self, extension: &str, contents: &[u8]) -> String {
-        let name = format!("paxoscope-{}.{extension}", digest(contents));
+    fn insert_hashed(&mut self, stem: &str, extension: &str, contents: &[u8]) -> String {
+        let name = format!("{stem}-{}.{extension}", digest(contents));
         self.insert(&name, contents);
         name
     }

@@ -20,6 +20,9 @@ pub const SINGLE_FILE: &str = "paxoscope.html";
 
 const INDEX: &str = "index.html";
 
+/// The name of the search module's binary, of its files and of the `meta` tag that lists them.
+const SEARCH: &str = "paxoscope-search";
+
 /// A built page: file contents by relative URL.
 #[derive(Clone, Default)]
 pub struct Site(BTreeMap<String, Vec<u8>>);
@@ -63,9 +66,14 @@ impl Site {
         self.files().try_for_each(|(name, bytes)| write(&folder.join(name), bytes))
     }
 
-    /// The gzipped size of all files, which bounds what a first visit downloads.
+    /// The gzipped size of all files.
     pub fn gzipped_size(&self) -> usize {
         self.0.values().map(|bytes| gzip(bytes).len()).sum()
+    }
+
+    /// The same without the search module, which is downloaded when the first check starts.
+    pub fn first_visit_size(&self) -> usize {
+        self.files().filter(|(name, _)| !name.starts_with(SEARCH)).map(|(_, bytes)| gzip(bytes).len()).sum()
     }
 
     /// Adds a file, or all files in a folder, named relative to `base`.
@@ -113,12 +121,20 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
 
 /// Replaces a file in one step, so that a failure leaves its old contents. Keeps its permissions and follows links.
 pub fn write_atomically(file: &Path, bytes: &[u8]) -> io::Result<()> {
+    stream_atomically(file, |out| out.write_all(bytes))
+}
+
+/// Like [`write_atomically`], for contents that are produced piece by piece.
+pub fn stream_atomically(
+    file: &Path,
+    produce: impl FnOnce(&mut dyn io::Write) -> io::Result<()>,
+) -> io::Result<()> {
     let existing = fs::metadata(file).ok();
     // Devices and pipes cannot be replaced, and a read-only file must not be.
     if existing.as_ref().is_some_and(|it| !it.is_file() || it.permissions().readonly())
         || file.starts_with("/dev")
     {
-        return fs::write(file, bytes);
+        return produce(&mut fs::File::create(file)?);
     }
     let file = fs::canonicalize(file).or_else(|_| std::path::absolute(file))?;
     let mut new = tempfile::Builder::new()
@@ -126,7 +142,7 @@ pub fn write_atomically(file: &Path, bytes: &[u8]) -> io::Result<()> {
     if let Some(existing) = existing {
         new.as_file().set_permissions(existing.permissions())?;
     }
-    new.write_all(bytes)?;
+    produce(&mut new)?;
     new.as_file().sync_all()?;
     new.persist(file).map(drop).map_err(|error| error.error)
 }

@@ -82,3 +82,21 @@ fn export_reads_a_lesson_file() {
         [file, "lesson:duel"].map(|source| last_line(&paxoscope(&["export", source, "--link", "-"])));
     assert!(of_file.starts_with("#/run/") && of_file == built_in, "{of_file}");
 }
+
+#[test]
+fn a_preset_gives_a_verdict_and_options_override_it() {
+    for (arguments, code, words) in [
+        ("paxos", 0, "Warning: no run chose a value."),
+        ("paxos --preset", 0, "Some changed leader and filled 1 slot."),
+        ("two-phase-commit --preset", 3, "non-blocking in 7 steps"),
+        ("two-phase-commit --preset --goal same-decision", 0, "Some runs reached a decision."),
+        ("paxos --preset --bounds depth=2", 4, "timers=2 partitions=0 depth=2"),
+        ("bank --preset --set order=arrival --set replicas=4", 3, "Cluster: 4 replicas."),
+        ("bank --preset --set replicas=2", 1, ""),
+    ] {
+        let output =
+            crate::paxoscope(&["explore"].into_iter().chain(arguments.split(' ')).collect::<Vec<_>>());
+        let text = String::from_utf8_lossy(&output.stdout);
+        assert_eq!((output.status.code(), text.contains(words)), (Some(code), true), "{arguments}: {text}");
+    }
+}

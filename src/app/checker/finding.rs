@@ -1,9 +1,9 @@
 //! Formats search results and statistics for display.
 
-use crate::app::{AppState, Finding};
+use crate::app::{AppState, Checker, Finding};
 use crate::check::{Bounds, Contention, Goal, Limit, NoLivelock, Property, checks, properties};
 use crate::protocol::{Numbering, Setup};
-use crate::scene::{changed_rules, untried_faults};
+use crate::scene::{changed_rules, coverage_words, untried_faults};
 use crate::text::{grouped, say, tenths};
 use crate::tools::SearchState;
 
@@ -74,20 +74,23 @@ impl AppState {
     pub fn finding(&self) -> Option<FindingView> {
         let finding = self.checker.finding.as_ref()?;
         let setup = self.session()?.history.world().setup();
-        (**setup == *finding.setup).then(|| finding.view())
+        (**setup == *finding.setup).then(|| finding.view(&self.checker))
     }
 }
 
 impl Finding {
-    fn view(&self) -> FindingView {
-        let (title, note) = self.words();
+    fn view(&self, checker: &Checker) -> FindingView {
+        let (title, note) = self.words(checker.sought.as_ref());
         let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
         let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
         let changed = changed_rules(&self.setup);
         // A property's name is not a sentence.
         let note =
             if note.is_empty() || note.ends_with('.') || changed.is_empty() { note } else { note + "." };
-        let parts = [untried, note, changed].into_iter().filter(|part| !part.is_empty());
+        let coverage = checker.coverage.filter(|_| is_clear).map(|it| coverage_words(&it, &self.setup));
+        let parts = [coverage.unwrap_or_default(), untried, note, changed]
+            .into_iter()
+            .filter(|part| !part.is_empty());
         let note = parts.collect::<Vec<_>>().join(" ");
         FindingView {
             is_found: match self.state {
@@ -116,7 +119,7 @@ impl Finding {
         [Some(within), unsplit].into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    fn words(&self) -> (String, String) {
+    fn words(&self, goal: Option<&Goal>) -> (String, String) {
         let plain = |key: &str| say(key, &[]);
         match &self.state {
             SearchState::Searching => (plain("verdict-searching"), String::new()),
@@ -136,7 +139,12 @@ impl Finding {
                 }
                 let note = say("verdict-complete-note", &chance);
                 let brief = if self.is_brief { plain("verdict-brief") } else { String::new() };
-                (plain("verdict-complete"), [note, brief].join(" ").trim_end().to_owned())
+                let title = match goal {
+                    Some(Goal::Chosen(_)) => plain("verdict-unreachable"),
+                    Some(Goal::Stuck) => plain("verdict-no-deadlock"),
+                    _ => plain("verdict-complete"),
+                };
+                (title, [note, brief].join(" ").trim_end().to_owned())
             }
             SearchState::Stopped(Limit::Depth) => {
                 (plain("verdict-stopped-depth"), plain("verdict-stopped-note"))

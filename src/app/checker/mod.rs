@@ -4,17 +4,20 @@
 
 pub(crate) mod challenges;
 pub(crate) mod finding;
+pub(crate) mod preset;
 
 use super::worker::Worker;
 use super::{Action, AppState, Challenge, Page, Problem, Sandbox, Session, TakenUp};
-use crate::check::{Bounds, Experiment, Finder, Goal, Limit, Progress, Property, properties};
+use crate::check::{Bounds, Coverage, Experiment, Finder, Goal, Limit, Progress, Property, properties};
 use crate::protocol::Setup;
 use crate::protocol::synod::Config;
 use crate::scene::{Target, event_words};
 use crate::share::{Route, Run, parse_packed, write_packed};
 use crate::sim::{Event, MomentId};
 use crate::text::say;
-use crate::tools::{Check, Report, SearchState, WorkerRequest, parse_report, words_of_bounds, write_request};
+use crate::tools::{
+    Check, Report, SearchState, WorkerRequest, parse_coverage, parse_report, words_of_bounds, write_request,
+};
 use std::rc::Rc;
 
 /// What has to do with searches.
@@ -73,6 +76,10 @@ pub struct Checker {
     worker: Worker,
     fitted: Option<Fitted>,
     experiment: Option<&'static Experiment>,
+    is_preset: bool,
+    /// The goal of the last search, unless it checked all properties.
+    sought: Option<Goal>,
+    coverage: Option<Coverage>,
 }
 
 /// How the bounds were last raised to suit a cluster.
@@ -142,6 +149,16 @@ impl Checker {
     /// Whether the search runs on the page's own thread, since no worker can be had.
     pub fn is_here(&self) -> bool {
         self.worker.is_missing
+    }
+
+    /// Whether the last search was the standard check.
+    pub fn is_preset(&self) -> bool {
+        self.is_preset
+    }
+
+    /// How far the runs of the last search got.
+    pub fn coverage(&self) -> Option<Coverage> {
+        self.coverage
     }
 
     /// Whether a search is under way.
@@ -289,6 +306,8 @@ impl AppState {
         self.checker.worker.try_again();
         if !is_hint {
             self.checker.finding = None;
+            self.checker.is_preset = false;
+            self.checker.sought = Goal::parse(&self.checker.goal);
         }
         self.tell_hint(None);
         self.problem = None;
@@ -334,6 +353,7 @@ impl AppState {
             self.note_certificate(challenge);
         }
         let end = if matches!(state, SearchState::Found(_)) { self.show_finding(&search, run) } else { None };
+        self.checker.coverage = parse_coverage(text);
         let Ongoing { setup, from, bounds, is_brief, is_loop, .. } = search;
         self.checker.finding =
             Some(Finding { state, progress, ms, bounds, is_brief, is_loop, setup, from, end });

@@ -5,7 +5,7 @@
 
 use crate::app::{AppState, Page, Problem, Sandbox, Session};
 use crate::share::{
-    MOMENT_NAME_MAX, Route, Run, is_same_place, parse_packed, parse_route, write_packed, write_route,
+    MOMENT_NAME_MAX, Route, Run, Unpacker, is_same_place, parse_route, write_packed, write_route,
 };
 use crate::sim::{Event, History, MomentId, Schedule};
 use std::rc::Rc;
@@ -13,10 +13,13 @@ use std::rc::Rc;
 impl Session {
     /// A run that was carried here, taken up again.
     pub(crate) fn of_run(run: &Run) -> Result<Self, Problem> {
-        let history = run.history().map_err(Problem::Run)?;
+        Ok(Session::of_replayed(run, run.history().map_err(Problem::Run)?))
+    }
+
+    pub(crate) fn of_replayed(run: &Run, history: History) -> Self {
         let mut session = Session::with_history(history, run.terms);
         session.player = run.schedule.clone().unwrap_or(Schedule::InOrder);
-        Ok(session)
+        session
     }
 }
 
@@ -226,28 +229,29 @@ impl AppState {
 
     fn read_page(&self, saved: &str) -> Option<Page> {
         let (_, packed) = saved.split_once('\n')?;
-        let run = parse_packed(packed).ok()?;
+        let (run, history) = Unpacker::new(packed).and_then(Unpacker::finish).ok()?;
+        let mut session = Session::of_replayed(&run, history);
         match address(saved)? {
-            Route::Sandbox(_) => Some(Page::Sandbox(Sandbox::new(Session::of_run(&run).ok()?, None))),
+            Route::Sandbox(_) => Some(Page::Sandbox(Sandbox::new(session, None))),
             Route::Explore { slug, stop } => {
                 let lesson = self.open_lesson(&slug, stop).ok()?;
-                Some(Page::Sandbox(Sandbox::new(Session::of_run(&run).ok()?, Some(Rc::new(lesson)))))
+                Some(Page::Sandbox(Sandbox::new(session, Some(Rc::new(lesson)))))
             }
             Route::Start { slug } => {
                 let mut start = Sandbox::of_start(self.open_start(&slug).ok()?);
                 begins_with(&run, &start.start.as_ref()?.run.events).then_some(())?;
-                start.session = Session::of_run(&run).ok()?;
+                start.session = session;
                 Some(Page::Sandbox(start))
             }
             Route::Lesson { slug, stop } => {
                 let mut lesson = self.open_lesson(&slug, stop).ok()?;
                 begins_with(&run, &lesson.course.run.events).then_some(())?;
-                lesson.session = Session::of_run(&run).ok()?;
+                lesson.session = session;
                 Some(Page::Lesson(lesson))
             }
             Route::Run(link) => {
                 run.events.starts_with(&link.events).then_some(())?;
-                let mut session = Session::of_run(&run).ok()?;
+
                 // A link leads to its own moment, however far somebody has gone on from there.
                 session.history.travel(link.end);
                 session.history.leave_line();

@@ -2,6 +2,7 @@
 //!
 //! Searches have their own worker, so that terminating it frees their memory after a cancelled or large search.
 
+mod import;
 pub(crate) mod requests;
 
 /// A worker whose search has taken more bytes than this is ended with it, since what it holds is given back only then. A

@@ -3,9 +3,10 @@
 //! Each request stays in the state until it is answered. `ui/hooks/tools.rs` sends it to the worker and dispatches the
 //! reply, or reports that the worker failed. A failure does not affect the open run.
 
+use super::import::Import;
 use crate::app::{AppState, ExportFormat, Page, Problem, Sandbox, Session};
 use crate::picture::{Form, Subject, export_grid};
-use crate::share::{Qr, ignored_settings, parse_packed};
+use crate::share::{FILE_MAX, Qr, STATES_MAX, file_warning, itf_warning};
 use crate::text::say;
 use crate::tools::{WorkerRequest, write_request};
 use std::rc::Rc;
@@ -36,6 +37,7 @@ pub struct RequestQueue {
     waiting: Vec<Waiting>,
     pub(crate) finished: Vec<Finished>,
     code: Option<(Rc<str>, Rc<Qr>)>,
+    pub(super) import: Option<Import>,
     is_lost: bool,
     calls: u32,
 }
@@ -99,12 +101,16 @@ impl RequestQueue {
 
     /// A status message for the pending work.
     pub fn words(&self) -> Option<String> {
-        self.waiting().iter().rev().find_map(|waiting| match &waiting.purpose {
-            Purpose::Code(_) => Some(say("tools-code", &[])),
-            Purpose::Save(_, name) => Some(say("tools-save", &[("name", name.as_str().into())])),
-            Purpose::Open(_) => Some(say("tools-open", &[])),
-            Purpose::TakeUp(_) => None,
-        })
+        self.waiting()
+            .iter()
+            .rev()
+            .find_map(|waiting| match &waiting.purpose {
+                Purpose::Code(_) => Some(say("tools-code", &[])),
+                Purpose::Save(_, name) => Some(say("tools-save", &[("name", name.as_str().into())])),
+                Purpose::Open(_) => Some(say("tools-open", &[])),
+                Purpose::TakeUp(_) => None,
+            })
+            .or_else(|| self.import.as_ref().map(Import::words))
     }
 
     pub(crate) fn add(&mut self, purpose: Purpose, request: &WorkerRequest<'_>) {
@@ -212,20 +218,17 @@ impl AppState {
                 self.errands.code = Qr::parse(text).map(|code| (of, Rc::new(code)));
             }
             (Purpose::Save(parcel, name), Ok(text)) => {
+                let states = self.session().map_or(0, |session| session.history.line().len());
+                match parcel {
+                    ExportFormat::Itf if text.len() > FILE_MAX || states > STATES_MAX => {
+                        self.refuse(itf_warning());
+                    }
+                    ExportFormat::Run if text.len() > FILE_MAX => self.refuse(file_warning()),
+                    _ => {}
+                }
                 self.errands.finished.push(Finished { id, parcel, name, text: Rc::clone(text) });
             }
-            (Purpose::Open(text), Ok(run)) => {
-                let run = parse_packed(run).map_err(|_| Problem::OtherTools);
-                match run.and_then(|run| Ok((Session::of_run(&run)?, ignored_settings(&text, &run)))) {
-                    Ok((session, warnings)) => {
-                        self.show_run(session);
-                        if !warnings.is_empty() {
-                            self.refuse(warnings.join(" "));
-                        }
-                    }
-                    Err(problem) => self.problem = Some(problem),
-                }
-            }
+            (Purpose::Open(text), Ok(run)) => self.begin_import(text, run),
             (Purpose::TakeUp(address), Ok(run)) => self.take_up_packed(&format!("{address}\n{run}")),
             // It may be from a newer version of the page: it is left alone.
             (Purpose::TakeUp(_), Err(_)) => {}
@@ -234,7 +237,7 @@ impl AppState {
     }
 
     /// Shows an imported run and retains the current one.
-    fn show_run(&mut self, session: Session) {
+    pub(crate) fn show_run(&mut self, session: Session) {
         self.sheet = None;
         self.problem = None;
         let brought = Some(session.history.clone());

@@ -8,12 +8,16 @@ pub(crate) mod ladder;
 pub(crate) mod pmmc;
 pub(crate) mod synod;
 
+use super::preset::HasPreset;
 use super::search::abstraction::Reducible;
 use super::search::canonical::Contention;
+use super::search::coverage::Milestone;
+use super::search::partial_order::Obsolescence;
 use super::{Experiment, Property};
 use crate::protocol::Setup;
 
 /// How to check one cluster. There are no defaults: every protocol states every field.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Checks<'a> {
     /// The properties that the page shows and a search checks by default.
     pub properties: &'static [Property],
@@ -25,6 +29,11 @@ pub(crate) struct Checks<'a> {
     pub needed_quorum: NeededQuorum,
     pub livelock: Result<&'a dyn Contention, NoLivelock>,
     pub reduction: Option<&'a dyn Reducible>,
+    pub obsolescence: Option<&'a dyn Obsolescence>,
+    pub milestone: Option<Milestone>,
+    /// Whether a second node can take over as leader or proposer.
+    pub changes_leader: bool,
+    pub preset: &'a dyn HasPreset,
     pub experiments: &'static [&'static [Experiment]],
 }
 

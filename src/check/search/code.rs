@@ -1,5 +1,7 @@
 //! States encoded as lists of interned ids, and the search frontier.
 
+use crate::protocol::NodeSet;
+
 /// A state, as the ids of its parts in the [`Interner`](super::interner::Interner).
 #[derive(Clone, Debug, Default)]
 pub(super) struct Code {
@@ -11,6 +13,8 @@ pub(super) struct Code {
     pub(super) cuts: u32,
     /// The budget spent.
     pub(super) spent: u32,
+    /// The nodes that have led on the way here. Not part of the fingerprint.
+    pub(super) leaders: NodeSet,
     /// The state of each node.
     pub(super) nodes: Vec<u32>,
     /// The messages in flight, oldest first.
@@ -34,7 +38,7 @@ impl Frontier {
     pub(super) fn push(&mut self, index: u32, code: &Code) {
         let messages = u32::try_from(code.messages.len()).unwrap_or(u32::MAX);
         let [low, high] = halves(code.fingerprint);
-        self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, messages]);
+        self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, code.leaders.0, messages]);
         self.next.extend_from_slice(&code.nodes);
         self.next.extend_from_slice(&code.messages);
         self.len += 1;
@@ -48,10 +52,12 @@ impl Frontier {
             self.at = 0;
             self.depth += 1;
         }
-        let [index, low, high, ledger, cuts, spent, messages] = *self.now[self.at..].first_chunk()?;
+        let [index, low, high, ledger, cuts, spent, leaders, messages] =
+            *self.now[self.at..].first_chunk()?;
         (code.ledger, code.cuts, code.spent) = (ledger, cuts, spent);
         code.fingerprint = u64::from(high) << 32 | u64::from(low);
-        let nodes = self.at + 7;
+        code.leaders = NodeSet(leaders);
+        let nodes = self.at + 8;
         let first = nodes + code.nodes.len();
         self.at = first + messages as usize;
         code.nodes.copy_from_slice(&self.now[nodes..first]);

@@ -5,6 +5,7 @@
 
 use super::bounds::{Bounds, Spent};
 use super::code::{Code, Frontier};
+use super::coverage::Coverage;
 use super::goal::Goal;
 use super::interner::{After, Cause, Interner};
 use super::livelock::LoopSearch;
@@ -27,6 +28,7 @@ pub struct Search {
     generated: u64,
     depth: u32,
     is_cut: bool,
+    coverage: Coverage,
     /// Looks for a livelock instead, if that is the goal.
     loops: Option<Box<LoopSearch>>,
     outcome: Option<Outcome>,
@@ -95,6 +97,7 @@ impl Search {
             generated: 1,
             depth: 0,
             is_cut: false,
+            coverage: Coverage::new(root.setup()),
             loops: is_loop.then(|| Box::new(LoopSearch::new(root.clone(), bounds))),
             outcome: None,
             root,
@@ -160,6 +163,11 @@ impl Search {
         }
     }
 
+    /// What the explored runs did; `None` in a livelock search.
+    pub(super) fn coverage(&self) -> Option<Coverage> {
+        self.loops.is_none().then_some(self.coverage)
+    }
+
     fn expand(&mut self, index: u32, code: &Code) {
         self.depth = self.frontier.depth();
         let (mut causes, mut ways) = (std::mem::take(&mut self.causes), std::mem::take(&mut self.ways));
@@ -192,6 +200,7 @@ impl Search {
     fn find(&mut self, parent: u32, cause: Cause, code: &Code) {
         let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
         self.origins.push(Origin { parent, cause });
+        self.interner.cover(code, &mut self.coverage);
         if let Some(goal) = self.interner.reached(code) {
             let events = self.way_to(index);
             self.depth = u32::try_from(events.len()).unwrap_or(u32::MAX);
@@ -210,14 +219,7 @@ impl Search {
             causes.push(origin.cause);
             at = origin.parent;
         }
-        let mut world = self.root.clone();
-        let mut events = Vec::new();
-        for cause in causes.into_iter().rev() {
-            let event = self.interner.event(cause, &world);
-            world.apply(&event).expect("it could happen before");
-            events.push(event);
-        }
-        events
+        self.interner.replay(&self.root, causes.into_iter().rev())
     }
 
     /// Ends the search and frees the frontier.

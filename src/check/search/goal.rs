@@ -2,8 +2,10 @@
 
 use super::canonical::contention;
 use crate::check::{Property, judge, lack};
-use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, NodeSet, Numbering, Role, Setup, Value};
-use crate::sim::{Event, World};
+use crate::protocol::{
+    Act, Field, FieldKey, FieldValue, Node, NodeId, NodeSet, Numbering, Role, Setup, Value,
+};
+use crate::sim::{Event, World, fingerprint_of};
 
 /// A search goal. The search ends at the first state that satisfies any of its goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,8 +14,9 @@ pub enum Goal {
     Breaks(Property),
     /// This value is chosen; `None` matches any value.
     Chosen(Option<Value>),
-    /// A client is waiting (or, without clients, nothing is chosen or decided), and no progress is possible without a
-    /// fault, restart, healed link or new request. Proposals that cannot succeed are not progress.
+    /// A client is waiting, and no progress is possible without a fault, restart, healed link or new request. Without
+    /// clients: nothing is chosen or decided, or a server lags and no timer is set. Proposals that cannot succeed are
+    /// not progress.
     Stuck,
     /// A fair cycle in which nothing is chosen. In a result, it holds the step at which the cycle starts; the rest of
     /// the run is one iteration.
@@ -80,6 +83,29 @@ impl Goal {
         }
     }
 
+    /// Whether the goal depends only on the ledger, on which nodes are down and on each node's [`Self::view`]. The
+    /// others ask what can still happen, so every message in flight matters to them.
+    pub(super) fn is_safety(&self) -> bool {
+        !matches!(self, Goal::Stuck | Goal::Livelock(_) | Goal::Breaks(Property::NonBlocking))
+    }
+
+    /// A fingerprint of what a safety goal reads of a node.
+    pub(super) fn view(&self, node: &Node) -> u64 {
+        match self {
+            Goal::Breaks(Property::OneLeader) => node.leads().into(),
+            Goal::Breaks(Property::Durability) => node.accepted().is_some().into(),
+            // A replica's balance follows from the commands that it has executed.
+            Goal::Breaks(Property::SameState | Property::ServersAgree | Property::LogsAgree) => {
+                fingerprint_of(&node.executed())
+            }
+            Goal::Breaks(Property::UnanimousCommit) => 0,
+            // Execution stays visible, because coverage counts it.
+            _ if self.is_of_ledger() => fingerprint_of(&node.executed()),
+            // Any other goal may read everything.
+            _ => fingerprint_of(node),
+        }
+    }
+
     /// Whether this state satisfies the goal. Always false for a livelock, which spans several states.
     pub fn is_reached(&self, world: &World) -> bool {
         match self {
@@ -130,5 +156,9 @@ fn is_open(world: &World) -> bool {
     if clients.peek().is_some() {
         return clients.any(waits);
     }
-    ledger.chosen.is_empty() && ledger.decisions.is_empty() && world.served() == 0
+    let lags = |node: NodeId| {
+        !world.is_down(node) && world.node(node).executed().is_some_and(|it| it.len() < world.served())
+    };
+    let is_left_behind = world.timers().is_empty() && world.setup().nodes().any(lags);
+    is_left_behind || (ledger.chosen.is_empty() && ledger.decisions.is_empty() && world.served() == 0)
 }

@@ -6,6 +6,7 @@
 
 use super::bounds::{Bounds, Spent, moves, splits};
 use super::code::Code;
+use super::coverage::{self, Coverage};
 use super::goal::Goal;
 use super::memo::Memo;
 use crate::protocol::{Link, Node, NodeId, NodeSet, Set, Setup, Timer};
@@ -49,6 +50,10 @@ pub(super) struct State {
     pub(super) timers: Vec<Timer>,
     pub(super) is_down: bool,
     pub(super) fingerprint: u64,
+    /// A fingerprint of what the goals read of this state.
+    pub(super) visible: u64,
+    /// The node itself, if it acts as leader.
+    pub(super) leader: NodeSet,
     /// The node's local actions, and its other non-message events.
     pub(super) acts: Vec<u32>,
     pub(super) others: Vec<u32>,
@@ -66,6 +71,8 @@ pub(super) struct Record {
     pub(super) fingerprint: u64,
     /// The first ledger-only goal that is satisfied, if any.
     pub(super) reached: Option<usize>,
+    /// The number of slots with a chosen value or a decision.
+    pub(super) settled: u32,
     /// A lower bound on the steps taken, which keeps the ledger's entries ordered.
     pub(super) steps: u32,
 }
@@ -96,6 +103,8 @@ pub(super) struct Reaction {
     pub(super) growth: u64,
     /// Whether it updates the ledger.
     pub(super) is_noted: bool,
+    /// A fingerprint of everything that other nodes or the goals can notice; `None` if there is nothing.
+    pub(super) output: Option<u64>,
 }
 
 /// An interned record of the budget spent.
@@ -122,6 +131,8 @@ pub(super) struct Interner {
     pub(super) reacted: Memo,
     pub(super) noted: Memo,
     pub(super) paid: Memo,
+    /// The first satisfied goal, by the visible part of a state.
+    judged: Memo,
 }
 
 impl Cause {
@@ -159,6 +170,7 @@ impl Interner {
             reacted: Memo::default(),
             noted: Memo::default(),
             paid: Memo::default(),
+            judged: Memo::default(),
         };
         let parts = root.clone().into_parts();
         let code = Code {
@@ -171,6 +183,7 @@ impl Interner {
             ledger: interner.ledger(root, &parts.ledger),
             cuts: interner.cuts(root),
             spent: interner.spent(spent),
+            leaders: coverage::leaders(root),
             ..Code::default()
         };
         let fingerprint = code.nodes.iter().map(|&state| interner.states[state as usize].fingerprint);
@@ -187,7 +200,7 @@ impl Interner {
         const OF_STATE: usize = 500;
         const OF_LEDGER: usize = 1_000;
         const OF_REACTION: usize = size_of::<Reaction>() + 40;
-        let memos = [&self.numbers, &self.reacted, &self.noted, &self.paid];
+        let memos = [&self.numbers, &self.reacted, &self.noted, &self.paid, &self.judged];
         self.states.len() * OF_STATE
             + self.ledgers.len() * OF_LEDGER
             + (self.reactions.len() + self.messages.len() + self.happenings.len()) * OF_REACTION
@@ -219,8 +232,14 @@ impl Interner {
                     if is_act { acts.push(happening) } else { others.push(happening) }
                 }
             }
+            let visible = fingerprint_of(&(
+                id,
+                is_down,
+                self.goals.iter().map(|goal| goal.view(node)).collect::<Vec<_>>(),
+            ));
+            let leader = coverage::leads(world, id).then_some(id).into_iter().collect();
             let node = Rc::clone(node);
-            self.states.push(State { id, node, timers, is_down, fingerprint, acts, others });
+            self.states.push(State { id, node, timers, is_down, fingerprint, visible, leader, acts, others });
         }
         number
     }
@@ -243,6 +262,7 @@ impl Interner {
                 ledger: Rc::clone(ledger),
                 fingerprint,
                 reached,
+                settled: coverage::settled(ledger),
                 steps: world.steps(),
             });
         }
@@ -302,13 +322,50 @@ impl Interner {
     }
 
     /// The first goal that the encoded state satisfies.
-    pub(super) fn reached(&self, code: &Code) -> Option<Goal> {
-        let of_ledger = self.ledgers[code.ledger as usize].reached;
-        let before = &self.goals[..of_ledger.unwrap_or(self.goals.len())];
-        let mut others = before.iter().filter(|goal| !goal.is_of_ledger()).peekable();
-        // Most goals depend only on the ledger, so decoding is rarely needed.
-        let other = others.peek().is_some().then(|| self.world(code));
-        let other = other.and_then(|world| others.find(|goal| goal.is_reached(&world)));
-        other.or_else(|| of_ledger.map(|goal| &self.goals[goal])).cloned()
+    pub(super) fn reached(&mut self, code: &Code) -> Option<Goal> {
+        let record = &self.ledgers[code.ledger as usize];
+        if self.goals.iter().all(Goal::is_of_ledger) {
+            return record.reached.map(|goal| self.goals[goal].clone());
+        }
+        let visible = code.nodes.iter().map(|&state| self.states[state as usize].visible);
+        let key = self
+            .goals
+            .iter()
+            .all(Goal::is_safety)
+            .then(|| visible.fold(record.fingerprint, u64::wrapping_add));
+        if let Some(known) = key.and_then(|key| self.judged.get(key)) {
+            return self.goals.get(known as usize).cloned();
+        }
+        let world = self.world(code);
+        let is_reached = |(index, goal): &(u32, &Goal)| {
+            if goal.is_of_ledger() {
+                record.reached == Some(*index as usize)
+            } else {
+                goal.is_reached(&world)
+            }
+        };
+        let found = (0..).zip(&self.goals).find(is_reached);
+        if let Some(key) = key {
+            self.judged.insert(key, found.map_or(NEVER, |(index, _)| index));
+        }
+        found.map(|(_, goal)| goal.clone())
+    }
+
+    /// Adds a visited state to the coverage.
+    pub(super) fn cover(&self, code: &Code, coverage: &mut Coverage) {
+        let nodes = code.nodes.iter().map(|&state| &*self.states[state as usize].node);
+        coverage.note(self.ledgers[code.ledger as usize].settled, nodes, code.leaders);
+    }
+
+    /// Turns transitions into the events of a run from `root`.
+    pub(super) fn replay(&self, root: &World, causes: impl Iterator<Item = Cause>) -> Vec<Event> {
+        let mut world = root.clone();
+        causes
+            .map(|cause| {
+                let event = self.event(cause, &world);
+                world.apply(&event).expect("the search has taken this step");
+                event
+            })
+            .collect()
     }
 }

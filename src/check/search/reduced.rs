@@ -1,14 +1,13 @@
-//! The reduced search, which merges states with the same abstraction. It reaches the same verdict as the full search
-//! while visiting a small fraction of the states, so the experiments fit in a browser's memory.
-//!
-//! `Finder` uses it when the protocol has a sound abstraction for the goals, and the full search otherwise. Standstill
-//! and livelock goals are never reduced.
+//! The search over a protocol's state abstraction, which merges states that have the same one.
 
-use super::abstraction::{Reduction, reduction};
+use super::abstraction::Reduction;
 use super::bounds::{Bounds, Spent, moves};
-use super::engine::{Limit, Outcome, Progress, Search};
+use super::coverage::{self, Coverage};
+use super::engine::{Outcome, Progress};
+use super::finder::{Strategy, exhausted};
 use super::goal::Goal;
 use super::visited::VisitedSet;
+use crate::protocol::NodeSet;
 use crate::sim::{Event, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -16,69 +15,8 @@ use std::rc::Rc;
 /// Approximate unshared bytes per frontier state. The experiments measure 1,400 to 2,600.
 const OF_WORLD: usize = 2_000;
 
-/// Runs the reduced search where it is sound, and the full search otherwise.
-pub enum Finder {
-    /// The reduced search.
-    Brief(Box<ReducedSearch>),
-    /// The full search.
-    Whole(Box<Search>),
-}
-
-impl Finder {
-    /// A search from a state for the first of these goals.
-    pub fn new(root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
-        Self::after(Spent::default(), root, bounds, goals)
-    }
-
-    /// Like [`Self::new`], with part of the budget already spent.
-    pub fn after(spent: Spent, root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
-        match reduction(&root, &bounds, &goals) {
-            Some(reduction) => {
-                Finder::Brief(Box::new(ReducedSearch::new(reduction, spent, root, bounds, goals)))
-            }
-            None => Finder::Whole(Box::new(Search::after(spent, root, bounds, goals))),
-        }
-    }
-
-    /// Whether the reduced search is sound for this root, bounds and goals.
-    pub fn is_reduced(root: &World, bounds: &Bounds, goals: &[Goal]) -> bool {
-        reduction(root, bounds, goals).is_some()
-    }
-
-    /// Expands up to this many states. Returns the outcome if the search has ended.
-    pub fn advance(&mut self, worlds: u32) -> Option<&Outcome> {
-        match self {
-            Finder::Brief(search) => search.advance(worlds),
-            Finder::Whole(search) => search.advance(worlds),
-        }
-    }
-
-    /// Searches to the end.
-    pub fn run(mut self) -> (Outcome, Progress) {
-        const SLICE: u32 = 1_000;
-        while self.advance(SLICE).is_none() {}
-        (self.outcome().cloned().unwrap_or(Outcome::Complete), self.progress())
-    }
-
-    /// The outcome, if the search has ended.
-    pub fn outcome(&self) -> Option<&Outcome> {
-        match self {
-            Finder::Brief(search) => search.outcome.as_ref(),
-            Finder::Whole(search) => search.outcome(),
-        }
-    }
-
-    /// The statistics so far.
-    pub fn progress(&self) -> Progress {
-        match self {
-            Finder::Brief(search) => search.progress(),
-            Finder::Whole(search) => search.progress(),
-        }
-    }
-}
-
 /// A breadth-first search that expands each abstract state once.
-pub struct ReducedSearch {
+pub(super) struct AbstractSearch {
     root: World,
     bounds: Bounds,
     goals: Vec<Goal>,
@@ -89,6 +27,7 @@ pub struct ReducedSearch {
     frontier: VecDeque<Reached>,
     progress: Progress,
     is_cut: bool,
+    coverage: Coverage,
     outcome: Option<Outcome>,
 }
 
@@ -98,17 +37,19 @@ struct Reached {
     spent: Spent,
     index: u32,
     depth: u32,
+    /// The nodes that have led on the way here.
+    leaders: NodeSet,
 }
 
-impl ReducedSearch {
-    fn new(
+impl AbstractSearch {
+    pub(super) fn new(
         reduction: Rc<dyn Reduction>,
         spent: Spent,
         root: World,
         bounds: Bounds,
         goals: Vec<Goal>,
     ) -> Self {
-        let mut search = ReducedSearch {
+        let mut search = AbstractSearch {
             root: root.clone(),
             bounds,
             goals,
@@ -118,37 +59,12 @@ impl ReducedSearch {
             frontier: VecDeque::new(),
             progress: Progress { generated: 1, ..Progress::default() },
             is_cut: false,
+            coverage: Coverage::new(root.setup()),
             outcome: None,
         };
-        search.find(root, spent, (0, 0), 0);
+        let leaders = coverage::leaders(&root);
+        search.find(root, spent, (0, 0), 0, leaders);
         search
-    }
-
-    fn advance(&mut self, worlds: u32) -> Option<&Outcome> {
-        for _ in 0..worlds {
-            if self.outcome.is_some() {
-                break;
-            }
-            if let Some(reached) = self.frontier.pop_front() {
-                self.expand(&reached);
-            } else {
-                self.end(if self.is_cut { Outcome::Stopped(Limit::Depth) } else { Outcome::Complete });
-            }
-        }
-        if self.outcome.is_none() && self.progress().bytes > u64::from(self.bounds.memory) << 20 {
-            self.end(Outcome::Stopped(Limit::Memory));
-        }
-        self.outcome.as_ref()
-    }
-
-    fn progress(&self) -> Progress {
-        let lists = self.seen.bytes() + self.origins.capacity() * size_of::<(u32, u16)>();
-        Progress {
-            states: self.seen.len() as u64,
-            frontier: self.frontier.len() as u64,
-            bytes: (lists + self.frontier.len() * (size_of::<Reached>() + OF_WORLD)) as u64,
-            ..self.progress
-        }
     }
 
     fn expand(&mut self, reached: &Reached) {
@@ -163,9 +79,14 @@ impl ReducedSearch {
                 return;
             }
             // An event that the simulator refuses has no successor.
-            let Ok((world, _)) = reached.world.step(&event) else { continue };
+            let Ok((world, step)) = reached.world.step(&event) else { continue };
+            let leaders = reached
+                .leaders
+                .iter()
+                .chain(step.place().filter(|&node| coverage::leads(&world, node)))
+                .collect();
             self.progress.generated += 1;
-            self.find(world, spent, (reached.index, choice), depth + 1);
+            self.find(world, spent, (reached.index, choice), depth + 1, leaders);
             if self.outcome.is_some() {
                 return;
             }
@@ -173,7 +94,12 @@ impl ReducedSearch {
     }
 
     /// Records a state if its abstraction is new, and ends the search if it satisfies a goal.
-    fn find(&mut self, world: World, spent: Spent, origin: (u32, u16), depth: u32) {
+    fn find(&mut self, world: World, spent: Spent, origin: (u32, u16), depth: u32, leaders: NodeSet) {
+        self.coverage.note(
+            coverage::settled(world.ledger()),
+            world.setup().nodes().map(|id| world.node(id)),
+            leaders,
+        );
         if !self.seen.insert(self.reduction.read(&world, &self.bounds, &spent).fingerprint()) {
             return;
         }
@@ -182,9 +108,9 @@ impl ReducedSearch {
         if let Some(goal) = self.goals.iter().find(|goal| goal.is_reached(&world)).cloned() {
             self.progress.depth = depth;
             let events = self.way_to(index);
-            self.end(Outcome::Found(goal, events));
+            self.outcome = Some(Outcome::Found(goal, events));
         } else {
-            self.frontier.push_back(Reached { world, spent, index, depth });
+            self.frontier.push_back(Reached { world, spent, index, depth, leaders });
         }
     }
 
@@ -205,10 +131,28 @@ impl ReducedSearch {
         }
         events
     }
+}
 
-    /// Ends the search and frees the frontier.
-    fn end(&mut self, outcome: Outcome) {
-        self.outcome = Some(outcome);
-        self.frontier = VecDeque::new();
+impl Strategy for AbstractSearch {
+    fn step(&mut self) -> Option<Outcome> {
+        if self.outcome.is_none() {
+            let Some(reached) = self.frontier.pop_front() else { return Some(exhausted(self.is_cut)) };
+            self.expand(&reached);
+        }
+        self.outcome.take()
+    }
+
+    fn progress(&self) -> Progress {
+        let lists = self.seen.bytes() + self.origins.capacity() * size_of::<(u32, u16)>();
+        Progress {
+            states: self.seen.len() as u64,
+            frontier: self.frontier.len() as u64,
+            bytes: (lists + self.frontier.len() * (size_of::<Reached>() + OF_WORLD)) as u64,
+            ..self.progress
+        }
+    }
+
+    fn coverage(&self) -> Coverage {
+        self.coverage
     }
 }

@@ -2,8 +2,8 @@
 
 use super::code::Code;
 use super::interner::{After, Cause, Interner, Kind, NEVER, Reaction};
-use crate::protocol::{Link, NodeId};
-use crate::sim::{Event, MsgId, World, packet_fingerprint};
+use crate::protocol::{Link, NodeId, Observation};
+use crate::sim::{Event, MsgId, World, fingerprint_of, packet_fingerprint};
 
 impl Interner {
     /// The transitions from a state, in a fixed order: local actions, deliveries, then other events. Identical messages
@@ -114,7 +114,13 @@ impl Interner {
             let [old, new] = [state, next].map(|state| self.states[state as usize].fingerprint);
             let growth = growth.wrapping_sub(old).wrapping_add(new);
             let number = u32::try_from(self.reactions.len()).unwrap_or(NEVER);
-            self.reactions.push(Reaction { id, state: next, sends, growth, is_noted });
+            let mut observations = before.observations(id, &step.event);
+            // No property reads who has been elected from the ledger.
+            observations.retain(|it| !matches!(it, Observation::Led(..)));
+            let [old, new] = [state, next].map(|state| self.states[state as usize].visible);
+            let is_silent = sends.is_empty() && observations.is_empty() && old == new;
+            let output = (!is_silent).then(|| fingerprint_of(&(&sends, observations, new)));
+            self.reactions.push(Reaction { id, state: next, sends, growth, is_noted, output });
             self.reacted.insert(pair(state, cause.0), number);
             number
         });
@@ -163,12 +169,21 @@ impl Interner {
         (after != NEVER).then_some(after)
     }
 
+    /// Takes a transition, if it is possible within the bounds, and encodes the successor into `next`.
+    pub(super) fn take(&mut self, code: &Code, cause: Cause, next: &mut Code) -> Option<After> {
+        let spent = self.pay(code.spent, cause)?;
+        let after = self.after(code, cause, spent)?;
+        self.next(code, cause, &after, next);
+        Some(after)
+    }
+
     /// Encodes the successor state into `next`.
     pub(super) fn next(&self, code: &Code, cause: Cause, after: &After, next: &mut Code) {
         next.nodes.clone_from(&code.nodes);
         next.messages.clone_from(&code.messages);
         (next.fingerprint, next.ledger, next.cuts, next.spent) =
             (after.fingerprint, after.ledger, after.cuts, after.spent);
+        next.leaders = code.leaders;
         let message = cause.0 >> 2;
         match cause.kind() {
             Kind::Arrival | Kind::Loss => {
@@ -181,6 +196,7 @@ impl Interner {
         if let Some(number) = after.reaction {
             let reaction = &self.reactions[number as usize];
             next.nodes[reaction.id.index()] = reaction.state;
+            next.leaders.0 |= self.states[reaction.state as usize].leader.0;
             let arrives = |message: &&u32| !self.is_lost(code.cuts, **message);
             next.messages.extend(reaction.sends.iter().filter(arrives));
         }
@@ -202,7 +218,7 @@ impl Interner {
     }
 }
 
-fn pair(high: u32, low: u32) -> u64 {
+pub(super) fn pair(high: u32, low: u32) -> u64 {
     u64::from(high) << 32 | u64::from(low)
 }
 

@@ -49,7 +49,7 @@ impl Config {
         Rung::named(key).map(Config::of_rung)
     }
 
-    pub(super) fn set_clients(&mut self, count: u8) {
+    pub(crate) fn set_clients(&mut self, count: u8) {
         self.clients = count;
         self.firsts = self.client_ids().map(|client| self.request(client, 0)).collect();
     }

@@ -215,6 +215,7 @@ impl Config {
 
 /// A node on the ladder.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(clippy::large_enum_variant, reason = "nodes live behind `Rc`; the size depends on the target")]
 pub enum Node {
     /// A server.
     Server(Server),

@@ -1,6 +1,6 @@
 //! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
-use crate::check::Bounds;
+use crate::check::{Bounds, Coverage, Milestone, checks};
 use crate::protocol::Setup;
 use crate::scene::rule_name;
 use crate::text::{has, say};
@@ -61,4 +61,29 @@ pub fn untried_faults(bounds: &Bounds) -> String {
     } else {
         say("caveat-untried", &[("faults", faults.join(", ").into())])
     }
+}
+
+/// Says whether any explored run chose a value and changed leader, with a warning if none did.
+pub fn coverage_words(coverage: &Coverage, setup: &Setup) -> String {
+    let has_log = setup.first_slot().is_some();
+    let slots = |count: u32| [("slots", count.into())];
+    let result = coverage.milestone.map(|milestone| match (milestone, coverage.slots) {
+        (Milestone::Choice, 0) => say("coverage-no-choice", &[]),
+        (Milestone::Choice, count) if has_log => say("coverage-slots", &slots(count)),
+        (Milestone::Choice, _) => say("coverage-choice", &[]),
+        (Milestone::Decision, 0) => say("coverage-no-decision", &[]),
+        (Milestone::Decision, _) => say("coverage-decision", &[]),
+        (Milestone::Execution, 0) => say("coverage-no-execution", &[]),
+        (Milestone::Execution, count) => say("coverage-execution", &slots(count)),
+    });
+    let change = coverage.can_change_leader.then(|| {
+        match (coverage.slots_with_leader_change, checks(setup).has_leader) {
+            (None, true) => say("coverage-no-change", &[]),
+            (None, false) => say("coverage-no-rival", &[]),
+            (Some(count @ 1..), true) if has_log => say("coverage-change-slots", &slots(count)),
+            (Some(_), true) => say("coverage-change", &[]),
+            (Some(_), false) => say("coverage-rival", &[]),
+        }
+    });
+    result.into_iter().chain(change).collect::<Vec<_>>().join(" ")
 }

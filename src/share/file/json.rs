@@ -65,6 +65,21 @@ impl Document {
         self.0 + "\n}\n"
     }
 
+    /// Ends the document with a non-empty array, whose items are written as they are produced.
+    pub fn stream(
+        mut self,
+        key: &str,
+        items: impl Iterator<Item = String>,
+        out: &mut dyn io::Write,
+    ) -> io::Result<()> {
+        self.key(key);
+        out.write_all(self.0.as_bytes())?;
+        for (index, item) in items.enumerate() {
+            write!(out, "{}\n    {item}", if index == 0 { '[' } else { ',' })?;
+        }
+        out.write_all(b"\n  ]\n}\n")
+    }
+
     fn key(&mut self, key: &str) {
         let separator = if self.0.is_empty() { "{" } else { "," };
         self.0.extend([separator, "\n  ", &compact(&key), ": "]);

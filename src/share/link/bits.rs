@@ -103,6 +103,14 @@ impl<'a> BitReader<'a> {
         BitReader { bytes, at: 0 }
     }
 
+    /// Reads on from bit `at`, and moves `at` past what was read.
+    pub fn resume<T>(bytes: &'a [u8], at: &mut usize, read: impl FnOnce(&mut Self) -> T) -> T {
+        let mut bits = BitReader { bytes, at: *at };
+        let result = read(&mut bits);
+        *at = bits.at;
+        result
+    }
+
     /// One bit.
     pub fn bit(&mut self) -> Result<bool, BadBits> {
         let byte = self.bytes.get(self.at / 8).ok_or(BadBits)?;

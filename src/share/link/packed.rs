@@ -17,7 +17,8 @@ use super::cluster::{read_cluster, write_cluster};
 use super::{read_event, seal, unseal, write_event};
 use crate::share::run::Growing;
 use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
-use crate::sim::MomentId;
+use crate::sim::{History, MomentId, World};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Packs a run.
@@ -25,15 +26,27 @@ pub fn write_packed(run: &Run) -> String {
     let mut bits = BitWriter::default();
     write_cluster(&mut bits, run);
     bits.number(run.events.len() as u64, 6);
-    let mut growing = Growing::new(&run.setup);
+    // The state is updated in place, and copied only where another branch starts.
+    let forks: BTreeSet<usize> = run
+        .events
+        .iter()
+        .enumerate()
+        .filter(|(before, (parent, _))| parent.index() != *before)
+        .map(|(_, (parent, _))| parent.index())
+        .collect();
+    let (mut world, mut saved) = (World::new(Rc::clone(&run.setup)), BTreeMap::new());
     for (before, (parent, event)) in run.events.iter().enumerate() {
+        if forks.contains(&before) {
+            saved.insert(before, world.clone());
+        }
         bits.bit(parent.index() == before);
         if parent.index() != before {
             bits.below(parent.index(), before + 1);
+            world.clone_from(&saved[&parent.index()]);
         }
-        write_event(&mut bits, growing.world(*parent), event);
+        write_event(&mut bits, &world, event);
         // What the page holds has happened: an event that can't is a mistake of ours, which reading will tell.
-        let _ = growing.grow(*parent, event);
+        let _ = world.apply(event);
     }
     let moments = run.events.len() + 1;
     bits.below(run.end.index(), moments);
@@ -49,27 +62,81 @@ pub fn write_packed(run: &Run) -> String {
 
 /// Unpacks a run and replays every event, so [`Run::history`] will not fail on the result.
 pub fn parse_packed(text: &str) -> Result<Run, LinkError> {
-    read_run(&mut BitReader::new(&unseal(text)?))
+    Ok(Unpacker::new(text)?.finish()?.0)
 }
 
-fn read_run(bits: &mut BitReader<'_>) -> Result<Run, LinkError> {
-    let cluster = read_cluster(bits)?;
-    let setup = Rc::new(cluster.setup);
-    let fits = |count: u64, left: usize| usize::try_from(count).ok().filter(|&count| count <= left);
-    let count = fits(bits.number(6)?, bits.left()).ok_or(LinkError::Damaged)?;
-    let moment = |index: usize| u32::try_from(index).map(MomentId).map_err(|_| LinkError::Damaged);
-    let mut growing = Growing::new(&setup);
-    let mut events = Vec::new();
-    for before in 0..count {
-        let parent = moment(if bits.bit()? { before } else { bits.below(before + 1)? })?;
-        let event = read_event(bits, growing.world(parent))?;
-        growing.grow(parent, &event).map_err(LinkError::Run)?;
-        events.push((parent, event));
+/// Unpacks a run in slices, so that the page can show progress.
+#[derive(Clone, Debug)]
+pub(crate) struct Unpacker {
+    bytes: Vec<u8>,
+    position: usize,
+    count: usize,
+    run: Run,
+    growing: Growing,
+}
+
+impl Unpacker {
+    pub fn new(text: &str) -> Result<Self, LinkError> {
+        let (bytes, mut position) = (unseal(text)?, 0);
+        let head = BitReader::resume(&bytes, &mut position, read_cluster)?;
+        let count = BitReader::resume(&bytes, &mut position, |bits| read_count(bits, 6))?;
+        let (setup, start) = (Rc::new(head.setup), MomentId(0));
+        let growing = Growing::new(&setup);
+        let run = Run {
+            setup,
+            terms: head.terms,
+            schedule: head.schedule,
+            events: Vec::new(),
+            names: Vec::new(),
+            cursor: start,
+            end: start,
+        };
+        Ok(Unpacker { bytes, position, count, run, growing })
     }
+
+    /// The number of events replayed so far, and in total.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.run.events.len(), self.count)
+    }
+
+    /// Replays up to this many events. Returns whether any are left.
+    pub fn advance(&mut self, events: usize) -> Result<bool, LinkError> {
+        BitReader::resume(&self.bytes, &mut self.position, |bits| {
+            for before in (self.run.events.len()..self.count).take(events) {
+                let parent = moment(if bits.bit()? { before } else { bits.below(before + 1)? })?;
+                let event = read_event(bits, self.growing.world(parent))?;
+                self.growing.grow(parent, &event).map_err(LinkError::Run)?;
+                self.run.events.push((parent, event));
+            }
+            Ok(self.run.events.len() < self.count)
+        })
+    }
+
+    /// Replays the remaining events.
+    pub fn finish(mut self) -> Result<(Run, History), LinkError> {
+        self.advance(usize::MAX)?;
+        let run = BitReader::resume(&self.bytes, &mut self.position, |bits| read_ending(bits, self.run))?;
+        let history = self.growing.finish(&run);
+        Ok((run, history))
+    }
+}
+
+/// The length of a list, each of whose items takes at least one bit.
+fn read_count(bits: &mut BitReader<'_>, width: u32) -> Result<usize, LinkError> {
+    usize::try_from(bits.number(width)?).ok().filter(|&count| count <= bits.left()).ok_or(LinkError::Damaged)
+}
+
+fn moment(index: usize) -> Result<MomentId, LinkError> {
+    u32::try_from(index).map(MomentId).map_err(|_| LinkError::Damaged)
+}
+
+/// Reads what follows the events.
+fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
+    let count = run.events.len();
     let end = moment(bits.below(count + 1)?)?;
     let cursor = moment(bits.below(count + 1)?)?;
     let mut names = Vec::new();
-    for _ in 0..fits(bits.number(2)?, bits.left()).ok_or(LinkError::Damaged)? {
+    for _ in 0..read_count(bits, 2)? {
         let (moment, name) = (moment(bits.below(count + 1)?)?, bits.text(MOMENT_NAME_MAX)?);
         // A name is taken away by leaving it out: files refuse an empty one, too.
         if name.is_empty() {
@@ -83,7 +150,7 @@ fn read_run(bits: &mut BitReader<'_>) -> Result<Run, LinkError> {
     if !bits.is_at_end() {
         return Err(LinkError::Damaged);
     }
-    let run = Run { setup, terms: cluster.terms, schedule: cluster.schedule, events, names, cursor, end };
+    let run = Run { names, cursor, end, ..run };
     run.check_moments().map_err(LinkError::Run)?;
     Ok(run)
 }

@@ -1,10 +1,10 @@
 //! Splits a world into parts and reassembles it, so that the model checker can share parts between states.
 
 use super::{Packet, PendingTimer, World};
-use crate::protocol::{Link, Node, NodeSet, Set, Setup};
-use crate::sim::Ledger;
+use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
 use crate::sim::costs::Costs;
 use crate::sim::turn::Turn;
+use crate::sim::{Event, Ledger};
 use std::rc::Rc;
 
 /// What of a world counts for what can still happen.
@@ -33,6 +33,24 @@ impl World {
         let messages_sent = in_flight.last().map_or(0, |last| last.id.0 + 1);
         let (turn, costs) = (Turn::default(), Costs::default());
         World { setup, nodes, down, in_flight, timers, cuts, steps, messages_sent, turn, costs, ledger }
+    }
+
+    /// What an enabled event at this node would report to the ledger.
+    pub(crate) fn observations(&self, id: NodeId, event: &Event) -> Vec<Observation> {
+        let mut input = match event {
+            Event::Request(_, value) => Some(Input::Request(value.clone())),
+            Event::Act(_, act) => Some(Input::Act(*act)),
+            Event::Fire(_, timer) => Some(Input::Timer(*timer)),
+            Event::Restart(_) => Some(Input::Start),
+            Event::Deliver(message) => self.packet(*message).map(|it| Input::Message(it.from, &it.message)),
+            _ => None,
+        };
+        let (mut node, mut observations) = (self.node(id).clone(), Vec::new());
+        while let Some(next) = input {
+            observations.extend(node.handle(&self.setup, id, next, &mut Vec::new()).observations);
+            input = node.eager_act(&self.setup, id).filter(|_| self.setup.is_eager()).map(Input::Act);
+        }
+        observations
     }
 
     /// What of this world counts for what can still happen.

@@ -2,8 +2,10 @@
 
 use super::icons::icon;
 use super::words::{button, leaf, nothing, word};
-use crate::app::{Action, AppState, CheckAction, FindingView, Section, goals, loopless, unsplit};
-use crate::check::Bounds;
+use crate::app::{
+    Action, AppState, CheckAction, FindingView, Intent, Section, goals, loopless, preset_words, unsplit,
+};
+use crate::check::{Bounds, Preset};
 use crate::protocol::Setup;
 use crate::text::say;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -36,8 +38,13 @@ pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html
 fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     let checker = &state.checker;
     let begin = |is_from_now| act(dispatch, CheckAction::Begin { is_from_now });
+    let has_task = state.experiment().is_some() || state.challenges().iter().any(|it| it.is_taken_up);
     html! {
         <>
+            if !has_task {
+                { preset(dispatch, state, setup) }
+                <h3>{ word("check-custom") }</h3>
+            }
             { leaf("p", "quiet", word("check-lead")) }
             { goal_field(dispatch, setup, &checker.goal) }
             <FollowGoal goal={checker.goal.clone()} />
@@ -45,10 +52,10 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
                 { leaf("p", "quiet", words) }
             }
             <p class="actions">
-                if checker.is_searching() {
+                if checker.is_searching() && !checker.is_preset() {
                     { button("line", word("check-cancel"), act(dispatch, CheckAction::Cancel)) }
                 } else {
-                    { button("solid", word("check-from-start"), begin(false)) }
+                    { button(if has_task { "solid" } else { "line" }, word("check-from-start"), begin(false)) }
                     { button("line", word("check-from-now"), begin(true)) }
                 }
             </p>
@@ -57,11 +64,7 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
             }
             // One live region that stays, so that the verdict is heard when it comes.
             <div class="verdict" role="status">
-                if let Some(finding) = state.finding() {
-                    { verdict(dispatch, state, &finding) }
-                } else if checker.is_searching() {
-                    { leaf("p", "", word("verdict-searching")) }
-                }
+                if !checker.is_preset() { { status(dispatch, state) } }
             </div>
             <details open={true}>
                 <summary>{ word("check-bounds") }</summary>
@@ -71,6 +74,33 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
                 }
             </details>
         </>
+    }
+}
+
+fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
+    let checker = &state.checker;
+    html! {
+        <div class="preset">
+            <h3>{ word("preset-title") }</h3>
+            <p>{ preset_words(&Preset::of(setup)) }</p>
+            <p class="quiet">{ word("preset-replaces") }</p>
+            <p class="actions">
+                if checker.is_searching() && checker.is_preset() {
+                    { button("line", word("check-cancel"), act(dispatch, CheckAction::Cancel)) }
+                } else {
+                    { button("solid", word("preset-run"), send(dispatch, Intent::CheckPreset)) }
+                }
+            </p>
+            <div class="preset-verdict" role="status">if checker.is_preset() { { status(dispatch, state) } }</div>
+        </div>
+    }
+}
+
+fn status(dispatch: &Dispatch, state: &AppState) -> Html {
+    match state.finding() {
+        Some(finding) => verdict(dispatch, state, &finding),
+        None if state.checker.is_searching() => leaf("p", "", word("verdict-searching")),
+        None => nothing(),
     }
 }
 
@@ -171,6 +201,7 @@ fn bound_field(dispatch: &Dispatch, bounds: &Bounds, key: &'static str, most: u3
 
 fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html {
     let is_stopped = state.checker.finding.as_ref().is_some_and(|finding| finding.limit().is_some());
+    let is_empty = state.checker.coverage().is_some_and(|coverage| !coverage.is_adequate());
     let continuation = state.search_continuation().map(|actions| {
         let dispatch = dispatch.clone();
         Callback::from(move |_| actions.iter().for_each(|action| dispatch.dispatch(action.clone())))
@@ -178,13 +209,13 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
     let tone = match finding.is_found {
         None => "searching",
         Some(true) => "found",
-        Some(false) if is_stopped => "stopped",
+        Some(false) if is_stopped || is_empty => "stopped",
         Some(false) => "none",
     };
     html! {
         <>
             <p class="verdict-title" data-tone={tone}>
-                if finding.is_found.is_some() && !is_stopped {
+                if finding.is_found.is_some() && tone != "stopped" {
                     { icon(if tone == "found" { "drop" } else { "check" }) }
                 }
                 <span>{ &finding.title }</span>

@@ -1,12 +1,13 @@
 //! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
-use crate::app::{Action, AppState, CheckAction, ExportFormat, ToolsAction};
+use crate::app::{Action, AppState, CheckAction, ExportFormat, Intent, ToolsAction};
 use crate::text::say;
 use crate::tools::Reply;
 use crate::ui::components::words::word;
 use crate::ui::platform::files::{download, download_png};
 use crate::ui::platform::worker::{Requests, WorkerEvent, use_worker};
 use crate::ui::store::Dispatch;
+use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -16,8 +17,12 @@ use yew::prelude::*;
 pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     let errands = &state.errands;
     let waiting = errands.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
-    let requests =
-        Requests { pending: waiting.collect(), generation: errands.calls(), on_main_thread: false };
+    let requests = Requests {
+        pending: waiting.collect(),
+        generation: errands.calls(),
+        on_main_thread: false,
+        is_search: false,
+    };
     let to_files = dispatch.clone();
     use_worker(requests, move |event| {
         to_files.dispatch(Action::Tools(match event {
@@ -27,11 +32,19 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Reply(_) | WorkerEvent::Unavailable => return,
         }));
     });
+    use_effect_with(state.import_progress(), {
+        let dispatch = dispatch.clone();
+        move |progress| {
+            let next = progress.map(|_| Timeout::new(0, move || dispatch.dispatch(Intent::ContinueImport)));
+            move || drop(next)
+        }
+    });
     let checker = &state.checker;
     let requests = Requests {
         pending: checker.waiting().into_iter().collect(),
         generation: checker.calls(),
         on_main_thread: checker.is_here(),
+        is_search: true,
     };
     let to_checker = dispatch.clone();
     use_worker(requests, move |event| {

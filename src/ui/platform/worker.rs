@@ -4,7 +4,7 @@
 //! A search has its own worker, so that cancelling it, or finishing a large one, frees its memory. If a worker crashes,
 //! the page reports it and keeps the run.
 
-use crate::tools::{Reply, parse_reply, write_locale};
+use crate::tools::{Reply, answer, parse_reply, write_locale};
 use crate::worker::Runner;
 use gloo_events::EventListener;
 use std::cell::RefCell;
@@ -27,6 +27,8 @@ pub struct Requests {
     pub generation: u32,
     /// Whether to do without a worker.
     pub on_main_thread: bool,
+    /// Whether the requests are searches, which have a faster module.
+    pub is_search: bool,
 }
 
 /// What the page hears from a worker.
@@ -91,16 +93,21 @@ impl Handle {
             return;
         }
         if state.backend.is_none() {
-            state.backend = if requests.on_main_thread { Some(self.main_thread()) } else { self.spawn() };
+            state.backend = if requests.on_main_thread {
+                Some(self.main_thread())
+            } else {
+                self.spawn(requests.is_search)
+            };
         }
         let has_backend = state.backend.is_some();
         drop(state);
         if has_backend { self.flush() } else { self.fail() }
     }
 
-    fn spawn(self: &Rc<Self>) -> Option<Backend> {
+    fn spawn(self: &Rc<Self>, is_search: bool) -> Option<Backend> {
         let worker = Worker::new("worker.js").ok()?;
-        let start = BINDINGS_URL.with(|url| js_sys::Array::of2(url, &wasm_bindgen::module()));
+        let search = JsValue::from(search_files().filter(|_| is_search));
+        let start = BINDINGS_URL.with(|url| js_sys::Array::of3(url, &wasm_bindgen::module(), &search));
         worker.post_message(&start).ok()?;
         let on_message = self.callback(|handle, event: &Event| {
             handle.receive(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
@@ -115,7 +122,11 @@ impl Handle {
 
     fn main_thread(self: &Rc<Self>) -> Backend {
         const SLICE_MS: f64 = 8.0;
-        Backend::MainThread(Runner::new(SLICE_MS, self.callback(|handle, reply| handle.receive(reply))))
+        Backend::MainThread(Runner::new(
+            SLICE_MS,
+            answer,
+            self.callback(|handle, reply| handle.receive(reply)),
+        ))
     }
 
     /// A callback that does not keep the handle alive.
@@ -142,7 +153,7 @@ impl Handle {
     }
 
     fn receive(&self, text: &str) {
-        match parse_reply(text).expect("the worker runs the same module") {
+        match parse_reply(text).expect("the worker is from the same build") {
             Reply::Ready(_) => {
                 self.state.borrow_mut().is_ready = true;
                 self.flush();
@@ -160,4 +171,13 @@ impl Handle {
             self.flush();
         }
     }
+}
+
+/// The bindings and binary of the search module. Development builds and the single file have none.
+fn search_files() -> Option<String> {
+    web_sys::window()?
+        .document()?
+        .query_selector("meta[name=paxoscope-search]")
+        .ok()??
+        .get_attribute("content")
 }

@@ -3,3 +3,193 @@ nav-check = Check
 command-check = Check every schedule
 check-title = Check every schedule
 check-close = Back to settings
+# The checker’s panel, verdicts and challenges.
+check-lead = Searches every schedule within these bounds, shortest runs first. Any message may be delayed forever, which is equivalent to losing it.
+check-goal = Look for
+check-goal-all = any violated property
+check-goal-chosen = a value being chosen
+check-goal-value = “{ $value }” being chosen
+check-goal-stuck = a deadlock
+check-goal-livelock = a livelock: a fair loop that chooses nothing
+check-goal-property = violation: { $property }
+check-from-start = Check from the start
+check-from-now = From here
+check-cancel = Cancel
+check-play = Play it
+verdict-searching = Searching …
+verdict-found = { $what } in { $steps ->
+    [one] one step
+   *[other] { $steps } steps
+  } (shortest run)
+verdict-found-now = { $what } already
+verdict-broken = Violated
+verdict-chosen = Chosen
+verdict-stuck = Deadlocked
+verdict-livelock = Livelock
+verdict-found-loop = Livelock: after { $begin } steps, a loop of { $steps } steps
+verdict-loop = The run shows one pass through the loop. Every message arrives, every enabled step is taken, and the system returns to the same state with higher ballots, so the loop can repeat forever.
+verdict-loop-shortest = No loop is shorter.
+verdict-loop-memory = The search reached its memory limit, so there may be a shorter loop.
+verdict-loop-cut = States more than { $depth } steps away were not explored, so there may be a shorter loop.
+verdict-brief = Equivalent states and orders of steps were explored only once, and obsolete messages were ignored.
+check-unsplit = Partitions are not explored: there are too many ways to split more than { $most } nodes.
+check-bounds = Bounds
+verdict-complete = No violation found within these bounds
+verdict-complete-note = Every state within the bounds was explored; the result does not extend beyond them. States are compared by 64-bit fingerprints, and the probability of a collision is { $chance }.
+verdict-no-loop = Complete: there is no livelock here
+verdict-no-loop-note = In a fair loop nothing fails, every message arrives, and a proposer waits for replies before retrying. The search explored every state reachable in this way without a new value being chosen, for any number of proposals. States are compared by 64-bit fingerprints, and the probability of a collision is { $chance }.
+verdict-stopped-depth = Stopped at the step limit: nothing found so far
+verdict-stopped-memory = Stopped at the memory limit: nothing found so far
+verdict-stopped-note = Some states within the bounds were not explored, so this is not a proof.
+verdict-here = The browser’s background worker is unavailable or was stopped, so the search is running from the beginning on the main thread. The page may respond slowly until it ends.
+verdict-within = Within: { $bounds }.
+figure-states = states
+figure-rate = states per second
+figure-seconds = seconds
+figure-depth = steps deep
+figure-frontier = states queued
+figure-memory = MB of memory
+challenges-title = Challenges
+challenges-lead = Reach the goal by hand in as few steps as the checker; every step counts. Each node may propose or send a request once. You can delay messages as long as you like. Crashes, lost or duplicated messages, cut links and timeouts are allowed only if the challenge says so.
+challenge-hint = Hint
+challenge-par = par { $steps }
+challenge-impossible = proved impossible
+challenge-allowed = Allowed: { $faults }.
+challenge-crashes = { $count ->
+    [one] one crash
+   *[other] { $count } crashes
+  }
+challenge-timers = { $count ->
+    [one] one timer
+   *[other] { $count } timers
+  }
+challenge-beyond = This run does not count: more { $what } than the challenge allows.
+challenge-so-far = { $steps ->
+    [one] one step so far
+   *[other] { $steps } steps so far
+  }
+challenge-reached = Reached in { $steps } steps.
+challenge-best = your best: { $steps } steps
+challenge-certified = you have seen the proof
+challenge-certificate = The checker explored every schedule within the bounds: the goal is unreachable.
+hint-next = Next: { $event }. After that { $left ->
+    [0] the goal is reached
+    [one] one step is left
+   *[other] { $left } steps are left
+  }.
+hint-nothing = No schedule within the bounds reaches the goal from here. Step back.
+hint-there = The goal is reached.
+challenge-underdog = The underdog
+  .lead = Single-decree Paxos: get B’s value, bar, chosen.
+challenge-split-vote = Split vote
+  .lead = Servers accept only the first value: reach a deadlock without any failures.
+challenge-two-truths = Two truths
+  .lead = Servers accept every value: get two values chosen.
+challenge-look-first = Check, then act
+  .lead = Proposers check first but use no ballots: get two values chosen.
+challenge-stubborn = Stubborn proposers
+  .lead = Proposers use ballots but never adopt a value: get two values chosen.
+challenge-two-kings = Two kings
+  .lead = Election by heartbeats: get two leaders at once without losing a message.
+challenge-left-waiting = Left waiting
+  .lead = Two-phase commit: leave a participant unable to commit or abort.
+challenge-half-married = Half married
+  .lead = Three-phase commit: make one node commit and another abort.
+challenge-two-stories = Two stories
+  .lead = Two independent servers: make the clients see conflicting orders.
+challenge-overtaken = Overtaken
+  .lead = A leader without sequence numbers: cause an inconsistency anyway.
+challenge-false-alarm = False alarm
+  .lead = A failure detector may be wrong once: make the clients see conflicting states.
+challenge-both-alone = Both alone
+  .lead = The leader waits for a learn, but two failure detectors are wrong: make the clients see conflicting states.
+challenge-small-quorum = One short
+  .lead = A quorum of one out of three acceptors: get two commands into one slot.
+challenge-undo-a-choice = Undo a choice
+  .lead = Paxos with all its rules: get two values chosen. Try it, then let the checker search every schedule.
+challenge-two-orders = Two orders
+  .lead = Single-slot Paxos: make two servers execute different requests. Try it, then run the checker.
+experiments-title = Experiments
+experiments-lead = Each experiment changes one rule and runs the checker to show the consequences.
+experiment-breaks = violation in { $steps } steps
+experiment-harmless = harmless
+
+# Search bounds and their errors.
+bound-proposals = proposals per node
+bound-crashes = crashes
+bound-restarts = restarts
+bound-drops = losses
+bound-duplicates = duplicates
+bound-timers = timeouts
+bound-partitions = partitions
+bound-requests = manual requests
+bound-depth = maximum steps
+bound-memory = memory (MB)
+problem-goal = “{ $goal }” does not apply to this protocol.
+problem-bound-unknown = Unknown bound “{ $key }”.
+problem-bound = “{ $name }” must be a whole number up to { $most }, not “{ $text }”. The bound is unchanged.
+caveat-off = Switched off: { $rules }.
+caveat-changed = Changed rules: { $rules }.
+caveat-quorums = Quorums must intersect
+caveat-untried = Not tried: { $faults }.
+check-continue = Continue until two values are chosen
+coverage-choice = Some runs chose a value.
+coverage-no-choice = Warning: no run chose a value.
+coverage-decision = Some runs reached a decision.
+coverage-no-decision = Warning: no run reached a decision.
+coverage-no-execution = Warning: no run executed a command.
+coverage-change = Some runs changed leader.
+coverage-no-change = Warning: no run changed leader.
+coverage-rival = In some runs, a second proposer took over.
+coverage-no-rival = Warning: no run had a second proposer take over.
+verdict-unreachable = Not reachable within these bounds
+verdict-no-deadlock = No deadlock found within these bounds
+preset-title = Standard check
+preset-run = Run the standard check
+preset-replaces = It opens its own cluster, with your rules. Undo returns to your run.
+preset-cluster = Cluster: { $nodes }.
+preset-opening = First: { $events }.
+preset-orders = Explores every order of messages.
+preset-faults = Explores every order of messages, with up to { $faults }.
+preset-goal = Looks for { $goal }.
+check-custom = Custom check of this cluster
+coverage-slots = { $slots ->
+    [one] Some runs chose a value for 1 slot.
+   *[other] Some runs chose values for { $slots } slots.
+}
+coverage-execution = { $slots ->
+    [one] Some runs executed 1 command.
+   *[other] Some runs executed { $slots } commands.
+}
+coverage-change-slots = { $slots ->
+    [one] Some changed leader and filled 1 slot.
+   *[other] Some changed leader and filled { $slots } slots.
+}
+preset-proposals = { $count ->
+    [one] 1 proposal per node
+   *[other] { $count } proposals per node
+}
+preset-crashes = { $count ->
+    [one] 1 crash
+   *[other] { $count } crashes
+}
+preset-restarts = { $count ->
+    [one] 1 restart
+   *[other] { $count } restarts
+}
+preset-drops = { $count ->
+    [one] 1 lost message
+   *[other] { $count } lost messages
+}
+preset-duplicates = { $count ->
+    [one] 1 duplicate
+   *[other] { $count } duplicates
+}
+preset-timers = { $count ->
+    [one] 1 timeout
+   *[other] { $count } timeouts
+}
+preset-partitions = { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+}

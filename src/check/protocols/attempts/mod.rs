@@ -2,9 +2,10 @@
 
 pub(crate) mod canonical;
 
-use super::{Checks, NeededQuorum};
-use crate::check::Property;
-use crate::protocol::attempts::Config;
+use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use crate::check::{Bounds, Preset, Property};
+use crate::protocol::attempts::{Attempt, Config};
+use crate::protocol::{Cluster, Setup};
 
 /// Helwer's requirements (slide 9).
 pub(super) const REQUIREMENTS: [Property; 3] =
@@ -19,6 +20,20 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         needed_quorum: NeededQuorum::BothPhases,
         livelock: Ok(config),
         reduction: None,
+        obsolescence: None,
+        milestone: Some(Milestone::Choice),
+        changes_leader: false,
+        preset: config,
         experiments: &[],
+    }
+}
+
+impl HasPreset for Config {
+    fn preset(&self) -> Preset {
+        let preset = Preset::new(Setup::usual(self.key()).expect("a known protocol"));
+        match self.attempt {
+            Attempt::First => preset.within(Bounds { crashes: 1, ..Bounds::default() }),
+            Attempt::Every | Attempt::Check => preset,
+        }
     }
 }

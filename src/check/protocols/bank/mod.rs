@@ -1,10 +1,11 @@
 //! Checker support for the replicated bank account.
 
-use super::{Checks, NeededQuorum, NoLivelock};
-use crate::check::Property;
+use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use crate::check::{Preset, Property};
+use crate::protocol::Setup;
 use crate::protocol::bank::Config;
 
-pub(super) fn checks(_: &Config) -> Checks<'_> {
+pub(super) fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &[Property::SameState],
         records_promises: false,
@@ -13,6 +14,17 @@ pub(super) fn checks(_: &Config) -> Checks<'_> {
         needed_quorum: NeededQuorum::None,
         livelock: Err(NoLivelock::GivenOrder),
         reduction: None,
+        obsolescence: None,
+        milestone: Some(Milestone::Execution),
+        changes_leader: false,
+        preset: config,
         experiments: &[],
+    }
+}
+
+impl HasPreset for Config {
+    fn preset(&self) -> Preset {
+        Preset::new(Setup::Bank(Config { replicas: 3, balance: 100, ..*self }))
+            .requesting(&[(1, "Withdraw $120"), (2, "Deposit $50")])
     }
 }

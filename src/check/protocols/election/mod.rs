@@ -1,8 +1,9 @@
 //! Checker support for leader election.
 
-use super::{Checks, NeededQuorum, NoLivelock};
-use crate::check::Property;
+use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use crate::check::{Bounds, Preset, Property};
 use crate::protocol::election::{Config, Drives};
+use crate::protocol::{Member, Setup};
 
 /// The properties when leaders run Paxos. The others must hold even if the first is violated.
 const WITH_PAXOS: [Property; 4] =
@@ -20,6 +21,22 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         needed_quorum: NeededQuorum::BothPhases,
         livelock: Err(NoLivelock::DrivenByClocks),
         reduction: None,
+        obsolescence: None,
+        milestone: (config.drives == Drives::Paxos).then_some(Milestone::Choice),
+        changes_leader: true,
+        preset: config,
         experiments: &[],
+    }
+}
+
+impl HasPreset for Config {
+    fn preset(&self) -> Preset {
+        let mut config = self.clone();
+        config.paxos.set_servers(&Member::numbered(
+            'S',
+            3,
+            &[None, Some("Withdraw $20"), Some("Deposit $50")],
+        ));
+        Preset::new(Setup::Election(config)).within(Bounds { timers: 4, ..Bounds::default() })
     }
 }

@@ -1,11 +1,13 @@
 //! Checker support for the ladder to Multi-Paxos.
 
 pub(crate) mod canonical;
+mod obsolescence;
 
-use super::{Checks, NeededQuorum, NoLivelock};
-use crate::check::Property;
-use crate::protocol::Cluster;
-use crate::protocol::ladder::{Config, Rung};
+use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use crate::check::{Bounds, Goal, Preset, Property};
+use crate::protocol::ladder::{Config, Rung, Takeover};
+use crate::protocol::{Cluster, NodeId, Setup, Timer};
+use crate::sim::Event;
 
 /// The ladder's properties. The first needs clients. The last four apply once promises report accepted values; on lower
 /// rungs a new leader cannot know those values.
@@ -30,6 +32,54 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         needed_quorum: NeededQuorum::BothPhases,
         livelock: if has_quorums { Ok(config) } else { Err(NoLivelock::NoQuorums) },
         reduction: None,
+        obsolescence: Some(config),
+        milestone: Some(if has_quorums { Milestone::Choice } else { Milestone::Execution }),
+        changes_leader: config.takeover != Takeover::Never,
+        preset: config,
         experiments: &[],
+    }
+}
+
+impl HasPreset for Config {
+    fn preset(&self) -> Preset {
+        let cluster = |servers: u8, clients: u8| {
+            let mut config = self.clone();
+            (config.servers, config.requests) = (servers, 1);
+            config.set_clients(clients);
+            Preset::new(Setup::Ladder(config))
+        };
+        let timers = |timers| Bounds { timers, ..Bounds::default() };
+        let (crash, loss) = (Bounds { crashes: 1, ..timers(0) }, Bounds { drops: 1, ..timers(0) });
+        let (in_turn, competing) = (&[(0, "m1"), (0, "m2")], &[(0, "m1"), (1, "m2")]);
+        let clients_disagree = Goal::Breaks(Property::ClientsAgree);
+        match self.rung {
+            Rung::SingleServer => cluster(1, 2).within(crash).seeking(Goal::Stuck),
+            Rung::TwoServers | Rung::SendAccept | Rung::SequenceNumbers => {
+                cluster(2, 2).seeking(clients_disagree)
+            }
+            Rung::Discard => cluster(2, 0).requesting(in_turn).seeking(Goal::Stuck),
+            Rung::Buffer => cluster(2, 0).requesting(in_turn).within(loss).seeking(Goal::Stuck),
+            Rung::Retransmit | Rung::RetransAccept => cluster(2, 2).within(Bounds { timers: 1, ..loss }),
+            Rung::SingleServerRule => cluster(2, 2).within(timers(1)).seeking(clients_disagree),
+            Rung::WaitForLearn => cluster(2, 2).within(timers(2)).seeking(clients_disagree),
+            Rung::Majority if self.last_wins || self.takeover != Takeover::Lead => {
+                cluster(3, 2).within(timers(1))
+            }
+            Rung::Majority => {
+                let mut preset = cluster(3, 0).requesting(competing).within(crash).seeking(Goal::Stuck);
+                preset.opening.push(Event::Fire(NodeId(1), Timer::Detector));
+                preset
+            }
+            Rung::LeaderNames | Rung::RoundNumbers => {
+                cluster(3, 2).within(timers(1)).seeking(clients_disagree)
+            }
+            // From four servers on, the leader and one follower are not a majority.
+            Rung::FiveServers | Rung::AllToAll | Rung::AwaitCommit => {
+                cluster(4, 0).requesting(&[(0, "m1")]).within(timers(1))
+            }
+            Rung::LeaderChange | Rung::MultiPaxos | Rung::Paxos => {
+                cluster(3, 0).requesting(competing).within(timers(2 - u8::from(self.begins_led)))
+            }
+        }
     }
 }

@@ -179,3 +179,36 @@ fn message(packet: &Packet) -> Option<&Message> {
 fn reports(accepted: &Pvalues) -> u64 {
     of(&accepted.highest().collect::<Vec<_>>())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::{Cluster, Setup};
+
+    fn applies((key, value): (&str, &str), bounds: &str, property: Property) -> bool {
+        let mut config = Config::usual("pmmc").expect("a protocol");
+        config.clients = 0;
+        config.set(key, value).expect("a setting");
+        let root = World::new(Setup::Pmmc(config.clone()).into());
+        is_enough(&config, &root, &Bounds::parse(bounds).expect("bounds"), &[Goal::Breaks(property)])
+    }
+
+    #[test]
+    fn it_applies_only_under_its_conditions() {
+        let (plain, goal) = (("clients", "0"), Property::SlotAgreement);
+        assert!(applies(plain, "drops=1 partitions=1", goal));
+        assert!(!applies(plain, "", Property::LogsAgree));
+        for bounds in ["proposals=2", "crashes=1", "duplicates=1", "timers=1"] {
+            assert!(!applies(plain, bounds, goal), "{bounds}");
+        }
+        for setting in [
+            ("office", "at-once"),
+            ("phase-1", "every-slot"),
+            ("ballots", "every"),
+            ("collect", "yes"),
+            ("clients", "1"),
+        ] {
+            assert!(!applies(setting, "", goal), "{setting:?}");
+        }
+    }
+}

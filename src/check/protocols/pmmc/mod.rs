@@ -4,11 +4,12 @@ pub(crate) mod abstraction;
 pub(crate) mod canonical;
 pub(crate) mod experiments;
 pub(crate) mod linearizability;
+mod obsolescence;
 
-use super::{Checks, NeededQuorum};
-use crate::check::Property;
-use crate::protocol::Cluster;
-use crate::protocol::pmmc::Config;
+use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use crate::check::{Preset, Property};
+use crate::protocol::pmmc::{Config, ElectionPolicy};
+use crate::protocol::{Cluster, Setup};
 
 /// The properties of a replicated log. The first needs clients.
 const PROPERTIES: [Property; 8] = [
@@ -38,6 +39,23 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         },
         livelock: Ok(config),
         reduction: Some(config),
+        obsolescence: Some(config),
+        milestone: Some(Milestone::Choice),
+        changes_leader: true,
+        preset: config,
         experiments: &[&experiments::LOG_EXPERIMENTS],
+    }
+}
+
+impl HasPreset for Config {
+    fn preset(&self) -> Preset {
+        let mut config = self.clone();
+        // Without clients, each replica receives one command of its own.
+        (config.replicas, config.leaders, config.clients, config.configurations) = (2, 2, 0, 1);
+        config.office = ElectionPolicy::ByHand;
+        if self.promise_quorum.or(self.accept_quorum).is_none() {
+            config.acceptors = 3;
+        }
+        Preset::new(Setup::Pmmc(config))
     }
 }

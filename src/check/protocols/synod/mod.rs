@@ -9,9 +9,10 @@ pub(crate) mod pending;
 pub(crate) mod reach;
 pub(crate) mod refinement;
 
-use super::{Checks, NeededQuorum};
-use crate::check::Property;
+use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use crate::check::{Preset, Property};
 use crate::protocol::synod::{Config, Layout};
+use crate::protocol::{Cluster, Numbering, Setup};
 
 /// The safety requirements of *Paxos Made Simple* §2.1 and their supporting invariants.
 const PROPERTIES: [Property; 6] = [
@@ -35,6 +36,22 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         needed_quorum: NeededQuorum::BothPhases,
         livelock: Ok(config),
         reduction: Some(config),
+        obsolescence: None,
+        milestone: Some(Milestone::Choice),
+        changes_leader: true,
+        preset: config,
         experiments: &[&experiments::MISCOUNTS, &experiments::EXPERIMENTS],
+    }
+}
+
+impl HasPreset for Config {
+    fn preset(&self) -> Preset {
+        // Quorum sizes and plain ballots are chosen for particular nodes.
+        if self.promise_quorum.or(self.accept_quorum).is_some() || self.numbering == Numbering::Plain {
+            return Preset::new(Setup::Synod(self.clone()));
+        }
+        let Config { proposers, acceptors, learners, .. } =
+            Config::usual(self.key()).expect("a known protocol");
+        Preset::new(Setup::Synod(Config { proposers, acceptors, learners, ..self.clone() }))
     }
 }

@@ -5,16 +5,13 @@
 
 mod read;
 mod types;
+pub(crate) mod write;
 
 use super::{ballot_json, option_json, packet_json, proposal_json};
 use crate::protocol::{Count, Field, FieldValue, NodeId, Role, Sequence, Setup, Value};
-use crate::share::Run;
-use crate::share::file::json::{Document, compact};
-use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
 use crate::sim::{Packet, World};
 pub use read::{STATES_MAX, TraceError, parse_itf};
 use serde_json::{Map, Value as Json, json};
-use types::Type;
 
 /// The variables of a state: those that are quickly compared come first, then the nodes of each role.
 fn variables(setup: &Setup) -> Vec<&'static str> {
@@ -30,41 +27,6 @@ fn variables(setup: &Setup) -> Vec<&'static str> {
 
 /// What only some messages hold. In a trace all have it, since all of a set are of one type.
 const CONTENTS: [&str; 5] = ["found", "answer", "state", "index", "value"];
-
-/// Exports the current branch as an ITF trace. The `action` variable summarizes each transition, and `events`, beside
-/// the states, records them in full. Apalache requires `varTypes`; `itf-rs` accepts only strings in `#meta`.
-pub fn write_itf(run: &Run) -> String {
-    let names: Vec<&str> = variables(&run.setup).into_iter().chain(["action"]).collect();
-    let mut types = vec![Type::Open; names.len()];
-    let (mut states, mut events) = (Vec::new(), Vec::new());
-    let mut add_state = |world: &World, action: &str| {
-        let state = state_json(world, states.len(), action);
-        for (known, name) in types.iter_mut().zip(&names) {
-            known.refine(&state[name]);
-        }
-        states.push(compact(&state));
-    };
-    add_state(&World::new(std::rc::Rc::clone(&run.setup)), "start");
-    run.play(|world, step| {
-        add_state(world, event_key(&step.event));
-        events.push(compact(&write_event(json!({}), &run.setup, &step.event)));
-    });
-    let types: Json = names.iter().zip(types).map(|(name, known)| (*name, known.to_string())).collect();
-    let meta = json!({
-        "format": "ITF",
-        "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
-        "source": "Paxoscope",
-        "varTypes": types,
-    });
-    Document::default()
-        .member("#meta", &meta)
-        .member("cluster", &cluster_json(&run.setup))
-        .member("terms", &terms_json(run.terms))
-        .lines("events", events)
-        .member("vars", &names)
-        .lines("states", states)
-        .finish()
-}
 
 fn state_json(world: &World, index: usize, action: &str) -> Json {
     let mut state = json!({ "#meta": { "index": index } });

@@ -30,10 +30,10 @@ async fn verdict_says_whether_everything_was_looked_at() -> Result<()> {
         page.click("button", "Check").await?;
         page.click("button", "Check from the start").await?;
         verdict_says(page, "No violation found within these bounds").await?;
-        verdict_says(page, "142").await?;
+        verdict_says(page, "Warning: no run chose a value.").await?;
         page.evaluate(
             "(() => { const field = [...document.querySelectorAll('.check .field input')].at(-2);
-                field.value = '3'; field.dispatchEvent(new Event('change', { bubbles: true })); })()",
+                field.value = '1'; field.dispatchEvent(new Event('change', { bubbles: true })); })()",
         )
         .await?;
         page.click("button", "Check from the start").await?;
@@ -151,6 +151,17 @@ async fn what_can_still_be_chosen_is_shown_and_changes_with_the_run() -> Result<
         page.shows("Safety", "bar: it is chosen.").await?;
         page.shows("Safety", "foo: no longer possible.").await?;
         page.hides("Safety", "accepted nothing").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn standard_check_is_described_and_completes() -> Result<()> {
+    visit("#/sandbox?protocol=multi-paxos", async |page| {
+        page.key("k").await?;
+        has_text(page, ".preset", "Cluster: 3 servers.").await?;
+        page.click("button", "Run the standard check").await?;
+        has_text(page, ".preset-verdict", "Some changed leader and filled 2 slots.").await
     })
     .await
 }

@@ -1,5 +1,7 @@
 //! Measures the page in Chromium and prints what it finds: all rows, or those whose title has the word that is given.
 
+mod logs;
+
 use std::fs::{self, File};
 use std::time::Duration;
 
@@ -18,6 +20,10 @@ struct Row {
 }
 
 enum Kind {
+    /// How long the standard check takes for these protocols.
+    Presets(&'static [&'static str]),
+    /// How long it takes to open a run of this many steps.
+    Import(u32),
     /// What the page does by itself in this time.
     Activity(Duration),
     /// How evenly pictures follow each other over this time.
@@ -94,6 +100,12 @@ const SECONDS: Duration = Duration::from_secs(10);
 const AT_ONCE: Duration = Duration::ZERO;
 
 const ROWS: &[Row] = &[
+    Row {
+        title: "standard check",
+        start: HOME,
+        kind: Kind::Presets(&["paxos", "multi-paxos", "pmmc", "all-to-all-learn", "round-numbers"]),
+    },
+    Row { title: "opening a run of 100,000 steps", start: HOME, kind: Kind::Import(100_000) },
     Row { title: "first visit, home", start: HOME, kind: Kind::FirstPaint(15) },
     Row {
         title: "first visit, a lesson",
@@ -224,6 +236,8 @@ async fn main() -> Result<()> {
     let wanted = std::env::args().nth(1).unwrap_or_default();
     for Row { title, start, kind } in ROWS.iter().filter(|row| row.title.contains(&wanted)) {
         match *kind {
+            Kind::Presets(protocols) => logs::presets(&server, title, protocols).await?,
+            Kind::Import(steps) => logs::import(&server, title, steps).await?,
             Kind::FirstPaint(visits) => first_paint(&server, title, start.route, visits).await?,
             Kind::Usable(visits) => usable(title, start.route, visits).await?,
             Kind::Activity(time) => {

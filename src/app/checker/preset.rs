@@ -1,0 +1,64 @@
+//! Describes and starts a protocol's standard check.
+
+use crate::app::{AppState, Session, goals};
+use crate::check::{Bounds, Goal, Preset};
+use crate::protocol::Role;
+use crate::scene::event_words;
+use crate::share::Run;
+use crate::sim::World;
+use crate::text::{Terms, say};
+
+/// A preset's cluster, opening, bounds and goal in a few sentences.
+pub fn preset_words(preset: &Preset) -> String {
+    let setup = &preset.setup;
+    let nodes = |role: Role| match setup.with_role(role).count() {
+        0 => None,
+        1 => Some(format!("1 {}", say(&format!("role-{}", role.key()), &[]))),
+        count => Some(format!("{count} {}", say(&format!("role-{}s", role.key()), &[]))),
+    };
+    let nodes: Vec<_> = setup.cluster().roles().into_iter().filter_map(nodes).collect();
+    let world = World::new(setup.clone().into());
+    let opening: Vec<_> =
+        preset.opening.iter().map(|event| event_words(&world, Terms::usual(setup), event)).collect();
+    let raised = Bounds::of_events().filter(|key| preset.bounds.get(key) > Bounds::default().get(key));
+    let faults: Vec<_> = raised
+        .map(|key| say(&format!("preset-{key}"), &[("count", preset.bounds.get(key).unwrap_or(0).into())]))
+        .collect();
+    let goal = goals(setup).into_iter().find(|(key, _)| *key == goal_key(preset));
+
+    let mut sentences = vec![say("preset-cluster", &[("nodes", nodes.join(", ").into())])];
+    sentences.extend(
+        (!opening.is_empty()).then(|| say("preset-opening", &[("events", opening.join("; ").into())])),
+    );
+    sentences.push(if faults.is_empty() {
+        say("preset-orders", &[])
+    } else {
+        say("preset-faults", &[("faults", faults.join(", ").into())])
+    });
+    sentences.extend(goal.map(|(_, words)| say("preset-goal", &[("goal", words.into())])));
+    sentences.join(" ")
+}
+
+fn goal_key(preset: &Preset) -> String {
+    preset.goal.as_ref().map(Goal::write).unwrap_or_default()
+}
+
+impl AppState {
+    /// Opens the preset's cluster, fills in its bounds and goal, and searches.
+    pub(in crate::app) fn run_preset(&mut self) {
+        self.open_checker();
+        let Some(session) = self.session() else { return };
+        let preset = Preset::of(session.history.world().setup());
+        let run = Run::of_line(&preset.start().expect("a preset's opening is enabled"), session.terms, None);
+        self.show_run(Session::of_run(&run).expect("it has just been played"));
+        self.fit_checker();
+        (self.checker.challenge, self.checker.experiment) = (None, None);
+        (self.checker.bounds, self.checker.goal) = (preset.bounds, goal_key(&preset));
+        // The next cluster starts from the earlier bounds again.
+        if let Some(fitted) = &mut self.checker.fitted {
+            fitted.after = preset.bounds;
+        }
+        self.begin_check(true, false);
+        self.checker.is_preset = true;
+    }
+}

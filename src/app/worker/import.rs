@@ -1,0 +1,58 @@
+//! Replays an imported run in slices, so that a long one shows progress instead of freezing the page.
+
+use crate::app::{AppState, Problem, Session};
+use crate::share::{Unpacker, ignored_settings};
+use crate::text::say;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+const EVENTS_PER_SLICE: usize = 5_000;
+
+/// A run that is being replayed. Copies of the application state share it.
+#[derive(Clone, Debug)]
+pub(super) struct Import {
+    source: Rc<str>,
+    unpacker: Rc<RefCell<Unpacker>>,
+}
+
+impl Import {
+    pub(super) fn words(&self) -> String {
+        let (done, total) = self.unpacker.borrow().progress();
+        // Whole tens, because screen readers announce every change.
+        say("tools-replay", &[("percent", (done * 10 / total * 10).to_string().into())])
+    }
+}
+
+impl AppState {
+    /// How many events of an import have been replayed, while it waits for [`crate::app::Intent::ContinueImport`].
+    pub fn import_progress(&self) -> Option<usize> {
+        self.errands.import.as_ref().map(|import| import.unpacker.borrow().progress().0)
+    }
+
+    pub(super) fn begin_import(&mut self, source: Rc<str>, packed: &str) {
+        let Ok(unpacker) = Unpacker::new(packed) else {
+            self.problem = Some(Problem::OtherTools);
+            return;
+        };
+        self.errands.import = Some(Import { source, unpacker: Rc::new(unpacker.into()) });
+        self.continue_import();
+    }
+
+    pub(in crate::app) fn continue_import(&mut self) {
+        let Some(import) = self.errands.import.take() else { return };
+        let has_more = import.unpacker.borrow_mut().advance(EVENTS_PER_SLICE);
+        if has_more == Ok(true) {
+            self.errands.import = Some(import);
+        } else if let Ok((run, history)) =
+            has_more.and_then(|_| Rc::unwrap_or_clone(import.unpacker).into_inner().finish())
+        {
+            self.show_run(Session::of_replayed(&run, history));
+            let warnings = ignored_settings(&import.source, &run);
+            if !warnings.is_empty() {
+                self.refuse(warnings.join(" "));
+            }
+        } else {
+            self.problem = Some(Problem::OtherTools);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! Each protocol's standard check: a small cluster, and bounds that exercise what the protocol is about.
+
+use super::{Bounds, Goal, checks, properties};
+use crate::protocol::{NodeId, Setup, Value};
+use crate::sim::{Event, History, NotEnabled};
+use std::rc::Rc;
+
+/// A ready-made search. It finds the flaw of a flawed protocol and completes for a correct one.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Preset {
+    /// The cluster.
+    pub setup: Setup,
+    /// The events before the search starts, such as the arrival of two competing commands.
+    pub opening: Vec<Event>,
+    /// The bounds, not counting the opening.
+    pub bounds: Bounds,
+    /// The goal; `None` for a violation of any property.
+    pub goal: Option<Goal>,
+}
+
+pub(crate) trait HasPreset {
+    /// The preset with this cluster's rules.
+    fn preset(&self) -> Preset;
+}
+
+impl Preset {
+    /// The preset for a cluster's protocol. It keeps the cluster's rules, and allows the faults that changed rules need.
+    pub fn of(setup: &Setup) -> Self {
+        let preset = checks(setup).preset.preset();
+        Preset { bounds: preset.bounds.exercising(&preset.setup), ..preset }
+    }
+
+    /// The goals to search for.
+    pub fn goals(&self) -> Vec<Goal> {
+        let all = || properties(&self.setup).iter().copied().map(Goal::Breaks).collect();
+        self.goal.clone().map_or_else(all, |goal| vec![goal])
+    }
+
+    /// The run up to where the search starts. It fails only if the cluster or the opening has been changed.
+    pub fn start(&self) -> Result<History, NotEnabled> {
+        let mut history = History::new(Rc::new(self.setup.clone()));
+        for event in &self.opening {
+            history.act(event)?;
+        }
+        Ok(history)
+    }
+
+    pub(super) fn new(setup: Setup) -> Self {
+        Preset { setup, opening: Vec::new(), bounds: Bounds::default(), goal: None }
+    }
+
+    pub(super) fn within(self, bounds: Bounds) -> Self {
+        Preset { bounds, ..self }
+    }
+
+    pub(super) fn seeking(self, goal: Goal) -> Self {
+        Preset { goal: Some(goal), ..self }
+    }
+
+    /// Starts with these commands at these nodes.
+    pub(super) fn requesting(self, commands: &[(u8, &str)]) -> Self {
+        let opening =
+            commands.iter().map(|&(node, command)| Event::Request(NodeId(node), Value::new(command)));
+        Preset { opening: opening.collect(), ..self }
+    }
+}

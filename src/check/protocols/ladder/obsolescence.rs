@@ -1,0 +1,32 @@
+//! The ladder's messages that no shortest run delivers.
+
+use crate::check::Bounds;
+use crate::check::search::partial_order::Obsolescence;
+use crate::protocol;
+use crate::protocol::ladder::{Config, Message, Node, Takeover};
+use crate::sim::{Packet, World};
+
+impl Obsolescence for Config {
+    fn is_obsolete(&self, packet: &Packet, receiver: &protocol::Node, _: &World, _: &Bounds) -> bool {
+        let (protocol::Message::Ladder(message), protocol::Node::Ladder(Node::Server(server))) =
+            (&packet.message, receiver)
+        else {
+            return false;
+        };
+        match message {
+            // A server's round never decreases, and it ignores these from lower rounds.
+            Message::Accept(round, ..) | Message::Prepare(round) | Message::Promise(round, _) => {
+                *round < server.round
+            }
+            // Only the owner of a round counts learns for anything but executing the slot.
+            Message::Learn(round, _, slot)
+                if self.takeover == Takeover::Prepare && round.proposer != packet.to =>
+            {
+                let mut learns = server.learns.get(*slot).into_iter().flatten();
+                *slot <= server.done || learns.any(|it| it.round == *round && it.by.len() >= self.majority())
+            }
+            Message::Commit(_, _, slot) => *slot <= server.done,
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! What the runs of a search achieved. A search in which nothing is chosen passes without showing anything.
+
+use crate::check::checks;
+use crate::protocol::{FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
+use crate::sim::{Ledger, World};
+use serde::{Deserialize, Serialize};
+
+/// How far the explored runs got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Coverage {
+    /// What counts as a result; `None` if the protocol only elects leaders.
+    pub(crate) milestone: Option<Milestone>,
+    /// The most slots that one run filled. Without a log, it is 1 if a value was chosen or a transaction decided.
+    pub slots: u32,
+    /// The same among the runs in which a second node led; `None` if there was no such run.
+    pub slots_with_leader_change: Option<u32>,
+    /// Whether another node can take over in this protocol.
+    pub can_change_leader: bool,
+}
+
+/// The result that a protocol works towards.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Milestone {
+    Choice,
+    Decision,
+    Execution,
+}
+
+impl Coverage {
+    pub(super) fn new(setup: &Setup) -> Self {
+        let checks = checks(setup);
+        Coverage {
+            milestone: checks.milestone,
+            slots: 0,
+            slots_with_leader_change: None,
+            can_change_leader: checks.changes_leader,
+        }
+    }
+
+    /// Whether some run reached a result, and some run changed leader, as far as the protocol has these.
+    pub fn is_adequate(&self) -> bool {
+        (self.milestone.is_none() || self.slots > 0)
+            && (!self.can_change_leader || self.slots_with_leader_change.is_some())
+    }
+
+    /// Records a state, given the nodes that led on the way to it.
+    pub(super) fn note<'a>(&mut self, settled: u32, nodes: impl Iterator<Item = &'a Node>, leaders: NodeSet) {
+        let slots = match self.milestone {
+            Some(Milestone::Execution) => {
+                nodes.filter_map(Node::executed).map(Sequence::len).max().unwrap_or(0)
+            }
+            _ => settled,
+        };
+        self.slots = self.slots.max(slots);
+        if leaders.len() > 1 {
+            self.slots_with_leader_change = self.slots_with_leader_change.max(Some(slots));
+        }
+    }
+}
+
+/// The number of slots with a chosen value or a decision.
+pub(super) fn settled(ledger: &Ledger) -> u32 {
+    let slots: u32 = ledger.slots.pages().map(|page| u32::from(!page.chosen.is_empty())).sum();
+    slots.max(u32::from(!ledger.chosen.is_empty() || !ledger.decisions.is_empty()))
+}
+
+/// Whether a node is a leader, a proposer in phase 2, or a server that continues alone.
+pub(super) fn leads(world: &World, id: NodeId) -> bool {
+    let node = world.node(id);
+    let is_alone = || world.fields(id).iter().any(|field| field.value == FieldValue::State(NodeState::Alone));
+    node.leads() || node.phase() == Phase::Accepting || (node.executed().is_some() && is_alone())
+}
+
+pub(super) fn leaders(world: &World) -> NodeSet {
+    world.setup().nodes().filter(|&node| leads(world, node)).collect()
+}

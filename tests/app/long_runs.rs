@@ -1,0 +1,51 @@
+//! Opening and exporting long runs.
+
+use crate::common::runs::line_in;
+use paxoscope::app::{Action, AppState, ExportFormat, Intent, Problem, Progress, ToolsAction};
+use paxoscope::share::{
+    FILE_MAX, Run, can_reopen_itf, itf_warning, parse_cluster, parse_itf, write_file, write_itf,
+};
+use paxoscope::sim::{History, Schedule};
+use paxoscope::text::Terms;
+use paxoscope::tools::{Reply, answer, parse_reply};
+use std::rc::Rc;
+
+fn run(steps: usize) -> Run {
+    let setup = Rc::new(parse_cluster("protocol=multi-paxos&clients=3&requests=9999").expect("a cluster"));
+    let mut history = History::new(Rc::clone(&setup));
+    for event in line_in(&setup, &Schedule::InOrder, steps) {
+        history.act(&event).expect("it is enabled");
+    }
+    Run::of_line(&history, Terms::Standard, None)
+}
+
+fn serve(state: &mut AppState, action: Action) {
+    state.reduce(action);
+    let reply = answer(&state.errands.waiting()[0].request).expect("a reply");
+    let Some(Reply::Done(id, text)) = parse_reply(&reply) else { panic!("{reply}") };
+    state.reduce(Action::Tools(ToolsAction::Reply(id, Ok(text.into()))));
+}
+
+#[test]
+fn a_long_run_opens_in_slices_and_shows_progress() {
+    let (run, mut state) = (run(12_000), AppState::new(Progress::default()));
+    serve(&mut state, Action::OpenText(write_file(&run).into()));
+    for words in ["Replaying the run … 40%", "Replaying the run … 80%"] {
+        assert_eq!(state.errands.words().as_deref(), Some(words));
+        state.apply(Intent::ContinueImport);
+    }
+    assert_eq!(state.import_progress(), None);
+    assert_eq!(state.session().expect("a run").run().events, run.events);
+}
+
+#[test]
+fn a_trace_that_cannot_be_reopened_is_saved_with_a_warning() {
+    let (short, long) = (run(100), run(2_000));
+    assert!(can_reopen_itf(&short) && parse_itf(&write_itf(&short)).is_ok());
+    assert!(!can_reopen_itf(&long));
+    let mut state = AppState::new(Progress::default());
+    serve(&mut state, Action::OpenText(write_file(&long).into()));
+    serve(&mut state, Action::Tools(ToolsAction::Take(ExportFormat::Itf, "run".into())));
+    assert!(state.errands.finished()[0].text.len() > FILE_MAX);
+    assert_eq!(state.problem, Some(Problem::Refused(itf_warning().into())));
+}

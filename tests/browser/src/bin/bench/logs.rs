@@ -1,0 +1,65 @@
+//! Measures checking and opening replicated logs.
+
+use anyhow::{Context, Result};
+use paxoscope::share::{Run, parse_cluster, write_file};
+use paxoscope::sim::{History, Schedule};
+use paxoscope::text::Terms;
+use paxoscope_browser::{Browser, PageServer, Session};
+
+/// Starts a stopwatch that stops in the first frame in which `condition` holds, and notes the longest frame until then.
+async fn watch(session: &Session, condition: &str) -> Result<()> {
+    let script = format!(
+        "const start = performance.now();
+        let [last, longest] = [start, 0];
+        (function frame() {{
+            const now = performance.now();
+            [last, longest] = [now, Math.max(longest, now - last)];
+            if ({condition}) window.result = `${{Math.round(now - start)}} ms, longest frame ${{Math.round(longest)}} ms`;
+            else requestAnimationFrame(frame);
+        }})();"
+    );
+    session.client.execute(&script, Vec::new()).await?;
+    Ok(())
+}
+
+async fn result(session: &Session) -> Result<String> {
+    session.wait_until("window.result").await?;
+    Ok(session.evaluate("window.result").await?.as_str().unwrap_or_default().to_owned())
+}
+
+/// From the click to the verdict, with the search module and with the page's own.
+pub async fn presets(server: &PageServer, title: &str, protocols: &[&str]) -> Result<()> {
+    for protocol in protocols {
+        for (module, script) in
+            [("search", "0"), ("page", "document.querySelector('meta[name=paxoscope-search]').remove()")]
+        {
+            let session = Session::start_in(Browser::Chromium).await?;
+            session.open(&server.url(&format!("/#/sandbox?protocol={protocol}"))).await?;
+            session.wait_for(".card").await?;
+            session.evaluate(script).await?;
+            session.press("k").await?;
+            watch(&session, "document.querySelector('.verdict-title:not([data-tone=searching])')").await?;
+            session.evaluate("document.querySelector('.preset button').click()").await?;
+            println!("{title}, {protocol}, {module} module: {}", result(&session).await?);
+        }
+    }
+    Ok(())
+}
+
+/// From dropping a Multi-Paxos run file on the page until it is shown.
+pub async fn import(server: &PageServer, title: &str, steps: u32) -> Result<()> {
+    const PREPARE: &str = "window.dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[0]], 'run.json'))";
+    let mut history = History::new(parse_cluster("protocol=multi-paxos&clients=3&requests=9999")?.into());
+    for _ in 0..steps {
+        history.act(&Schedule::InOrder.next(history.world()).context("the run ends early")?)?;
+    }
+    let file = write_file(&Run::of_line(&history, Terms::Standard, None));
+    let session = Session::start_in(Browser::Chromium).await?;
+    session.open(&server.url("/#/sandbox")).await?;
+    session.wait_for(".card").await?;
+    session.client.execute(PREPARE, vec![file.into()]).await?;
+    watch(&session, "location.hash.includes('multi-paxos')").await?;
+    session.evaluate("document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))").await?;
+    println!("{title}: {}", result(&session).await?);
+    Ok(())
+}
