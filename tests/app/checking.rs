@@ -121,8 +121,9 @@ fn a_verdict_says_what_it_stands_on() {
     assert!(view.title.starts_with("No violation found"), "{}", view.title);
     assert!(view.within.contains("proposals per node 1"), "{}", view.within);
     assert!(view.note.contains("64-bit"));
-    assert_eq!(view.figures[0].0, "142");
-    act(&mut state, CheckAction::Bound("depth", "3".into()));
+    assert_eq!(view.figures[0].0, "4");
+    assert!(view.note.starts_with("Warning: no run chose a value."), "{}", view.note);
+    act(&mut state, CheckAction::Bound("depth", "1".into()));
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 50);
     let view = state.finding().expect("words");

@@ -28,7 +28,7 @@ fn complete_search_names_the_untried_faults() {
     let state = checked("#/sandbox");
     assert_eq!(outcome(&state), SearchState::Complete);
     let note = state.finding().expect("a verdict").note;
-    assert!(note.starts_with("Not tried:") && note.contains("crashes"), "{note}");
+    assert!(note.contains("Not tried: crashes"), "{note}");
 }
 
 #[test]

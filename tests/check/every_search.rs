@@ -29,7 +29,9 @@ fn every_construction_can_be_searched() {
         let (whole, progress) = Search::new(world.clone(), bounds, goals.clone()).run();
         let (found, _) = Finder::new(world, bounds, goals).run();
         assert!(progress.states > 2, "{key}: {progress:?}");
-        assert_eq!(std::mem::discriminant(&whole), std::mem::discriminant(&found), "{key}");
+        // The reduced search may complete where the full one reaches the depth limit.
+        let steps = |outcome| if let Outcome::Found(_, events) = outcome { Some(events.len()) } else { None };
+        assert_eq!(steps(whole), steps(found), "{key}");
     }
 }
 

@@ -2,7 +2,7 @@
 //! click, in clusters as small as show it: two replicas whose commands compete for the first slot.
 
 use paxoscope::check::{
-    Bounds, Damage, Experiment, Finder, Goal, LOG_EXPERIMENTS, Outcome, judge, properties,
+    Bounds, Damage, Experiment, Finder, Goal, LOG_EXPERIMENTS, Outcome, Search, judge, properties,
 };
 use paxoscope::sim::World;
 use paxoscope::text::has;
@@ -48,13 +48,18 @@ fn harmless_switches_and_the_rules_themselves_break_nothing() {
     };
     for experiment in LOG_EXPERIMENTS.iter().filter(|experiment| experiment.breaks.is_none()).chain([&usual])
     {
+        assert_eq!(search(experiment).0, Outcome::Complete, "{}", experiment.key);
         let worlds = match experiment.key {
             "every-slot" => 1_957_199,
-            "log-read-all" => 1_984,
+            // Too large without reduction.
+            "log-read-all" => continue,
             "log-collect" => 33_788,
             _ => 132_972,
         };
-        assert_eq!(search(experiment), (Outcome::Complete, worlds), "{}", experiment.key);
+        let root = start(experiment);
+        let goals = properties(root.setup()).iter().copied().map(Goal::Breaks).collect();
+        let (outcome, progress) = Search::new(root, experiment.bounds(), goals).run();
+        assert_eq!((outcome, progress.states), (Outcome::Complete, worlds), "{}", experiment.key);
     }
 }
 

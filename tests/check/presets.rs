@@ -27,7 +27,7 @@ const FLAWS: [(&str, &str, usize); 22] = [
     ("leader-names", "clients-agree", 17),
     ("round-numbers", "clients-agree", 17),
     ("five-servers", "executed-is-chosen", 3),
-    ("bank&order=arrival", "same-state", 3),
+    ("bank&order=arrival", "same-state", 4),
     ("multi-paxos&promises=empty", "safe-proposals", 6),
     ("pmmc&adoption=own", "safe-proposals", 16),
 ];

@@ -19,7 +19,7 @@ pub fn dist(workspace: &Workspace, options: &Dist) -> Result<()> {
     if options.single_file {
         site.write_single_file(&folder)?;
     }
-    println!("The page is in {} ({} KB gzipped).", folder.display(), site.gzipped_size() / 1000);
+    println!("The page is in {} ({} KB gzipped).", folder.display(), site.first_visit_size() / 1000);
     Ok(())
 }
 

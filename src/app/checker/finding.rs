@@ -14,7 +14,7 @@ pub struct FindingView {
     pub is_found: Option<bool>,
     /// The verdict.
     pub title: String,
-    /// What the verdict means.
+    /// What the verdict means, with one paragraph per line.
     pub note: String,
     /// Figures, each with its caption.
     pub figures: Vec<(String, String)>,
@@ -91,7 +91,7 @@ impl Finding {
         let parts = [coverage.unwrap_or_default(), untried, note, changed]
             .into_iter()
             .filter(|part| !part.is_empty());
-        let note = parts.collect::<Vec<_>>().join(" ");
+        let note = parts.collect::<Vec<_>>().join("\n");
         FindingView {
             is_found: match self.state {
                 SearchState::Searching => None,
@@ -207,7 +207,7 @@ impl Finding {
     }
 }
 
-fn label(property: Property) -> String {
+pub(super) fn label(property: Property) -> String {
     say(&format!("property-{}", property.key()), &[])
 }
 

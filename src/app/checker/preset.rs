@@ -1,7 +1,8 @@
 //! Describes and starts a protocol's standard check.
 
+use super::finding::label;
 use crate::app::{AppState, Session, goals};
-use crate::check::{Bounds, Goal, Preset};
+use crate::check::{Bounds, Goal, Preset, checks};
 use crate::protocol::Role;
 use crate::scene::event_words;
 use crate::share::Run;
@@ -20,22 +21,28 @@ pub fn preset_words(preset: &Preset) -> String {
     let world = World::new(setup.clone().into());
     let opening: Vec<_> =
         preset.opening.iter().map(|event| event_words(&world, Terms::usual(setup), event)).collect();
-    let raised = Bounds::of_events().filter(|key| preset.bounds.get(key) > Bounds::default().get(key));
+    let competes =
+        preset.opening.is_empty() && setup.quorums().is_some() && checks(setup).milestone.is_some();
+    let raised = Bounds::of_events().filter(|key| {
+        (*key == "proposals" && competes) || preset.bounds.get(key) > Bounds::default().get(key)
+    });
     let faults: Vec<_> = raised
         .map(|key| say(&format!("preset-{key}"), &[("count", preset.bounds.get(key).unwrap_or(0).into())]))
         .collect();
     let goal = goals(setup).into_iter().find(|(key, _)| *key == goal_key(preset));
 
-    let mut sentences = vec![say("preset-cluster", &[("nodes", nodes.join(", ").into())])];
-    sentences.extend(
-        (!opening.is_empty()).then(|| say("preset-opening", &[("events", opening.join("; ").into())])),
-    );
+    let mut sentences = vec![say("preset-cluster", &[("nodes", listed(&nodes).into())])];
+    sentences
+        .extend((!opening.is_empty()).then(|| say("preset-opening", &[("events", listed(&opening).into())])));
     sentences.push(if faults.is_empty() {
         say("preset-orders", &[])
     } else {
-        say("preset-faults", &[("faults", faults.join(", ").into())])
+        say("preset-faults", &[("faults", listed(&faults).into())])
     });
-    sentences.extend(goal.map(|(_, words)| say("preset-goal", &[("goal", words.into())])));
+    sentences.extend(match preset.goal {
+        Some(Goal::Breaks(property)) => Some(say("preset-property", &[("property", label(property).into())])),
+        _ => goal.map(|(_, words)| say("preset-goal", &[("goal", words.into())])),
+    });
     sentences.join(" ")
 }
 
@@ -60,5 +67,15 @@ impl AppState {
         }
         self.begin_check(true, false);
         self.checker.is_preset = true;
+    }
+}
+
+/// Joins items as in "a, b and c".
+fn listed(items: &[String]) -> String {
+    match items {
+        [first @ .., last] if !first.is_empty() => {
+            say("preset-list", &[("first", first.join(", ").into()), ("last", last.as_str().into())])
+        }
+        _ => items.concat(),
     }
 }

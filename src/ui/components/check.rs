@@ -220,8 +220,8 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
                 }
                 <span>{ &finding.title }</span>
             </p>
-            if !finding.note.is_empty() {
-                { leaf("p", "", &finding.note) }
+            for paragraph in finding.note.lines() {
+                { leaf("p", "verdict-note", paragraph.to_owned()) }
             }
             if let Some(onclick) = continuation {
                 <p class="actions">{ button("line", word("check-continue"), onclick) }</p>

@@ -193,3 +193,5 @@ preset-partitions = { $count ->
     [one] 1 Partition
    *[other] { $count } Partitionen
 }
+preset-property = Prüft die Eigenschaft „{ $property }“.
+preset-list = { $first } und { $last }

@@ -193,3 +193,5 @@ preset-partitions = { $count ->
     [one] 1 partition
    *[other] { $count } partitions
 }
+preset-property = Checks the property “{ $property }”.
+preset-list = { $first } and { $last }

@@ -25,6 +25,18 @@ impl Type {
         *self = std::mem::replace(self, Type::Open).and(Type::of(value));
     }
 
+    /// Whether some part is still unknown.
+    pub(super) fn is_open(&self) -> bool {
+        match self {
+            Type::Open => true,
+            Type::Bool | Type::Int | Type::Str => false,
+            Type::Set(item) | Type::Sequence(item) => item.is_open(),
+            Type::Function(from, to) => from.is_open() || to.is_open(),
+            Type::Tuple(items) => items.iter().any(Type::is_open),
+            Type::Record(members) => members.iter().any(|(_, item)| item.is_open()),
+        }
+    }
+
     /// The one type of all these values.
     fn of_all<'a>(values: impl IntoIterator<Item = &'a Json>) -> Self {
         values.into_iter().fold(Type::Open, |known, value| known.and(Type::of(value)))

@@ -1,7 +1,7 @@
 //! Writes ITF traces. Every state lists whole logs, so a trace can grow with the square of the run's length.
 
 use super::types::Type;
-use super::{STATES_MAX, state_json, variables};
+use super::{STATES_MAX, spelled, state_json, variable, variables};
 use crate::share::file::json::{Document, compact};
 use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
 use crate::share::{FILE_MAX, Run};
@@ -22,13 +22,19 @@ pub fn write_itf(run: &Run) -> String {
 /// Like [`write_itf`], but holds only one state at a time. It plays the run twice, because the types come first.
 pub fn stream_itf(run: &Run, out: &mut dyn io::Write) -> io::Result<()> {
     let names: Vec<&str> = variables(&run.setup).into_iter().chain(["action"]).collect();
-    let (mut types, mut count) = (vec![Type::Open; names.len()], 0);
-    for state in states(run) {
-        types.iter_mut().zip(&names).for_each(|(known, name)| known.refine(&state[name]));
-        count += 1;
-    }
-    let events = run.line().unwrap_or_default().into_iter().take(count - 1);
-    let events = events.map(|event| compact(&write_event(json!({}), &run.setup, event)));
+    let mut types = vec![Type::Open; names.len() - 1];
+    types.push(Type::Str);
+    let mut infer = |world: &World| {
+        for (known, name) in types.iter_mut().zip(&names).filter(|(known, _)| known.is_open()) {
+            known.refine(&spelled(variable(world, name)));
+        }
+    };
+    let mut events = Vec::new();
+    infer(&World::new(Rc::clone(&run.setup)));
+    run.play(|world, step| {
+        infer(world);
+        events.push(compact(&write_event(json!({}), &run.setup, &step.event)));
+    });
     let types: Json = names.iter().zip(types).map(|(name, known)| (*name, known.to_string())).collect();
     let meta = json!({
         "format": "ITF",

@@ -29,7 +29,7 @@ async fn result(session: &Session) -> Result<String> {
 
 /// From the click to the verdict, with the search module and with the page's own.
 pub async fn presets(server: &PageServer, title: &str, protocols: &[&str]) -> Result<()> {
-    for protocol in protocols {
+    for protocol in protocols.repeat(3) {
         for (module, script) in
             [("search", "0"), ("page", "document.querySelector('meta[name=paxoscope-search]').remove()")]
         {
