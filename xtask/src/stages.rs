@@ -182,7 +182,7 @@ const FIREFOX_SMOKE: &[&str] = &[
     "errors_of_every_kind",
     "requests_to_elsewhere",
     "check::shortest",
-    "hall::whole_story",
+    "presentation::whole_story",
     "lesson::",
     "loading::",
     "messages::",
@@ -194,8 +194,8 @@ const FIREFOX_SMOKE: &[&str] = &[
 /// Tests skipped in `WebKit`, besides those skipped in Firefox. Its driver is slow to focus a second window and cannot
 /// print a page from a file or emulate touch, phones and reduced motion; axe-core exceeds its script timeout.
 const NOT_IN_WEBKIT: &[&str] = &[
-    "--skip=hall::speaker",
-    "--skip=hall::both_windows",
+    "--skip=presentation::speaker",
+    "--skip=presentation::both_windows",
     "--skip=single::single_file_has_a_speakers_window",
     "--skip=single::single_file_takes_in_files",
     "--skip=glossary::first_tap",

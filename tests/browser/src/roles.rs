@@ -80,7 +80,9 @@ impl Session {
     /// Whether a browser presents an element in this role and by this name. `WebKit` adds what is in a field to the label around it,
     /// and has other words for some fields.
     async fn is_presented(&self, element: &Element, found: &str, role: &str, name: &str) -> Result<bool> {
-        let Some(rest) = found.strip_prefix(name) else { return Ok(false) };
+        // WebKit omits the space at which a line wraps.
+        let is_wrapped = found.len() < name.len() && found.replace(' ', "") == name.replace(' ', "");
+        let Some(rest) = found.strip_prefix(name).or(is_wrapped.then_some("")) else { return Ok(false) };
         let is_field = matches!(role, "combobox" | "spinbutton" | "textbox");
         if self.browser == Browser::WebKit && is_field {
             return Ok(rest.is_empty() || rest.starts_with(' '));

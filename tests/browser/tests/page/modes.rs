@@ -121,7 +121,10 @@ async fn at_twice_the_size_text_is_read_in_one_direction() -> Result<()> {
                     && getComputedStyle(element).overflowX !== 'hidden' && getComputedStyle(element).display !== 'inline')
                 .map(element => element.outerHTML.slice(0, 120))";
             let cut = page.list(cut).await?;
-            ensure!(cut.is_empty(), "{place}: {cut:#?}");
+            let outside = "[...document.querySelectorAll('main *:not(svg *)')]
+                .filter(it => it.getBoundingClientRect().right > document.body.clientWidth + 1 || it.scrollWidth > it.clientWidth + 1)
+                .map(it => `${it.tagName}.${it.classList} ${it.clientWidth}/${it.scrollWidth} ${it.getBoundingClientRect().right}`)";
+            ensure!(cut.is_empty(), "{place}: {cut:#?}, because of {:?}", page.list(outside).await?);
         }
         open(page, "#/lesson/two-proposers/20").await?;
         page.evaluate("void document.querySelector('.quiz').scrollIntoView()").await?;

@@ -106,6 +106,8 @@ async fn stage_and_diagram_are_equally_far_at_any_moment_of_a_step() -> Result<(
         page.client.execute(SLOWLY, Vec::new()).await?;
         for expected in [["flying", "lost"], ["arrived", "flying"], ["lost", "now"]] {
             page.key("ArrowRight").await?;
+            // The diagram is drawn after the stage.
+            page.wait_until("document.querySelector('.now').getAnimations().length > 0").await?;
             let moved = page.client.execute(SHARES, Vec::new()).await?;
             let moved: Vec<String> = serde_json::from_value(moved)?;
             for thing in expected {

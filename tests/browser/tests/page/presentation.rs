@@ -314,6 +314,7 @@ async fn both_windows_stay_in_step_also_when_one_is_loaded_anew() -> Result<()> 
         page.is_at("#/lesson/duel/3").await?;
         page.client.refresh().await?;
         page.wait_for(".workbench").await?;
+        page.settle().await?;
         page.key("PageDown").await?;
         page.client.switch_to_window(speaker).await?;
         is_at("4 / 63").await?;

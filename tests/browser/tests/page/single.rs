@@ -31,7 +31,9 @@ impl Opened {
     async fn at(&self, hash: &str) -> Result<()> {
         self.session.client.goto("about:blank").await?;
         self.session.client.goto(&format!("file://{}{hash}", self.file.display())).await?;
-        self.session.wait_until("document.querySelectorAll('.card').length > 2").await
+        self.session.wait_until("document.querySelectorAll('.card').length > 2").await?;
+        // The keyboard listener is attached after the first render.
+        self.session.settle().await
     }
 }
 
