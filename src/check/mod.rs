@@ -1,18 +1,20 @@
 //! Property checking. Properties are evaluated live on the current run. A model checker explores all schedules within
 //! given bounds and either verifies the properties or finds a shortest counterexample.
 //!
-//! `properties/` defines the properties, `search/` explores simulator states, `spec/` explores the TLA+ specification,
-//! and `protocols/` holds the protocol-specific parts.
+//! `properties/` defines the properties, `search/` explores simulator states exhaustively and `random/` samples deeper
+//! runs. `spec/` explores the TLA+ specification, and `protocols/` holds the protocol-specific parts.
 
 mod experiments;
 mod preset;
 mod properties;
 mod protocols;
+mod random;
 mod search;
 pub mod spec;
 
 pub use experiments::{Damage, Experiment, Trouble};
 pub use preset::Preset;
+pub use properties::invariants::Invariant;
 pub use properties::quorums::{QuorumPair, quorum_pairs};
 pub use properties::standstill::{Lack, lack};
 pub use properties::{Property, Verdict, judge, properties};
@@ -31,6 +33,7 @@ pub use protocols::synod::refinement::{
     Breach, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, natural,
 };
 pub(crate) use protocols::{NoLivelock, checks};
+pub use random::{Counterexample, RandomProgress, RandomSearch, Violation};
 pub(crate) use search::canonical::Contention;
 pub use search::coverage::Coverage;
 pub(crate) use search::coverage::Milestone;

@@ -56,6 +56,18 @@ impl Event {
         }
     }
 
+    /// The same event for another message. An event that moves no message is unchanged.
+    pub(crate) fn with_message(&self, id: MsgId) -> Event {
+        match self {
+            Event::Deliver(_) => Event::Deliver(id),
+            Event::Drop(_) => Event::Drop(id),
+            Event::Duplicate(_) => Event::Duplicate(id),
+            Event::Hold(_) => Event::Hold(id),
+            Event::Release(_) => Event::Release(id),
+            other => other.clone(),
+        }
+    }
+
     /// The node that the event happens to, if it is about no message and no link.
     pub fn node(&self) -> Option<NodeId> {
         match self {

@@ -238,6 +238,11 @@ impl Chance {
         Self::stream(seed.into(), 2, 0)
     }
 
+    /// The random source of a random search.
+    pub(crate) fn for_search(seed: u64) -> Self {
+        Self::stream(seed, 3, 0)
+    }
+
     pub(crate) fn within(&mut self, range: std::ops::RangeInclusive<usize>) -> usize {
         range.start() + self.below(range.end() + 1 - range.start()).expect("the range is not empty")
     }

@@ -4,6 +4,7 @@
 //! Most are evaluated on the simulator's ledger, which nodes cannot read. A value is *chosen* when a quorum has
 //! accepted it in the same ballot. One value per ballot and P2c together imply agreement.
 
+pub(crate) mod invariants;
 pub(crate) mod quorums;
 pub(crate) mod standstill;
 

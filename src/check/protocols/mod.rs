@@ -9,6 +9,7 @@ pub(crate) mod pmmc;
 pub(crate) mod synod;
 
 use super::preset::HasPreset;
+use super::random::workload::Workload;
 use super::search::abstraction::Reducible;
 use super::search::canonical::Contention;
 use super::search::coverage::Milestone;
@@ -34,6 +35,7 @@ pub(crate) struct Checks<'a> {
     /// Whether a second node can take over as leader or proposer.
     pub changes_leader: bool,
     pub preset: &'a dyn HasPreset,
+    pub workload: &'a dyn Workload,
     pub experiments: &'static [&'static [Experiment]],
 }
 

@@ -217,7 +217,7 @@ impl Spent {
 }
 
 /// Whether an action counts against the proposal bound.
-fn opens(act: Act) -> bool {
+pub(in crate::check) fn opens(act: Act) -> bool {
     matches!(act, Act::Prepare { .. } | Act::SendCheck | Act::Begin | Act::Ask)
 }
 

@@ -60,7 +60,7 @@ impl Goal {
     }
 
     /// Whether the goal depends only on the ledger.
-    pub(super) fn is_of_ledger(&self) -> bool {
+    pub(in crate::check) fn is_of_ledger(&self) -> bool {
         match self {
             Goal::Chosen(_) => true,
             Goal::Breaks(property) => matches!(
@@ -85,7 +85,7 @@ impl Goal {
 
     /// Whether the goal depends only on the ledger, on which nodes are down and on each node's [`Self::view`]. The
     /// others ask what can still happen, so every message in flight matters to them.
-    pub(super) fn is_safety(&self) -> bool {
+    pub(in crate::check) fn is_safety(&self) -> bool {
         !matches!(self, Goal::Stuck | Goal::Livelock(_) | Goal::Breaks(Property::NonBlocking))
     }
 

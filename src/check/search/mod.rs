@@ -21,6 +21,7 @@ pub(crate) mod reduced;
 mod steps;
 pub(crate) mod visited;
 
+pub(super) use bounds::opens;
 pub use bounds::{Bounds, BoundsError, Spent};
 pub use canonical::fingerprint as canonical_fingerprint;
 pub use engine::{Limit, Outcome, Progress, Search};

@@ -31,6 +31,11 @@ impl Config {
         }
     }
 
+    /// Whether nodes run Skeen's termination and recovery protocols.
+    pub(crate) fn has_termination(&self) -> bool {
+        !matches!(self.phases, Phases::Two | Phases::Three)
+    }
+
     /// How many participants there are.
     pub(super) fn count(&self) -> u32 {
         u32::try_from(self.participants.len()).expect("at most 9 participants")

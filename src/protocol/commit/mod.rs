@@ -23,8 +23,8 @@ pub use site::Site;
 pub use termination::Terminating;
 
 use super::{
-    Act, Actor, Content, Field, Member, MessageKind, NodeId, NodeState, Outcome, ProtocolMessage, Standing,
-    Timer, Value,
+    Act, Actor, Content, Field, Member, MessageKind, NodeId, NodeSet, NodeState, Outcome, ProtocolMessage,
+    Standing, Timer, Value,
 };
 
 type Context<'a> = super::Context<'a, Config>;
@@ -130,6 +130,11 @@ impl Node {
             Node::Participant(participant) => &participant.site,
             Node::Terminating(inner) => inner.node.site(),
         }
+    }
+
+    /// The nodes that a timeout would take to have crashed. Only the termination protocol relies on this.
+    pub(crate) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
+        if let Node::Terminating(inner) = self { inner.awaited(config, me) } else { NodeSet::default() }
     }
 
     fn site_mut(&mut self) -> &mut Site {

@@ -37,6 +37,22 @@ impl Terminating {
         Node::Terminating(Box::new(Terminating { node, stage: Stage::Idle }))
     }
 
+    pub(super) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
+        let site = self.node.site();
+        let except = |heard: NodeSet| config.others(me).filter(|&node| !heard.contains(node)).collect();
+        match (self.stage, &self.node) {
+            (Stage::Polling(poll), _) => except(poll.answered),
+            (Stage::PreCommitting(waiting), _) => waiting,
+            (Stage::Idle, _)
+                if site.is_recovering || matches!(site.state, NodeState::Init | NodeState::Wait) =>
+            {
+                NodeSet::default()
+            }
+            (Stage::Idle, Node::Coordinator(coordinator)) => except(coordinator.acks),
+            (Stage::Idle, _) => [Config::COORDINATOR].into_iter().collect(),
+        }
+    }
+
     pub(super) fn on_timeout(&mut self, ctx: Context<'_>, out: &mut Out) {
         let site = self.node.site_mut();
         match self.stage {

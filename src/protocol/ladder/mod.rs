@@ -170,7 +170,7 @@ impl Config {
     }
 
     /// Whether servers keep accepts by their sequence numbers. Otherwise they keep them in a queue.
-    pub(super) fn keeps_slots(&self) -> bool {
+    pub(crate) fn keeps_slots(&self) -> bool {
         self.has_numbers && self.gaps != Gaps::Ignored
     }
 

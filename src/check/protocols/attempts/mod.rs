@@ -3,9 +3,11 @@
 pub(crate) mod canonical;
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Bounds, Preset, Property};
 use crate::protocol::attempts::{Attempt, Config};
 use crate::protocol::{Cluster, Setup};
+use crate::sim::World;
 
 /// Helwer's requirements (slide 9).
 pub(super) const REQUIREMENTS: [Property; 3] =
@@ -24,6 +26,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: Some(Milestone::Choice),
         changes_leader: false,
         preset: config,
+        workload: config,
         experiments: &[],
     }
 }
@@ -35,5 +38,17 @@ impl HasPreset for Config {
             Attempt::First => preset.within(Bounds { crashes: 1, ..Bounds::default() }),
             Attempt::Every | Attempt::Check => preset,
         }
+    }
+}
+
+impl Workload for Config {
+    fn larger_clusters(&self) -> Vec<Setup> {
+        [4, 5]
+            .map(|count| Setup::Attempt(Config { servers: competing_servers(count), ..self.clone() }))
+            .into()
+    }
+
+    fn commands(&self, _: &World) -> Vec<&'static str> {
+        VALUES.into()
     }
 }

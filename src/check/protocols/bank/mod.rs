@@ -1,9 +1,11 @@
 //! Checker support for the replicated bank account.
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use crate::check::random::workload::Workload;
 use crate::check::{Preset, Property};
 use crate::protocol::Setup;
 use crate::protocol::bank::Config;
+use crate::sim::World;
 
 pub(super) fn checks(config: &Config) -> Checks<'_> {
     Checks {
@@ -18,6 +20,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: Some(Milestone::Execution),
         changes_leader: false,
         preset: config,
+        workload: config,
         experiments: &[],
     }
 }
@@ -26,5 +29,15 @@ impl HasPreset for Config {
     fn preset(&self) -> Preset {
         Preset::new(Setup::Bank(Config { replicas: 3, balance: 100, ..*self }))
             .requesting(&[(1, "Withdraw $120"), (2, "Deposit $50")])
+    }
+}
+
+impl Workload for Config {
+    fn larger_clusters(&self) -> Vec<Setup> {
+        [4, 5].map(|replicas| Setup::Bank(Config { replicas, ..*self })).into()
+    }
+
+    fn commands(&self, _: &World) -> Vec<&'static str> {
+        vec!["Withdraw $120", "Deposit $50"]
     }
 }

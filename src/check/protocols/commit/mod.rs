@@ -1,6 +1,7 @@
 //! Checker support for atomic commitment.
 
 pub(crate) mod properties;
+mod workload;
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
 use crate::check::{Bounds, Goal, Preset, Property};
@@ -23,6 +24,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: Some(Milestone::Decision),
         changes_leader: false,
         preset: config,
+        workload: config,
         experiments: &[],
     }
 }

@@ -1,9 +1,11 @@
 //! Checker support for leader election.
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Bounds, Preset, Property};
 use crate::protocol::election::{Config, Drives};
 use crate::protocol::{Member, Setup};
+use crate::sim::World;
 
 /// The properties when leaders run Paxos. The others must hold even if the first is violated.
 const WITH_PAXOS: [Property; 4] =
@@ -25,6 +27,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: (config.drives == Drives::Paxos).then_some(Milestone::Choice),
         changes_leader: true,
         preset: config,
+        workload: config,
         experiments: &[],
     }
 }
@@ -38,5 +41,20 @@ impl HasPreset for Config {
             &[None, Some("Withdraw $20"), Some("Deposit $50")],
         ));
         Preset::new(Setup::Election(config)).within(Bounds { timers: 4, ..Bounds::default() })
+    }
+}
+
+impl Workload for Config {
+    fn larger_clusters(&self) -> Vec<Setup> {
+        let cluster = |count| {
+            let mut config = self.clone();
+            config.paxos.set_servers(&competing_servers(count));
+            Setup::Election(config)
+        };
+        [4, 5].map(cluster).into()
+    }
+
+    fn commands(&self, _: &World) -> Vec<&'static str> {
+        VALUES.into()
     }
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod canonical;
 mod obsolescence;
+mod workload;
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
 use crate::check::{Bounds, Goal, Preset, Property};
@@ -36,6 +37,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: Some(if has_quorums { Milestone::Choice } else { Milestone::Execution }),
         changes_leader: config.takeover != Takeover::Never,
         preset: config,
+        workload: config,
         experiments: &[],
     }
 }

@@ -5,6 +5,7 @@ pub(crate) mod canonical;
 pub(crate) mod experiments;
 pub(crate) mod linearizability;
 mod obsolescence;
+mod workload;
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum};
 use crate::check::{Preset, Property};
@@ -43,6 +44,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: Some(Milestone::Choice),
         changes_leader: true,
         preset: config,
+        workload: config,
         experiments: &[&experiments::LOG_EXPERIMENTS],
     }
 }

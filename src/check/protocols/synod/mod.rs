@@ -10,9 +10,11 @@ pub(crate) mod reach;
 pub(crate) mod refinement;
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Preset, Property};
 use crate::protocol::synod::{Config, Layout};
-use crate::protocol::{Cluster, Numbering, Setup};
+use crate::protocol::{Cluster, Numbering, Setup, Value};
+use crate::sim::World;
 
 /// The safety requirements of *Paxos Made Simple* §2.1 and their supporting invariants.
 const PROPERTIES: [Property; 6] = [
@@ -40,6 +42,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         milestone: Some(Milestone::Choice),
         changes_leader: true,
         preset: config,
+        workload: config,
         experiments: &[&experiments::MISCOUNTS, &experiments::EXPERIMENTS],
     }
 }
@@ -53,5 +56,35 @@ impl HasPreset for Config {
         let Config { proposers, acceptors, learners, .. } =
             Config::usual(self.key()).expect("a known protocol");
         Preset::new(Setup::Synod(Config { proposers, acceptors, learners, ..self.clone() }))
+    }
+}
+
+impl Workload for Config {
+    fn larger_clusters(&self) -> Vec<Setup> {
+        let cluster = |acceptors: usize| {
+            let mut config = self.clone();
+            if self.layout == Layout::Together {
+                config.set_servers(&competing_servers(acceptors));
+                return Setup::Synod(config);
+            }
+            (config.acceptors, config.learners) =
+                (Config::acceptor_names(acceptors), Config::learner_names(1));
+            // Plain ballots are chosen for particular proposers.
+            if self.numbering != Numbering::Plain {
+                config.proposers = Config::apart(VALUES.len(), acceptors, 1).proposers;
+                config
+                    .proposers
+                    .iter_mut()
+                    .zip(VALUES)
+                    .for_each(|(it, value)| it.wants = Some(Value::new(value)));
+            }
+            Setup::Synod(config)
+        };
+        let has_fixed_quorums = self.promise_quorum.or(self.accept_quorum).is_some();
+        if has_fixed_quorums { vec![cluster(self.acceptors.len())] } else { [3, 4, 5].map(cluster).into() }
+    }
+
+    fn commands(&self, _: &World) -> Vec<&'static str> {
+        VALUES.into()
     }
 }

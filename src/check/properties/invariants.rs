@@ -1,0 +1,75 @@
+//! Internal invariants of the protocols. A bug usually breaks one of them many steps before it violates a property, so
+//! the random search watches them.
+
+use super::Property;
+use crate::check::checks;
+use crate::protocol::{Ballot, NodeId, Role, Sequence};
+use crate::sim::{Event, Step, World};
+use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
+
+/// A condition that a correct implementation maintains at every step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Invariant {
+    /// The command in an executed slot never changes.
+    ExecutedIsFinal,
+    /// An acceptor's promised ballot never decreases.
+    PromiseOnlyGrows,
+    /// Each request is a command of its own, and a replica executes each decided command exactly once.
+    ExactlyOnce,
+    /// In three-phase commit, no operational node is still READY after a commit, or in PRECOMMIT after an abort.
+    AdjacentStates,
+}
+
+impl Invariant {
+    /// The invariant's key in the text catalogue, after `invariant-`.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+
+    /// The property whose proof relies on this invariant.
+    pub(crate) fn supports(self) -> Property {
+        match self {
+            Invariant::ExecutedIsFinal => Property::ServersAgree,
+            Invariant::PromiseOnlyGrows => Property::PromisesKept,
+            Invariant::ExactlyOnce => Property::Linearizable,
+            Invariant::AdjacentStates => Property::SameDecision,
+        }
+    }
+}
+
+/// Checks the invariants along one run.
+pub(crate) struct Monitor {
+    /// What each node had promised and executed after its last step.
+    nodes: Vec<(Option<Ballot>, Option<Sequence>)>,
+}
+
+impl Monitor {
+    pub fn new(world: &World) -> Self {
+        Monitor { nodes: world.setup().nodes().map(|id| Self::observe(world, id)).collect() }
+    }
+
+    /// The invariant that this step has broken, if any.
+    pub fn check(&mut self, world: &World, step: &Step) -> Option<Invariant> {
+        let (setup, id) = (world.setup(), step.place()?);
+        let (promised, executed) = std::mem::replace(&mut self.nodes[id.index()], Self::observe(world, id));
+        let now = &self.nodes[id.index()];
+        let is_lower = |before| now.0.is_none_or(|now| setup.numbering().compare(now, before).is_lt());
+        if matches!(setup.role(id), Role::Acceptor | Role::Server) && promised.is_some_and(is_lower) {
+            return Some(Invariant::PromiseOnlyGrows);
+        }
+        // A replica may lose its log in a crash, and execute it again.
+        let is_rewritten =
+            executed.as_ref().zip(now.1.as_ref()).is_some_and(|(old, new)| !old.is_prefix_of(new));
+        if is_rewritten && !matches!(step.event, Event::Crash(_)) {
+            return Some(Invariant::ExecutedIsFinal);
+        }
+        checks(setup).workload.broken_invariant(world, step)
+    }
+
+    fn observe(world: &World, id: NodeId) -> (Option<Ballot>, Option<Sequence>) {
+        (world.node(id).promised(), world.node(id).executed().cloned())
+    }
+}

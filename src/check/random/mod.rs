@@ -1,0 +1,251 @@
+//! Guided random search, for bugs that lie too deep for the exhaustive search.
+//!
+//! Each run is a short random walk from a saved state (`walk.rs`). A state is saved if its summary is new or was reached
+//! in fewer steps (`summary.rs`, `corpus.rs`), so rare situations become starting points. A failing run is shrunk before
+//! it is reported (`shrink.rs`). The same seed gives the same result on every platform.
+
+mod corpus;
+mod shrink;
+mod summary;
+mod walk;
+pub(crate) mod workload;
+
+use super::properties::invariants::{Invariant, Monitor};
+use super::{Goal, checks};
+use crate::protocol::Setup;
+use crate::sim::{Chance, Event, World};
+use corpus::Corpus;
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+use summary::Summary;
+use walk::Walk;
+
+/// The steps of one walk.
+const WALK_STEPS: u32 = 40;
+
+/// A seeded random search of one or more clusters, which the caller can advance in slices.
+pub struct RandomSearch {
+    targets: Vec<Target>,
+    chance: Chance,
+    runs_max: u64,
+    progress: RandomProgress,
+    /// The first broken invariant. It is reported only if no property is violated soon afterwards.
+    suspect: Option<Suspect>,
+    found: Option<Counterexample>,
+}
+
+/// How much a random search has done.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RandomProgress {
+    /// The number of walks.
+    pub runs: u64,
+    /// The number of steps in all walks.
+    pub steps: u64,
+}
+
+/// A failing run from which no single step can be removed. A shorter one may exist.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Counterexample {
+    /// The state in which the search of this cluster started.
+    pub root: World,
+    /// The events from there.
+    pub events: Vec<Event>,
+    /// What they lead to.
+    pub violation: Violation,
+}
+
+/// What a random search found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Violation {
+    /// A goal is reached.
+    Goal(Goal),
+    /// An internal invariant is broken, and no property was seen to fail as a result.
+    Invariant(Invariant),
+}
+
+/// One cluster under test.
+struct Target {
+    root: World,
+    goals: Vec<Goal>,
+    checks_invariants: bool,
+    corpus: Corpus,
+}
+
+struct Suspect {
+    target: usize,
+    events: Vec<Event>,
+    invariant: Invariant,
+    /// The states that follow the broken invariant.
+    aftermath: Corpus,
+    runs_left: u32,
+}
+
+/// The end of a walk that found something.
+struct Failure {
+    world: World,
+    events: Vec<Event>,
+    violation: Violation,
+}
+
+impl RandomSearch {
+    /// The default number of runs.
+    pub const RUNS: u64 = 300_000;
+    /// The runs spent on turning a broken invariant into a violated property.
+    const AFTERMATH_RUNS: u32 = 20_000;
+
+    /// A search that divides its runs among these states. Without goals it checks every property and invariant.
+    pub fn new(roots: Vec<World>, goals: &[Goal], seed: u64, runs: u64) -> Self {
+        let target = |root: World| {
+            let setup = root.setup();
+            let checks_invariants = goals.is_empty();
+            let goals = if checks_invariants {
+                checks(setup).workload.properties(setup).into_iter().map(Goal::Breaks).collect()
+            } else {
+                goals.iter().filter(|goal| goal.fits(setup)).cloned().collect()
+            };
+            Target { corpus: Corpus::new(root.clone(), Vec::new()), root, goals, checks_invariants }
+        };
+        let targets: Vec<Target> = roots.into_iter().map(target).collect();
+        let found = targets.iter().find_map(|Target { root, goals, .. }| {
+            let goal = goals.iter().find(|goal| goal.is_reached(root))?;
+            Some(Counterexample {
+                root: root.clone(),
+                events: Vec::new(),
+                violation: Violation::Goal(goal.clone()),
+            })
+        });
+        RandomSearch {
+            runs_max: if targets.is_empty() { 0 } else { runs },
+            targets,
+            chance: Chance::for_search(seed),
+            progress: RandomProgress::default(),
+            suspect: None,
+            found,
+        }
+    }
+
+    /// Clusters with the same rules as this one and enough nodes to expose rare bugs.
+    pub fn larger_clusters(setup: &Setup) -> Vec<Setup> {
+        checks(setup).workload.larger_clusters()
+    }
+
+    /// The initial states of these clusters.
+    pub fn roots(clusters: impl IntoIterator<Item = Setup>) -> Vec<World> {
+        clusters.into_iter().map(|setup| World::new(Rc::new(setup))).collect()
+    }
+
+    /// Whether the search can look for this goal. Goals about progress need bounds on faults.
+    pub fn supports(goal: &Goal) -> bool {
+        !matches!(goal, Goal::Stuck | Goal::Livelock(_))
+    }
+
+    /// Performs up to this many runs. Returns whether the search has ended.
+    pub fn advance(&mut self, runs: u32) -> bool {
+        for _ in 0..runs {
+            if self.has_ended() {
+                break;
+            }
+            match self.suspect.take() {
+                Some(suspect) => self.follow_up(suspect),
+                None => self.explore(),
+            }
+            self.progress.runs += 1;
+        }
+        self.has_ended()
+    }
+
+    /// Searches to the end.
+    pub fn run(mut self) -> (Option<Counterexample>, RandomProgress) {
+        while !self.advance(u32::MAX) {}
+        (self.found, self.progress)
+    }
+
+    /// The failing run, once one has been found.
+    pub fn counterexample(&self) -> Option<&Counterexample> {
+        self.found.as_ref()
+    }
+
+    /// The statistics so far.
+    pub fn progress(&self) -> RandomProgress {
+        self.progress
+    }
+
+    fn has_ended(&self) -> bool {
+        self.found.is_some() || (self.suspect.is_none() && self.progress.runs >= self.runs_max)
+    }
+
+    fn explore(&mut self) {
+        let index = usize::try_from(self.progress.runs % self.targets.len() as u64).expect("an index");
+        let Target { goals, checks_invariants, corpus, .. } = &mut self.targets[index];
+        let failure = walk(corpus, goals, *checks_invariants, &mut self.chance, &mut self.progress.steps);
+        match failure {
+            Some(Failure { world, events, violation: Violation::Invariant(invariant) }) => {
+                let aftermath = Corpus::new(world, events.clone());
+                let runs_left = Self::AFTERMATH_RUNS;
+                self.suspect = Some(Suspect { target: index, events, invariant, aftermath, runs_left });
+            }
+            Some(Failure { events, violation, .. }) => self.report(index, &events, violation),
+            None => {}
+        }
+    }
+
+    /// A student can see a violated property in the safety panel, so it makes the better counterexample.
+    fn follow_up(&mut self, mut suspect: Suspect) {
+        let goals = &self.targets[suspect.target].goals;
+        match walk(&mut suspect.aftermath, goals, false, &mut self.chance, &mut self.progress.steps) {
+            Some(Failure { events, violation, .. }) => self.report(suspect.target, &events, violation),
+            None if suspect.runs_left == 0 => {
+                self.report(suspect.target, &suspect.events, Violation::Invariant(suspect.invariant));
+            }
+            None => self.suspect = Some(Suspect { runs_left: suspect.runs_left - 1, ..suspect }),
+        }
+    }
+
+    fn report(&mut self, target: usize, events: &[Event], violation: Violation) {
+        let root = self.targets[target].root.clone();
+        let events = shrink::shrink(&root, events, &violation);
+        self.found = Some(Counterexample { root, events, violation });
+    }
+}
+
+/// Walks from one of the saved states, and saves the new ones on the way.
+fn walk(
+    corpus: &mut Corpus,
+    goals: &[Goal],
+    checks_invariants: bool,
+    chance: &mut Chance,
+    steps: &mut u64,
+) -> Option<Failure> {
+    let (mut world, mut path) = corpus.pick(chance);
+    let setup = Rc::clone(world.setup());
+    let workload = checks(&setup).workload;
+    let mut summary = Summary::of(&world, workload);
+    let mut walk = Walk::new(&world, workload, chance);
+    let mut monitor = checks_invariants.then(|| Monitor::new(&world));
+    let reached = |world: &World, is_due: &dyn Fn(&Goal) -> bool| {
+        goals.iter().find(|goal| is_due(goal) && goal.is_reached(world)).cloned().map(Violation::Goal)
+    };
+    let mut violation = None;
+    for _ in 0..WALK_STEPS {
+        let Some(event) = walk.next(&world, chance) else { break };
+        let step = world.apply(&event).expect("a walk takes enabled events");
+        *steps += 1;
+        path.push(event);
+        walk.note(&world, &step);
+        let has_changed = summary.update(&world, &step);
+        violation = reached(&world, &|goal| !goal.is_of_ledger() && (has_changed || !goal.is_safety()))
+            .or_else(|| monitor.as_mut()?.check(&world, &step).map(Violation::Invariant));
+        if violation.is_some() {
+            break;
+        }
+        if has_changed {
+            corpus.offer(&summary.nodes(&world), &world, &mut path);
+        }
+    }
+    // The ledger remembers, so its properties need to be judged only once.
+    let violation = reached(&world, &|_| true).or(violation)?;
+    Some(Failure { world, events: path.events(), violation })
+}

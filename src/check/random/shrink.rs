@@ -1,0 +1,126 @@
+//! Shrinks a failing run until no single step can be removed.
+//!
+//! Removing a step renumbers the later messages and may change their ballots, so the rest of the run is replayed by
+//! what each step did. Steps that have become impossible are removed as well.
+
+use super::Violation;
+use crate::check::checks;
+use crate::check::properties::invariants::Monitor;
+use crate::protocol::{Act, Value};
+use crate::sim::{Event, Packet, World};
+use std::mem::discriminant;
+use std::rc::Rc;
+
+/// An event, with what identifies it in another run.
+#[derive(Clone)]
+struct Move {
+    event: Event,
+    packet: Option<Rc<Packet>>,
+    command: Option<Value>,
+}
+
+/// How closely a replayed step must match the original.
+#[derive(Clone, Copy)]
+enum Matching {
+    Exact,
+    /// A message of the same kind on the same link will do, and so will a local step of the same kind.
+    Similar,
+}
+
+pub(super) fn shrink(root: &World, events: &[Event], violation: &Violation) -> Vec<Event> {
+    let mut world = root.clone();
+    let record = |event: &Event| {
+        let recorded = Move::of(&world, event.clone());
+        world.apply(event).expect("the search has taken this step");
+        recorded
+    };
+    let moves: Vec<Move> = events.iter().map(record).collect();
+    let mut moves = replay(root, moves.iter(), Matching::Exact, violation).unwrap_or(moves);
+    let without = |moves: &[Move], is_removed: &dyn Fn(usize) -> bool| {
+        [Matching::Exact, Matching::Similar].into_iter().find_map(|matching| {
+            let kept = moves.iter().enumerate().filter(|(index, _)| !is_removed(*index));
+            replay(root, kept.map(|(_, it)| it), matching, violation)
+        })
+    };
+    loop {
+        let before = moves.len();
+        for length in [16, 8, 4, 2, 1] {
+            for start in (0..moves.len()).rev().step_by(length) {
+                if start < moves.len()
+                    && let Some(shorter) = without(&moves, &|index| (start..start + length).contains(&index))
+                {
+                    moves = shorter;
+                }
+            }
+        }
+        // A crash and its restart can only go together.
+        let restarts = moves.iter().enumerate().filter(|(_, it)| matches!(it.event, Event::Restart(_)));
+        let shorter = restarts.into_iter().find_map(|(restart, it)| {
+            let crash = Event::Crash(it.event.node()?);
+            let crash = moves[..restart].iter().rposition(|it| it.event == crash)?;
+            without(&moves, &|index| index == crash || index == restart)
+        });
+        moves = shorter.unwrap_or(moves);
+        if moves.len() == before {
+            return moves.into_iter().map(|it| it.event).collect();
+        }
+    }
+}
+
+/// The moves that are possible, up to the first violation; `None` if there is no violation.
+fn replay<'a>(
+    root: &World,
+    moves: impl Iterator<Item = &'a Move>,
+    matching: Matching,
+    violation: &Violation,
+) -> Option<Vec<Move>> {
+    let workload = checks(root.setup()).workload;
+    let (mut world, mut monitor, mut taken) = (root.clone(), Monitor::new(root), Vec::new());
+    for original in moves {
+        let Some(event) = original.in_world(&world, matching).filter(|it| workload.admits(&world, it)) else {
+            continue;
+        };
+        let recorded = Move::of(&world, event);
+        let Ok(step) = world.apply(&recorded.event) else { continue };
+        taken.push(recorded);
+        let is_violated = match violation {
+            Violation::Goal(goal) => goal.is_reached(&world),
+            Violation::Invariant(invariant) => monitor.check(&world, &step) == Some(*invariant),
+        };
+        if is_violated {
+            return Some(taken);
+        }
+    }
+    None
+}
+
+impl Move {
+    fn of(world: &World, event: Event) -> Self {
+        let packet = event.message().and_then(|id| world.packet(id)).cloned();
+        let command = match event {
+            Event::Act(node, act) => world.node(node).act_value(world.setup(), node, act),
+            _ => None,
+        };
+        Move { event, packet, command }
+    }
+
+    /// The event that does the same in this world.
+    fn in_world(&self, world: &World, matching: Matching) -> Option<Event> {
+        fn choose<T: Copy>(similar: &[T], is_same: impl Fn(&T) -> bool, matching: Matching) -> Option<T> {
+            let fallback = similar.last().filter(|_| matches!(matching, Matching::Similar));
+            similar.iter().find(|it| is_same(it)).or(fallback).copied()
+        }
+        if let Some(original) = &self.packet {
+            let route = |packet: &Packet| (packet.from, packet.to, packet.message.kind());
+            let similar: Vec<_> =
+                world.in_flight().iter().filter(|it| route(it) == route(original)).collect();
+            let packet = choose(&similar, |it| it.message == original.message, matching)?;
+            return Some(self.event.with_message(packet.id));
+        }
+        let Event::Act(node, act) = self.event else { return Some(self.event.clone()) };
+        let similar: Vec<Act> =
+            world.acts(node).into_iter().filter(|other| discriminant(other) == discriminant(&act)).collect();
+        let is_same = |other: &Act| world.node(node).act_value(world.setup(), node, *other) == self.command;
+        choose(&similar, is_same, matching).map(|act| Event::Act(node, act))
+    }
+}

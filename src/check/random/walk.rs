@@ -1,0 +1,210 @@
+//! Chooses the events of one random walk.
+//!
+//! Each walk draws its own rates for timers and faults, and leaves some of them out altogether (Groce et al., "Swarm
+//! Testing", ISSTA 2012). It also picks some messages and local steps that stay slow throughout, because uniform delivery
+//! almost never keeps a message in flight for long.
+
+use super::workload::Workload;
+use crate::check::search::opens;
+use crate::protocol::{Act, MessageKind, NodeId, Value};
+use crate::sim::{Chance, Event, MsgId, Packet, Step, World};
+
+/// Walks rarely get further by crashing more nodes than this at once.
+const DOWN_MAX: u32 = 3;
+
+pub(super) struct Walk<'a> {
+    workload: &'a dyn Workload,
+    /// How often each kind of disturbance is tried, per thousand steps.
+    rates: [u32; Disturbance::ALL.len()],
+    delays: Delays,
+    /// The deliveries and local steps that are not slow.
+    prompt: Vec<Event>,
+}
+
+/// An event that does not simply continue what is under way.
+#[derive(Clone, Copy)]
+enum Disturbance {
+    /// A timer, or a local step that starts a proposal.
+    Initiative,
+    Request,
+    /// A slow message or local step.
+    Straggler,
+    Crash,
+    Restart,
+    Duplicate,
+    Drop,
+}
+
+/// Which messages and local steps are slow in a walk.
+struct Delays {
+    grouping: Grouping,
+    /// One bit for each group, set if the group is slow.
+    slow: [u32; 32],
+    /// The messages below this number, sent before the walk, are all slow.
+    stale_below: MsgId,
+    /// One bit for each node whose local steps are slow.
+    slow_nodes: u32,
+}
+
+/// What the messages that are slow together have in common.
+#[derive(Clone, Copy)]
+enum Grouping {
+    Nothing,
+    Link,
+    Receiver,
+    KindAndReceiver,
+}
+
+impl Disturbance {
+    const ALL: [Disturbance; 7] = [
+        Self::Initiative,
+        Self::Request,
+        Self::Straggler,
+        Self::Crash,
+        Self::Restart,
+        Self::Duplicate,
+        Self::Drop,
+    ];
+
+    /// The rates that a walk draws from.
+    fn rates(self) -> &'static [u32] {
+        match self {
+            Self::Initiative => &[0, 30, 60, 150],
+            Self::Request => &[0, 50, 150],
+            Self::Straggler => &[0, 20, 80],
+            Self::Crash => &[0, 0, 0, 20, 80],
+            Self::Restart => &[0, 100, 400],
+            Self::Duplicate | Self::Drop => &[0, 0, 0, 40],
+        }
+    }
+}
+
+impl<'a> Walk<'a> {
+    pub fn new(world: &World, workload: &'a dyn Workload, chance: &mut Chance) -> Self {
+        let rates = Disturbance::ALL.map(|it| chance.pick(it.rates()).copied().unwrap_or(0));
+        let mut walk = Walk { workload, rates, delays: Delays::draw(world, chance), prompt: Vec::new() };
+        for packet in world.in_flight() {
+            walk.add_message(packet);
+        }
+        for node in world.setup().nodes() {
+            walk.add_acts(world, node);
+        }
+        walk
+    }
+
+    /// The next event; `None` if the cluster seems to have nothing left to do.
+    pub fn next(&mut self, world: &World, chance: &mut Chance) -> Option<Event> {
+        const ATTEMPTS: usize = 20;
+        for _ in 0..ATTEMPTS {
+            let mut roll = chance.up_to(999);
+            let drawn = Disturbance::ALL.into_iter().zip(self.rates).find_map(|(disturbance, rate)| {
+                let is_hit = roll < rate;
+                roll = roll.saturating_sub(rate);
+                is_hit.then_some(disturbance)
+            });
+            let idle =
+                [Disturbance::Initiative, Disturbance::Request, Disturbance::Straggler, Disturbance::Restart];
+            let event = match drawn {
+                Some(disturbance) => self.disturb(disturbance, world, chance),
+                None if self.prompt.is_empty() => self.disturb(*chance.pick(&idle)?, world, chance),
+                None => Some(self.prompt.swap_remove(chance.within(0..=self.prompt.len() - 1))),
+            };
+            if let Some(event) = event.filter(|event| self.is_possible(world, event)) {
+                return Some(event);
+            }
+        }
+        None
+    }
+
+    /// Takes account of the messages and local steps that a step has enabled.
+    pub fn note(&mut self, world: &World, step: &Step) {
+        for packet in &step.sent {
+            self.add_message(packet);
+        }
+        if let Some(node) = step.place() {
+            self.prompt.retain(|event| event.node() != Some(node));
+            self.add_acts(world, node);
+        }
+    }
+
+    fn add_message(&mut self, packet: &Packet) {
+        if !self.delays.is_slow(packet) {
+            self.prompt.push(Event::Deliver(packet.id));
+        }
+    }
+
+    fn add_acts(&mut self, world: &World, node: NodeId) {
+        if self.delays.slow_nodes & (1 << node.0) == 0 {
+            let acts = world.acts(node).into_iter().filter(|act| !opens(*act));
+            self.prompt.extend(acts.map(|act| Event::Act(node, act)));
+        }
+    }
+
+    /// A message to a crashed node stays in flight, which allows everything that losing it does.
+    fn is_possible(&self, world: &World, event: &Event) -> bool {
+        let is_enabled = match event {
+            Event::Deliver(id) => world.packet(*id).is_some_and(|packet| !world.is_down(packet.to)),
+            Event::Act(..) => true,
+            _ => world.check(event).is_ok(),
+        };
+        is_enabled && self.workload.admits(world, event)
+    }
+
+    fn disturb(&self, disturbance: Disturbance, world: &World, chance: &mut Chance) -> Option<Event> {
+        let nodes = || world.setup().nodes();
+        let acts = |is_wanted: fn(Act) -> bool| {
+            let of = move |node| world.acts(node).into_iter().map(move |act| (node, act));
+            nodes().flat_map(of).filter(move |it| is_wanted(it.1)).map(|(node, act)| Event::Act(node, act))
+        };
+        let message = |chance: &mut Chance| chance.pick(world.in_flight()).map(|packet| packet.id);
+        let choices: Vec<Event> = match disturbance {
+            Disturbance::Initiative => {
+                let timers = world.timers().iter().map(|it| Event::Fire(it.node, it.timer));
+                timers.chain(acts(opens)).collect()
+            }
+            Disturbance::Request => {
+                let commands = self.workload.commands(world);
+                let command = Value::new(chance.pick(&commands)?);
+                let takers = nodes().filter(|&node| world.node(node).takes_requests());
+                takers.map(|node| Event::Request(node, command.clone())).collect()
+            }
+            Disturbance::Straggler if self.delays.slow_nodes != 0 && chance.up_to(3) == 0 => {
+                acts(|act| !opens(act)).collect()
+            }
+            Disturbance::Straggler => return message(chance).map(Event::Deliver),
+            Disturbance::Crash if world.down().len() >= DOWN_MAX => return None,
+            Disturbance::Crash => nodes().map(Event::Crash).collect(),
+            Disturbance::Restart => world.down().iter().map(Event::Restart).collect(),
+            Disturbance::Duplicate => return message(chance).map(Event::Duplicate),
+            Disturbance::Drop => return message(chance).map(Event::Drop),
+        };
+        chance.pick(&choices).cloned()
+    }
+}
+
+impl Delays {
+    fn draw(world: &World, chance: &mut Chance) -> Self {
+        let groupings = [Grouping::Nothing, Grouping::Link, Grouping::Receiver, Grouping::KindAndReceiver];
+        let grouping = groupings[chance.within(0..=groupings.len() - 1)];
+        // Each further draw halves the share of slow groups.
+        let draws = chance.within(1..=3);
+        let mut bits = |draws: usize| (0..draws).fold(u32::MAX, |bits, _| bits & chance.up_to(u32::MAX));
+        let slow = std::array::from_fn(|_| bits(draws));
+        let slow_nodes = bits(4);
+        let newest = world.in_flight().last().filter(|_| chance.up_to(1) == 0);
+        let stale_below =
+            newest.map_or(MsgId(0), |packet| MsgId(packet.id.0.saturating_sub(chance.up_to(8))));
+        Delays { grouping, slow, stale_below, slow_nodes }
+    }
+
+    fn is_slow(&self, packet: &Packet) -> bool {
+        const _: () = assert!(MessageKind::ALL.len() <= 32);
+        let (row, column) = match self.grouping {
+            Grouping::Nothing => (packet.id.0 as usize / 32 % 32, packet.id.0 % 32),
+            Grouping::Link => (packet.from.index(), packet.to.0.into()),
+            Grouping::Receiver => (0, packet.to.0.into()),
+            Grouping::KindAndReceiver => (packet.message.kind() as usize, packet.to.0.into()),
+        };
+        packet.id < self.stale_below || self.slow[row] & (1 << column) != 0
+    }
+}
