@@ -142,16 +142,35 @@ impl Session {
         }
     }
 
-    /// Waits until fonts are there, a new address has been heard of, no file is being read, and what has changed is
-    /// drawn, with what follows by a picture. (The browser tells of a new address by a task of its own, and the page draws
-    /// what follows by a timer: ours stands behind them in the queue.)
+    /// Waits until the page has handled a new address, is reading no file, and has drawn two frames.
+    ///
+    /// The browser reports a new address in a task of its own, and the page draws its deferred regions from a timer, so
+    /// our timers queue behind both. A headless browser may stop producing frames, so each wait has its own deadline,
+    /// after which Chromium is made to draw one. The page uses system fonts, so there is no need to wait for any.
     pub async fn settle(&self) -> Result<()> {
         const SCRIPT: &str = "const done = arguments[0];
-            const drawn = () => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(() => setTimeout(come))));
-            const come = () => document.querySelector('.fetching:not(:empty)') ? drawn() : done();
-            document.fonts.ready.then(() => setTimeout(drawn));";
-        self.client.execute_async(SCRIPT, Vec::new()).await?;
-        Ok(())
+            const isFetching = () => document.querySelector('.fetching:not(:empty)');
+            let deadline = setTimeout(() => {
+                deadline = null;
+                done(isFetching()?.textContent ?? `no frame is drawn; the page is ${document.visibilityState}`);
+            }, 3000);
+            const draw = () => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(() => setTimeout(check))));
+            const check = () => deadline && isFetching() ? draw() : (clearTimeout(deadline), done(null));
+            setTimeout(draw);";
+        const ATTEMPTS: usize = 10;
+        let mut obstacle = Value::Null;
+        for _ in 0..ATTEMPTS {
+            obstacle = self.client.execute_async(SCRIPT, Vec::new()).await?;
+            if obstacle.is_null() {
+                return Ok(());
+            }
+            eprintln!("the page has not settled yet: {obstacle}");
+            if self.browser == Browser::Chromium {
+                self.devtools("Page.bringToFront", json!({})).await?;
+                self.devtools("Page.captureScreenshot", json!({ "format": "jpeg", "quality": 1 })).await?;
+            }
+        }
+        bail!("the page does not settle: {obstacle}")
     }
 
     /// The value of a JavaScript expression.
