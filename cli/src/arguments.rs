@@ -19,7 +19,7 @@ pub enum Command {
     Lessons(Lessons),
     /// Export a run as a picture, a trace or a link; a FILE of - is standard output
     Export(Box<Export>),
-    /// Search every schedule of a protocol, or every state of the TLA+ specification
+    /// Search the schedules of a protocol exhaustively or at random, or every state of the TLA+ specification
     #[command(
         after_help = "Exit status: 0 if nothing is found, 3 if something is, 4 if a limit stops the search."
     )]
@@ -156,8 +156,9 @@ pub enum Model {
 }
 
 #[derive(Args, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "command-line flags")]
 pub struct ExploreProtocol {
-    /// The protocol, such as synod or multi-paxos
+    /// A protocol, such as synod or multi-paxos; or a run to start from: a run file, a lesson file, a link or lesson:SLUG:STEP
     pub protocol: String,
     /// A cluster setting (repeatable)
     #[arg(long = "set", value_name = "KEY=VALUE", value_parser = setting)]
@@ -168,15 +169,30 @@ pub struct ExploreProtocol {
     /// A property to violate, chosen, "chosen VALUE", stuck or livelock (default: all properties)
     #[arg(long = "goal", value_name = "GOAL")]
     pub goals: Vec<String>,
-    /// Start from the protocol's standard cluster, bounds and goal, and reduce the search
-    #[arg(long)]
+    /// Run the standard check: an exhaustive search of a small cluster, then a random search of larger ones
+    #[arg(long, group = "sampling")]
     pub preset: bool,
+    /// Search at random, with crashes, restarts and competing commands, on this cluster and larger ones
+    #[arg(long, group = "sampling", conflicts_with_all = ["bounds", "symmetry"])]
+    pub random: bool,
+    /// The seed of the random search (default: 1)
+    #[arg(long, value_name = "N", requires = "sampling")]
+    pub seed: Option<u64>,
+    /// The number of random runs (default: about 20 s with --random, and 2 s with --preset)
+    #[arg(long, value_name = "N", requires = "sampling", value_parser = clap::value_parser!(u64).range(1..))]
+    pub runs: Option<u64>,
     /// Skip equivalent states and orders of steps
     #[arg(long, visible_alias = "reduce")]
     pub symmetry: bool,
     /// Print the run that is found
     #[arg(long)]
     pub trace: bool,
+    /// Write the run that is found as a run file
+    #[arg(long, value_name = "FILE")]
+    pub json: Option<PathBuf>,
+    /// Write the run that is found as a lesson
+    #[arg(long, value_name = "FILE")]
+    pub lesson: Option<PathBuf>,
 }
 
 #[derive(Args)]

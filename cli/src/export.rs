@@ -12,7 +12,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::lesson::{self, Entry, library, start_library};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_grid};
 use paxoscope::protocol::Setup;
-use paxoscope::scene::{Lanes, Stretch};
+use paxoscope::scene::{Lanes, Stretch, erratum_notice};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::{ENGLISH, Terms, languages, say, speak};
 use paxoscope::tools::read_run;
@@ -188,6 +188,9 @@ fn carried_run(source: &str) -> Result<LoadedRun> {
     let warnings = ignored_settings(&text, &run);
     for warning in &warnings {
         eprintln!("warning: {warning}");
+    }
+    if let Some(notice) = erratum_notice(&run.setup) {
+        eprintln!("warning: {notice}");
     }
     let is_complete_file = warnings.is_empty() && parse_file(&text).is_ok();
     Ok(LoadedRun {

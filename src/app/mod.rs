@@ -67,3 +67,4 @@ pub use crate::compat::renamed::{
     AskedOfHall, Errands, Hall, HallAction, HallView, Heard, Parcel, Sheet, Shelf, Speech, Wisher,
 };
 pub use checker::preset::preset_words;
+pub use checker::random::{random_failure_words, random_pass_words, random_search_words};

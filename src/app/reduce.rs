@@ -4,6 +4,7 @@ use super::catalogue::section::{Section, redirect};
 use super::{Action, AppState, Intent, Page, Problem, Sandbox, Session};
 use crate::lesson::Item;
 use crate::protocol::Setup;
+use crate::scene::erratum_notice;
 use crate::scene::{Target, Verb, offers};
 use crate::share::{OWN, Route, parse_route};
 use crate::sim::{Event, Schedule};
@@ -227,7 +228,8 @@ impl AppState {
                 }
                 self.open_beside(&left);
                 self.kept.put(left);
-                self.problem = None;
+                let notice = if let Route::Run(run) = route { erratum_notice(&run.setup) } else { None };
+                self.problem = notice.map(|notice| Problem::Refused(notice.into()));
                 self.sheet = None;
                 self.guess = None;
             }

@@ -2,9 +2,11 @@
 //! change is harmless. `tests/protocol/synod/switches.rs` plays a failing run for each unsafe change and many passing
 //! runs for the others.
 
-use super::protocols::{checks, synod};
+use super::protocols::{checks, ladder, synod};
 use super::{Bounds, EXPERIMENTS, Goal, LOG_EXPERIMENTS, Property};
 use crate::protocol::{SettingError, Setup};
+use crate::sim::History;
+use std::rc::Rc;
 
 /// A rule change and its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +46,15 @@ pub struct Trouble {
     pub duplicates: u32,
 }
 
+/// The prepared first steps of an experiment whose violation lies too deep to be searched from the start.
+pub(crate) struct Opening {
+    /// The experiment's key.
+    pub experiment: &'static str,
+    /// The timeouts that the search needs afterwards.
+    pub timers: u8,
+    pub play: fn(&mut History),
+}
+
 impl Trouble {
     pub(super) const fn proposals(proposals: u32) -> Self {
         Trouble { proposals, crashes: 0, duplicates: 0 }
@@ -57,7 +68,11 @@ impl Trouble {
 impl Experiment {
     /// All experiments.
     pub fn all() -> impl Iterator<Item = &'static Experiment> {
-        synod::experiments::MISCOUNTS.iter().chain(&EXPERIMENTS).chain(&LOG_EXPERIMENTS)
+        synod::experiments::MISCOUNTS
+            .iter()
+            .chain(&EXPERIMENTS)
+            .chain(&LOG_EXPERIMENTS)
+            .chain(&ladder::experiments::EXPERIMENTS)
     }
 
     /// The key of its name in the text catalogue.
@@ -97,8 +112,28 @@ impl Experiment {
             crashes: small(crashes),
             restarts: small(crashes),
             duplicates: small(duplicates),
+            timers: self.opening().map_or(0, |opening| opening.timers),
             ..Bounds::default()
         }
+    }
+
+    /// The run up to where the search starts. It is empty unless the experiment has a prepared opening, and
+    /// [`Self::bounds`] and [`Damage::steps`] count from its end.
+    pub fn start(&self) -> Result<History, SettingError> {
+        let mut history = History::new(Rc::new(self.setup()?));
+        if let Some(opening) = self.opening() {
+            (opening.play)(&mut history);
+        }
+        Ok(history)
+    }
+
+    /// Whether the search starts after some prepared steps.
+    pub fn has_opening(&self) -> bool {
+        self.opening().is_some()
+    }
+
+    fn opening(&self) -> Option<&'static Opening> {
+        ladder::experiments::OPENINGS.iter().find(|opening| opening.experiment == self.key)
     }
 
     /// The experiment with this key.
@@ -125,7 +160,12 @@ impl Bounds {
     #[must_use]
     pub fn exercising(mut self, setup: &Setup) -> Bounds {
         let usual = Setup::usual(setup.key()).map(|usual| usual.all_settings()).unwrap_or_default();
-        let proposers = u32::try_from(setup.proposers().count()).unwrap_or(u32::MAX).max(1);
+        // A proposer without a value never proposes.
+        let proposers = setup.proposers().count().min(setup.cluster().values().len());
+        let proposers = u32::try_from(proposers).unwrap_or(u32::MAX).max(1);
+        // To hide a vote, every acceptor that two quorums have in common must forget it.
+        let overlap =
+            setup.quorums().map_or(1, |it| (it.promise + it.accept).saturating_sub(it.voters.len()).max(1));
         let raise = |bound: &mut u8, least: u32| *bound = u8::try_from(least).unwrap_or(u8::MAX).max(*bound);
         for (key, value) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
             // An experiment's last setting is the rule that it is about.
@@ -140,8 +180,11 @@ impl Bounds {
             let storage = key.starts_with("keep-").then_some(Trouble::crashing(1));
             if let Some(trouble) = experiment.map(|experiment| experiment.trouble).or(storage) {
                 raise(&mut self.proposals, trouble.proposals.div_ceil(proposers));
-                raise(&mut self.crashes, trouble.crashes);
-                raise(&mut self.restarts, trouble.crashes);
+                let is_of_acceptors =
+                    ["keep-promise", "keep-acceptance", "keep-ballot-num", "keep-accepted"].contains(&key);
+                let crashes = trouble.crashes * if is_of_acceptors { overlap } else { 1 };
+                raise(&mut self.crashes, crashes);
+                raise(&mut self.restarts, crashes);
                 raise(&mut self.duplicates, trouble.duplicates);
             }
         }

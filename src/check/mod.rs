@@ -11,6 +11,7 @@ mod protocols;
 mod random;
 mod search;
 pub mod spec;
+mod standard;
 
 pub use experiments::{Damage, Experiment, Trouble};
 pub use preset::Preset;
@@ -41,6 +42,7 @@ pub use search::{
     Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, ReducedSearch, Search, Spent,
     canonical_fingerprint,
 };
+pub use standard::StandardCheck;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::renamed::{BriefSearch, renumbered_print};

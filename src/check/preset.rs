@@ -1,8 +1,8 @@
 //! Each protocol's standard check: a small cluster, and bounds that exercise what the protocol is about.
 
-use super::{Bounds, Goal, checks, properties};
+use super::{Bounds, Finder, Goal, RandomSearch, StandardCheck, checks, properties};
 use crate::protocol::{NodeId, Setup, Value};
-use crate::sim::{Event, History, NotEnabled};
+use crate::sim::{Event, History, NotEnabled, World};
 use std::rc::Rc;
 
 /// A ready-made search. It finds the flaw of a flawed protocol and completes for a correct one.
@@ -17,18 +17,52 @@ pub struct Preset {
     pub bounds: Bounds,
     /// The goal; `None` for a violation of any property.
     pub goal: Option<Goal>,
+    /// The clusters for the random part of the standard check.
+    pub sampled: Vec<Setup>,
 }
 
 pub(crate) trait HasPreset {
     /// The preset with this cluster's rules.
     fn preset(&self) -> Preset;
+
+    /// A cluster of this protocol, without the options under which an exhaustive search never ends.
+    fn bounded(&self, setup: Setup) -> Setup {
+        setup
+    }
 }
 
 impl Preset {
     /// The preset for a cluster's protocol. It keeps the cluster's rules, and allows the faults that changed rules need.
     pub fn of(setup: &Setup) -> Self {
         let preset = checks(setup).preset.preset();
-        Preset { bounds: preset.bounds.exercising(&preset.setup), ..preset }
+        Preset {
+            bounds: preset.bounds.exercising(&preset.setup),
+            sampled: RandomSearch::clusters(setup),
+            ..preset
+        }
+    }
+
+    /// The preset with each of its clusters changed in the same way, and with bounds that suit the result.
+    pub fn adjusted<E>(self, adjust: impl Fn(&Setup) -> Result<Setup, E>) -> Result<Self, E> {
+        let setup = checks(&self.setup).preset.bounded(adjust(&self.setup)?);
+        let mut sampled = Vec::new();
+        // A change that suits the small cluster may be invalid in a larger one.
+        for cluster in self.sampled.iter().filter_map(|cluster| adjust(cluster).ok()) {
+            if !sampled.contains(&cluster) {
+                sampled.push(cluster);
+            }
+        }
+        Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, ..self })
+    }
+
+    /// Both parts of the standard check, with the default seed and effort.
+    pub fn check(&self) -> Result<StandardCheck, NotEnabled> {
+        let exhaustive = Finder::new(World::clone(self.start()?.world()), self.bounds, self.goals());
+        let roots = RandomSearch::roots(&self.sampled);
+        Ok(StandardCheck::new(
+            exhaustive,
+            RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS),
+        ))
     }
 
     /// The goals to search for.
@@ -47,7 +81,7 @@ impl Preset {
     }
 
     pub(super) fn new(setup: Setup) -> Self {
-        Preset { setup, opening: Vec::new(), bounds: Bounds::default(), goal: None }
+        Preset { setup, opening: Vec::new(), bounds: Bounds::default(), goal: None, sampled: Vec::new() }
     }
 
     pub(super) fn within(self, bounds: Bounds) -> Self {

@@ -81,6 +81,8 @@ impl Expectation {
     /// every lesson with a line about what is chosen.
     pub(super) fn was_unchecked(&self, setup: &Setup) -> bool {
         !self.applies_to(setup)
+            // A proposer's belief that a value is chosen used not to count.
+            || (self.wish == Wish::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
             || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
     }
 

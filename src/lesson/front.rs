@@ -7,7 +7,6 @@ use crate::protocol::synod::{
 };
 use crate::protocol::{ConfigError, Map, Member, Numbering, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
-use std::rc::Rc;
 
 /// What the head of a lesson says.
 pub(super) struct Front {
@@ -15,7 +14,8 @@ pub(super) struct Front {
     pub deck: Option<&'static Deck>,
     pub chapter: Option<String>,
     pub summary: String,
-    pub setup: Rc<Setup>,
+    /// The cluster, with its nodes in the order in which they are listed.
+    pub setup: Setup,
     pub terms: Terms,
     pub beside: Option<String>,
     /// Where the head ends and the lesson proper begins, in bytes.
@@ -77,7 +77,7 @@ pub(super) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Fro
         deck: entries.deck()?,
         chapter: entries.get("chapter").map(|chapter| chapter.text.to_owned()),
         summary,
-        setup: Rc::new(setup),
+        setup,
         terms: entries.choose("terms", Terms::ALL)?,
         beside: entries.choose("beside", BESIDE)?.map(str::to_owned),
         end,
@@ -167,7 +167,9 @@ impl<'a> Entries<'a> {
     fn drop_unknown(&mut self, setup: Option<&Setup>, warnings: &mut Vec<LessonError>) {
         let mut known = COMMON.to_vec();
         match setup {
-            Some(setup) => known.extend(setup.all_settings().into_iter().map(|(key, _)| key)),
+            Some(setup) => {
+                known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()))
+            }
             None => known.extend(APART.into_iter().chain(Setting::all().map(Setting::key))),
         }
         let unknown: Vec<_> =

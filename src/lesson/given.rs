@@ -60,7 +60,7 @@ pub(super) fn parse<'a>(
 
 fn is_standard(config: &Config) -> bool {
     config.adoption == Adoption::Highest
-        && config.unusual_rules().next().is_none()
+        && config.unusual_rules().all(|(key, _)| ["ties", "server-ballots"].contains(&key))
         && config.quorums().is_some_and(|it| it == Quorums::majority(it.voters))
 }
 

@@ -1,6 +1,6 @@
 //! The embedded lessons, and the scenes of the decks.
 
-use super::{Lesson, parse};
+use super::{Lesson, parse_current};
 use std::rc::Rc;
 
 /// A scene of a deck: a slide, or the run that a series of slides shows.
@@ -39,7 +39,7 @@ thread_local! {
 
 fn read(sources: &[(&str, &str)]) -> Rc<[Rc<Lesson>]> {
     let lesson =
-        |(slug, source): &(&str, &str)| parse(slug, source).expect("the built-in lessons are tested");
+        |(slug, source): &(&str, &str)| parse_current(slug, source).expect("the built-in lessons are tested");
     sources.iter().map(|source| Rc::new(lesson(source))).collect()
 }
 

@@ -44,6 +44,7 @@ pub use library::{
     BUILT_IN, BUILT_IN_STARTS, Scene, SceneKind, TRANSLATIONS, library, scenes, start_library,
 };
 pub use markup::{Markup, mathml};
+pub(crate) use parse::parse_current;
 pub use parse::{is_lesson, parse, warnings};
 pub use pattern::{Number, Pattern};
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};

@@ -2,22 +2,32 @@
 
 use super::markdown::{Fence, Piece};
 use super::source::Placed;
-use super::{Deck, Item, Lesson, LessonError, Part, ask, figure, front, markdown, syntax};
-use crate::text::Notation;
+use super::{Deck, Item, Lesson, LessonError, Part, ask, figure, front, markdown, run_stored, syntax};
+use crate::protocol::Setup;
+use crate::text::{Notation, say};
+use std::rc::Rc;
 
 /// The longest lesson, in bytes. A lecture's notes are a tenth of it; more is some other file, dropped by mistake.
 const LENGTH_MAX: usize = 100_000;
 
 /// Reads a lesson. Whatever the source holds, the answer is a lesson or what is wrong with it and where.
+///
+/// A lesson that holds only under a rule that has since been corrected gets that rule as a deliberate bug, and a
+/// [warning](warnings).
 pub fn parse(slug: &str, source: &str) -> Result<Lesson, LessonError> {
-    read(slug, source, &mut Vec::new())
+    read_stored(slug, source, &mut Vec::new())
+}
+
+/// Like [`parse`], but always under the current rules.
+pub(crate) fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonError> {
+    read(slug, source, Setup::ranked, &mut Vec::new())
 }
 
 /// The parts of a lesson that are ignored or ambiguous, such as unknown keys.
 pub fn warnings(source: &str) -> Vec<LessonError> {
     const WARNINGS_MAX: usize = 20;
     let mut warnings = Vec::new();
-    drop(read("", source, &mut warnings));
+    drop(read_stored("", source, &mut warnings));
     warnings.sort_by_key(|warning| warning.line);
     warnings.truncate(WARNINGS_MAX);
     warnings
@@ -29,13 +39,39 @@ pub fn is_lesson(text: &str) -> bool {
     text.starts_with("---") || !text.starts_with('{') && text.contains("\n```")
 }
 
-fn read(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Lesson, LessonError> {
+fn read_stored(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Lesson, LessonError> {
+    let mut released = None;
+    let cluster = |listed: Setup| {
+        released = listed.as_released();
+        listed.ranked()
+    };
+    let current = read(slug, source, cluster, warnings);
+    let holds = |lesson: &Lesson| run_stored(lesson).is_ok();
+    let released = released.filter(|_| !current.as_ref().is_ok_and(holds));
+    let released = released.and_then(|setup| read(slug, source, |_| setup, &mut Vec::new()).ok());
+    let Some(lesson) = released.filter(holds) else { return current };
+    for erratum in lesson.setup.errata() {
+        let ((key, option), bug) = (erratum.setting(), say(&format!("erratum-{}", erratum.key()), &[]));
+        let args = [("bug", bug.into()), ("setting", format!("{key}: {option}").into())];
+        warnings.push(Placed::within(source, 0..0).error("lesson-erratum", &args));
+    }
+    Ok(lesson)
+}
+
+/// Parses a lesson. `cluster` turns the cluster that the front matter lists into the one to play on.
+fn read(
+    slug: &str,
+    source: &str,
+    cluster: impl FnOnce(Setup) -> Setup,
+    warnings: &mut Vec<LessonError>,
+) -> Result<Lesson, LessonError> {
     if source.len() > LENGTH_MAX {
         return Err(Placed::within(source, 0..0).error("lesson-too-long", &[]));
     }
     let source = &source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
     let front = front::parse(source, warnings)?;
-    let notation = Notation { setup: &front.setup, terms: front.terms };
+    let setup = Rc::new(cluster(front.setup));
+    let notation = Notation { setup: &setup, terms: front.terms };
     let untitled =
         || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
     let (mut intro, mut parts) = (Vec::new(), Vec::new());
@@ -63,7 +99,7 @@ fn read(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Les
     if parts.is_empty() {
         parts.push(untitled());
     }
-    let front::Front { title, deck, chapter, summary, setup, terms, beside, .. } = front;
+    let front::Front { title, deck, chapter, summary, terms, beside, .. } = front;
     Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })
 }
 

@@ -20,6 +20,7 @@ mod chunks;
 mod cluster;
 pub mod commit;
 pub mod election;
+pub(crate) mod errata;
 mod fields;
 mod ids;
 pub mod ladder;

@@ -70,6 +70,16 @@ impl Node {
         with_node!(self, |node| node.takes_requests())
     }
 
+    /// Whether a request for this value would add a second command with the same text.
+    pub(crate) fn would_repeat(&self, setup: &Setup, value: &Value) -> bool {
+        match (self, setup) {
+            (Node::Pmmc(super::pmmc::Node::Replica(replica)), Setup::Pmmc(config)) => {
+                replica.has_been_given(config, value)
+            }
+            _ => false,
+        }
+    }
+
     /// The phase of the node's current proposal; idle if it has none.
     pub fn phase(&self) -> Phase {
         with_node!(self, |node| node.phase())

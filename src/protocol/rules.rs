@@ -24,29 +24,33 @@ pub(super) fn note<T: Clone>(
     facts.push((name, kind(fact.clone())));
 }
 
-/// Declares a protocol's rules with their catalogue keys and the facts their sentences mention, in one place.
+/// Declares a protocol's rules with their catalogue keys and the facts their sentences mention, in one place. A rule
+/// that ends in `if "full"` exists only with that feature.
 macro_rules! rules {
-    ($($(#[$doc:meta])* $name:ident { $($fact:ident: $kind:ident($type:ty)),* } = $key:literal;)*) => {
+    ($(
+        $(#[$doc:meta])* $name:ident { $($fact:ident: $kind:ident($type:ty)),* } = $key:literal $(if $feature:literal)?;
+    )*) => {
         /// A rule that a handler applied, with what its sentence mentions.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        #[cfg_attr(feature = "full", non_exhaustive)]
         #[allow(missing_docs, reason = "the facts are named for what they are")]
-        pub enum Rule { $($(#[$doc])* $name { $($fact: $type),* },)* }
+        pub enum Rule { $($(#[$doc])* $(#[cfg(feature = $feature)])? $name { $($fact: $type),* },)* }
 
         impl Rule {
             /// The keys of all rules, for the test that each has its sentence and source.
-            pub const KEYS: &'static [&'static str] = &[$($key),*];
+            pub const KEYS: &'static [&'static str] = &[$($(#[cfg(feature = $feature)])? $key),*];
         }
 
         impl crate::protocol::Cited for Rule {
             fn key(&self) -> &'static str {
-                match self { $(Rule::$name { .. } => $key,)* }
+                match self { $($(#[cfg(feature = $feature)])? Rule::$name { .. } => $key,)* }
             }
 
             fn facts(&self) -> Vec<(&'static str, crate::protocol::Fact)> {
                 use crate::protocol::rules::note;
                 let mut facts = Vec::new();
                 match self {
-                    $(Rule::$name { $($fact),* } => {
+                    $($(#[cfg(feature = $feature)])? Rule::$name { $($fact),* } => {
                         $(note(&mut facts, stringify!($fact), $fact, crate::protocol::Fact::$kind);)*
                     })*
                 }

@@ -1,7 +1,7 @@
 //! The commands that a state machine has executed. Sequences share their prefixes, so a reply can cheaply carry the
 //! state of a server that has executed thousands of requests.
 
-use super::Value;
+use super::{NodeId, Value};
 use std::cmp::Ordering;
 use std::rc::Rc;
 
@@ -17,18 +17,31 @@ struct Link {
     length: u32,
     /// Of all values so far: sequences of equal length and digest are the same.
     digest: u64,
-    /// All values so far, for fast membership tests.
-    members: rpds::RedBlackTreeSet<Value>,
+    /// All commands so far, for fast membership tests.
+    members: rpds::RedBlackTreeSet<(Value, Option<RequestId>)>,
 }
+
+/// The node that issued a command, and the number that it gave it. It distinguishes commands with the same text.
+pub(crate) type RequestId = (NodeId, u32);
 
 impl Sequence {
     /// The sequence that goes on with this value.
     #[must_use]
     pub fn then(&self, value: Value) -> Sequence {
+        self.then_command(value, None)
+    }
+
+    /// Like [`Self::then`], and remembers which request it was. Comparisons of sequences ignore that.
+    pub(crate) fn then_command(&self, value: Value, id: Option<RequestId>) -> Sequence {
         let (length, digest) = (self.len() + 1, mix(self.digest(), value.as_str()));
-        let members =
-            self.0.as_ref().map(|link| link.members.clone()).unwrap_or_default().insert(value.clone());
+        let members = self.0.as_ref().map(|link| link.members.clone()).unwrap_or_default();
+        let members = members.insert((value.clone(), id));
         Sequence(Some(Rc::new(Link { value, before: self.clone(), length, digest, members })))
+    }
+
+    /// Whether this very request was executed.
+    pub(crate) fn contains_command(&self, value: &Value, id: Option<RequestId>) -> bool {
+        self.0.as_ref().is_some_and(|link| link.members.contains(&(value.clone(), id)))
     }
 
     /// How many values there are.
@@ -55,7 +68,8 @@ impl Sequence {
 
     /// Whether a value was executed.
     pub fn contains(&self, value: &Value) -> bool {
-        self.0.as_ref().is_some_and(|link| link.members.contains(value))
+        let first = self.0.as_ref().and_then(|link| link.members.range((value.clone(), None)..).next());
+        first.is_some_and(|(member, _)| member == value)
     }
 
     /// The sequence as it was when this value had just been executed.

@@ -22,7 +22,7 @@ pub use diagram::{
 pub use drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
 pub use illustration::{Illustration, failures, majorities, roles};
 pub use narration::{event_words, invitation, rule_name, spoken};
-pub use panels::caveats::{changed_rules, coverage_words, untried_faults};
+pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
 pub use panels::knowledge::Knowledge;
 pub use panels::rules::{RuleRow, RuleSheet, rule_sheet};

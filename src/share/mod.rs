@@ -7,6 +7,7 @@ mod errors;
 mod file;
 mod keys;
 mod link;
+mod migration;
 mod route;
 mod run;
 mod trace;

@@ -48,7 +48,7 @@ pub enum RunError {
 
 /// The limit on in-flight messages and changed ledger entries, summed over all states. A hand-made run reaches a few
 /// million; a malicious file could demand any amount.
-const WEIGHT_MAX: usize = 16_000_000;
+pub(super) const WEIGHT_MAX: usize = 16_000_000;
 
 impl Run {
     /// Captures a history with all its branches.

@@ -11,7 +11,7 @@ impl World {
         else {
             return event;
         };
-        let first = |node: NodeId| config.proposers[node.index()].first;
+        let first = |node: NodeId| config.first_round(node);
         let rivals = || self.setup().proposers().filter(|&other| first(other) != first(me));
         let last = |node: NodeId| self.node(node).last_ballot(node).map_or(0, |ballot| ballot.round);
         let owns = |node, round: u32| config.next_round(node, round.saturating_sub(1)) == Some(round);

@@ -7,7 +7,7 @@
 use super::issued::{Issued, breaches};
 use super::slots::SlotBook;
 use crate::protocol::{
-    Ballot, Chunks, Map, NodeId, NodeSet, Observation, Outcome, Proposal, Sequence, Set, Setup, Value,
+    Ballot, Chunks, Map, NodeId, NodeSet, Observation, Outcome, Proposal, Role, Sequence, Set, Setup, Value,
 };
 
 /// A protocol that promises nothing breaks promises all the time; the first ones tell enough.
@@ -22,7 +22,7 @@ pub struct Ledger {
     pub acceptances: Map<Proposal, NodeSet>,
     /// The proposals that were chosen, in the order in which they were, where that is spoken of.
     pub chosen: Chunks<Choice, 16>,
-    /// Who learned what, in order.
+    /// What learners learned, and what any other node wrongly took to be chosen, in order.
     pub learned: Vec<Learning>,
     /// The highest number that each node ever promised.
     pub promised: Map<NodeId, Ballot>,
@@ -181,7 +181,9 @@ impl Ledger {
             Observation::Accepted(proposal) => self.note_acceptance(setup, node, step, &proposal),
             Observation::Learned(value) => {
                 let was_chosen = self.chosen_values().contains(&value);
-                self.learned.push(Learning { node, value, was_chosen, step });
+                if !was_chosen || setup.role(node) == Role::Learner {
+                    self.learned.push(Learning { node, value, was_chosen, step });
+                }
             }
             Observation::Voted(is_yes) => self.votes.push(Vote { node, is_yes, step }),
             Observation::Decided(outcome) => self.decisions.push(Decision { node, outcome, step }),

@@ -44,6 +44,7 @@ pub use random::{Latency, RandomSchedule};
 pub use schedule::Schedule;
 pub use slots::{SlotBook, SlotBreach, SlotPage};
 pub use step::{Notice, Step};
+pub(crate) use transpose::translate_event;
 pub use transpose::{Transposed, transpose};
 pub use world::{Packet, Parts, PendingTimer, World};
 

@@ -28,7 +28,7 @@ pub fn transpose(history: &History, setup: &Rc<Setup>) -> Transposed {
     for (place, pair) in history.line().windows(2).enumerate().take(history.position()) {
         let (before, after) = (&history.moment(pair[0]).world, history.moment(pair[1]));
         let Some(step) = &after.step else { continue };
-        let there = translate(&step.event, before, other.world(), &pairs.known);
+        let there = translate_event(&step.event, before, other.world(), |id| pairs.known.get(&id).copied());
         match there.filter(|event| other.act(event).is_ok()) {
             Some(_) => {
                 let done = other.moment(other.cursor()).step.clone();
@@ -72,9 +72,14 @@ impl Pairs<'_> {
     }
 }
 
-fn translate(event: &Event, here: &World, there: &World, pairs: &Map<MsgId, MsgId>) -> Option<Event> {
+/// The event that does the same in another cluster, given the message there that corresponds to a message here.
+pub(crate) fn translate_event(
+    event: &Event,
+    here: &World,
+    there: &World,
+    message: impl Fn(MsgId) -> Option<MsgId>,
+) -> Option<Event> {
     let node = |id: NodeId| there.setup().node_named(here.setup().name(id));
-    let message = |id: MsgId| pairs.get(&id).copied();
     let link = |link: &Link| Some(Link::new(node(link.low)?, node(link.high)?));
     Some(match event {
         Event::Request(id, value) => Event::Request(node(*id)?, value.clone()),
@@ -82,11 +87,11 @@ fn translate(event: &Event, here: &World, there: &World, pairs: &Map<MsgId, MsgI
             let about = here.node(*id).act_value(here.setup(), *id, *act);
             Event::Act(node(*id)?, same_act(there, node(*id)?, *act, about.as_ref())?)
         }
-        Event::Deliver(id) => Event::Deliver(message(*id)?),
-        Event::Drop(id) => Event::Drop(message(*id)?),
-        Event::Duplicate(id) => Event::Duplicate(message(*id)?),
-        Event::Hold(id) => Event::Hold(message(*id)?),
-        Event::Release(id) => Event::Release(message(*id)?),
+        Event::Deliver(id)
+        | Event::Drop(id)
+        | Event::Duplicate(id)
+        | Event::Hold(id)
+        | Event::Release(id) => event.with_message(message(*id)?),
         Event::Fire(id, timer) => Event::Fire(node(*id)?, *timer),
         Event::Crash(id) => Event::Crash(node(*id)?),
         Event::Restart(id) => Event::Restart(node(*id)?),
@@ -102,7 +107,10 @@ fn same_act(there: &World, node: NodeId, act: Act, about: Option<&Value>) -> Opt
     let Some(about) = about else { return Some(act) };
     let is_kind = |other: &Act| std::mem::discriminant(other) == std::mem::discriminant(&act);
     let of = |other: Act| there.node(node).act_value(there.setup(), node, other);
-    there.acts(node).into_iter().filter(is_kind).find(|&other| of(other).as_ref() == Some(about))
+    let mut candidates: Vec<Act> = there.acts(node).into_iter().filter(is_kind).collect();
+    // Of several steps about equal requests, the one in the same place is preferred.
+    candidates.sort_by_key(|other| *other != act);
+    candidates.into_iter().find(|&other| of(other).as_ref() == Some(about))
 }
 
 /// The same groups; servers that are only there join the largest.

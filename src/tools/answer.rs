@@ -1,5 +1,6 @@
 //! Handles worker requests.
 
+use super::message::parse_standard_check;
 use super::{
     Job, Picture, Reply, WorkerRequest, Writing, apply_locale, drafts, parse_request, read_run, write_reply,
 };
@@ -33,10 +34,14 @@ pub(crate) fn begin_with(request: &str, answer: fn(&str) -> Option<String>) -> B
     if apply_locale(request) {
         return Begun::Answered(None);
     }
-    let Some((id, Some(WorkerRequest::Check(check)))) = parse_request(request) else {
+    let (id, job) = if let Some((id, run)) = parse_standard_check(request) {
+        (id, Job::begin_standard(id, run))
+    } else if let Some((id, Some(WorkerRequest::Check(check)))) = parse_request(request) {
+        (id, Job::begin(id, &check))
+    } else {
         return Begun::Answered(answer(request));
     };
-    match Job::begin(id, &check) {
+    match job {
         Ok(job) => Begun::Job(Box::new(job)),
         Err(words) => Begun::Answered(Some(write_reply(Reply::Failed(id, &words)))),
     }

@@ -1,16 +1,21 @@
 //! Runs a model-checking request in slices and reports its progress.
 
 use super::message::{Check, Reply, write_reply};
-use super::report::{Report, SearchState, write_covered};
-use crate::check::{Bounds, BoundsError, Finder, Goal, Outcome, Spent, properties};
+use super::report::{Details, Report, Sample, SearchState, write_detailed};
+use crate::check::{
+    Bounds, BoundsError, Counterexample, Finder, Goal, Outcome, Preset, RandomSearch, Spent, StandardCheck,
+    Violation, properties,
+};
 use crate::share::{LinkError, Run, RunError, parse_packed, write_packed};
-use crate::sim::History;
+use crate::sim::{Event, History};
 use crate::text::{Terms, say};
+use std::rc::Rc;
 
 /// A long-running request, processed in slices.
 pub struct Job {
     id: u32,
-    search: Finder,
+    search: StandardCheck,
+    /// The run up to where the exhaustive search starts.
     before: History,
     terms: Terms,
 }
@@ -32,36 +37,68 @@ impl Job {
         }
         let spent = if check.is_hint { Spent::by(before.events()) } else { Spent::default() };
         let search = Finder::after(spent, (**world).clone(), bounds, goals);
-        Ok(Job { id, search, terms: run.terms, before })
+        Ok(Job { id, search: StandardCheck::exhaustive_only(search), terms: run.terms, before })
     }
 
-    /// Looks beyond so many worlds; whether the search goes on.
+    /// Begins the standard check of a packed run's cluster.
+    pub(super) fn begin_standard(id: u32, run: &str) -> Result<Job, String> {
+        let run = parse_packed(run).map_err(LinkError::words)?;
+        let preset = Preset::of(&run.setup);
+        let (before, search) =
+            preset.start().ok().zip(preset.check().ok()).expect("a preset's opening is enabled");
+        Ok(Job { id, search, before, terms: run.terms })
+    }
+
+    /// Expands about this many states. Returns whether the search goes on.
     pub fn advance(&mut self, worlds: u32) -> bool {
-        self.search.advance(worlds).is_none()
+        !self.search.advance(worlds)
     }
 
     /// What the page is told, after so many milliseconds.
     pub fn report(&mut self, ms: u32) -> String {
-        let outcome = self.search.outcome();
-        let state = SearchState::of(outcome);
-        let run = match outcome {
-            Some(Outcome::Found(_, events)) => self.run_with(&events.clone()),
-            _ => String::new(),
+        let exhaustive = self.search.exhaustive();
+        let mut details =
+            Details { coverage: exhaustive.coverage(), sample: self.sample(), is_inaccurate: false };
+        let (state, run) = match (self.search.counterexample(), exhaustive.outcome()) {
+            (Some(Counterexample { root, events, violation }), _) => {
+                let goal = match violation {
+                    Violation::Goal(goal) => goal.clone(),
+                    Violation::Invariant(invariant) => Goal::Breaks(invariant.supports()),
+                };
+                (SearchState::Found(goal), self.packed(History::new(Rc::clone(root.setup())), events))
+            }
+            (None, Some(Outcome::Found(goal, events))) => {
+                details.is_inaccurate = !RandomSearch::admits(self.before.world(), events);
+                (SearchState::Found(goal.clone()), self.packed(self.before.clone(), events))
+            }
+            (None, outcome) => (SearchState::of(outcome.filter(|_| self.search.has_ended())), String::new()),
         };
         let is_over = state != SearchState::Searching;
-        let report = write_covered(
-            &Report { state, progress: self.search.progress(), ms, run: &run },
-            self.search.coverage(),
-        );
+        let report =
+            write_detailed(&Report { state, progress: exhaustive.progress(), ms, run: &run }, details);
         write_reply(if is_over { Reply::Done(self.id, &report) } else { Reply::Progress(self.id, &report) })
     }
 
-    fn run_with(&mut self, events: &[crate::sim::Event]) -> String {
+    fn sample(&self) -> Option<Sample> {
+        let (runs, found) = (self.search.random().progress().runs, self.search.counterexample());
+        let invariant = match found.map(|found| &found.violation) {
+            Some(Violation::Invariant(invariant)) => Some(*invariant),
+            _ => None,
+        };
+        let is_exhausted = self.search.exhaustive().outcome() == Some(&Outcome::Complete);
+        (runs > 0 || found.is_some()).then_some(Sample {
+            runs,
+            has_found: found.is_some(),
+            invariant,
+            is_exhausted,
+        })
+    }
+
+    fn packed(&self, mut history: History, events: &[Event]) -> String {
         for event in events {
-            // It has happened in the search.
-            let _ = self.before.act(event);
+            history.act(event).expect("the search has taken this step");
         }
-        write_packed(&Run::of_line(&self.before, self.terms, None))
+        write_packed(&Run::of_line(&history, self.terms, None))
     }
 }
 

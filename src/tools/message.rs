@@ -102,6 +102,7 @@ enum RequestKind {
     Write(Writing),
     Draw(Wanted),
     Check { at: usize, is_hint: bool },
+    StandardCheck,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -159,6 +160,17 @@ pub fn parse_request(request: &str) -> Option<(u32, Option<WorkerRequest<'_>>)> 
         _ => return Some((id, None)),
     };
     Some((id, Some(request)))
+}
+
+/// Encodes a request for the standard check of a packed run's cluster.
+pub(crate) fn write_standard_check(id: u32, run: &str) -> String {
+    frame::write(&(id, RequestKind::StandardCheck), &[run])
+}
+
+/// Decodes what [`write_standard_check`] wrote.
+pub(super) fn parse_standard_check(request: &str) -> Option<(u32, &str)> {
+    let ((id, RequestKind::StandardCheck), texts) = frame::parse(request)? else { return None };
+    Some((id, texts.first()?))
 }
 
 /// Encodes a request to switch to the current language.

@@ -27,4 +27,5 @@ pub use crate::compat::STOP;
 pub use crate::compat::renamed::{Errand, heed_speech, write_speech};
 #[cfg(feature = "worker")]
 pub(crate) use answer::begin_with;
-pub(crate) use report::parse_coverage;
+pub(crate) use message::write_standard_check;
+pub(crate) use report::{Details, Sample, parse_details};

@@ -1,7 +1,7 @@
 //! The progress and result of a search.
 
 use super::frame;
-use crate::check::{Coverage, Goal, Limit, Outcome, Progress};
+use crate::check::{Coverage, Goal, Invariant, Limit, Outcome, Progress};
 use serde::{Deserialize, Serialize};
 
 /// What a search reports.
@@ -50,21 +50,43 @@ enum WireState {
     Found(String),
 }
 
-type Header = (WireState, Progress, u32, Option<Coverage>);
+/// What a search reports besides a [`Report`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Details {
+    pub coverage: Option<Coverage>,
+    /// The random part of a standard check, once it has begun.
+    pub sample: Option<Sample>,
+    /// Whether the run that was found breaks the protocol's assumptions about timeouts.
+    pub is_inaccurate: bool,
+}
+
+/// The state of the random part of a standard check.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Sample {
+    pub runs: u64,
+    /// Whether the reported run comes from this part. It then starts from the initial state of its own cluster.
+    pub has_found: bool,
+    /// The invariant that the run breaks, if it violates no property. The report names the property that relies on it.
+    pub invariant: Option<Invariant>,
+    /// Whether the exhaustive part explored all its states.
+    pub is_exhausted: bool,
+}
+
+type Header = (WireState, Progress, u32, Details);
 
 /// Encodes a report.
 pub fn write_report(report: &Report<'_>) -> String {
-    write_covered(report, None)
+    write_detailed(report, Details::default())
 }
 
-pub(super) fn write_covered(report: &Report<'_>, coverage: Option<Coverage>) -> String {
+pub(super) fn write_detailed(report: &Report<'_>, details: Details) -> String {
     let state = match &report.state {
         SearchState::Searching => WireState::Searching,
         SearchState::Complete => WireState::Complete,
         SearchState::Stopped(limit) => WireState::Stopped(*limit),
         SearchState::Found(goal) => WireState::Found(goal.write()),
     };
-    frame::write(&(state, report.progress, report.ms, coverage), &[report.run])
+    frame::write(&(state, report.progress, report.ms, details), &[report.run])
 }
 
 /// Decodes a report.
@@ -79,7 +101,6 @@ pub fn parse_report(text: &str) -> Option<Report<'_>> {
     Some(Report { state, progress, ms, run: texts.first()? })
 }
 
-pub(crate) fn parse_coverage(text: &str) -> Option<Coverage> {
-    let ((.., coverage), _) = frame::parse::<Header>(text)?;
-    coverage
+pub(crate) fn parse_details(text: &str) -> Details {
+    frame::parse::<Header>(text).map(|((.., details), _)| details).unwrap_or_default()
 }

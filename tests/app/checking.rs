@@ -345,7 +345,7 @@ fn the_standard_check_opens_its_cluster_and_undo_returns() {
     serve(&mut state, 10_000);
     let view = state.finding().expect("a verdict");
     assert!(
-        view.note.starts_with("Some runs chose a value for 1 slot. Some changed leader"),
+        view.note.starts_with("Exhaustive part: Some runs chose a value for 1 slot. Some changed leader"),
         "{}",
         view.note
     );

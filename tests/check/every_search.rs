@@ -35,13 +35,14 @@ fn every_construction_can_be_searched() {
     }
 }
 
-/// Who has been served waits for nothing; who has lost a request does, until a timer fires.
+/// A lost request is not a deadlock, because the client's timer repeats it.
 #[test]
-fn a_standstill_is_one_only_where_a_client_waits() {
+fn a_state_is_stuck_only_if_a_client_waits_in_vain() {
     let one = || start("single-server", &[("clients", "1"), ("requests", "1")]);
     assert_eq!(look(one(), "proposals=1", "stuck"), Outcome::Complete);
-    let Outcome::Found(_, events) = look(one(), "proposals=1 drops=1", "stuck") else { panic!("nothing") };
-    assert!(matches!(events[..], [Event::Act(..), Event::Drop(_)]), "{events:?}");
+    assert_eq!(look(one(), "proposals=1 drops=1", "stuck"), Outcome::Complete);
+    let Outcome::Found(_, events) = look(one(), "proposals=1 crashes=1", "stuck") else { panic!("nothing") };
+    assert!(matches!(events[..], [Event::Act(..), Event::Crash(_)]), "{events:?}");
 }
 
 /// Where too few are up, or together, whoever proposes does so in vain, however often; so it is where votes are split.

@@ -29,6 +29,8 @@ pub enum Subject {
     LongRuns,
     /// Every protocol's preset, with and without reduction
     Presets,
+    /// The random search: runs per second, and the time to find each known bug
+    Random,
     /// The page in Chromium
     Page,
     /// The search against Stateright and TLC; updates docs/performance.md
@@ -48,6 +50,7 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
             Subject::MultiPaxos => multi_paxos(workspace),
             Subject::LongRuns => process::run(&mut example(workspace, "long_runs")),
             Subject::Presets => process::run(&mut example(workspace, "presets")),
+            Subject::Random => process::run(&mut example(workspace, "random_search")),
             Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),
             Subject::Check => contest::measure(workspace),
         }?;

@@ -97,10 +97,10 @@ pub fn has_target(root: &Path) -> Result<bool> {
 }
 
 fn compile(root: &Path, target: &Path, module: Module) -> Result<PathBuf> {
-    let (binary, feature, profile) = match module {
-        Module::Page(Profile::Web) => ("paxoscope-page", "ui", "web"),
-        Module::Page(Profile::Quick) => ("paxoscope-page", "ui", "quick"),
-        Module::Search => (SEARCH, "worker", "search"),
+    let (binary, features, profile) = match module {
+        Module::Page(Profile::Web) => ("paxoscope-page", "ui,full", "web"),
+        Module::Page(Profile::Quick) => ("paxoscope-page", "ui,full", "quick"),
+        Module::Search => (SEARCH, "worker,full", "search"),
     };
     // Panic messages contain source paths, which must not reveal the builder's folders.
     let cargo_home =
@@ -110,7 +110,7 @@ fn compile(root: &Path, target: &Path, module: Module) -> Result<PathBuf> {
         folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
     let status = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
         .current_dir(root)
-        .args(["build", "--bin", binary, "--no-default-features", "--features", feature])
+        .args(["build", "--bin", binary, "--no-default-features", "--features", features])
         .args(["--target", TARGET, "--profile", profile, "--target-dir"])
         .arg(target)
         .env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"))

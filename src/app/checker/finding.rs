@@ -1,11 +1,12 @@
 //! Formats search results and statistics for display.
 
+use super::random::{random_failure_words, random_pass_words};
 use crate::app::{AppState, Checker, Finding};
-use crate::check::{Bounds, Contention, Goal, Limit, NoLivelock, Property, checks, properties};
+use crate::check::{Bounds, Contention, Goal, Limit, NoLivelock, Property, Violation, checks, properties};
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{changed_rules, coverage_words, untried_faults};
 use crate::text::{grouped, say, tenths};
-use crate::tools::SearchState;
+use crate::tools::{Sample, SearchState};
 
 /// A finding as the page shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -80,17 +81,33 @@ impl AppState {
 
 impl Finding {
     fn view(&self, checker: &Checker) -> FindingView {
+        let sample = checker.details.sample;
+        if let (SearchState::Found(goal), Some(sample @ Sample { has_found: true, .. })) =
+            (&self.state, sample)
+        {
+            return self.random_view(goal, sample);
+        }
         let (title, note) = self.words(checker.sought.as_ref());
         let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
         let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
         let changed = changed_rules(&self.setup);
+        let inaccurate =
+            if checker.details.is_inaccurate { say("verdict-inaccurate", &[]) } else { String::new() };
         // A property's name is not a sentence.
-        let note =
-            if note.is_empty() || note.ends_with('.') || changed.is_empty() { note } else { note + "." };
-        let coverage = checker.coverage.filter(|_| is_clear).map(|it| coverage_words(&it, &self.setup));
-        let parts = [coverage.unwrap_or_default(), untried, note, changed]
-            .into_iter()
-            .filter(|part| !part.is_empty());
+        let is_last = changed.is_empty() && inaccurate.is_empty();
+        let note = if note.is_empty() || note.ends_with('.') || is_last { note } else { note + "." };
+        let coverage =
+            checker.details.coverage.filter(|_| is_clear).map(|it| coverage_words(&it, &self.setup));
+        let mut parts = vec![coverage.unwrap_or_default(), untried, note];
+        if let Some(sample) = sample.filter(|_| is_clear) {
+            parts.retain(|part| !part.is_empty());
+            let exhaustive = say("verdict-exhaustive-part", &[("text", parts.join(" ").into())]);
+            parts = vec![
+                exhaustive,
+                say("verdict-random-part", &[("text", random_pass_words(sample.runs).into())]),
+            ];
+        }
+        let parts = parts.into_iter().chain([inaccurate, changed]).filter(|part| !part.is_empty());
         let note = parts.collect::<Vec<_>>().join("\n");
         FindingView {
             is_found: match self.state {
@@ -100,9 +117,26 @@ impl Finding {
             },
             title,
             note,
-            figures: self.figures(),
+            figures: self.figures(sample),
             within: self.within(),
             can_play: self.end.is_some_and(|(_, steps)| steps > 0),
+        }
+    }
+
+    /// The verdict on a run that the random part of the standard check found.
+    fn random_view(&self, goal: &Goal, sample: Sample) -> FindingView {
+        let violation = sample.invariant.map_or_else(|| Violation::Goal(goal.clone()), Violation::Invariant);
+        let steps = self.end.and_then(|(_, steps)| u32::try_from(steps).ok()).unwrap_or(0);
+        let exhaustive =
+            say(if sample.is_exhausted { "random-after-complete" } else { "random-after-partial" }, &[]);
+        let parts = [random_failure_words(&violation, &self.setup), exhaustive, changed_rules(&self.setup)];
+        FindingView {
+            is_found: Some(true),
+            title: say("verdict-found-random", &[("steps", steps.into())]),
+            note: parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n"),
+            figures: self.figures(Some(sample)),
+            within: String::new(),
+            can_play: steps > 0,
         }
     }
 
@@ -191,13 +225,17 @@ impl Finding {
         }
     }
 
-    fn figures(&self) -> Vec<(String, String)> {
+    fn figures(&self, sample: Option<Sample>) -> Vec<(String, String)> {
         let progress = self.progress;
         let ms = u64::from(self.ms).max(1);
         let seconds = tenths(ms / 100);
         let figures = [
             ("states", grouped(progress.states)),
-            ("rate", grouped(progress.states * 1_000 / ms)),
+            // The time covers both parts, so it gives no rate for either.
+            sample.map_or_else(
+                || ("rate", grouped(progress.states * 1_000 / ms)),
+                |it| ("runs", grouped(it.runs)),
+            ),
             ("seconds", seconds),
             ("depth", progress.depth.to_string()),
             ("frontier", grouped(progress.frontier)),

@@ -5,6 +5,7 @@
 pub(crate) mod challenges;
 pub(crate) mod finding;
 pub(crate) mod preset;
+pub(crate) mod random;
 
 use super::worker::Worker;
 use super::{Action, AppState, Challenge, Page, Problem, Sandbox, Session, TakenUp};
@@ -16,7 +17,8 @@ use crate::share::{Route, Run, parse_packed, write_packed};
 use crate::sim::{Event, MomentId};
 use crate::text::say;
 use crate::tools::{
-    Check, Report, SearchState, WorkerRequest, parse_coverage, parse_report, words_of_bounds, write_request,
+    Check, Details, Report, SearchState, WorkerRequest, parse_details, parse_report, words_of_bounds,
+    write_request,
 };
 use std::rc::Rc;
 
@@ -79,7 +81,7 @@ pub struct Checker {
     is_preset: bool,
     /// The goal of the last search, unless it checked all properties.
     sought: Option<Goal>,
-    coverage: Option<Coverage>,
+    details: Details,
 }
 
 /// How the bounds were last raised to suit a cluster.
@@ -158,7 +160,7 @@ impl Checker {
 
     /// How far the runs of the last search got.
     pub fn coverage(&self) -> Option<Coverage> {
-        self.coverage
+        self.details.coverage
     }
 
     /// Whether a search is under way.
@@ -235,13 +237,18 @@ impl AppState {
 
     /// If the search stopped at an invariant such as P2c, the actions that continue it until two values are chosen.
     pub fn search_continuation(&self) -> Option<Vec<Action>> {
-        use Property::{Agreement, OneValue, PromisesKept, SafeProposals, SlotAgreement};
+        use Property::{Agreement, Consistency, OneValue, PromisesKept, SafeProposals, SlotAgreement};
         let (finding, history) = (self.checker.finding.as_ref()?, &self.session()?.history);
+        // The bounds belong to the exhaustive part, and to its cluster.
+        if self.checker.details.sample.is_some_and(|sample| sample.has_found) {
+            return None;
+        }
         let SearchState::Found(Goal::Breaks(SafeProposals | OneValue | PromisesKept)) = finding.state else {
             return None;
         };
-        let goal =
-            [Agreement, SlotAgreement].into_iter().find(|goal| properties(&finding.setup).contains(goal))?;
+        let goal = [Agreement, Consistency, SlotAgreement]
+            .into_iter()
+            .find(|goal| properties(&finding.setup).contains(goal))?;
         let (end, _) = finding.end.filter(|_| Rc::ptr_eq(history.world().setup(), &finding.setup))?;
         let look = Action::Check(CheckAction::Look(goal.key().to_owned()));
         (end.index() < history.len())
@@ -264,6 +271,11 @@ impl AppState {
             return;
         };
         self.start_over(setup);
+        if let (Ok(opening), Some(session)) = (experiment.start(), self.session_mut()) {
+            for event in opening.events() {
+                session.history.act(event).expect("the opening has just been played");
+            }
+        }
         self.checker.is_open = true;
         self.checker.challenge = None;
         self.checker.experiment = Some(experiment);
@@ -311,9 +323,10 @@ impl AppState {
         }
         self.tell_hint(None);
         self.problem = None;
+        let has_opening = !is_from_now && self.return_to_opening();
         let Some(session) = self.session() else { return };
         let history = &session.history;
-        let at = if is_from_now { history.position() } else { 0 };
+        let at = if is_from_now || has_opening { history.position() } else { 0 };
         let run = write_packed(&Run::of_line(history, session.terms, None));
         let (setup, from) = (Rc::clone(history.world().setup()), history.line()[at]);
         let challenge = self.taken_up().map(|taken_up| taken_up.challenge);
@@ -335,8 +348,17 @@ impl AppState {
             Some(Ongoing { id, request, setup, from, bounds, is_brief, is_loop, is_hint, proves });
     }
 
+    /// Goes to the end of the experiment's prepared opening. Returns whether there is one.
+    fn return_to_opening(&mut self) -> bool {
+        let opening = self.experiment().filter(|it| it.has_opening()).and_then(|it| it.start().ok());
+        let (Some(opening), Some(session)) = (opening, self.session_mut()) else { return false };
+        let history = &mut session.history;
+        let end = opening.events().try_fold(history.line()[0], |at, event| history.reach(at, event));
+        end.map(|end| history.travel(end)).is_ok()
+    }
+
     fn hear_report(&mut self, id: u32, text: &str) {
-        let Some(search) = self.checker.search.clone().filter(|search| search.id == id) else { return };
+        let Some(mut search) = self.checker.search.clone().filter(|search| search.id == id) else { return };
         let Some(Report { state, progress, ms, run }) = parse_report(text) else { return };
         self.checker.worker.takes(progress.bytes);
         if state != SearchState::Searching {
@@ -352,8 +374,11 @@ impl AppState {
         if let Some(challenge) = search.proves.filter(|_| state == SearchState::Complete) {
             self.note_certificate(challenge);
         }
+        self.checker.details = parse_details(text);
+        if self.checker.details.sample.is_some_and(|sample| sample.has_found) {
+            self.open_sampled_cluster(&mut search, run);
+        }
         let end = if matches!(state, SearchState::Found(_)) { self.show_finding(&search, run) } else { None };
-        self.checker.coverage = parse_coverage(text);
         let Ongoing { setup, from, bounds, is_brief, is_loop, .. } = search;
         self.checker.finding =
             Some(Finding { state, progress, ms, bounds, is_brief, is_loop, setup, from, end });

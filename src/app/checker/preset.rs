@@ -1,23 +1,21 @@
 //! Describes and starts a protocol's standard check.
 
+use super::Ongoing;
 use super::finding::label;
-use crate::app::{AppState, Session, goals};
+use super::random::random_search_words;
+use crate::app::{AppState, Page, Session, goals};
 use crate::check::{Bounds, Goal, Preset, checks};
-use crate::protocol::Role;
+use crate::protocol::{Role, Setup};
 use crate::scene::event_words;
-use crate::share::Run;
-use crate::sim::World;
+use crate::share::{Run, parse_packed, write_packed};
+use crate::sim::{History, World};
 use crate::text::{Terms, say};
+use crate::tools::write_standard_check;
+use std::rc::Rc;
 
-/// A preset's cluster, opening, bounds and goal in a few sentences.
+/// A preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
 pub fn preset_words(preset: &Preset) -> String {
     let setup = &preset.setup;
-    let nodes = |role: Role| match setup.with_role(role).count() {
-        0 => None,
-        1 => Some(format!("1 {}", say(&format!("role-{}", role.key()), &[]))),
-        count => Some(format!("{count} {}", say(&format!("role-{}s", role.key()), &[]))),
-    };
-    let nodes: Vec<_> = setup.cluster().roles().into_iter().filter_map(nodes).collect();
     let world = World::new(setup.clone().into());
     let opening: Vec<_> =
         preset.opening.iter().map(|event| event_words(&world, Terms::usual(setup), event)).collect();
@@ -31,7 +29,7 @@ pub fn preset_words(preset: &Preset) -> String {
         .collect();
     let goal = goals(setup).into_iter().find(|(key, _)| *key == goal_key(preset));
 
-    let mut sentences = vec![say("preset-cluster", &[("nodes", listed(&nodes).into())])];
+    let mut sentences = vec![say("preset-cluster", &[("nodes", cluster_words(setup).into())])];
     sentences
         .extend((!opening.is_empty()).then(|| say("preset-opening", &[("events", listed(&opening).into())])));
     sentences.push(if faults.is_empty() {
@@ -43,7 +41,18 @@ pub fn preset_words(preset: &Preset) -> String {
         Some(Goal::Breaks(property)) => Some(say("preset-property", &[("property", label(property).into())])),
         _ => goal.map(|(_, words)| say("preset-goal", &[("goal", words.into())])),
     });
+    sentences.extend((!preset.sampled.is_empty()).then(|| random_search_words(&preset.sampled)));
     sentences.join(" ")
+}
+
+/// A cluster's nodes, as in "2 clients and 3 servers".
+pub(super) fn cluster_words(setup: &Setup) -> String {
+    let nodes = |role: Role| match setup.with_role(role).count() {
+        0 => None,
+        1 => Some(format!("1 {}", say(&format!("role-{}", role.key()), &[]))),
+        count => Some(format!("{count} {}", say(&format!("role-{}s", role.key()), &[]))),
+    };
+    listed(&setup.cluster().roles().into_iter().filter_map(nodes).collect::<Vec<_>>())
 }
 
 fn goal_key(preset: &Preset) -> String {
@@ -55,7 +64,9 @@ impl AppState {
     pub(in crate::app) fn run_preset(&mut self) {
         self.open_checker();
         let Some(session) = self.session() else { return };
-        let preset = Preset::of(session.history.world().setup());
+        let own = Rc::clone(session.history.world().setup());
+        let preset = Preset::of(&own);
+        let own = write_packed(&Run::of_line(&History::new(own), session.terms, None));
         let run = Run::of_line(&preset.start().expect("a preset's opening is enabled"), session.terms, None);
         self.show_run(Session::of_run(&run).expect("it has just been played"));
         self.fit_checker();
@@ -67,6 +78,28 @@ impl AppState {
         }
         self.begin_check(true, false);
         self.checker.is_preset = true;
+        if let Some(search) = &mut self.checker.search {
+            search.request = write_standard_check(search.id, &own).into();
+        }
+    }
+
+    /// Opens the cluster in which the random part found this run, in place of the preset's.
+    pub(super) fn open_sampled_cluster(&mut self, search: &mut Ongoing, run: &str) {
+        let Ok(run) = parse_packed(run) else { return };
+        let start = Run::of_line(&History::new(Rc::clone(&run.setup)), run.terms, None);
+        let Ok(session) = Session::of_run(&start) else { return };
+        let previous = match &self.page {
+            Page::Sandbox(it) if Rc::ptr_eq(it.session.history.world().setup(), &search.setup) => {
+                it.previous.clone()
+            }
+            _ => None,
+        };
+        (search.setup, search.from) = (Rc::clone(session.history.world().setup()), session.history.cursor());
+        self.show_run(session);
+        // One undo still returns to the user's run.
+        if let (Page::Sandbox(sandbox), Some(_)) = (&mut self.page, &previous) {
+            sandbox.previous = previous;
+        }
     }
 }
 

@@ -123,7 +123,7 @@ impl WordsDraft {
             })?;
         }
         match setup.cluster().validate() {
-            Ok(_) => Ok(setup),
+            Ok(_) => Ok(setup.ranked()),
             Err(error) => Err(ClusterError::Config(error).words()),
         }
     }

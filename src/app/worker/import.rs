@@ -1,6 +1,7 @@
 //! Replays an imported run in slices, so that a long one shows progress instead of freezing the page.
 
 use crate::app::{AppState, Problem, Session};
+use crate::scene::erratum_notice;
 use crate::share::{Unpacker, ignored_settings};
 use crate::text::say;
 use std::cell::RefCell;
@@ -47,7 +48,8 @@ impl AppState {
             has_more.and_then(|_| Rc::unwrap_or_clone(import.unpacker).into_inner().finish())
         {
             self.show_run(Session::of_replayed(&run, history));
-            let warnings = ignored_settings(&import.source, &run);
+            let mut warnings = ignored_settings(&import.source, &run);
+            warnings.extend(erratum_notice(&run.setup));
             if !warnings.is_empty() {
                 self.refuse(warnings.join(" "));
             }

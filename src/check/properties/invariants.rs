@@ -24,6 +24,11 @@ pub enum Invariant {
 }
 
 impl Invariant {
+    /// Every invariant.
+    pub fn all() -> impl Iterator<Item = Invariant> {
+        Self::VARIANTS.iter().copied()
+    }
+
     /// The invariant's key in the text catalogue, after `invariant-`.
     pub fn key(self) -> &'static str {
         self.into()

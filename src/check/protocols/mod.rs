@@ -14,8 +14,10 @@ use super::search::abstraction::Reducible;
 use super::search::canonical::Contention;
 use super::search::coverage::Milestone;
 use super::search::partial_order::Obsolescence;
+use super::search::stuck::Backlog;
 use super::{Experiment, Property};
-use crate::protocol::Setup;
+use crate::protocol::{Node, Setup};
+use crate::sim::World;
 
 /// How to check one cluster. There are no defaults: every protocol states every field.
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
@@ -36,6 +38,7 @@ pub(crate) struct Checks<'a> {
     pub changes_leader: bool,
     pub preset: &'a dyn HasPreset,
     pub workload: &'a dyn Workload,
+    pub backlog: &'a dyn Backlog,
     pub experiments: &'static [&'static [Experiment]],
 }
 
@@ -53,6 +56,11 @@ pub(crate) enum NoLivelock {
     OneCoordinator,
     DrivenByClocks,
     NoQuorums,
+}
+
+/// The nodes that are up.
+fn running(world: &World) -> impl Iterator<Item = &Node> {
+    world.setup().nodes().filter(|&id| !world.is_down(id)).map(|id| world.node(id))
 }
 
 pub(crate) fn checks(setup: &Setup) -> Checks<'_> {

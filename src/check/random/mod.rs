@@ -5,6 +5,7 @@
 //! it is reported (`shrink.rs`). The same seed gives the same result on every platform.
 
 mod corpus;
+mod path;
 mod shrink;
 mod summary;
 mod walk;
@@ -15,13 +16,14 @@ use super::{Goal, checks};
 use crate::protocol::Setup;
 use crate::sim::{Chance, Event, World};
 use corpus::Corpus;
+use path::{Move, Path};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use summary::Summary;
 use walk::Walk;
 
 /// The steps of one walk.
-const WALK_STEPS: u32 = 40;
+const WALK_STEPS: u32 = 30;
 
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
@@ -71,12 +73,13 @@ struct Target {
     root: World,
     goals: Vec<Goal>,
     checks_invariants: bool,
-    corpus: Corpus,
+    /// One corpus for the first open slot of a log and one for the next, or else a single one.
+    corpora: Vec<Corpus>,
 }
 
 struct Suspect {
     target: usize,
-    events: Vec<Event>,
+    path: Path,
     invariant: Invariant,
     /// The states that follow the broken invariant.
     aftermath: Corpus,
@@ -86,13 +89,15 @@ struct Suspect {
 /// The end of a walk that found something.
 struct Failure {
     world: World,
-    events: Vec<Event>,
+    path: Path,
     violation: Violation,
 }
 
 impl RandomSearch {
+    /// The default seed.
+    pub const SEED: u64 = 1;
     /// The default number of runs.
-    pub const RUNS: u64 = 300_000;
+    pub const RUNS: u64 = 400_000;
     /// The runs spent on turning a broken invariant into a violated property.
     const AFTERMATH_RUNS: u32 = 20_000;
 
@@ -106,7 +111,10 @@ impl RandomSearch {
             } else {
                 goals.iter().filter(|goal| goal.fits(setup)).cloned().collect()
             };
-            Target { corpus: Corpus::new(root.clone(), Vec::new()), root, goals, checks_invariants }
+            let open = setup.first_slot().map(|first| first + root.served());
+            let slots = [Some(open), open.map(|slot| Some(slot + 1))].into_iter().flatten();
+            let corpora = slots.map(|slot| Corpus::new(root.clone(), Path::default(), slot)).collect();
+            Target { root, goals, checks_invariants, corpora }
         };
         let targets: Vec<Target> = roots.into_iter().map(target).collect();
         let found = targets.iter().find_map(|Target { root, goals, .. }| {
@@ -127,14 +135,26 @@ impl RandomSearch {
         }
     }
 
-    /// Clusters with the same rules as this one and enough nodes to expose rare bugs.
-    pub fn larger_clusters(setup: &Setup) -> Vec<Setup> {
-        checks(setup).workload.larger_clusters()
+    /// This cluster, and others with the same rules and enough nodes to expose rare bugs.
+    pub fn clusters(setup: &Setup) -> Vec<Setup> {
+        let larger = checks(setup).workload.larger_clusters().into_iter().filter(|other| other != setup);
+        std::iter::once(setup.clone()).chain(larger).collect()
     }
 
     /// The initial states of these clusters.
-    pub fn roots(clusters: impl IntoIterator<Item = Setup>) -> Vec<World> {
-        clusters.into_iter().map(|setup| World::new(Rc::new(setup))).collect()
+    pub fn roots(clusters: &[Setup]) -> Vec<World> {
+        clusters.iter().map(|setup| World::new(Rc::new(setup.clone()))).collect()
+    }
+
+    /// Whether the protocol is correct only if every silent node has crashed. The search then keeps to that assumption.
+    pub fn assumes_accurate_timeouts(setup: &Setup) -> bool {
+        checks(setup).workload.assumes_accurate_timeouts()
+    }
+
+    /// Whether these events keep to the protocol's assumptions.
+    pub fn admits(root: &World, events: &[Event]) -> bool {
+        let (workload, mut world) = (checks(root.setup()).workload, root.clone());
+        events.iter().all(|event| workload.admits(&world, event) && world.apply(event).is_ok())
     }
 
     /// Whether the search can look for this goal. Goals about progress need bounds on faults.
@@ -173,21 +193,24 @@ impl RandomSearch {
         self.progress
     }
 
-    fn has_ended(&self) -> bool {
+    /// Whether it has found something or used up its runs.
+    pub fn has_ended(&self) -> bool {
         self.found.is_some() || (self.suspect.is_none() && self.progress.runs >= self.runs_max)
     }
 
     fn explore(&mut self) {
         let index = usize::try_from(self.progress.runs % self.targets.len() as u64).expect("an index");
-        let Target { goals, checks_invariants, corpus, .. } = &mut self.targets[index];
-        let failure = walk(corpus, goals, *checks_invariants, &mut self.chance, &mut self.progress.steps);
-        match failure {
-            Some(Failure { world, events, violation: Violation::Invariant(invariant) }) => {
-                let aftermath = Corpus::new(world, events.clone());
+        let Target { goals, checks_invariants, corpora, .. } = &mut self.targets[index];
+        // Most bugs show in the first slot, so the next one gets a quarter of the runs.
+        let focus = usize::from(self.chance.up_to(3) == 0).min(corpora.len() - 1);
+        let corpus = &mut corpora[focus];
+        match walk(corpus, goals, *checks_invariants, &mut self.chance, &mut self.progress.steps) {
+            Some(Failure { world, path, violation: Violation::Invariant(invariant) }) => {
+                let aftermath = Corpus::new(world, path.clone(), corpus.slot);
                 let runs_left = Self::AFTERMATH_RUNS;
-                self.suspect = Some(Suspect { target: index, events, invariant, aftermath, runs_left });
+                self.suspect = Some(Suspect { target: index, path, invariant, aftermath, runs_left });
             }
-            Some(Failure { events, violation, .. }) => self.report(index, &events, violation),
+            Some(Failure { path, violation, .. }) => self.report(index, &path, violation),
             None => {}
         }
     }
@@ -196,17 +219,17 @@ impl RandomSearch {
     fn follow_up(&mut self, mut suspect: Suspect) {
         let goals = &self.targets[suspect.target].goals;
         match walk(&mut suspect.aftermath, goals, false, &mut self.chance, &mut self.progress.steps) {
-            Some(Failure { events, violation, .. }) => self.report(suspect.target, &events, violation),
+            Some(Failure { path, violation, .. }) => self.report(suspect.target, &path, violation),
             None if suspect.runs_left == 0 => {
-                self.report(suspect.target, &suspect.events, Violation::Invariant(suspect.invariant));
+                self.report(suspect.target, &suspect.path, Violation::Invariant(suspect.invariant));
             }
             None => self.suspect = Some(Suspect { runs_left: suspect.runs_left - 1, ..suspect }),
         }
     }
 
-    fn report(&mut self, target: usize, events: &[Event], violation: Violation) {
+    fn report(&mut self, target: usize, path: &Path, violation: Violation) {
         let root = self.targets[target].root.clone();
-        let events = shrink::shrink(&root, events, &violation);
+        let events = shrink::shrink(&root, &path.events(&root), &violation);
         self.found = Some(Counterexample { root, events, violation });
     }
 }
@@ -222,7 +245,7 @@ fn walk(
     let (mut world, mut path) = corpus.pick(chance);
     let setup = Rc::clone(world.setup());
     let workload = checks(&setup).workload;
-    let mut summary = Summary::of(&world, workload);
+    let mut summary = Summary::of(&world, corpus.slot, workload);
     let mut walk = Walk::new(&world, workload, chance);
     let mut monitor = checks_invariants.then(|| Monitor::new(&world));
     let reached = |world: &World, is_due: &dyn Fn(&Goal) -> bool| {
@@ -230,10 +253,17 @@ fn walk(
     };
     let mut violation = None;
     for _ in 0..WALK_STEPS {
-        let Some(event) = walk.next(&world, chance) else { break };
-        let step = world.apply(&event).expect("a walk takes enabled events");
+        let (step, taken) = match walk.next(&world, &path, chance) {
+            Some(Move::Event(event, _)) => {
+                let step = world.apply(&event).expect("a walk takes enabled events");
+                let taken = Move::Event(event, step.consumed.clone());
+                (step, taken)
+            }
+            Some(Move::Redelivery(packet)) => (world.redeliver(&packet), Move::Redelivery(packet)),
+            None => break,
+        };
         *steps += 1;
-        path.push(event);
+        path.push(taken);
         walk.note(&world, &step);
         let has_changed = summary.update(&world, &step);
         violation = reached(&world, &|goal| !goal.is_of_ledger() && (has_changed || !goal.is_safety()))
@@ -247,5 +277,5 @@ fn walk(
     }
     // The ledger remembers, so its properties need to be judged only once.
     let violation = reached(&world, &|_| true).or(violation)?;
-    Some(Failure { world, events: path.events(), violation })
+    Some(Failure { world, path, violation })
 }

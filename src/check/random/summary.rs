@@ -1,10 +1,10 @@
 //! A coarse summary of each node, which tells the search whether a state is unlike those it has seen.
 //!
-//! Ballots and values are described relative to the chosen proposal. States that differ only in names or in the size of
-//! their ballots therefore have the same summary.
+//! Ballots and values are described relative to the chosen proposal, or else to the highest vote. States that differ
+//! only in names or in the size of their ballots therefore have the same summary. A log is summarized by one slot.
 
 use super::workload::Workload;
-use crate::protocol::{NodeId, Phase, Proposal, Sequence, Value};
+use crate::protocol::{Ballot, NodeId, Phase, Proposal, Sequence, Value};
 use crate::sim::{Step, World, fingerprint_of};
 
 pub(super) struct Summary<'a> {
@@ -16,16 +16,21 @@ pub(super) struct Summary<'a> {
 
 #[derive(PartialEq)]
 struct NodeFacts {
+    promised: Option<Ballot>,
+    /// The ballot for which it collects promises.
+    prepared: Option<Ballot>,
     vote: Option<Proposal>,
-    executed: Option<Sequence>,
+    /// How many commands it has executed, not counting those after the slot.
+    executed_count: Option<u32>,
+    /// The command that it has executed in the slot.
+    executed: Option<Value>,
     leads: bool,
-    is_down: bool,
     detail: u64,
 }
 
 impl<'a> Summary<'a> {
-    pub fn of(world: &World, workload: &'a dyn Workload) -> Self {
-        let mut summary = Summary { workload, slot: world.setup().first_slot(), nodes: Vec::new() };
+    pub fn of(world: &World, slot: Option<u32>, workload: &'a dyn Workload) -> Self {
+        let mut summary = Summary { workload, slot, nodes: Vec::new() };
         summary.nodes = world.setup().nodes().map(|id| summary.facts(world, id)).collect();
         summary
     }
@@ -41,27 +46,33 @@ impl<'a> Summary<'a> {
 
     /// A fingerprint of each node's summary.
     pub fn nodes(&self, world: &World) -> Vec<u64> {
-        let (setup, ledger) = (world.setup(), world.ledger());
+        let (setup, ledger, numbering) = (world.setup(), world.ledger(), world.setup().numbering());
         let chosen = match self.slot {
             Some(slot) => ledger.slots.page(slot).and_then(|page| page.chosen.first()),
             None => ledger.chosen.get(0).map(|choice| &choice.proposal),
         };
         let votes = || self.nodes.iter().filter_map(|node| node.vote.as_ref());
-        let numbering = setup.numbering();
         let reference = chosen.or_else(|| votes().max_by(|a, b| numbering.compare(a.ballot, b.ballot)));
         let agrees = |value: &Value| reference.map(|it| it.value == *value);
+        let issued = match self.slot {
+            Some(slot) => ledger.slots.page(slot).map_or(&[][..], |page| &page.issued),
+            None => &ledger.issued.proposals,
+        };
+        let situation = (chosen.is_some(), issued.iter().any(|it| agrees(&it.value) == Some(false)));
+        let rank =
+            |ballot: Option<Ballot>| ballot.zip(reference).map(|(own, it)| numbering.compare(own, it.ballot));
         let summary = |(id, node): (NodeId, &NodeFacts)| {
-            let vote = node.vote.as_ref().zip(reference);
-            let vote =
-                vote.map(|(vote, it)| (numbering.compare(vote.ballot, it.ballot), agrees(&vote.value)));
-            let executed = node.executed.as_ref().and_then(|it| it.latest_first().last()).map(agrees);
-            let count = node.executed.as_ref().map(|it| it.len().min(2));
+            let vote = node.vote.as_ref().map(|vote| (rank(Some(vote.ballot)), agrees(&vote.value)));
+            let is_behind = rank(node.promised).is_some_and(|it| it.is_lt());
+            let is_reusing = rank(node.prepared).is_some_and(|it| it.is_eq());
+            let executed = (node.executed_count, node.executed.as_ref().map(agrees));
             fingerprint_of(&(
                 setup.role(id),
-                chosen.is_some(),
+                situation,
                 vote,
+                is_behind,
+                is_reusing,
                 executed,
-                count,
                 node.leads,
                 node.detail,
             ))
@@ -71,11 +82,17 @@ impl<'a> Summary<'a> {
 
     fn facts(&self, world: &World, id: NodeId) -> NodeFacts {
         let node = world.node(id);
+        let count = self.slot.zip(world.setup().first_slot()).map_or(0, |(slot, first)| slot - first + 1);
+        let executed = node.executed().map(|executed| executed.first(count));
         NodeFacts {
+            promised: node.promised(),
+            prepared: node.last_ballot(id).filter(|_| node.phase() == Phase::Preparing),
             vote: self.slot.map_or_else(|| node.accepted().cloned(), |slot| node.accepted_in(slot)),
-            executed: node.executed().cloned(),
+            executed_count: executed.as_ref().map(Sequence::len),
+            executed: executed
+                .filter(|it| it.len() == count)
+                .and_then(|it| it.latest_first().next().cloned()),
             leads: node.leads() || node.phase() == Phase::Accepting,
-            is_down: world.is_down(id),
             detail: self.workload.detail(world, id),
         }
     }

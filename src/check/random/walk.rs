@@ -4,6 +4,7 @@
 //! Testing", ISSTA 2012). It also picks some messages and local steps that stay slow throughout, because uniform delivery
 //! almost never keeps a message in flight for long.
 
+use super::path::{Move, Path};
 use super::workload::Workload;
 use crate::check::search::opens;
 use crate::protocol::{Act, MessageKind, NodeId, Value};
@@ -70,11 +71,12 @@ impl Disturbance {
     fn rates(self) -> &'static [u32] {
         match self {
             Self::Initiative => &[0, 30, 60, 150],
-            Self::Request => &[0, 50, 150],
+            Self::Request => &[0, 0, 40, 100],
             Self::Straggler => &[0, 20, 80],
-            Self::Crash => &[0, 0, 0, 20, 80],
+            Self::Crash => &[0, 0, 0, 0, 20, 80],
             Self::Restart => &[0, 100, 400],
-            Self::Duplicate | Self::Drop => &[0, 0, 0, 40],
+            Self::Duplicate => &[0, 0, 0, 0, 50, 300],
+            Self::Drop => &[0, 0, 0, 0, 0, 40],
         }
     }
 }
@@ -93,7 +95,7 @@ impl<'a> Walk<'a> {
     }
 
     /// The next event; `None` if the cluster seems to have nothing left to do.
-    pub fn next(&mut self, world: &World, chance: &mut Chance) -> Option<Event> {
+    pub fn next(&mut self, world: &World, path: &Path, chance: &mut Chance) -> Option<Move> {
         const ATTEMPTS: usize = 20;
         for _ in 0..ATTEMPTS {
             let mut roll = chance.up_to(999);
@@ -104,13 +106,16 @@ impl<'a> Walk<'a> {
             });
             let idle =
                 [Disturbance::Initiative, Disturbance::Request, Disturbance::Straggler, Disturbance::Restart];
-            let event = match drawn {
-                Some(disturbance) => self.disturb(disturbance, world, chance),
-                None if self.prompt.is_empty() => self.disturb(*chance.pick(&idle)?, world, chance),
-                None => Some(self.prompt.swap_remove(chance.within(0..=self.prompt.len() - 1))),
+            let disturbance =
+                drawn.or_else(|| chance.pick(&idle).copied().filter(|_| self.prompt.is_empty()));
+            let step = match disturbance {
+                Some(disturbance) => self.disturb(disturbance, world, path, chance),
+                None => {
+                    Some(Move::Event(self.prompt.swap_remove(chance.within(0..=self.prompt.len() - 1)), None))
+                }
             };
-            if let Some(event) = event.filter(|event| self.is_possible(world, event)) {
-                return Some(event);
+            if let Some(step) = step.filter(|step| self.is_possible(world, step)) {
+                return Some(step);
             }
         }
         None
@@ -141,16 +146,25 @@ impl<'a> Walk<'a> {
     }
 
     /// A message to a crashed node stays in flight, which allows everything that losing it does.
-    fn is_possible(&self, world: &World, event: &Event) -> bool {
-        let is_enabled = match event {
-            Event::Deliver(id) => world.packet(*id).is_some_and(|packet| !world.is_down(packet.to)),
-            Event::Act(..) => true,
-            _ => world.check(event).is_ok(),
-        };
-        is_enabled && self.workload.admits(world, event)
+    fn is_possible(&self, world: &World, step: &Move) -> bool {
+        let admits = |event: &Event| self.workload.admits(world, event);
+        match step {
+            Move::Redelivery(packet) => !world.is_down(packet.to) && admits(&Event::Duplicate(packet.id)),
+            Move::Event(Event::Deliver(id), _) => {
+                world.packet(*id).is_some_and(|packet| !world.is_down(packet.to))
+            }
+            Move::Event(Event::Act(..), _) => true,
+            Move::Event(event, _) => world.check(event).is_ok() && admits(event),
+        }
     }
 
-    fn disturb(&self, disturbance: Disturbance, world: &World, chance: &mut Chance) -> Option<Event> {
+    fn disturb(
+        &self,
+        disturbance: Disturbance,
+        world: &World,
+        path: &Path,
+        chance: &mut Chance,
+    ) -> Option<Move> {
         let nodes = || world.setup().nodes();
         let acts = |is_wanted: fn(Act) -> bool| {
             let of = move |node| world.acts(node).into_iter().map(move |act| (node, act));
@@ -171,14 +185,14 @@ impl<'a> Walk<'a> {
             Disturbance::Straggler if self.delays.slow_nodes != 0 && chance.up_to(3) == 0 => {
                 acts(|act| !opens(act)).collect()
             }
-            Disturbance::Straggler => return message(chance).map(Event::Deliver),
+            Disturbance::Straggler => vec![Event::Deliver(message(chance)?)],
             Disturbance::Crash if world.down().len() >= DOWN_MAX => return None,
             Disturbance::Crash => nodes().map(Event::Crash).collect(),
             Disturbance::Restart => world.down().iter().map(Event::Restart).collect(),
-            Disturbance::Duplicate => return message(chance).map(Event::Duplicate),
-            Disturbance::Drop => return message(chance).map(Event::Drop),
+            Disturbance::Duplicate => return path.pick_delivered(chance).cloned().map(Move::Redelivery),
+            Disturbance::Drop => vec![Event::Drop(message(chance)?)],
         };
-        chance.pick(&choices).cloned()
+        chance.pick(&choices).map(|event| Move::Event(event.clone(), None))
     }
 }
 

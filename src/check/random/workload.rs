@@ -17,7 +17,12 @@ pub(crate) trait Workload {
         properties(setup).to_vec()
     }
 
-    /// Whether the protocol's assumptions allow an event. Most protocols assume nothing about timing or the network.
+    /// Whether the protocol assumes that a silent node has crashed.
+    fn assumes_accurate_timeouts(&self) -> bool {
+        false
+    }
+
+    /// Whether the protocol's assumptions allow a timeout or a fault. Most protocols assume nothing about either.
     fn admits(&self, _world: &World, _event: &Event) -> bool {
         true
     }

@@ -287,8 +287,10 @@ fn requests(world: &World) -> Vec<Event> {
     let setup = world.setup();
     let values = setup.cluster().values();
     let replicas = setup.with_role(Role::Replica);
-    let asks =
-        replicas.zip(values).filter(|(node, _)| !world.is_down(*node) && world.node(*node).takes_requests());
+    let asks = replicas.zip(values).filter(|(id, value)| {
+        let node = world.node(*id);
+        !world.is_down(*id) && node.takes_requests() && !node.would_repeat(setup, value)
+    });
     asks.map(|(node, value)| Event::Request(node, value.clone())).collect()
 }
 

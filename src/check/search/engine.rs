@@ -9,6 +9,7 @@ use super::coverage::Coverage;
 use super::goal::Goal;
 use super::interner::{After, Cause, Interner};
 use super::livelock::LoopSearch;
+use super::stuck::StuckCheck;
 use super::visited::VisitedSet;
 use crate::sim::{Event, World};
 
@@ -31,6 +32,8 @@ pub struct Search {
     coverage: Coverage,
     /// Looks for a livelock instead, if that is the goal.
     loops: Option<Box<LoopSearch>>,
+    /// Present if [`Goal::Stuck`] is among the goals.
+    stuck: Option<StuckCheck>,
     outcome: Option<Outcome>,
 }
 
@@ -83,7 +86,9 @@ impl Search {
     }
 
     /// Like [`Self::new`], with part of the budget already spent. A livelock search spends none.
-    pub(super) fn after(spent: Spent, root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
+    pub(super) fn after(spent: Spent, root: World, bounds: Bounds, mut goals: Vec<Goal>) -> Self {
+        let stuck = goals.contains(&Goal::Stuck).then(StuckCheck::new);
+        goals.retain(|goal| *goal != Goal::Stuck);
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
         let (interner, code) = Interner::new(&root, bounds, spent, goals);
         let mut search = Search {
@@ -99,6 +104,7 @@ impl Search {
             is_cut: false,
             coverage: Coverage::new(root.setup()),
             loops: is_loop.then(|| Box::new(LoopSearch::new(root.clone(), bounds))),
+            stuck,
             outcome: None,
             root,
             interner,
@@ -153,19 +159,23 @@ impl Search {
         if let Some(loops) = &self.loops {
             return loops.progress();
         }
-        let lists = self.origins.capacity() * size_of::<Origin>() + self.seen.bytes();
         Progress {
             states: self.seen.len() as u64,
             generated: self.generated,
             depth: self.depth,
             frontier: self.frontier.len() as u64,
-            bytes: (lists + self.frontier.bytes() + self.interner.bytes()) as u64,
+            bytes: (self.own_bytes() + self.interner.bytes()) as u64,
         }
     }
 
     /// What the explored runs did; `None` in a livelock search.
     pub(super) fn coverage(&self) -> Option<Coverage> {
         self.loops.is_none().then_some(self.coverage)
+    }
+
+    fn own_bytes(&self) -> usize {
+        let stuck = self.stuck.as_ref().map_or(0, StuckCheck::bytes);
+        self.origins.capacity() * size_of::<Origin>() + self.seen.bytes() + self.frontier.bytes() + stuck
     }
 
     fn expand(&mut self, index: u32, code: &Code) {
@@ -201,13 +211,27 @@ impl Search {
         let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
         self.origins.push(Origin { parent, cause });
         self.interner.cover(code, &mut self.coverage);
-        if let Some(goal) = self.interner.reached(code) {
-            let events = self.way_to(index);
-            self.depth = u32::try_from(events.len()).unwrap_or(u32::MAX);
-            self.end(Outcome::Found(goal, events));
-        } else {
-            self.frontier.push(index, code);
+        match self.reached(code) {
+            Ok(Some(goal)) => {
+                let events = self.way_to(index);
+                self.depth = u32::try_from(events.len()).unwrap_or(u32::MAX);
+                self.end(Outcome::Found(goal, events));
+            }
+            Ok(None) => self.frontier.push(index, code),
+            Err(limit) => self.end(Outcome::Stopped(limit)),
         }
+    }
+
+    /// The goal that a state satisfies, or the limit that makes it impossible to tell.
+    fn reached(&mut self, code: &Code) -> Result<Option<Goal>, Limit> {
+        let goal = self.interner.reached(code);
+        if goal.is_some() || self.stuck.is_none() {
+            return Ok(goal);
+        }
+        let bytes = self.own_bytes();
+        let is_stuck =
+            self.stuck.as_mut().map_or(Ok(false), |it| it.is_stuck(&mut self.interner, code, bytes))?;
+        Ok(is_stuck.then_some(Goal::Stuck))
     }
 
     /// Rebuilds the events leading to a state by replaying its transitions from the root.

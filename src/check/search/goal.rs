@@ -1,11 +1,10 @@
 //! Search goals.
 
 use super::canonical::contention;
-use crate::check::{Property, judge, lack};
-use crate::protocol::{
-    Act, Field, FieldKey, FieldValue, Node, NodeId, NodeSet, Numbering, Role, Setup, Value,
-};
-use crate::sim::{Event, World, fingerprint_of};
+use super::stuck::is_stuck;
+use crate::check::{Property, judge};
+use crate::protocol::{Node, Setup, Value};
+use crate::sim::{World, fingerprint_of};
 
 /// A search goal. The search ends at the first state that satisfies any of its goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,9 +13,8 @@ pub enum Goal {
     Breaks(Property),
     /// This value is chosen; `None` matches any value.
     Chosen(Option<Value>),
-    /// A client is waiting, and no progress is possible without a fault, restart, healed link or new request. Without
-    /// clients: nothing is chosen or decided, or a server lags and no timer is set. Proposals that cannot succeed are
-    /// not progress.
+    /// Work is outstanding, and no sequence of deliveries, local steps and timeouts completes any of it. That
+    /// continuation has no budget, and no faults, restarts or new requests.
     Stuck,
     /// A fair cycle in which nothing is chosen. In a result, it holds the step at which the cycle starts; the rest of
     /// the run is one iteration.
@@ -106,59 +104,15 @@ impl Goal {
         }
     }
 
-    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states.
+    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states, and for a
+    /// state whose continuations are too many to tell whether it is stuck.
     pub fn is_reached(&self, world: &World) -> bool {
         match self {
             Goal::Breaks(property) => !judge(*property, world).holds(),
             Goal::Chosen(None) => world.ledger().all_chosen().next().is_some(),
             Goal::Chosen(Some(value)) => world.ledger().all_chosen().any(|proposal| proposal.value == *value),
-            Goal::Stuck => is_stuck(world),
+            Goal::Stuck => is_stuck(world) == Ok(true),
             Goal::Livelock(_) => false,
         }
     }
-}
-
-fn is_stuck(world: &World) -> bool {
-    if !is_open(world) {
-        return false;
-    }
-    let has_numbers = world.setup().numbering() != Numbering::Unnumbered;
-    let is_in_vain = is_in_vain(world, has_numbers);
-    let is_moving = |event: &Event| match event {
-        Event::Deliver(id) => world.packet(*id).is_some_and(|packet| !world.is_down(packet.to)),
-        Event::Fire(..) => false,
-        // Without ballots, there is no attempt in progress to continue.
-        Event::Act(_, act) => !is_in_vain || has_numbers && !matches!(act, Act::Prepare { .. }),
-        _ => true,
-    };
-    !judge(Property::Durability, world).holds() || !world.progress().iter().any(is_moving)
-}
-
-/// Whether every new proposal must fail until a node restarts or a link heals.
-fn is_in_vain(world: &World, has_numbers: bool) -> bool {
-    let Some(quorums) = world.setup().quorums() else { return false };
-    // Without ballots, a crashed node's vote still counts for a new proposal of the same value.
-    let is_enough = |accepted: &NodeSet| {
-        let counts = |&node: &NodeId| accepted.contains(node) || !world.is_down(node);
-        quorums.voters.iter().filter(counts).collect::<NodeSet>().len() >= quorums.accept
-    };
-    lack(world).is_some() && (has_numbers || !world.ledger().acceptances.values().any(is_enough))
-}
-
-/// Whether somebody still waits for something.
-fn is_open(world: &World) -> bool {
-    let ledger = world.ledger();
-    let waits = |node: NodeId| {
-        let is_open = |field: &Field| matches!(&field.value, FieldValue::Value(Some(_)));
-        world.fields(node).iter().any(|field| field.key == FieldKey::WaitsFor && is_open(field))
-    };
-    let mut clients = world.setup().with_role(Role::Client).peekable();
-    if clients.peek().is_some() {
-        return clients.any(waits);
-    }
-    let lags = |node: NodeId| {
-        !world.is_down(node) && world.node(node).executed().is_some_and(|it| it.len() < world.served())
-    };
-    let is_left_behind = world.timers().is_empty() && world.setup().nodes().any(lags);
-    is_left_behind || (ledger.chosen.is_empty() && ledger.decisions.is_empty() && world.served() == 0)
 }

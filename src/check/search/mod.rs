@@ -19,6 +19,7 @@ mod memo;
 pub(crate) mod packed;
 pub(crate) mod reduced;
 mod steps;
+pub(crate) mod stuck;
 pub(crate) mod visited;
 
 pub(super) use bounds::opens;

@@ -32,6 +32,16 @@ impl<W: PackedState> VisitedSet<W> {
         is_new
     }
 
+    /// Whether the state is in the set.
+    pub(super) fn contains(&self, word: W) -> bool {
+        if word == W::ZERO {
+            return self.has_zero;
+        }
+        let mask = self.slots.len() - 1;
+        let probes = (home(word, mask)..).map(|at| self.slots[at & mask]);
+        probes.take_while(|slot| *slot != W::ZERO).any(|slot| slot == word)
+    }
+
     /// Prefetches the slots for these states. The loads are independent, so their cache misses overlap, unlike those of
     /// successive insertions.
     #[inline]

@@ -114,6 +114,7 @@ impl Server {
         let (value, have, need) = (proposal.value.clone(), self.acceptances.len(), config.majority());
         if have >= need {
             self.phase = Phase::Chosen;
+            out.observe(Observation::Learned(value.clone()));
             out.rule(Rule::KnowMajority { value, have, need });
         } else {
             out.rule(Rule::CountAcceptance { value, have, need });

@@ -1,7 +1,7 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Config, Phases};
-use crate::protocol::settings::{NO_YES, option};
+use crate::protocol::settings::option;
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
     Value,
@@ -10,6 +10,15 @@ use crate::protocol::{
 /// The protocols by their keys.
 const PROTOCOLS: [(&str, Phases); 2] =
     [("two-phase-commit", Phases::Two), ("three-phase-commit", Phases::Three)];
+
+/// The variants of three-phase commit, and their options for the setting `termination`.
+const VARIANTS: &[Phases] = &[
+    Phases::Three,
+    Phases::ThreeWithTermination,
+    #[cfg(feature = "full")]
+    Phases::ThreeWithStaleReports,
+];
+const TERMINATION: &[&str] = ["no", "yes", "stale-reports"].split_at(VARIANTS.len()).0;
 
 impl Config {
     /// The coordinator.
@@ -34,6 +43,11 @@ impl Config {
     /// Whether nodes run Skeen's termination and recovery protocols.
     pub(crate) fn has_termination(&self) -> bool {
         !matches!(self.phases, Phases::Two | Phases::Three)
+    }
+
+    /// Whether the termination protocol has its deliberate bug.
+    pub(super) fn trusts_stale_reports(&self) -> bool {
+        self.has_termination() && self.phases != Phases::ThreeWithTermination
     }
 
     /// How many participants there are.
@@ -86,7 +100,7 @@ impl Cluster for Config {
         use MessageKind::{Abort, Ack, CanCommit, Commit, Inquire, PreCommit, Prepare, State, Vote};
         let mut kinds = match self.phases {
             Phases::Two => vec![Prepare, Vote],
-            Phases::Three | Phases::ThreeWithTermination => vec![CanCommit, Vote, PreCommit, Ack],
+            _ => vec![CanCommit, Vote, PreCommit, Ack],
         };
         kinds.extend([Commit, Abort, Inquire, State]);
         kinds
@@ -112,19 +126,19 @@ impl Cluster for Config {
             ("coordinator", self.coordinator.clone()),
             ("participants", Member::write_list(&self.participants)),
         ];
-        if self.phases == Phases::ThreeWithTermination {
+        if self.has_termination() {
             settings.extend(self.rules());
         }
         settings
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
-        let termination = NO_YES[usize::from(self.phases == Phases::ThreeWithTermination)];
-        if self.phases == Phases::Two { Vec::new() } else { vec![("termination", termination.to_owned())] }
+        let variant = VARIANTS.iter().position(|phases| *phases == self.phases);
+        variant.map(|variant| ("termination", TERMINATION[variant].to_owned())).into_iter().collect()
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
-        if key == "termination" { &NO_YES } else { &[] }
+        if key == "termination" { TERMINATION } else { &[] }
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
@@ -140,7 +154,7 @@ impl Cluster for Config {
                 self.participants = members;
             }
             ("termination", _) if self.phases != Phases::Two => {
-                self.phases = [Phases::Three, Phases::ThreeWithTermination][option(&NO_YES, value)?];
+                self.phases = VARIANTS[option(TERMINATION, value)?];
             }
             ("coordinator" | "participants", _) => return Err(SettingError::Bad),
             _ => return Err(SettingError::Unknown),

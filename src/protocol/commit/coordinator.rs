@@ -44,10 +44,7 @@ impl Coordinator {
 
     fn begin(&mut self, config: &Config, out: &mut Out) {
         out.rule(Rule::AskForVotes {});
-        let request = match config.phases {
-            Phases::Two => Message::Prepare,
-            Phases::Three | Phases::ThreeWithTermination => Message::CanCommit,
-        };
+        let request = if config.phases == Phases::Two { Message::Prepare } else { Message::CanCommit };
         out.broadcast(config.participant_ids(), &request);
         self.site.wait_in(NodeState::Wait, out);
     }
@@ -78,7 +75,7 @@ impl Coordinator {
                         out.rule(Rule::DecideCommit { need });
                         self.site.decide(Outcome::Commit, out);
                     }
-                    Phases::Three | Phases::ThreeWithTermination => {
+                    _ => {
                         out.rule(Rule::SendPreCommit { need });
                         self.site.wait_logged(NodeState::PreCommit, out);
                         out.broadcast(config.participant_ids(), &Message::PreCommit);

@@ -43,6 +43,7 @@ pub struct Config {
 
 /// In how many phases a transaction commits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Phases {
     /// Vote, decision (Gray).
     Two,
@@ -50,6 +51,9 @@ pub enum Phases {
     Three,
     /// The same, with the termination and recovery protocols.
     ThreeWithTermination,
+    /// Deliberate bug: as before, but the backup coordinator decides on reports that may be out of date.
+    #[cfg(feature = "full")]
+    ThreeWithStaleReports,
 }
 
 /// What the nodes of an atomic commitment tell each other.
@@ -116,11 +120,7 @@ impl Node {
         let participants =
             config.participants.iter().map(|member| Node::Participant(Participant::new(member)));
         let nodes = [Node::Coordinator(Coordinator::default())].into_iter().chain(participants);
-        if config.phases == Phases::ThreeWithTermination {
-            nodes.map(Terminating::wrap).collect()
-        } else {
-            nodes.collect()
-        }
+        if config.has_termination() { nodes.map(Terminating::wrap).collect() } else { nodes.collect() }
     }
 
     /// What both roles have.

@@ -89,4 +89,41 @@ rules! {
     TellRecovering { state: State(NodeState), from: Node(NodeId) } = "tell-recovering";
     /// Every node has restarted without a decision.
     CommitAfterTotalFailure {} = "commit-after-total-failure";
+    /// The newly elected backup coordinator asks for the current states.
+    PollAfresh {} = "poll-afresh" if "full";
+    /// A node that has reported READY asks an earlier coordinator to repeat its pre-commit.
+    DoubtPreCommit { from: Node(NodeId) } = "doubt-pre-commit" if "full";
+    /// A coordinator repeats its pre-commit.
+    RepeatPreCommit { from: Node(NodeId) } = "repeat-pre-commit" if "full";
+}
+
+#[cfg(feature = "full")]
+impl Rule {
+    pub(super) fn poll_afresh() -> Self {
+        Rule::PollAfresh {}
+    }
+
+    pub(super) fn doubt_pre_commit(from: NodeId) -> Self {
+        Rule::DoubtPreCommit { from }
+    }
+
+    pub(super) fn repeat_pre_commit(from: NodeId) -> Self {
+        Rule::RepeatPreCommit { from }
+    }
+}
+
+/// The closest released rules.
+#[cfg(not(feature = "full"))]
+impl Rule {
+    pub(super) fn poll_afresh() -> Self {
+        Rule::PollStates {}
+    }
+
+    pub(super) fn doubt_pre_commit(from: NodeId) -> Self {
+        Rule::TellDoubt { state: NodeState::Ready, from }
+    }
+
+    pub(super) fn repeat_pre_commit(_: NodeId) -> Self {
+        Rule::BackupPreCommits {}
+    }
 }

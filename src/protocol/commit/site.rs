@@ -66,8 +66,13 @@ impl Site {
 
     /// Asks everybody for the decision, and will ask again.
     pub(super) fn ask(&mut self, ctx: Context<'_>, out: &mut Out) {
+        self.ask_only(ctx.config.others(ctx.me), out);
+    }
+
+    /// Asks these nodes for their states.
+    pub(super) fn ask_only(&mut self, nodes: impl Iterator<Item = NodeId>, out: &mut Out) {
         self.undecided = Some(NodeSet::default());
-        out.broadcast(ctx.config.others(ctx.me), &Message::Inquire);
+        out.broadcast(nodes, &Message::Inquire);
         out.set_timer(Timer::Timeout);
     }
 

@@ -1,10 +1,16 @@
 //! Skeen's termination and recovery protocols for three-phase commit.
 //!
-//! A participant that has voted yes and times out polls everybody. The first node that is operational (up, and not
-//! restarted) acts as backup coordinator. If no operational node is in PRECOMMIT, it aborts. Otherwise it brings them all
-//! to PRECOMMIT and then commits. A restarted node takes no part and waits for the decision, unless every node has restarted.
+//! A participant that has voted yes and times out polls everybody. The poll elects the first node that is operational
+//! (up, and not restarted) as backup coordinator. The answers may predate the previous coordinator's last messages, so
+//! the backup polls again, unless its own state settles the outcome. If no operational node is in PRECOMMIT, it aborts.
+//! Otherwise it brings them all to PRECOMMIT and then commits. A restarted node takes no part and waits for the decision,
+//! unless every node has restarted.
 //!
-//! This is safe if only crashed nodes are silent. Under a partition, each side elects its own backup.
+//! Skeen assumes that a crashed node's messages arrive before anybody times out. Here they may arrive at any time, so a
+//! node that has reported READY does not obey a pre-commit from an earlier coordinator until that coordinator repeats it.
+//!
+//! This is safe if only crashed nodes are silent and no message is duplicated. Under a partition, each side elects its own
+//! backup.
 
 use super::{Config, Context, Message, Node, Out, Rule};
 use crate::protocol::{Actor, NodeId, NodeSet, NodeState, Outcome, Timer};
@@ -14,49 +20,53 @@ use crate::protocol::{Actor, NodeId, NodeSet, NodeState, Outcome, Timer};
 pub struct Terminating {
     pub(super) node: Node,
     stage: Stage,
+    /// The nodes that a backup may have replaced since this node reported READY.
+    doubted: NodeSet,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Stage {
     Idle,
-    Polling(Poll),
+    /// The first poll, which finds out who is operational.
+    Electing(Poll),
+    /// The backup coordinator's poll, which collects the current states.
+    Collecting(Poll),
     /// The backup coordinator waits for these nodes to acknowledge its pre-commit.
     PreCommitting(NodeSet),
 }
 
-/// The answers to a poll.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Poll {
-    answered: NodeSet,
+    /// The nodes that have been asked and have not answered.
+    silent: NodeSet,
     operational: NodeSet,
     pre_committed: NodeSet,
 }
 
 impl Terminating {
     pub(super) fn wrap(node: Node) -> Node {
-        Node::Terminating(Box::new(Terminating { node, stage: Stage::Idle }))
+        Node::Terminating(Box::new(Terminating { node, stage: Stage::Idle, doubted: NodeSet::default() }))
     }
 
+    /// The nodes that a timeout would take to have crashed.
     pub(super) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
         let site = self.node.site();
-        let except = |heard: NodeSet| config.others(me).filter(|&node| !heard.contains(node)).collect();
         match (self.stage, &self.node) {
-            (Stage::Polling(poll), _) => except(poll.answered),
+            (Stage::Electing(poll) | Stage::Collecting(poll), _) => poll.silent,
             (Stage::PreCommitting(waiting), _) => waiting,
-            (Stage::Idle, _)
-                if site.is_recovering || matches!(site.state, NodeState::Init | NodeState::Wait) =>
-            {
+            _ if site.is_recovering || matches!(site.state, NodeState::Init | NodeState::Wait) => {
                 NodeSet::default()
             }
-            (Stage::Idle, Node::Coordinator(coordinator)) => except(coordinator.acks),
-            (Stage::Idle, _) => [Config::COORDINATOR].into_iter().collect(),
+            (_, Node::Coordinator(it)) => config.others(me).filter(|&node| !it.acks.contains(node)).collect(),
+            _ => [Config::COORDINATOR].into_iter().collect(),
         }
     }
 
     pub(super) fn on_timeout(&mut self, ctx: Context<'_>, out: &mut Out) {
         let site = self.node.site_mut();
         match self.stage {
-            Stage::Polling(poll) => self.conclude(ctx, poll, out),
+            Stage::Electing(poll) => self.elect(ctx, poll, out),
+            Stage::Collecting(poll) => self.terminate(ctx, poll, out),
             Stage::PreCommitting(_) => self.decide(ctx, Outcome::Commit, Rule::BackupCommits {}, out),
             Stage::Idle
                 if ctx.me == Config::COORDINATOR || site.is_recovering || site.state == NodeState::Init =>
@@ -66,32 +76,40 @@ impl Terminating {
             Stage::Idle => {
                 out.rule(Rule::PollStates {});
                 site.ask(ctx, out);
-                self.stage = Stage::Polling(Poll::default());
+                self.stage = Stage::Electing(Poll::of(ctx.config.others(ctx.me).collect()));
             }
         }
     }
 
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: Message, out: &mut Out) {
         let site = self.node.site();
+        let is_careful = !ctx.config.trusts_stale_reports();
         match (message, self.stage) {
             (Message::Inquire, _) if site.is_recovering => {
                 out.rule(Rule::TellRecovering { state: site.state, from });
                 out.send(from, Message::Recovering(site.state));
             }
+            (Message::Inquire, _) if is_careful && site.state == NodeState::Ready => {
+                self.doubted.0 |= (0..from.0).map(NodeId).collect::<NodeSet>().0;
+                site.answer(from, out);
+            }
+            (Message::PreCommit, _) if is_careful => self.on_pre_commit(ctx, from, out),
             (Message::Recovering(state), _) => self.on_recovering(ctx, from, state, out),
             (Message::State(state), _) if state.outcome().is_none() && site.is_recovering => {
                 out.rule(Rule::AwaitBackup { from });
             }
-            (Message::State(state), Stage::Polling(mut poll)) if state.outcome().is_none() => {
-                poll.operational.insert(from);
-                if state == NodeState::PreCommit {
-                    poll.pre_committed.insert(from);
-                }
+            (Message::State(state), Stage::Electing(_) | Stage::Collecting(_))
+                if state.outcome().is_none() =>
+            {
                 self.node.site_mut().on_state(ctx, from, state, out);
-                self.count(ctx, from, poll, out);
+                self.count(ctx, from, Some(state), out);
             }
-            (Message::Ack, Stage::PreCommitting(waiting)) => {
-                let waiting: NodeSet = waiting.iter().filter(|&node| node != from).collect();
+            (Message::State(NodeState::Ready), _) if is_careful && self.awaits_ack(ctx, from) => {
+                out.rule(Rule::repeat_pre_commit(from));
+                out.send(from, Message::PreCommit);
+            }
+            (Message::Ack, Stage::PreCommitting(mut waiting)) => {
+                waiting.remove(from);
                 out.rule(Rule::BackupCountsAck { from });
                 self.await_acks(ctx, waiting, out);
             }
@@ -99,53 +117,101 @@ impl Terminating {
             _ => self.node.on_message(ctx, from, &message, out),
         }
         if self.node.site().outcome().is_some() {
-            self.stage = Stage::Idle;
+            (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
         }
     }
 
     pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         self.node.on_crash(ctx);
-        self.stage = Stage::Idle;
+        (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
+    }
+
+    /// Whether this node has sent a pre-commit that the other one has not acknowledged.
+    fn awaits_ack(&self, ctx: Context<'_>, from: NodeId) -> bool {
+        let is_coordinating = ctx.me == Config::COORDINATOR || matches!(self.stage, Stage::PreCommitting(_));
+        is_coordinating
+            && self.node.site().state == NodeState::PreCommit
+            && self.awaited(ctx.config, ctx.me).contains(from)
+    }
+
+    fn on_pre_commit(&mut self, ctx: Context<'_>, from: NodeId, out: &mut Out) {
+        let site = self.node.site();
+        match site.state {
+            // A backup may have aborted because of this node's report. It did so only if the sender had crashed.
+            NodeState::Ready if self.doubted.contains(from) => {
+                self.doubted.remove(from);
+                out.rule(Rule::doubt_pre_commit(from));
+                out.send(from, Message::State(NodeState::Ready));
+            }
+            // The backup must not take this node for crashed if its report was out of date.
+            NodeState::PreCommit if from != Config::COORDINATOR => {
+                out.rule(Rule::TakePreCommit {});
+                out.send(from, Message::Ack);
+            }
+            NodeState::Commit | NodeState::Abort if from != Config::COORDINATOR => site.answer(from, out),
+            _ => self.node.on_message(ctx, from, &Message::PreCommit, out),
+        }
     }
 
     fn on_recovering(&mut self, ctx: Context<'_>, from: NodeId, state: NodeState, out: &mut Out) {
         let site = self.node.site_mut();
         site.on_state(ctx, from, state, out);
-        if let Stage::Polling(poll) = self.stage {
-            self.count(ctx, from, poll, out);
-        } else if site.is_recovering && site.undecided.is_some_and(|nodes| nodes.len() == ctx.config.count())
-        {
+        if site.is_recovering && site.undecided.is_some_and(|nodes| nodes.len() == ctx.config.count()) {
             // Nobody has decided, and only operational nodes abort. The coordinator is in doubt only in PRECOMMIT, so all
             // have voted yes.
             self.decide(ctx, Outcome::Commit, Rule::CommitAfterTotalFailure {}, out);
+        } else {
+            self.count(ctx, from, None, out);
         }
     }
 
-    fn count(&mut self, ctx: Context<'_>, from: NodeId, mut poll: Poll, out: &mut Out) {
-        poll.answered.insert(from);
-        self.stage = Stage::Polling(poll);
-        if poll.answered.len() == ctx.config.count() {
-            self.conclude(ctx, poll, out);
+    /// Counts an answer to the current poll. A node that has restarted reports no state.
+    fn count(&mut self, ctx: Context<'_>, from: NodeId, state: Option<NodeState>, out: &mut Out) {
+        match &mut self.stage {
+            Stage::Electing(poll) => {
+                if let Some(poll) = poll.count(from, state) {
+                    self.elect(ctx, poll, out);
+                }
+            }
+            // Any other answer belongs to an earlier poll, and its sender has crashed.
+            Stage::Collecting(poll) if poll.silent.contains(from) => {
+                if let Some(poll) = poll.count(from, state) {
+                    self.terminate(ctx, poll, out);
+                }
+            }
+            _ => {}
         }
     }
 
-    /// Ends a poll. Nodes that have not answered are taken to have crashed.
-    fn conclude(&mut self, ctx: Context<'_>, poll: Poll, out: &mut Out) {
+    /// Ends the first poll. Nodes that have not answered are taken to have crashed.
+    fn elect(&mut self, ctx: Context<'_>, poll: Poll, out: &mut Out) {
         let site = self.node.site_mut();
+        let needs_reports = site.state == NodeState::Ready && !poll.operational.is_empty();
         if let Some(from) = poll.operational.iter().find(|&node| node < ctx.me) {
             out.rule(Rule::AwaitBackup { from });
             out.set_timer(Timer::Timeout);
             self.stage = Stage::Idle;
-        } else if site.state == NodeState::Ready && poll.pre_committed.is_empty() {
-            self.decide(ctx, Outcome::Abort, Rule::BackupAborts {}, out);
+        } else if needs_reports && !ctx.config.trusts_stale_reports() {
+            out.rule(Rule::poll_afresh());
+            site.ask_only(poll.operational.iter(), out);
+            self.stage = Stage::Collecting(Poll::of(poll.operational));
         } else {
-            out.rule(Rule::BackupPreCommits {});
-            site.wait_logged(NodeState::PreCommit, out);
-            let ready: NodeSet =
-                poll.operational.iter().filter(|&node| !poll.pre_committed.contains(node)).collect();
-            out.broadcast(ready.iter(), &Message::PreCommit);
-            self.await_acks(ctx, ready, out);
+            self.terminate(ctx, poll, out);
         }
+    }
+
+    /// The backup coordinator's decision rule.
+    fn terminate(&mut self, ctx: Context<'_>, poll: Poll, out: &mut Out) {
+        let site = self.node.site_mut();
+        if site.state == NodeState::Ready && poll.pre_committed.is_empty() {
+            return self.decide(ctx, Outcome::Abort, Rule::BackupAborts {}, out);
+        }
+        out.rule(Rule::BackupPreCommits {});
+        site.wait_logged(NodeState::PreCommit, out);
+        let ready: NodeSet =
+            poll.operational.iter().filter(|&node| !poll.pre_committed.contains(node)).collect();
+        out.broadcast(ready.iter(), &Message::PreCommit);
+        self.await_acks(ctx, ready, out);
     }
 
     fn await_acks(&mut self, ctx: Context<'_>, waiting: NodeSet, out: &mut Out) {
@@ -159,7 +225,7 @@ impl Terminating {
     fn decide(&mut self, ctx: Context<'_>, outcome: Outcome, rule: Rule, out: &mut Out) {
         out.rule(rule);
         self.node.site_mut().decide(outcome, out);
-        self.stage = Stage::Idle;
+        (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
         // The coordinator announces its decision in a local action.
         if ctx.me != Config::COORDINATOR {
             out.broadcast(
@@ -167,5 +233,23 @@ impl Terminating {
                 &Message::Decision(outcome),
             );
         }
+    }
+}
+
+impl Poll {
+    fn of(asked: NodeSet) -> Self {
+        Poll { silent: asked, ..Poll::default() }
+    }
+
+    /// Records an answer. Returns the poll if it is complete.
+    fn count(&mut self, from: NodeId, state: Option<NodeState>) -> Option<Poll> {
+        self.silent.remove(from);
+        if state.is_some() {
+            self.operational.insert(from);
+        }
+        if state == Some(NodeState::PreCommit) {
+            self.pre_committed.insert(from);
+        }
+        self.silent.is_empty().then_some(*self)
     }
 }

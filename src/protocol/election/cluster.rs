@@ -72,7 +72,12 @@ impl Cluster for Config {
 
     fn settings(&self) -> Vec<(&'static str, String)> {
         let drives = DRIVES[usize::from(self.drives == Drives::Paxos)];
-        vec![("servers", Member::write_list(&self.paxos.members())), ("drives", drives.to_owned())]
+        let servers = Member::write_list(&self.paxos.members());
+        [("servers", servers), ("drives", drives.to_owned())].into_iter().chain(self.rules()).collect()
+    }
+
+    fn rules(&self) -> Vec<(&'static str, String)> {
+        self.paxos.unusual_rules().filter(|(key, _)| *key == "ties").collect()
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
@@ -80,12 +85,17 @@ impl Cluster for Config {
             "servers" => self.paxos.set_servers(&Member::parse_list(value)?),
             "drives" if option(&DRIVES, value)? == 0 => self.drives = Drives::Nothing,
             "drives" => self.drives = Drives::Paxos,
+            "ties" => self.paxos.set_rule(key, value)?,
             _ => return Err(SettingError::Unknown),
         }
         Ok(())
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
-        if key == "drives" { &DRIVES } else { &[] }
+        match key {
+            "drives" => &DRIVES,
+            "ties" => self.paxos.options(key),
+            _ => &[],
+        }
     }
 }

@@ -20,6 +20,7 @@ const EXECUTES: [&str; 3] = ["accept", "learns", "commit"];
 const CONFLICTS: [&str; 2] = ["first", "last"];
 const BEGINS: [&str; 2] = ["nobody", "first"];
 const INSTANCES: [&str; 2] = ["many", "one"];
+const EXECUTED: [&str; 2] = ["kept", "overwritten"];
 
 const GAPS_OF: [Gaps; 3] = [Gaps::Ignored, Gaps::Discarded, Gaps::Buffered];
 const TAKEOVER_OF: [Takeover; 4] = [Takeover::Never, Takeover::Alone, Takeover::Lead, Takeover::Prepare];
@@ -200,7 +201,14 @@ impl Cluster for Config {
         ];
         let word = |(key, words): (&'static str, &[&str])| (key, words[self.place(key)].to_owned());
         settings.extend(OPTIONS.into_iter().map(word));
+        settings.extend(self.rules().into_iter().filter(|_| self.overwrites_executed));
         settings
+    }
+
+    fn rules(&self) -> Vec<(&'static str, String)> {
+        let matters = self.executes != Executes::OnAccept || self.overwrites_executed;
+        let executed = EXECUTED[usize::from(self.overwrites_executed)];
+        matters.then(|| ("executed", executed.to_owned())).into_iter().collect()
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
@@ -209,6 +217,7 @@ impl Cluster for Config {
             "servers" => self.servers = u8::try_from(count(9)?).expect("at most 9"),
             "clients" => self.clients = u8::try_from(count(6)?).expect("at most 6"),
             "requests" => self.requests = count(REQUESTS_MAX)?,
+            "executed" => self.overwrites_executed = option(&EXECUTED, value)? == 1,
             _ => {
                 let (key, words) =
                     OPTIONS.into_iter().find(|(other, _)| *other == key).ok_or(SettingError::Unknown)?;
@@ -221,6 +230,7 @@ impl Cluster for Config {
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
-        OPTIONS.into_iter().find(|(other, _)| *other == key).map_or(&[], |(_, words)| words)
+        let mut all = OPTIONS.into_iter().chain([("executed", &EXECUTED[..])]);
+        all.find(|(other, _)| *other == key).map_or(&[], |(_, words)| words)
     }
 }

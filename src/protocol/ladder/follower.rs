@@ -42,6 +42,11 @@ impl Server {
     fn take(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted, out: &mut Out) -> bool {
         let value = entry.request.value.clone();
         let expected = self.accepted.free_from(self.done + 1);
+        // A server can learn a decision without hearing from its leader, so an older leader's accept may get this far.
+        if let Some(decided) = self.conflict(ctx, slot, &entry.request) {
+            out.rule(Rule::RefuseOrder { value, slot, holds: decided.value.clone() });
+            return false;
+        }
         let held = self.accepted.get(slot).cloned();
         match held {
             Some(held) if held.request.value == entry.request.value && held.round == entry.round => {
@@ -81,7 +86,7 @@ impl Server {
             out.observe(Observation::Issued(Some(slot), proposal.clone()));
         }
         out.observe(Observation::AcceptedIn(slot, proposal));
-        self.accepted.set(slot, entry);
+        self.write(ctx, slot, entry);
     }
 
     /// The last accept wins: the server abandons its own proposal for this slot and stops leading.

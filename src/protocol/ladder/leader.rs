@@ -81,9 +81,16 @@ impl Server {
         self.order(ctx, slot, request, out);
     }
 
+    /// The slots that it must resend, each with its decided command if it has one, and otherwise with the reported one.
+    pub(super) fn resends(&self, ctx: Context<'_>) -> impl Iterator<Item = (u32, &Request)> {
+        self.resend
+            .iter()
+            .map(move |(&slot, reported)| (slot, self.conflict(ctx, slot, reported).unwrap_or(reported)))
+    }
+
     /// Sends an accept of an earlier round again in its own, as a promise told it to (slide 76).
     pub(super) fn resend(&mut self, ctx: Context<'_>, place: usize, out: &mut Out) {
-        let Some((slot, request)) = self.resend.iter().nth(place).map(|(slot, r)| (*slot, r.clone())) else {
+        let Some((slot, request)) = self.resends(ctx).nth(place).map(|(slot, r)| (slot, r.clone())) else {
             return;
         };
         self.resend.remove(&slot);

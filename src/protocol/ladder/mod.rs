@@ -19,6 +19,7 @@
 //! | `cluster.rs` | topology and settings |
 //! | `client.rs` | sending requests and receiving replies |
 //! | `server.rs` | server state and dispatch |
+//! | `decided.rs` | writing to the log, and keeping decided slots |
 //! | `requests.rs` | receiving, executing and answering requests |
 //! | `leader.rs` | ordering, retransmitting, counting learns and committing |
 //! | `follower.rs` | handling accepts |
@@ -28,6 +29,7 @@ mod client;
 mod cluster;
 mod follower;
 mod leader;
+mod decided;
 mod message;
 mod requests;
 mod rule;
@@ -88,6 +90,8 @@ pub struct Config {
     pub is_single_decree: bool,
     /// The first request of each client, for the palette.
     firsts: Vec<Value>,
+    /// Deliberate bug: an executed slot can be overwritten with another command.
+    overwrites_executed: bool,
 }
 
 /// What a follower does with an accept that is out of order.
@@ -172,6 +176,12 @@ impl Config {
     /// Whether servers keep accepts by their sequence numbers. Otherwise they keep them in a queue.
     pub(crate) fn keeps_slots(&self) -> bool {
         self.has_numbers && self.gaps != Gaps::Ignored
+    }
+
+    /// Whether an executed slot keeps its command. A follower that executes on an accept may have executed a command that
+    /// is not decided, so it must accept another one.
+    pub(crate) fn keeps_executed(&self) -> bool {
+        self.executes != Executes::OnAccept && !self.overwrites_executed
     }
 
     /// Whether everybody tells everybody of what it has accepted.

@@ -145,15 +145,15 @@ impl Server {
     fn note_done(&mut self, ctx: Context<'_>, request: &Request) {
         if ctx.config.keeps_slots() {
             let chosen = self.known_chosen(ctx).filter(|chosen| chosen.request == *request);
-            self.done += 1;
-            let held = self.accepted.get(self.done).map(|entry| entry.round);
+            let slot = self.done + 1;
+            let held = self.accepted.get(slot).map(|entry| entry.round);
             if held.is_none() && self.duty == NodeState::Alone {
-                let entry = Accepted { round: self.round, by: ctx.me, request: request.clone() };
-                self.accepted.set(self.done, entry);
+                self.write(ctx, slot, Accepted { round: self.round, by: ctx.me, request: request.clone() });
             } else if let Some(chosen) = chosen.filter(|chosen| held.is_none_or(|held| held < chosen.round)) {
                 // So that its log has no gap when it promises or leads.
-                self.accepted.set(self.done, chosen);
+                self.write(ctx, slot, chosen);
             }
+            self.done = slot;
         } else {
             self.queue.retain(|other| other != request);
         }

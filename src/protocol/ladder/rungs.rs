@@ -138,6 +138,7 @@ impl Config {
             last_wins: false,
             is_single_decree: false,
             firsts: Vec::new(),
+            overwrites_executed: false,
         };
         for (_, step) in Rung::ALL.into_iter().take(rung as usize + 1) {
             step.climb(&mut config);

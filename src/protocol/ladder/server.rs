@@ -105,7 +105,9 @@ impl Server {
         let request = match act {
             Act::Propose { place } => self.proposable(ctx).into_iter().nth(place as usize),
             Act::Execute { place } => self.executable(ctx).into_iter().nth(place as usize),
-            Act::Resend { place } => self.resend.values().nth(place as usize).cloned(),
+            Act::Resend { place } => {
+                self.resends(ctx).nth(place as usize).map(|(_, request)| request.clone())
+            }
             Act::Reply { place } => self.owed.get(place as usize).map(|(request, _)| request.clone()),
             _ => None,
         };
@@ -230,12 +232,12 @@ impl Server {
             fields.push(volatile(FieldKey::Promises, FieldValue::Count(count)));
         }
         if config.promise_carries {
-            let entry = |(slot, request): (&u32, &Request)| SlotEntry {
-                slot: *slot,
+            let entry = |(slot, request): (u32, &Request)| SlotEntry {
+                slot,
                 round: Ballot::UNNUMBERED,
                 value: request.value.clone(),
             };
-            let entries = self.resend.iter().take(SHOWN_MAX).map(entry).collect();
+            let entries = self.resends(ctx).take(SHOWN_MAX).map(entry).collect();
             fields.push(volatile(FieldKey::Resend, FieldValue::Slots(entries)));
         }
         fields

@@ -48,6 +48,7 @@ impl Config {
             operations: String::new(),
             is_eager: true,
             fills_gaps: false,
+            merges_commands: false,
             firsts: (0..8).map(command_name).collect(),
         })
     }
@@ -205,6 +206,10 @@ impl Cluster for Config {
 
     fn settings(&self) -> Vec<(&'static str, String)> {
         self.written_settings()
+    }
+
+    fn rules(&self) -> Vec<(&'static str, String)> {
+        vec![self.written_choice(Choice::Commands)]
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {

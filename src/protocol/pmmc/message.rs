@@ -10,8 +10,8 @@ use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, ProtocolMessage
 pub struct Command {
     /// Its name, or an operation written out.
     pub value: Value,
-    /// The client that waits for the result, and which of its commands this is, counted from 1. Nobody, if it was given to
-    /// a replica by hand.
+    /// The client that waits for the result, and which of its commands this is, counted from 1. A replica numbers the
+    /// requests that it is given directly in the same way. `None` for a command that is identified by its name.
     pub asked_by: Option<(NodeId, u32)>,
 }
 

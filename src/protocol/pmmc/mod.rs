@@ -16,6 +16,7 @@
 //! | `options.rs` | textual settings |
 //! | `client.rs` | sending commands and receiving responses |
 //! | `replica.rs` | proposing, executing and responding |
+//! | `identity.rs` | telling commands apart, so that each runs exactly once |
 //! | `leader.rs` | proposals, scouts, commanders and preemption |
 //! | `scout.rs` | scout and commander state |
 //! | `storage.rs` | stable storage |
@@ -29,6 +30,7 @@ mod client;
 mod cluster;
 pub(crate) mod election;
 pub(crate) mod garbage;
+mod identity;
 mod leader;
 mod message;
 mod options;
@@ -116,6 +118,8 @@ pub struct Config {
     firsts: Vec<Value>,
     /// Whether a new leader proposes no-ops for empty slots below the highest accepted one.
     fills_gaps: bool,
+    /// Deliberate bug: replicas compare commands by their text, or by their client's highest executed number.
+    merges_commands: bool,
 }
 
 /// Which pvalues an acceptor accepts.
@@ -212,6 +216,11 @@ impl Config {
             Some(operation) => Value::new(&format!("{command} = {operation}")),
             None => command.clone(),
         }
+    }
+
+    /// Whether an operation asks for a configuration that does not exist. Its result is then `no`.
+    pub(crate) fn refuses(&self, operation: &store::Operation) -> bool {
+        matches!(operation, store::Operation::Reconfigure(number) if !(1..=self.configurations).contains(number))
     }
 
     /// What a command means to the state machine.
@@ -314,7 +323,8 @@ impl super::Actor for Node {
             Node::Replica(replica) => {
                 // Nobody waits for the result, but what clients are told may depend on it.
                 out.observe(super::Observation::Called(value.clone()));
-                replica.hear(ctx, &Command::by_hand(value), out);
+                let command = replica.identify(ctx, value);
+                replica.hear(ctx, &command, out);
             }
             Node::Client(client) => client.ask(ctx, value, out),
             Node::Leader(_) | Node::Acceptor(_) => {}

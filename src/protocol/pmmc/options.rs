@@ -44,6 +44,7 @@ pub(super) enum Choice {
     Waits = 17,
     Ballots = 18,
     Gaps = 19,
+    Commands = 20,
 }
 
 impl Choice {
@@ -69,6 +70,7 @@ impl Choice {
             Choice::FirstSlot => &["1", "0"],
             Choice::Adoption => &Adoption::WORDS,
             Choice::Gaps => &["wait", "no-op"],
+            Choice::Commands => &["distinct", "merged"],
             Choice::Ballots => &["higher", "every"],
         }
     }
@@ -96,6 +98,7 @@ impl Config {
             Choice::Adoption => self.adoption as usize,
             Choice::Waits => usize::from(self.waits),
             Choice::Gaps => usize::from(self.fills_gaps),
+            Choice::Commands => usize::from(self.merges_commands),
             Choice::Ballots => usize::from(self.adopts_every),
             Choice::FirstSlot => usize::from(self.first_slot == 0),
         }
@@ -122,9 +125,14 @@ impl Config {
             Choice::Adoption => self.adoption = Adoption::ALL[code],
             Choice::Waits => self.waits = is_second,
             Choice::Gaps => self.fills_gaps = is_second,
+            Choice::Commands => self.merges_commands = is_second,
             Choice::Ballots => self.adopts_every = is_second,
             Choice::FirstSlot => self.first_slot = u32::from(!is_second),
         }
+    }
+
+    pub(super) fn written_choice(&self, choice: Choice) -> (&'static str, String) {
+        (choice.into(), choice.words()[self.code(choice)].to_owned())
     }
 
     pub(super) fn written_settings(&self) -> Vec<(&'static str, String)> {
@@ -138,8 +146,9 @@ impl Config {
             ("window", self.window.to_string()),
             ("operations", self.operations.clone()),
         ];
-        let word = |&choice: &Choice| (choice.into(), choice.words()[self.code(choice)].to_owned());
-        settings.extend(Choice::VARIANTS.iter().map(word));
+        let is_written = |choice: &&Choice| !matches!(choice, Choice::Commands) || self.merges_commands;
+        settings
+            .extend(Choice::VARIANTS.iter().filter(is_written).map(|&choice| self.written_choice(choice)));
         let count = |quorum: Option<u32>| quorum.map(|need| need.to_string()).unwrap_or_default();
         settings.push(("promise-quorum", count(self.promise_quorum)));
         settings.push(("accept-quorum", count(self.accept_quorum)));

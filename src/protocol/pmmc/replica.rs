@@ -4,7 +4,8 @@ use super::acceptor::SHOWN_MAX;
 use super::{Command, Config, Context, Logged, Message, Out, Rule, Snapshot, field};
 use crate::protocol::store::{Application, Operation, Store};
 use crate::protocol::{
-    Act, Ballot, Field, FieldKey, FieldValue, Map, NodeId, Observation, Sequence, SlotEntry, Timer, Value,
+    Act, Ballot, Cluster, Field, FieldKey, FieldValue, Map, NodeId, Observation, Role, Sequence, SlotEntry,
+    Timer, Value,
 };
 
 /// A replica.
@@ -30,6 +31,9 @@ pub struct Replica {
     pub configurations: Vec<(u32, u8)>,
     /// Whether its timer is set.
     pub retransmits: bool,
+    /// How many requests it has numbered itself. On stable storage.
+    #[cfg(feature = "full")]
+    pub(super) numbered: u32,
 }
 
 impl Replica {
@@ -45,6 +49,8 @@ impl Replica {
             answers: Map::default(),
             configurations: vec![(config.first_slot, 0)],
             retransmits: false,
+            #[cfg(feature = "full")]
+            numbered: 0,
         }
     }
 
@@ -98,15 +104,15 @@ impl Replica {
     /// Hears a command, from a client or by hand.
     pub(super) fn hear(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
         let value = command.value.clone();
-        if self.has_executed(command) {
+        if self.has_executed(ctx.config, command) {
             match self.answer_to(command) {
                 Some(result) => {
                     out.rule(Rule::RespondAgain { command: value, result: result.clone() });
-                    Self::respond(command, result, out);
+                    Self::respond(ctx, command, result, out);
                 }
                 None => out.rule(Rule::KnowExecuted { command: value }),
             }
-        } else if self.requests.contains(command) || self.proposals.values().any(|known| known == command) {
+        } else if self.is_pending(command) {
             out.rule(Rule::KnowRequest { command: value });
         } else {
             self.requests.push(command.clone());
@@ -127,7 +133,7 @@ impl Replica {
             return out.rule(Rule::SlotDecided { slot });
         }
         let command = if self.requests.is_empty() { Command::nothing() } else { self.requests.remove(0) };
-        if self.has_executed(&command) {
+        if self.has_executed(ctx.config, &command) {
             return out.rule(Rule::DropExecuted { command: command.value });
         }
         self.slot_in += 1;
@@ -192,10 +198,10 @@ impl Replica {
         if command.is_nothing() {
             return out.rule(Rule::SkipNothing { slot });
         }
-        if self.has_executed(command) {
+        if self.has_executed(ctx.config, command) {
             return out.rule(Rule::SkipExecuted { slot, command: value });
         }
-        self.executed = self.executed.then(value.clone());
+        self.executed = self.executed.then_command(value.clone(), command.asked_by);
         let operation = ctx.config.operation(&command.value);
         let result = if let Operation::Reconfigure(configuration) = operation {
             self.reconfigure(ctx, slot, configuration, out)
@@ -205,15 +211,17 @@ impl Replica {
             out.rule(Rule::Execute { slot, command, result: result.clone() });
             result
         };
-        if let Some((client, number)) = command.asked_by {
+        if let Some((client, number)) = Self::client_of(ctx, command)
+            && self.answers.get(&client).is_none_or(|(last, _)| *last < number)
+        {
             self.answers.insert(client, (number, result.clone()));
         }
-        Self::respond(command, result, out);
+        Self::respond(ctx, command, result, out);
     }
 
     /// A command of reconfiguration counts from WINDOW slots later on: for those before, replicas may have proposed already.
     fn reconfigure(&mut self, ctx: Context<'_>, slot: u32, configuration: u8, out: &mut Out) -> Value {
-        if !(1..=ctx.config.configurations).contains(&configuration) {
+        if ctx.config.refuses(&Operation::Reconfigure(configuration)) {
             out.rule(Rule::NoConfiguration { slot });
             return Value::new("no");
         }
@@ -223,18 +231,15 @@ impl Replica {
         Value::new("ok")
     }
 
-    fn respond(command: &Command, result: Value, out: &mut Out) {
-        if let Some((client, _)) = command.asked_by {
+    fn respond(ctx: Context<'_>, command: &Command, result: Value, out: &mut Out) {
+        if let Some((client, _)) = Self::client_of(ctx, command) {
             out.send(client, Message::Response(command.clone(), result));
         }
     }
 
-    /// A client asks for one thing after the other, so the number of its latest command says of all of them.
-    fn has_executed(&self, command: &Command) -> bool {
-        match command.asked_by {
-            Some((client, number)) => self.answers.get(&client).is_some_and(|(last, _)| *last >= number),
-            None => !command.is_nothing() && self.executed.contains(&command.value),
-        }
+    /// The client that waits for a command's result, and its number for the command.
+    fn client_of(ctx: Context<'_>, command: &Command) -> Option<(NodeId, u32)> {
+        command.asked_by.filter(|(node, _)| ctx.config.role(*node) == Role::Client)
     }
 
     fn answer_to(&self, command: &Command) -> Option<Value> {
@@ -312,7 +317,7 @@ impl Replica {
         self.configurations.clone_from(&state.configurations);
         self.requests = std::mem::take(&mut self.requests)
             .into_iter()
-            .filter(|command| !self.has_executed(command))
+            .filter(|command| !self.has_executed(ctx.config, command))
             .collect();
         if ctx.config.keeps.decisions {
             out.write();
@@ -331,6 +336,7 @@ impl Replica {
     pub(super) fn forget(&mut self, ctx: Context<'_>) {
         let keeps = ctx.config.keeps;
         let kept = std::mem::replace(self, Replica::start(ctx.config));
+        self.set_numbered(kept.numbered());
         if keeps.decisions {
             *self = Replica {
                 slot_out: kept.slot_out,

@@ -86,7 +86,12 @@ impl Config {
             rules.push(("promise-quorum", words(self.promise_quorum)));
             rules.push(("accept-quorum", words(self.accept_quorum)));
         }
-        rules.extend(Setting::rules().map(|rule| (rule.key(), self.switches.get(rule).to_owned())));
+        let has_plain_servers = self.layout == Layout::Together && self.numbering == Numbering::Plain;
+        let matters = |&rule: &Setting| {
+            self.switches.code(rule) != 0 || (rule == Setting::ServerBallots && has_plain_servers)
+        };
+        let all = Setting::rules().chain(Setting::ERRATA.into_iter().filter(matters));
+        rules.extend(all.map(|rule| (rule.key(), self.switches.get(rule).to_owned())));
         rules
     }
 

@@ -1,6 +1,6 @@
 //! The cluster and the options of single-decree Paxos.
 
-use super::{Setting, Switch, Switches};
+use super::{ServerBallots, Setting, Switch, Switches};
 use crate::protocol::{
     Ballot, ConfigError, ConfigWarning, Member, NodeId, NodeSet, Numbering, Value, is_plain,
 };
@@ -201,7 +201,7 @@ impl Config {
 
     fn sequences_are_disjoint(&self) -> bool {
         let residues: crate::protocol::Set<u32> =
-            self.proposers.iter().map(|p| p.first % self.stride()).collect();
+            self.proposer_ids().map(|id| self.first_round(id) % self.stride()).collect();
         residues.len() == self.proposers.len()
     }
 
@@ -277,17 +277,31 @@ impl Config {
     }
 
     /// The gap between a proposer's successive rounds. It equals the number of proposers, so proposers with consecutive
-    /// initial rounds never collide. Servers step by 1, since their names make their ballots unique.
+    /// initial rounds never collide. Servers step by 1 if their ballots are pairs, which their names make unique.
     pub fn stride(&self) -> u32 {
-        match self.layout {
-            Layout::Apart => u32::try_from(self.proposers.len()).expect("at most 5 proposers"),
-            Layout::Together => 1,
+        if self.layout == Layout::Apart || self.servers_take_turns() {
+            u32::try_from(self.proposers.len()).expect("at most 9 proposers")
+        } else {
+            1
         }
+    }
+
+    /// The round of a proposer's first ballot.
+    pub(crate) fn first_round(&self, proposer: NodeId) -> u32 {
+        self.proposers[proposer.index()].first
+            + if self.servers_take_turns() { u32::from(proposer.0) } else { 0 }
+    }
+
+    /// Whether servers in both roles divide the plain ballots among them: of three, the first has 1, 4, 7 and so on.
+    fn servers_take_turns(&self) -> bool {
+        self.layout == Layout::Together
+            && self.numbering == Numbering::Plain
+            && self.switches.server_ballots == ServerBallots::Own
     }
 
     /// The proposer's lowest round above `floor`, or `None` if that exceeds [`Config::ROUND_MAX`].
     pub fn next_round(&self, proposer: NodeId, floor: u32) -> Option<u32> {
-        let first = self.proposers[proposer.index()].first;
+        let first = self.first_round(proposer);
         let next =
             if floor < first { first } else { first + ((floor - first) / self.stride() + 1) * self.stride() };
         (next <= Self::ROUND_MAX).then_some(next)

@@ -11,6 +11,7 @@ mod learner;
 mod message;
 mod options;
 mod proposer;
+mod rank;
 mod rule;
 mod server;
 mod steps;
@@ -21,7 +22,7 @@ pub use acceptor::Acceptor;
 pub use config::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
 pub use learner::Learner;
 pub use message::Message;
-pub(crate) use options::{BallotNotation, Counting, Learns, Setting};
+pub(crate) use options::{BallotNotation, Counting, Learns, ServerBallots, Setting, Ties};
 pub use proposer::Proposer;
 pub use rule::Rule;
 pub use server::Server;
@@ -67,6 +68,11 @@ impl Node {
             Node::Proposer(proposer) | Node::Server(Server { proposer, .. }) => Some(proposer),
             Node::Acceptor(_) | Node::Learner(_) => None,
         }
+    }
+
+    /// Whether the node has a value to propose.
+    pub(crate) fn has_value(&self) -> bool {
+        self.proposer().is_some_and(|proposer| proposer.wants.is_some())
     }
 
     fn proposer_mut(&mut self) -> Option<&mut Proposer> {

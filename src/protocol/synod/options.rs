@@ -37,25 +37,52 @@ pub(crate) enum BallotNotation {
     RoundServer = 1,
 }
 
+/// Where servers in both roles get their plain ballots from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum ServerBallots {
+    /// Disjoint sequences.
+    #[default]
+    Own = 0,
+    /// Bug: the same sequence.
+    Shared = 1,
+}
+
+/// Which of two ballots with the same round is higher.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Ties {
+    /// The one whose proposer has the higher number or the later letter, if the names have such an order.
+    #[default]
+    Names = 0,
+    /// Bug: the one whose proposer is listed later, whatever the names suggest.
+    Listed = 1,
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Setting {
     Switch(Switch),
     Counting,
     Learns,
     Notation,
+    ServerBallots,
+    Ties,
 }
 
 impl Setting {
     /// The settings that links store after the switches.
     pub const FURTHER: [Setting; 3] = [Setting::Counting, Setting::Learns, Setting::Notation];
 
+    /// The settings that links store after those.
+    pub const ERRATA: [Setting; 2] = [Setting::ServerBallots, Setting::Ties];
+
     pub fn all() -> impl Iterator<Item = Setting> {
-        Switch::ALL.map(Setting::Switch).into_iter().chain(Self::FURTHER)
+        Switch::ALL.map(Setting::Switch).into_iter().chain(Self::FURTHER).chain(Self::ERRATA)
     }
 
-    /// The settings that change what nodes do.
+    /// The settings that change what nodes do in every cluster.
     pub fn rules() -> impl Iterator<Item = Setting> {
-        Self::all().filter(|setting| *setting != Setting::Notation)
+        Self::all().filter(|setting| *setting != Setting::Notation && !Self::ERRATA.contains(setting))
     }
 
     pub fn named(key: &str) -> Option<Setting> {
@@ -68,6 +95,8 @@ impl Setting {
             Setting::Counting => "counting",
             Setting::Learns => "learns",
             Setting::Notation => "notation",
+            Setting::ServerBallots => "server-ballots",
+            Setting::Ties => "ties",
         }
     }
 
@@ -78,6 +107,8 @@ impl Setting {
             Setting::Counting => Counting::VARIANTS,
             Setting::Learns => Learns::VARIANTS,
             Setting::Notation => BallotNotation::VARIANTS,
+            Setting::ServerBallots => ServerBallots::VARIANTS,
+            Setting::Ties => Ties::VARIANTS,
         }
     }
 }
@@ -89,6 +120,8 @@ impl Switches {
             Setting::Counting => self.counting as u8,
             Setting::Learns => self.learns as u8,
             Setting::Notation => self.notation as u8,
+            Setting::ServerBallots => self.server_ballots as u8,
+            Setting::Ties => self.ties as u8,
         }
     }
 
@@ -103,6 +136,8 @@ impl Switches {
             Setting::Counting => self.counting = word.parse().map_err(bad)?,
             Setting::Learns => self.learns = word.parse().map_err(bad)?,
             Setting::Notation => self.notation = word.parse().map_err(bad)?,
+            Setting::ServerBallots => self.server_ballots = word.parse().map_err(bad)?,
+            Setting::Ties => self.ties = word.parse().map_err(bad)?,
         }
         Ok(())
     }

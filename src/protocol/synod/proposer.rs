@@ -150,6 +150,7 @@ impl Proposer {
             out.rule(Rule::MoreAccepted { proposal, have });
         } else if config.chooses(self.acceptances) {
             self.phase = Phase::Chosen;
+            out.observe(Observation::Learned(proposal.value.clone()));
             out.rule(Rule::KnowChosen { proposal, have, need });
             out.cancel_timer(Timer::Retry);
         } else {

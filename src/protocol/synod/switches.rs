@@ -1,7 +1,7 @@
 //! Rules of single-decree Paxos that can be switched off to show their purpose. `check/protocols/synod/experiments.rs`
 //! lists the consequences.
 
-use super::{BallotNotation, Counting, Learns};
+use super::{BallotNotation, Counting, Learns, ServerBallots, Ties};
 use crate::protocol::SettingError;
 use crate::protocol::settings::option;
 use strum::{FromRepr, IntoStaticStr, VariantNames};
@@ -103,6 +103,8 @@ pub struct Switches {
     pub(crate) counting: Counting,
     pub(crate) learns: Learns,
     pub(crate) notation: BallotNotation,
+    pub(crate) server_ballots: ServerBallots,
+    pub(crate) ties: Ties,
 }
 
 impl Switches {

@@ -27,7 +27,11 @@ pub fn changed_rules(setup: &Setup) -> String {
     let Some(usual) = Setup::usual(setup.key()) else { return String::new() };
     let (mut off, mut changed) = (Vec::new(), Vec::new());
     let usual = usual.all_settings();
-    for (key, option) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
+    let errata = setup.errata();
+    let is_erratum = |key: &str| errata.iter().any(|erratum| erratum.setting().0 == key);
+    for (key, option) in
+        setup.all_settings().into_iter().filter(|it| !usual.contains(it) && !is_erratum(it.0))
+    {
         let Some(standard) = setup.cluster().options(key).first().filter(|_| !NOT_RULES.contains(&key))
         else {
             continue;
@@ -45,11 +49,25 @@ pub fn changed_rules(setup: &Setup) -> String {
     };
     let disjoint = setup.quorums().is_some_and(|quorums| !quorums.meet());
     off.extend(disjoint.then(|| say("caveat-quorums", &[])));
-    [sentence("caveat-off", off), sentence("caveat-changed", changed)]
-        .into_iter()
-        .flatten()
-        .collect::<Vec<_>>()
-        .join(" ")
+    [
+        sentence("caveat-bug", errata_words(setup)),
+        sentence("caveat-off", off),
+        sentence("caveat-changed", changed),
+    ]
+    .into_iter()
+    .flatten()
+    .collect::<Vec<_>>()
+    .join(" ")
+}
+
+/// The notice for a stored run that is replayed under a rule that has since been corrected.
+pub fn erratum_notice(setup: &Setup) -> Option<String> {
+    let bugs = errata_words(setup);
+    (!bugs.is_empty()).then(|| say("erratum-notice", &[("bug", bugs.join("; ").into())]))
+}
+
+fn errata_words(setup: &Setup) -> Vec<String> {
+    setup.errata().into_iter().map(|erratum| say(&format!("erratum-{}", erratum.key()), &[])).collect()
 }
 
 /// Names the faults that cannot happen within the bounds; empty if all can.

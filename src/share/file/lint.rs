@@ -8,7 +8,8 @@ use serde::de::IgnoredAny;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-const MEMBERS: [&str; 8] = ["paxoscope", "cluster", "terms", "schedule", "events", "names", "cursor", "end"];
+const MEMBERS: [&str; 9] =
+    ["paxoscope", "corrected", "cluster", "terms", "schedule", "events", "names", "cursor", "end"];
 const WARNINGS_MAX: usize = 10;
 
 #[derive(Default, Deserialize)]
@@ -39,6 +40,7 @@ pub fn ignored_settings(text: &str, run: &Run) -> Vec<String> {
     // With separate roles, quorum sizes are spelt with an underscore.
     let rules = run.setup.cluster().rules().into_iter().map(|(key, _)| key);
     known.extend(rules.filter(|key| written.get(key.replace('-', "_")).is_none()));
+    known.extend(run.setup.errata_keys().map(|key| key as &str));
     check(keys(&cluster), &known);
     for proposer in cluster["proposers"].as_array().into_iter().flatten() {
         check(keys(proposer), &keys(&written["proposers"][0]));

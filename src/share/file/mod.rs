@@ -5,6 +5,7 @@ pub(crate) mod json;
 pub(crate) mod lint;
 pub(crate) mod schema;
 
+use super::migration::{needs_mark, read_unmarked};
 use super::{Run, RunError};
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::MomentId;
@@ -83,10 +84,9 @@ pub fn write_file(run: &Run) -> String {
 
 /// The members that every run file starts with.
 pub(super) fn header(run: &Run) -> Document {
-    Document::default()
-        .member("paxoscope", &VERSION)
-        .member("cluster", &cluster_json(&run.setup))
-        .member("terms", &terms_json(run.terms))
+    let document = Document::default().member("paxoscope", &VERSION);
+    let document = if needs_mark(run) { document.member("corrected", &true) } else { document };
+    document.member("cluster", &cluster_json(&run.setup)).member("terms", &terms_json(run.terms))
 }
 
 /// Parses a run file and replays every event, so [`Run::history`] will not fail on the result.
@@ -100,26 +100,34 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
         Some(newer) if newer > VERSION => return Err(FileError::Newer(newer)),
         _ => return Err(FileError::NotOurs),
     }
-    let setup = Rc::new(read_setup(&json)?);
-    let events = read_events(&json, &setup)?;
-    let last = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
-    let moment = |value: &Json| as_number(value).map(MomentId);
-    let cursor = optional(&json, "cursor", moment)?;
-    let end = optional(&json, "end", moment)?.or(cursor).unwrap_or(last);
-    let run = Run {
-        terms: read_terms(&json)?,
-        schedule: optional(&json, "schedule", Some)?.map(read_schedule).transpose()?,
-        events,
-        names: read_names(&json)?,
-        cursor: cursor.unwrap_or(end),
-        end,
-        setup,
+    let listed = read_setup(&json)?;
+    let run = if optional(&json, "corrected", Json::as_bool)? == Some(true) {
+        read_run(&json, listed)?
+    } else {
+        read_unmarked(&listed, |setup| read_run(&json, setup))?
     };
     run.history().map_err(FileError::Run)?;
     Ok(run)
 }
 
-/// The cluster of a file or a trace.
+fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {
+    let events = read_events(json, &setup)?;
+    let last = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
+    let moment = |value: &Json| as_number(value).map(MomentId);
+    let cursor = optional(json, "cursor", moment)?;
+    let end = optional(json, "end", moment)?.or(cursor).unwrap_or(last);
+    Ok(Run {
+        terms: read_terms(json)?,
+        schedule: optional(json, "schedule", Some)?.map(read_schedule).transpose()?,
+        events,
+        names: read_names(json)?,
+        cursor: cursor.unwrap_or(end),
+        end,
+        setup: Rc::new(setup),
+    })
+}
+
+/// The cluster of a file or a trace, with its nodes in the stored order.
 pub(super) fn read_setup(json: &Json) -> Result<Setup, FileError> {
     let setup = read_cluster(member(json, "cluster", Some)?)?;
     setup.cluster().validate().map_err(FileError::Cluster)?;

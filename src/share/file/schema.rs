@@ -124,6 +124,9 @@ fn read_settings(json: &Json, mut setup: Setup) -> Result<Setup, BadMember> {
         let words = optional(json, key, Json::as_str)?.unwrap_or(&usual);
         setup.cluster_mut().set(key, words).map_err(|_| BadMember::of(json, key))?;
     }
+    for key in setup.errata_keys().collect::<Vec<_>>() {
+        optional(json, key, |words| setup.cluster_mut().set(key, words.as_str()?).ok())?;
+    }
     Ok(setup)
 }
 

@@ -99,6 +99,7 @@ pub struct BitReader<'a> {
 
 impl<'a> BitReader<'a> {
     /// The bits of these bytes.
+    #[cfg(test)]
     pub fn new(bytes: &'a [u8]) -> Self {
         BitReader { bytes, at: 0 }
     }

@@ -5,19 +5,28 @@ use super::bits::{BitReader, BitWriter};
 use crate::protocol::synod::{Config, ProposerConfig, Setting, Switch};
 use crate::protocol::{Setup, Value};
 use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, word_of};
-use crate::share::route::cluster::{in_words, usual_synod};
-use crate::share::{ClusterError, LinkError, NAME_MAX, Run, parse_cluster};
+use crate::share::route::cluster::{in_words, parse_as_listed, usual_synod};
+use crate::share::{ClusterError, LinkError, NAME_MAX, Run};
 use crate::sim::{Latency, RandomSchedule, Schedule};
 use crate::text::Terms;
 
 /// What stands in a link before the events.
 pub(crate) struct Head {
-    /// The cluster.
+    /// The cluster, with its nodes in the stored order.
     pub setup: Setup,
+    /// Which rules the events were recorded under.
+    pub rules: Rules,
     /// The terminology to display.
     pub terms: Terms,
     /// The scheduler, if included.
     pub schedule: Option<Schedule>,
+}
+
+/// Whether a run is marked as recorded under the corrected rules (see `share/migration.rs`).
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Rules {
+    Unmarked,
+    Corrected,
 }
 
 /// Single-decree Paxos with roles apart, bit by bit.
@@ -26,15 +35,17 @@ const SYNOD: u64 = 0;
 const IN_ADDRESS: u64 = 1;
 /// The same in fewer bits: what only addresses need is left out.
 const IN_WORDS: u64 = 2;
+/// The same, marked as [`Rules::Corrected`]. With roles apart, no correction changes what events mean.
+const CORRECTED: u64 = 3;
 /// The most characters that those have.
 const WORDS_MAX: usize = 1200;
 
 /// Writes the cluster, the words and the schedule of a run.
-pub(crate) fn write_cluster(bits: &mut BitWriter, run: &Run) {
+pub(crate) fn write_cluster(bits: &mut BitWriter, run: &Run, rules: Rules) {
     if let Some(config) = run.setup.apart() {
         write_synod(bits, config);
     } else {
-        bits.number(IN_WORDS, 0);
+        bits.number(if rules == Rules::Corrected { CORRECTED } else { IN_WORDS }, 0);
         bits.mixed(&in_words(&run.setup, |value| value.replace('%', "%25").replace('&', "%26")));
     }
     bits.number(word_of(&TERMS, &run.terms).0 as u64, 0);
@@ -56,19 +67,21 @@ fn write_synod(bits: &mut BitWriter, config: &Config) {
 
 /// Reads what [`write_cluster`] wrote.
 pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> {
-    let setup = match bits.number(0)? {
+    let encoding = bits.number(0)?;
+    let rules = if encoding == CORRECTED { Rules::Corrected } else { Rules::Unmarked };
+    let setup = match encoding {
         SYNOD => Setup::Synod(read_synod(bits)?),
         IN_ADDRESS => read_words(&bits.text(WORDS_MAX)?)?,
-        IN_WORDS => read_words(&["protocol=", &bits.mixed(WORDS_MAX)?].concat())?,
+        IN_WORDS | CORRECTED => read_words(&["protocol=", &bits.mixed(WORDS_MAX)?].concat())?,
         _ => return Err(LinkError::Newer),
     };
     let terms = choose(bits, &TERMS)?;
-    Ok(Head { setup, terms, schedule: read_schedule(bits)? })
+    Ok(Head { setup, rules, terms, schedule: read_schedule(bits)? })
 }
 
 /// Parses named settings. An unknown protocol or setting is attributed to a newer version.
 fn read_words(query: &str) -> Result<Setup, LinkError> {
-    parse_cluster(query).map_err(|error| match error {
+    parse_as_listed(query).map_err(|error| match error {
         ClusterError::Protocol(_) | ClusterError::Setting(_) => LinkError::Newer,
         ClusterError::Value { .. } => LinkError::Damaged,
         ClusterError::Config(error) => LinkError::Cluster(error),
@@ -167,15 +180,16 @@ fn write_options(bits: &mut BitWriter, config: &Config) {
             for switch in Switch::ALL {
                 bits.number(config.switches.place(switch).into(), 0);
             }
-            let further = Setting::FURTHER.map(|setting| config.switches.code(setting));
-            let has_further = further.iter().any(|&code| code != 0);
-            bits.bit(has_further);
-            if has_further {
-                for code in further {
-                    bits.number(code.into(), 0);
+            let groups = [&Setting::FURTHER[..], &Setting::ERRATA];
+            let is_used =
+                |group: &&[Setting]| group.iter().any(|&setting| config.switches.code(setting) != 0);
+            for group in &groups[..groups.iter().rposition(is_used).map_or(0, |last| last + 1)] {
+                bits.bit(true);
+                for &setting in *group {
+                    bits.number(config.switches.code(setting).into(), 0);
                 }
-                bits.bit(false);
             }
+            bits.bit(false);
         }
     }
 }
@@ -194,7 +208,7 @@ fn read_options(bits: &mut BitReader<'_>, config: &mut Config) -> Result<(), Lin
     if !bits.bit()? {
         return Ok(());
     }
-    for group in [&Switch::ALL.map(Setting::Switch)[..], &Setting::FURTHER] {
+    for group in [&Switch::ALL.map(Setting::Switch)[..], &Setting::FURTHER, &Setting::ERRATA] {
         for &setting in group {
             let code = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
             let word = setting.options().get(code).ok_or(LinkError::Newer)?;

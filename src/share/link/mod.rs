@@ -20,12 +20,13 @@ pub(crate) mod lesson;
 pub(crate) mod packed;
 pub(crate) mod qr;
 
+use super::migration::read_unmarked;
 use super::{Run, RunError};
-use crate::protocol::{Act, ConfigError, Link, NodeId, NodeSet, Timer, Value};
+use crate::protocol::{Act, ConfigError, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::sim::{Event, MomentId, MsgId, World};
 use base64::{Signs, decode, encode};
 use bits::{BadBits, BitReader, BitWriter, crc24};
-use cluster::{read_cluster, write_cluster};
+use cluster::{Head, Rules, read_cluster, write_cluster};
 use std::rc::Rc;
 
 /// The maximum length of a link, in characters from `#`. Some applications truncate longer URLs.
@@ -69,8 +70,19 @@ pub struct LinkTooLong {
 /// Encodes the current branch as a link starting at `#`, without other branches or moment names. An invalid run is
 /// truncated before the first event that is not enabled.
 pub fn write_link(run: &Run) -> Result<String, LinkTooLong> {
+    let unmarked = encode_link(run, Rules::Unmarked)?;
+    let line = run.line().unwrap_or_default();
+    let is_misread =
+        |read: Run| read.setup != run.setup || read.line().is_ok_and(|read| !line.starts_with(&read));
+    if run.setup.as_released().is_some() && parse_link(&unmarked).is_ok_and(is_misread) {
+        return encode_link(run, Rules::Corrected);
+    }
+    Ok(unmarked)
+}
+
+fn encode_link(run: &Run, rules: Rules) -> Result<String, LinkTooLong> {
     let mut bits = BitWriter::default();
-    write_cluster(&mut bits, run);
+    write_cluster(&mut bits, run, rules);
     let (events, count) = write_line(run);
     bits.number(count as u64, 6);
     bits.bit(run.position() < count);
@@ -94,7 +106,13 @@ pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     if length > LINK_MAX {
         return Err(LinkError::TooLong(length));
     }
-    read_run(&mut BitReader::new(&unseal(payload)?))
+    let (bytes, mut position) = (unseal(payload)?, 0);
+    let head = BitReader::resume(&bytes, &mut position, read_cluster)?;
+    let read = |setup| BitReader::resume(&bytes, &mut position.clone(), |bits| read_run(bits, &head, setup));
+    match head.rules {
+        Rules::Unmarked => read_unmarked(&head.setup, read),
+        Rules::Corrected => read(head.setup.clone()),
+    }
 }
 
 /// Bits as text: the version, and base64url of a checksum and of the bits.
@@ -138,9 +156,8 @@ fn write_line(run: &Run) -> (BitWriter, usize) {
     (bits, count)
 }
 
-fn read_run(bits: &mut BitReader<'_>) -> Result<Run, LinkError> {
-    let cluster = read_cluster(bits)?;
-    let setup = Rc::new(cluster.setup);
+fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, LinkError> {
+    let setup = Rc::new(setup);
     // An event takes three bits at least, but for the delivery of the only message: one.
     let count = usize::try_from(bits.number(6)?).ok().filter(|&count| count <= bits.left());
     let count = count.ok_or(LinkError::Damaged)?;
@@ -161,8 +178,8 @@ fn read_run(bits: &mut BitReader<'_>) -> Result<Run, LinkError> {
     let moment = |position: usize| u32::try_from(position).map(MomentId).map_err(|_| LinkError::Damaged);
     Ok(Run {
         setup,
-        terms: cluster.terms,
-        schedule: cluster.schedule,
+        terms: head.terms,
+        schedule: head.schedule.clone(),
         cursor: moment(position)?,
         end: moment(events.len())?,
         events,

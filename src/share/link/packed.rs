@@ -13,8 +13,10 @@
 //! Every later version must read this format, because a browser may store a run for years.
 
 use super::bits::{BitReader, BitWriter};
-use super::cluster::{read_cluster, write_cluster};
+use super::cluster::{Head, Rules, read_cluster, write_cluster};
 use super::{read_event, seal, unseal, write_event};
+use crate::protocol::Setup;
+use crate::share::migration::read_unmarked;
 use crate::share::run::Growing;
 use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
 use crate::sim::{History, MomentId, World};
@@ -24,7 +26,9 @@ use std::rc::Rc;
 /// Packs a run.
 pub fn write_packed(run: &Run) -> String {
     let mut bits = BitWriter::default();
-    write_cluster(&mut bits, run);
+    // Finding out whether the mark is needed would take another replay.
+    let rules = if run.setup.as_released().is_some() { Rules::Corrected } else { Rules::Unmarked };
+    write_cluster(&mut bits, run, rules);
     bits.number(run.events.len() as u64, 6);
     // The state is updated in place, and copied only where another branch starts.
     let forks: BTreeSet<usize> = run
@@ -79,13 +83,23 @@ impl Unpacker {
     pub fn new(text: &str) -> Result<Self, LinkError> {
         let (bytes, mut position) = (unseal(text)?, 0);
         let head = BitReader::resume(&bytes, &mut position, read_cluster)?;
+        if head.rules == Rules::Corrected || head.setup.as_released().is_none() {
+            return Self::at(bytes, position, &head, head.setup.clone());
+        }
+        let read = |setup| Ok(Self::at(bytes.clone(), position, &head, setup)?.finish()?.0);
+        let migrated: Result<Run, LinkError> = read_unmarked(&head.setup, read);
+        Self::new(&write_packed(&migrated?))
+    }
+
+    /// Starts at the position after the head.
+    fn at(bytes: Vec<u8>, mut position: usize, head: &Head, setup: Setup) -> Result<Self, LinkError> {
         let count = BitReader::resume(&bytes, &mut position, |bits| read_count(bits, 6))?;
-        let (setup, start) = (Rc::new(head.setup), MomentId(0));
+        let (setup, start) = (Rc::new(setup), MomentId(0));
         let growing = Growing::new(&setup);
         let run = Run {
             setup,
             terms: head.terms,
-            schedule: head.schedule,
+            schedule: head.schedule.clone(),
             events: Vec::new(),
             names: Vec::new(),
             cursor: start,

@@ -41,6 +41,11 @@ pub(crate) fn usual_synod() -> Config {
 
 /// Parses a cluster from a URL query.
 pub fn parse_cluster(query: &str) -> Result<Setup, ClusterError> {
+    parse_as_listed(query).map(Setup::ranked)
+}
+
+/// Like [`parse_cluster`], but leaves the nodes in the order of the query.
+pub(crate) fn parse_as_listed(query: &str) -> Result<Setup, ClusterError> {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let protocol = pairs.clone().find(|(setting, _)| *setting == "protocol").map_or("synod", |(_, key)| key);

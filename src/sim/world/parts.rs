@@ -4,7 +4,7 @@ use super::{Packet, PendingTimer, World};
 use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
 use crate::sim::costs::Costs;
 use crate::sim::turn::Turn;
-use crate::sim::{Event, Ledger};
+use crate::sim::{Event, Ledger, MsgId, Step};
 use std::rc::Rc;
 
 /// What of a world counts for what can still happen.
@@ -33,6 +33,14 @@ impl World {
         let messages_sent = in_flight.last().map_or(0, |last| last.id.0 + 1);
         let (turn, costs) = (Turn::default(), Costs::default());
         World { setup, nodes, down, in_flight, timers, cuts, steps, messages_sent, turn, costs, ledger }
+    }
+
+    /// Delivers a copy of a message that was delivered earlier, as if it had been duplicated beforehand.
+    pub(crate) fn redeliver(&mut self, packet: &Packet) -> Step {
+        let id = MsgId(self.messages_sent);
+        self.messages_sent += 1;
+        self.in_flight.push(Rc::new(Packet { id, copy_of: Some(packet.id), ..packet.clone() }));
+        self.apply(&Event::Deliver(id)).expect("the copy is in flight")
     }
 
     /// What an enabled event at this node would report to the ledger.

@@ -5,7 +5,7 @@ use super::words::{button, leaf, nothing, word};
 use crate::app::{
     Action, AppState, CheckAction, FindingView, Intent, Section, goals, loopless, preset_words, unsplit,
 };
-use crate::check::{Bounds, Preset};
+use crate::check::{Bounds, Experiment, Preset};
 use crate::protocol::Setup;
 use crate::text::say;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -39,6 +39,8 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     let checker = &state.checker;
     let begin = |is_from_now| act(dispatch, CheckAction::Begin { is_from_now });
     let has_task = state.experiment().is_some() || state.challenges().iter().any(|it| it.is_taken_up);
+    let has_opening = state.experiment().is_some_and(Experiment::has_opening);
+    let from_start = if has_opening { "check-from-opening" } else { "check-from-start" };
     html! {
         <>
             if !has_task {
@@ -55,7 +57,7 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
                 if checker.is_searching() && !checker.is_preset() {
                     { button("line", word("check-cancel"), act(dispatch, CheckAction::Cancel)) }
                 } else {
-                    { button(if has_task { "solid" } else { "line" }, word("check-from-start"), begin(false)) }
+                    { button(if has_task { "solid" } else { "line" }, word(from_start), begin(false)) }
                     { button("line", word("check-from-now"), begin(true)) }
                 }
             </p>
@@ -231,7 +233,9 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
                     <div>{ leaf("dt", "", caption) }{ leaf("dd", "", number) }</div>
                 }
             </dl>
-            { leaf("p", "quiet", &finding.within) }
+            if !finding.within.is_empty() {
+                { leaf("p", "quiet", &finding.within) }
+            }
             if finding.can_play {
                 <p class="actions">{ button("solid", word("check-play"), act(dispatch, CheckAction::Play)) }</p>
             }

@@ -160,7 +160,8 @@ fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
             </>
         }
     };
-    let is_rule = |key: &str| words.rules().any(|rule| rule == key);
+    // The termination protocol is an addition, and not a rule to switch off.
+    let is_rule = |key: &str| key != "termination" && words.rules().any(|rule| rule == key);
     let one = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
         let set = change(draft, words, move |words, value| Draft::Words(words.with(key, &value)));
         rule(key, value, options, set)
@@ -168,7 +169,7 @@ fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
     html! {
         <>
             { for words.settings().filter(|setting| !is_rule(setting.0)).map(field) }
-            if words.rules().next().is_some() {
+            if words.rules().any(is_rule) {
                 { rules(words.settings().filter(|setting| is_rule(setting.0)).map(one)) }
             }
         </>

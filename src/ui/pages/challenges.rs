@@ -29,6 +29,7 @@ pub fn experiments() -> Html {
         <>
             <p class="lead">{ word("experiments-lead") }</p>
             { group("synod") }
+            { group("multi-paxos") }
             { group("pmmc") }
         </>
     }
@@ -53,6 +54,9 @@ fn group(protocol: &str) -> Html {
 /// What comes of an experiment, in a few words.
 fn outcome(experiment: &Experiment) -> String {
     match experiment.breaks {
+        Some(damage) if experiment.has_opening() => {
+            say("experiment-breaks-after", &[("steps", damage.steps.into())])
+        }
         Some(damage) => say("experiment-breaks", &[("steps", damage.steps.into())]),
         None => say("experiment-harmless", &[]),
     }

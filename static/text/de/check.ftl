@@ -195,3 +195,44 @@ preset-partitions = { $count ->
 }
 preset-property = Prüft die Eigenschaft „{ $property }“.
 preset-list = { $first } und { $last }
+
+# Die Zufallssuche.
+random-plan = Eine Zufallssuche fügt konkurrierende Befehle, Timeouts, Abstürze, Neustarts und Duplikate hinzu, in diesen Clustern: { $clusters }.
+random-plan-accurate = Eine Zufallssuche fügt Abstürze, Neustarts und zutreffende Timeouts hinzu, in diesen Clustern: { $clusters }.
+random-pass = In { $runs } zufälligen Läufen wurde nichts gefunden. Das ist kein Beweis.
+random-property = Der Lauf verletzt die Eigenschaft „{ $property }“.
+random-invariant = Der Lauf verletzt die Invariante „{ $invariant }“.
+random-found = Die Zufallssuche fand ihn in diesem Cluster: { $cluster }. Kein einzelner Schritt lässt sich weglassen, aber es kann einen kürzeren Lauf geben.
+random-after-complete = Die vollständige Suche im kleinen Cluster fand nichts.
+random-after-partial = Die vollständige Suche im kleinen Cluster wurde nicht abgeschlossen.
+verdict-found-random = Verletzt in { $steps ->
+    [one] einem Schritt
+   *[other] { $steps } Schritten
+  } (Zufallssuche)
+verdict-exhaustive-part = Vollständiger Teil: { $text }
+verdict-random-part = Zufälliger Teil: { $text }
+verdict-inaccurate = In diesem Lauf hält ein Timeout einen laufenden Knoten für abgestürzt, oder das Netz ist unzuverlässig. Das Terminierungsprotokoll setzt voraus, dass beides nicht vorkommt.
+figure-runs = zufällige Läufe
+invariant-executed-is-final = Ein ausgeführter Slot ändert sich nie
+invariant-promise-only-grows = Ein versprochenes Ballot wird nie kleiner
+invariant-exactly-once = Jede Anfrage wird genau einmal ausgeführt
+invariant-adjacent-states = Kein laufender Knoten ist nach einem Commit in READY oder nach einem Abbruch in PRECOMMIT
+check-from-opening = Nach der Eröffnung prüfen
+experiment-breaks-after = Verletzung { $steps } Schritte nach einer vorbereiteten Eröffnung
+
+# Regeln, die frühere Versionen irrtümlich hatten.
+caveat-bug = Absichtlicher Fehler: { $rules }.
+erratum-notice = Dieser Lauf wird mit einem absichtlichen Fehler abgespielt: { $bug }. Frühere Versionen von Paxoscope hatten diesen Fehler standardmäßig.
+erratum-overwritten-slots = Ein ausgeführter Slot kann überschrieben werden
+erratum-stale-reports = Der Ersatzkoordinator verlässt sich auf veraltete Antworten
+erratum-merged-commands = Repliken verwechseln Befehle
+erratum-shared-ballots = Server verwenden dieselben Ballots
+erratum-listed-ranks = Der Rang der Proposer folgt der Liste, nicht ihren Namen
+cluster-switch-executed = Ein ausgeführter Slot behält seinen Befehl
+cluster-why-executed = ein spätes Accept eines alten Leaders ersetzt ihn nicht
+cluster-switch-commands = Jede Anfrage ist ein eigener Befehl
+cluster-why-commands = auch gleiche oder vertauschte Befehle werden alle ausgeführt
+cluster-switch-server-ballots = Jeder Server hat eigene Ballots
+cluster-why-server-ballots = keine zwei Server wählen dieselbe Nummer
+cluster-switch-ties = Bei gleicher Runde entscheidet der Name
+cluster-why-ties = 3.5 steht über 3.1, egal wie die Proposer aufgelistet sind

@@ -206,3 +206,4 @@ file-encoding = Zeile { $line } ist weder UTF-8 noch UTF-16. Öffne die Datei in
 own-go-to-line = Zu Zeile { $line }
 lesson-suspect-name = „{ $text }“ wird als Name eines Knotens gelesen. Nenne die Knoten einzeln oder schreibe „none“
 lesson-hidden-script = Ein „run“-Block wird hier als Code angezeigt und nicht ausgeführt. Entferne die Einrückung oder schließe den Block davor
+lesson-erratum = Diese Lektion stimmt nur mit einem Fehler früherer Versionen: { $bug }. Sie wird mit diesem Fehler abgespielt. Schreibe „{ $setting }“ in den Kopf, um ihn zu behalten, oder passe das Skript an

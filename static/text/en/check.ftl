@@ -195,3 +195,44 @@ preset-partitions = { $count ->
 }
 preset-property = Checks the property “{ $property }”.
 preset-list = { $first } and { $last }
+
+# The random search.
+random-plan = A random search adds competing commands, timeouts, crashes, restarts and duplicates on these clusters: { $clusters }.
+random-plan-accurate = A random search adds crashes, restarts and accurate timeouts on these clusters: { $clusters }.
+random-pass = Nothing found in { $runs } random runs. This is not a proof.
+random-property = The run violates the property “{ $property }”.
+random-invariant = The run breaks the invariant “{ $invariant }”.
+random-found = The random search found it with { $cluster }. No single step can be removed, but a shorter run may exist.
+random-after-complete = The exhaustive search of the small cluster found nothing.
+random-after-partial = The exhaustive search of the small cluster did not finish.
+verdict-found-random = Violated in { $steps ->
+    [one] one step
+   *[other] { $steps } steps
+  } (random search)
+verdict-exhaustive-part = Exhaustive part: { $text }
+verdict-random-part = Random part: { $text }
+verdict-inaccurate = In this run, a timeout takes a running node for crashed, or the network is unreliable. The termination protocol assumes that neither happens.
+figure-runs = random runs
+invariant-executed-is-final = An executed slot never changes
+invariant-promise-only-grows = A promised ballot never decreases
+invariant-exactly-once = Each request is executed exactly once
+invariant-adjacent-states = No operational node is READY after a commit, or in PRECOMMIT after an abort
+check-from-opening = Check from the opening
+experiment-breaks-after = violation { $steps } steps after a prepared opening
+
+# Rules that released versions had by mistake.
+caveat-bug = Deliberate bug: { $rules }.
+erratum-notice = This run is replayed with a deliberate bug: { $bug }. Earlier versions of Paxoscope had this bug by default.
+erratum-overwritten-slots = an executed slot can be overwritten
+erratum-stale-reports = the backup coordinator trusts stale reports
+erratum-merged-commands = replicas mistake one command for another
+erratum-shared-ballots = servers share their ballots
+erratum-listed-ranks = proposers rank in the order listed, whatever their names
+cluster-switch-executed = An executed slot keeps its command
+cluster-why-executed = a late accept from an old leader cannot replace it
+cluster-switch-commands = Each request is its own command
+cluster-why-commands = equal or reordered commands all run
+cluster-switch-server-ballots = Each server has its own ballots
+cluster-why-server-ballots = no two servers pick the same number
+cluster-switch-ties = Names break ties between ballots
+cluster-why-ties = 3.5 outranks 3.1, however the proposers are listed

@@ -205,3 +205,4 @@ file-encoding = Line { $line } is neither UTF-8 nor UTF-16 text. Open the file i
 own-go-to-line = Go to line { $line }
 lesson-suspect-name = "{ $text }" is read as the name of one node. List nodes one by one, or write "none"
 lesson-hidden-script = A "run" block here is shown as code and not run. Remove its indentation, or close the block before it
+lesson-erratum = This lesson holds only with a bug that earlier versions had: { $bug }. It is played with that bug. Add "{ $setting }" to the front matter to keep it, or update the script

@@ -2,16 +2,15 @@
 
 pub(crate) mod canonical;
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};
 use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Bounds, Preset, Property};
 use crate::protocol::attempts::{Attempt, Config};
-use crate::protocol::{Cluster, Setup};
+use crate::protocol::{Cluster, Node, Setup};
 use crate::sim::World;
 
 /// Helwer's requirements (slide 9).
-pub(super) const REQUIREMENTS: [Property; 3] =
-    [Property::Consistency, Property::Immutability, Property::Durability];
+const REQUIREMENTS: [Property; 3] = [Property::Consistency, Property::Immutability, Property::Durability];
 
 pub(super) fn checks(config: &Config) -> Checks<'_> {
     Checks {
@@ -27,6 +26,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: false,
         preset: config,
         workload: config,
+        backlog: config,
         experiments: &[],
     }
 }
@@ -50,5 +50,16 @@ impl Workload for Config {
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         VALUES.into()
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        let wants = |node: &Node| matches!(node, Node::Attempt(server) if server.wants.is_some());
+        world.ledger().chosen.is_empty() && running(world).any(wants)
+    }
+
+    fn completed(&self, _: &Node) -> u32 {
+        0
     }
 }

@@ -1,10 +1,11 @@
 //! Checker support for the replicated bank account.
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
 use crate::check::random::workload::Workload;
+use crate::check::search::stuck::has_laggard;
 use crate::check::{Preset, Property};
-use crate::protocol::Setup;
 use crate::protocol::bank::Config;
+use crate::protocol::{MessageKind, Node, Sequence, Setup};
 use crate::sim::World;
 
 pub(super) fn checks(config: &Config) -> Checks<'_> {
@@ -21,6 +22,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: false,
         preset: config,
         workload: config,
+        backlog: config,
         experiments: &[],
     }
 }
@@ -39,5 +41,16 @@ impl Workload for Config {
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         vec!["Withdraw $120", "Deposit $50"]
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        has_laggard(world)
+            || world.in_flight().iter().any(|packet| packet.message.kind() == MessageKind::Forward)
+    }
+
+    fn completed(&self, node: &Node) -> u32 {
+        node.executed().map_or(0, Sequence::len)
     }
 }

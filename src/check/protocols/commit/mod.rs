@@ -3,10 +3,11 @@
 pub(crate) mod properties;
 mod workload;
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
 use crate::check::{Bounds, Goal, Preset, Property};
 use crate::protocol::commit::{Config, Phases};
-use crate::protocol::{Member, Setup};
+use crate::protocol::{Member, Node, Setup};
+use crate::sim::World;
 
 /// The properties of atomic commitment.
 const PROPERTIES: [Property; 3] = [Property::SameDecision, Property::UnanimousCommit, Property::NonBlocking];
@@ -25,6 +26,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: false,
         preset: config,
         workload: config,
+        backlog: config,
         experiments: &[],
     }
 }
@@ -38,9 +40,19 @@ impl HasPreset for Config {
         }));
         match self.phases {
             Phases::Two => preset.within(Bounds { crashes: 1, timers: 2, ..Bounds::default() }),
-            Phases::Three | Phases::ThreeWithTermination => preset
+            _ => preset
                 .within(Bounds { crashes: 1, timers: 3, ..Bounds::default() })
                 .seeking(Goal::Breaks(Property::SameDecision)),
         }
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        running(world).any(|node| self.completed(node) == 0)
+    }
+
+    fn completed(&self, node: &Node) -> u32 {
+        matches!(node, Node::Commit(node) if node.site().outcome().is_some()).into()
     }
 }

@@ -26,6 +26,10 @@ impl Workload for Config {
         properties(setup).iter().copied().filter(is_claimed).collect()
     }
 
+    fn assumes_accurate_timeouts(&self) -> bool {
+        self.has_termination()
+    }
+
     /// The termination protocol assumes that a silent node has crashed, and that only a crash loses messages.
     fn admits(&self, world: &World, event: &Event) -> bool {
         match event {

@@ -1,15 +1,24 @@
 //! Checker support for leader election.
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
 use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Bounds, Preset, Property};
-use crate::protocol::election::{Config, Drives};
-use crate::protocol::{Member, Setup};
+use crate::protocol::election::{Config, Drives, Process};
+use crate::protocol::{Member, Node, Setup};
 use crate::sim::World;
 
 /// The properties when leaders run Paxos. The others must hold even if the first is violated.
-const WITH_PAXOS: [Property; 4] =
-    [Property::OneLeader, Property::Consistency, Property::Immutability, Property::Durability];
+const WITH_PAXOS: [Property; 9] = [
+    Property::OneLeader,
+    Property::Consistency,
+    Property::Immutability,
+    Property::Durability,
+    Property::Validity,
+    Property::LearnedIsChosen,
+    Property::PromisesKept,
+    Property::OneValue,
+    Property::SafeProposals,
+];
 
 pub(super) fn checks(config: &Config) -> Checks<'_> {
     Checks {
@@ -28,6 +37,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        backlog: config,
         experiments: &[],
     }
 }
@@ -56,5 +66,20 @@ impl Workload for Config {
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         VALUES.into()
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        let wants =
+            |node: &Node| matches!(node, Node::Election(Process { server: Some(it), .. }) if it.has_value());
+        match self.drives {
+            Drives::Nothing => world.leaders().is_empty() && running(world).next().is_some(),
+            Drives::Paxos => world.ledger().chosen.is_empty() && running(world).any(wants),
+        }
+    }
+
+    fn completed(&self, node: &Node) -> u32 {
+        (self.drives == Drives::Nothing && node.leads()).into()
     }
 }

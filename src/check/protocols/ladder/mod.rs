@@ -1,14 +1,16 @@
 //! Checker support for the ladder to Multi-Paxos.
 
 pub(crate) mod canonical;
+pub(crate) mod experiments;
 mod obsolescence;
 mod workload;
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
+use crate::check::search::stuck::has_laggard;
 use crate::check::{Bounds, Goal, Preset, Property};
-use crate::protocol::ladder::{Config, Rung, Takeover};
-use crate::protocol::{Cluster, NodeId, Setup, Timer};
-use crate::sim::Event;
+use crate::protocol::ladder::{self, Config, Rung, Takeover};
+use crate::protocol::{Cluster, Node, NodeId, Sequence, Setup, Timer};
+use crate::sim::{Event, World};
 
 /// The ladder's properties. The first needs clients. The last four apply once promises report accepted values; on lower
 /// rungs a new leader cannot know those values.
@@ -24,7 +26,11 @@ const PROPERTIES: [Property; 6] = [
 pub(super) fn checks(config: &Config) -> Checks<'_> {
     let has_quorums = config.quorums().is_some();
     let first = usize::from(config.clients == 0);
-    let end = if has_quorums && config.rung >= Rung::LeaderChange { PROPERTIES.len() } else { 2 };
+    let end = if has_quorums && (config.promise_carries || config.rung >= Rung::LeaderChange) {
+        PROPERTIES.len()
+    } else {
+        2
+    };
     Checks {
         properties: &PROPERTIES[first..end],
         records_promises: false,
@@ -38,7 +44,8 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: config.takeover != Takeover::Never,
         preset: config,
         workload: config,
-        experiments: &[],
+        backlog: config,
+        experiments: &[&experiments::EXPERIMENTS],
     }
 }
 
@@ -54,6 +61,10 @@ impl HasPreset for Config {
         let (crash, loss) = (Bounds { crashes: 1, ..timers(0) }, Bounds { drops: 1, ..timers(0) });
         let (in_turn, competing) = (&[(0, "m1"), (0, "m2")], &[(0, "m1"), (1, "m2")]);
         let clients_disagree = Goal::Breaks(Property::ClientsAgree);
+        // Without an initial leader, the first timeout is spent on electing one.
+        let takeover = timers(2 - u8::from(self.begins_led));
+        let is_repaired = self.promise_carries || self.takeover == Takeover::Never;
+        let is_flawed = !self.promise_carries || self.takeover != Takeover::Prepare;
         match self.rung {
             Rung::SingleServer => cluster(1, 2).within(crash).seeking(Goal::Stuck),
             Rung::TwoServers | Rung::SendAccept | Rung::SequenceNumbers => {
@@ -64,12 +75,18 @@ impl HasPreset for Config {
             Rung::Retransmit | Rung::RetransAccept => cluster(2, 2).within(Bounds { timers: 1, ..loss }),
             Rung::SingleServerRule => cluster(2, 2).within(timers(1)).seeking(clients_disagree),
             Rung::WaitForLearn => cluster(2, 2).within(timers(2)).seeking(clients_disagree),
+            Rung::Majority | Rung::LeaderNames | Rung::RoundNumbers
+                if is_repaired && self.takeover != Takeover::Lead =>
+            {
+                cluster(3, 0).requesting(competing).within(takeover)
+            }
             Rung::Majority if self.last_wins || self.takeover != Takeover::Lead => {
                 cluster(3, 2).within(timers(1))
             }
             Rung::Majority => {
                 let mut preset = cluster(3, 0).requesting(competing).within(crash).seeking(Goal::Stuck);
-                preset.opening.push(Event::Fire(NodeId(1), Timer::Detector));
+                let leaders = (u8::from(self.begins_led)..2).map(NodeId);
+                preset.opening.extend(leaders.map(|server| Event::Fire(server, Timer::Detector)));
                 preset
             }
             Rung::LeaderNames | Rung::RoundNumbers => {
@@ -77,11 +94,35 @@ impl HasPreset for Config {
             }
             // From four servers on, the leader and one follower are not a majority.
             Rung::FiveServers | Rung::AllToAll | Rung::AwaitCommit => {
-                cluster(4, 0).requesting(&[(0, "m1")]).within(timers(1))
+                // A second command would exhaust the memory, unless it soon leads to a violation.
+                cluster(4, 0).requesting(&competing[..=usize::from(is_flawed)]).within(takeover)
             }
             Rung::LeaderChange | Rung::MultiPaxos | Rung::Paxos => {
-                cluster(3, 0).requesting(competing).within(timers(2 - u8::from(self.begins_led)))
+                cluster(3, 0).requesting(competing).within(takeover)
             }
+        }
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        let executed = || world.setup().nodes().filter_map(|id| world.node(id).executed());
+        // A single instance serves one request, and no other is expected to be executed.
+        let is_full = self.is_single_decree && world.served() > 0;
+        let has_work = |node: &Node| match node {
+            Node::Ladder(ladder::Node::Server(server)) => !is_full && !server.pending.is_empty(),
+            Node::Ladder(ladder::Node::Client(client)) => {
+                client.waits_for.as_ref().is_some_and(|it| !is_full || executed().any(|all| all.contains(it)))
+            }
+            _ => false,
+        };
+        has_laggard(world) || running(world).any(has_work)
+    }
+
+    fn completed(&self, node: &Node) -> u32 {
+        match node {
+            Node::Ladder(ladder::Node::Client(client)) => client.waits_for.is_none().into(),
+            _ => node.executed().map_or(0, Sequence::len),
         }
     }
 }

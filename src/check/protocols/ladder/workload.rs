@@ -10,7 +10,7 @@ impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {
         let cluster = |(servers, clients): (u8, u8)| {
             let mut config = self.clone();
-            (config.servers, config.requests) = (servers, 2);
+            (config.servers, config.requests) = (servers, if clients > 0 { 2 } else { self.requests });
             config.set_clients(clients);
             Setup::Ladder(config)
         };

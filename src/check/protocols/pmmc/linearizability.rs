@@ -52,7 +52,7 @@ fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
     let mut store = Store::default();
     let mut told: crate::protocol::Map<&Value, (usize, Value)> = crate::protocol::Map::default();
     for (place, command) in executed.values().into_iter().enumerate() {
-        told.insert(command, (place, store.apply(&config.operation(command))));
+        told.insert(command, (place, Effect::of(config, command).apply(&mut store)));
     }
     let mut placed: Vec<(usize, &Call)> = Vec::new();
     for call in calls.iter().filter(|call| call.answer.is_some()) {
@@ -77,10 +77,31 @@ fn has_each_once(placed: &[(usize, &Call)]) -> bool {
     placed.windows(2).all(|pair| pair[0].0 != pair[1].0)
 }
 
+/// What a command does in this cluster.
+#[derive(Clone, Debug)]
+enum Effect {
+    Applied(Operation),
+    Refused,
+}
+
+impl Effect {
+    fn of(config: &Config, command: &Value) -> Self {
+        let operation = config.operation(command);
+        if config.refuses(&operation) { Effect::Refused } else { Effect::Applied(operation) }
+    }
+
+    fn apply(&self, store: &mut Store) -> Value {
+        match self {
+            Effect::Applied(operation) => store.apply(operation),
+            Effect::Refused => Value::new("no"),
+        }
+    }
+}
+
 /// An operation and its response, if any.
 #[derive(Clone, Debug)]
 struct Told {
-    operation: Operation,
+    effect: Effect,
     result: Option<Value>,
 }
 
@@ -97,7 +118,7 @@ impl Specification for Application {
 
     fn apply(told: &Told, state: &Store) -> (bool, Store) {
         let mut next = state.clone();
-        let result = next.apply(&told.operation);
+        let result = told.effect.apply(&mut next);
         (told.result.as_ref().is_none_or(|said| *said == result), next)
     }
 }
@@ -109,7 +130,7 @@ fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
         return true;
     }
     let told = |call: &Call| Told {
-        operation: config.operation(&call.command),
+        effect: Effect::of(config, &call.command),
         result: call.answer.as_ref().map(|(result, _)| result.clone()),
     };
     // Each call is a separate process, because manual requests from one client can overlap.

@@ -7,10 +7,12 @@ pub(crate) mod linearizability;
 mod obsolescence;
 mod workload;
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};
+use crate::check::search::stuck::has_laggard;
 use crate::check::{Preset, Property};
-use crate::protocol::pmmc::{Config, ElectionPolicy};
-use crate::protocol::{Cluster, Setup};
+use crate::protocol::pmmc::{self, Config, ElectionPolicy, Keeps};
+use crate::protocol::{Cluster, Node, Sequence, Setup};
+use crate::sim::World;
 
 /// The properties of a replicated log. The first needs clients.
 const PROPERTIES: [Property; 8] = [
@@ -45,6 +47,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        backlog: config,
         experiments: &[&experiments::LOG_EXPERIMENTS],
     }
 }
@@ -54,10 +57,38 @@ impl HasPreset for Config {
         let mut config = self.clone();
         // Without clients, each replica receives one command of its own.
         (config.replicas, config.leaders, config.clients, config.configurations) = (2, 2, 0, 1);
-        config.office = ElectionPolicy::ByHand;
         if self.promise_quorum.or(self.accept_quorum).is_none() {
-            config.acceptors = 3;
+            // These options multiply the states, and do not concern quorums.
+            let keeps = Keeps { ballot_num: true, accepted: true, ..self.keeps };
+            let is_costly = keeps != Keeps::USUAL || self.collects || self.elects_per_slot;
+            config.acceptors = if is_costly { 1 } else { 3 };
         }
-        Preset::new(Setup::Pmmc(config))
+        Preset::new(self.bounded(Setup::Pmmc(config)))
+    }
+
+    /// Leaders that start phase 1 by themselves can preempt each other for ever, and no bound counts those ballots.
+    fn bounded(&self, mut setup: Setup) -> Setup {
+        if let Setup::Pmmc(config) = &mut setup {
+            config.office = ElectionPolicy::ByHand;
+        }
+        setup
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        let has_work = |node: &Node| match node {
+            Node::Pmmc(pmmc::Node::Replica(replica)) => replica.has_backlog(self),
+            Node::Pmmc(pmmc::Node::Client(client)) => client.waits_for.is_some(),
+            _ => false,
+        };
+        has_laggard(world) || running(world).any(has_work)
+    }
+
+    fn completed(&self, node: &Node) -> u32 {
+        match node {
+            Node::Pmmc(pmmc::Node::Client(client)) => client.waits_for.is_none().into(),
+            _ => node.executed().map_or(0, Sequence::len),
+        }
     }
 }

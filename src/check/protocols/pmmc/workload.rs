@@ -14,7 +14,7 @@ impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {
         let cluster = |(leaders, acceptors, clients): (u8, u8, u8)| {
             let mut config = self.clone();
-            (config.replicas, config.leaders, config.clients, config.requests) = (2, leaders, clients, 2);
+            (config.replicas, config.leaders, config.clients) = (2, leaders, clients);
             // Quorum sizes are chosen for a particular number of acceptors.
             if self.promise_quorum.or(self.accept_quorum).is_none() {
                 config.acceptors = acceptors;

@@ -26,7 +26,8 @@ use super::canonical::proposer;
 use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
 use crate::check::{Bounds, Goal, Property, Spent};
 use crate::protocol::synod::{
-    Accepting, Adoption, Config, Counting, Layout, Learning, Message, Node, Promises, Rejections, Switch,
+    Accepting, Adoption, Config, Counting, Layout, Learning, Learns, Message, Node, Promises, Rejections,
+    Switch,
 };
 use crate::protocol::{self, Ballot, NodeId, NodeSet, Numbering, Phase, Proposal, Role, Value};
 use crate::sim::{Event, Packet, World};
@@ -54,6 +55,8 @@ impl Interest {
         for goal in goals {
             match goal {
                 Goal::Chosen(_) | Goal::Breaks(Property::Agreement) => {}
+                // The abstraction omits the votes that proposers count, which is sound only if they count correctly.
+                Goal::Breaks(Property::LearnedIsChosen) if miscounts_votes(config) => return None,
                 Goal::Breaks(Property::LearnedIsChosen) => interest.learners = !config.learners.is_empty(),
                 Goal::Breaks(Property::PromisesKept) => interest.promises = true,
                 Goal::Breaks(Property::Validity | Property::OneValue | Property::SafeProposals) => {
@@ -66,6 +69,12 @@ impl Interest {
             && !(interest.learners && config.learning == Learning::ViaProposer);
         (is_plain && !goals.is_empty()).then_some(interest)
     }
+}
+
+fn miscounts_votes(config: &Config) -> bool {
+    config.switches.learns != Learns::Quorum
+        || config.switches.counting == Counting::Messages
+        || config.is_off(Switch::Choice)
 }
 
 impl Reducible for Config {

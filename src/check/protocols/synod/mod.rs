@@ -9,11 +9,11 @@ pub(crate) mod pending;
 pub(crate) mod reach;
 pub(crate) mod refinement;
 
-use super::{Checks, HasPreset, Milestone, NeededQuorum};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};
 use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Preset, Property};
-use crate::protocol::synod::{Config, Layout};
-use crate::protocol::{Cluster, Numbering, Setup, Value};
+use crate::protocol::synod::{Adoption, Config, Layout};
+use crate::protocol::{Cluster, Node, Numbering, Setup, Value};
 use crate::sim::World;
 
 /// The safety requirements of *Paxos Made Simple* §2.1 and their supporting invariants.
@@ -26,11 +26,25 @@ const PROPERTIES: [Property; 6] = [
     Property::SafeProposals,
 ];
 
+/// The same for servers in both roles, with agreement under the names that Helwer's deck uses.
+const WITH_SERVERS: [Property; 8] = [
+    Property::Consistency,
+    Property::Immutability,
+    Property::Durability,
+    Property::Validity,
+    Property::LearnedIsChosen,
+    Property::PromisesKept,
+    Property::OneValue,
+    Property::SafeProposals,
+];
+
 pub(super) fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: match config.layout {
             Layout::Apart => &PROPERTIES,
-            Layout::Together => &super::attempts::REQUIREMENTS,
+            // Helwer's fourth attempt is about two chosen values, not the unsafe proposal that precedes them.
+            Layout::Together if config.adoption == Adoption::Own => &WITH_SERVERS[..WITH_SERVERS.len() - 1],
+            Layout::Together => &WITH_SERVERS,
         },
         records_promises: true,
         has_leader: false,
@@ -43,19 +57,21 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        backlog: config,
         experiments: &[&experiments::MISCOUNTS, &experiments::EXPERIMENTS],
     }
 }
 
 impl HasPreset for Config {
     fn preset(&self) -> Preset {
+        let mut config = self.clone();
         // Quorum sizes and plain ballots are chosen for particular nodes.
-        if self.promise_quorum.or(self.accept_quorum).is_some() || self.numbering == Numbering::Plain {
-            return Preset::new(Setup::Synod(self.clone()));
+        if self.promise_quorum.or(self.accept_quorum).is_none() && self.numbering != Numbering::Plain {
+            let usual = Config::usual(self.key()).expect("a known protocol");
+            (config.proposers, config.acceptors, config.learners) =
+                (usual.proposers, usual.acceptors, usual.learners);
         }
-        let Config { proposers, acceptors, learners, .. } =
-            Config::usual(self.key()).expect("a known protocol");
-        Preset::new(Setup::Synod(Config { proposers, acceptors, learners, ..self.clone() }))
+        Preset::new(Setup::Synod(config))
     }
 }
 
@@ -86,5 +102,16 @@ impl Workload for Config {
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         VALUES.into()
+    }
+}
+
+impl Backlog for Config {
+    fn is_outstanding(&self, world: &World) -> bool {
+        let wants = |node: &Node| matches!(node, Node::Synod(node) if node.has_value());
+        world.ledger().chosen.is_empty() && running(world).any(wants)
+    }
+
+    fn completed(&self, _: &Node) -> u32 {
+        0
     }
 }

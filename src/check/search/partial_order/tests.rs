@@ -101,7 +101,7 @@ fn distances_are_kept_under_faults_and_in_the_middle_of_a_run() {
 #[test]
 fn changed_rules_keep_their_distances() {
     for experiment in Experiment::all() {
-        let root = World::new(experiment.setup().expect("a cluster").into());
+        let root = World::clone(experiment.start().expect("a cluster").world());
         assert_same_distances(experiment.key, &root, experiment.bounds(), 50_000);
     }
     let (preset, _) = preset("multi-paxos");
@@ -152,8 +152,8 @@ fn every_broken_variant_is_caught_in_the_fewest_steps() {
     };
     for experiment in Experiment::all() {
         let Some(damage) = experiment.breaks else { continue };
-        let (root, goal) =
-            (World::new(experiment.setup().expect("a cluster").into()), Goal::Breaks(damage.property));
+        let root = World::clone(experiment.start().expect("a cluster").world());
+        let (prepared, goal) = (root.steps(), Goal::Breaks(damage.property));
         let run = |finder: Finder| match finder.run().0 {
             Outcome::Found(_, events) => events,
             other => panic!("{}: {other:?}", experiment.key),
@@ -168,7 +168,12 @@ fn every_broken_variant_is_caught_in_the_fewest_steps() {
             vec![goal.clone()],
         ));
         let end = play(start, &rest);
-        assert_eq!((goal.is_reached(&end), end.steps()), (true, damage.steps), "{}", experiment.key);
+        assert_eq!(
+            (goal.is_reached(&end), end.steps() - prepared),
+            (true, damage.steps),
+            "{}",
+            experiment.key
+        );
     }
 }
 

@@ -3,7 +3,7 @@
 pub(crate) mod cards;
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
-use crate::protocol::commit::{Config, Phases, Rule};
+use crate::protocol::commit::{Config, Rule};
 use crate::protocol::{self, Cluster, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 
@@ -31,7 +31,7 @@ impl Depiction for Config {
     }
 
     fn pseudocode(&self) -> Pseudocode {
-        if self.phases == Phases::ThreeWithTermination {
+        if self.has_termination() {
             Pseudocode { title_key: Some("rules-termination"), ..Pseudocode::of("three-phase-termination") }
         } else {
             Pseudocode::of(self.key())

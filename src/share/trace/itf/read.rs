@@ -56,14 +56,20 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     let first = states.first().ok_or(TraceError::NotItf)?;
     let heads = [Some(&json), json.get("#meta")].into_iter().flatten();
     let head = canonical(heads.clone().find(|head| head.get("cluster").is_some()).unwrap_or(first));
-    let setup = Rc::new(read_setup(&head).map_err(TraceError::Cluster)?);
+    let listed = read_setup(&head).map_err(TraceError::Cluster)?;
     let terms = read_terms(&head).map_err(|bad| TraceError::Cluster(bad.into()))?;
-    let start = World::new(Rc::clone(&setup));
-    if !shows(&setup, &standard(first), 0)?(&start) {
-        return Err(TraceError::Unexplained(0));
-    }
     let told = json.get("events").and_then(as_list).unwrap_or_default();
-    let events = Explainer { states, told, work: 0, hints: OnceCell::new() }.explain(start)?;
+    let explain = |setup: Setup| {
+        let setup = Rc::new(setup);
+        let start = World::new(Rc::clone(&setup));
+        if !shows(&setup, &standard(first), 0)?(&start) {
+            return Err(TraceError::Unexplained(0));
+        }
+        Ok((setup, Explainer { states, told, work: 0, hints: OnceCell::new() }.explain(start)?))
+    };
+    // The states may be possible only under a rule that has since been corrected.
+    let (setup, events) = explain(listed.clone().ranked())
+        .or_else(|error| listed.as_released().and_then(|released| explain(released).ok()).ok_or(error))?;
     let end = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
     let events = (0..).map(MomentId).zip(events).collect();
     let run = Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end };

@@ -1,0 +1,59 @@
+//! Prints a run that a search has found, and saves it on request.
+
+use super::Report;
+use crate::arguments::ExploreProtocol;
+use crate::files;
+use anyhow::{Result, anyhow, ensure};
+use paxoscope::lesson::record;
+use paxoscope::scene::event_words;
+use paxoscope::share::{Run, write_file, write_link};
+use paxoscope::sim::{Event, History};
+use paxoscope::text::{Terms, say};
+use std::path::Path;
+
+/// Refuses outputs that would lose data, before the search takes its time.
+pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
+    let source = Path::new(&options.protocol);
+    for file in [&options.json, &options.lesson].into_iter().flatten() {
+        ensure!(
+            !source.is_file() || !files::is_same(file, source),
+            "replacing the input {} would lose data; choose another file",
+            file.display()
+        );
+    }
+    if let (Some(json), Some(lesson)) = (&options.json, &options.lesson) {
+        ensure!(
+            json != lesson && !files::is_same(json, lesson),
+            "{} is used for two outputs",
+            json.display()
+        );
+    }
+    Ok(())
+}
+
+/// Appends the events to the run that the search started from.
+pub(super) fn keep(report: &Report, mut history: History, events: &[Event], terms: Terms) -> Result<()> {
+    let options = report.options;
+    for (event, step) in events.iter().zip(1..) {
+        if options.trace {
+            report.line(&format!("{step:>4}  {}", event_words(history.world(), terms, event)));
+        }
+        history.act(event)?;
+    }
+    let run = Run::of_line(&history, terms, None);
+    match write_link(&run) {
+        Ok(link) => report.line(&format!("link: {link}")),
+        Err(_) => report.line("The run is too long for a link; save it with --json"),
+    }
+    if let Some(file) = &options.json {
+        files::write(file, &write_file(&run))?;
+    }
+    if let Some(file) = &options.lesson {
+        let title = format!("A counterexample for {}", say(&format!("protocol-{}", run.setup.key()), &[]));
+        let lesson = record(&title, &history, terms).map_err(|step| {
+            anyhow!("a lesson cannot express step {step} of this run; save it with --json")
+        })?;
+        files::write(file, &lesson)?;
+    }
+    Ok(())
+}

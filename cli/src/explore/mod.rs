@@ -1,0 +1,265 @@
+//! `explore`: searches the schedules of a protocol exhaustively or at random, or every state of the specification.
+
+mod keep;
+mod problem;
+mod spec;
+
+use crate::arguments::{Explore, ExploreProtocol, Model};
+use anstream::{eprintln, println};
+use anyhow::{Result, bail};
+use indicatif::{ProgressBar, ProgressStyle};
+use paxoscope::app::{preset_words, random_failure_words, random_pass_words, random_search_words};
+use paxoscope::check::{
+    Bounds, Counterexample, Finder, Goal, Limit, Outcome, Progress, Property, RandomSearch, Search,
+    StandardCheck, Violation,
+};
+use paxoscope::protocol::Setup;
+use paxoscope::scene::{changed_rules, coverage_words, untried_faults};
+use paxoscope::sim::{Event, History, World};
+use paxoscope::text::say;
+use problem::Problem;
+use std::process::ExitCode;
+use std::rc::Rc;
+use std::time::Instant;
+
+/// The outcome of a search, and the exit code. Errors use 1 and 2.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Ending {
+    /// No goal is reachable within the bounds.
+    Nothing = 0,
+    /// A goal was reached.
+    Found = 3,
+    /// The search reached its memory or depth limit, so the result is unknown.
+    Stopped = 4,
+}
+
+/// Prints the verdict of a protocol search.
+struct Report<'a> {
+    options: &'a ExploreProtocol,
+    problem: Problem,
+}
+
+pub fn run(options: &Explore) -> Result<ExitCode> {
+    let ending = match &options.model {
+        Some(Model::Spec(arguments)) => spec::run(arguments),
+        None => protocol(options.protocol.as_ref().expect("clap requires a protocol")),
+    };
+    ending.map(|ending| ExitCode::from(ending as u8))
+}
+
+fn protocol(options: &ExploreProtocol) -> Result<Ending> {
+    keep::check_outputs(options)?;
+    let report = Report { options, problem: Problem::of(options)? };
+    let ending = if options.random { report.random() } else { report.exhaustive() }?;
+    if ending != Ending::Found && (options.json.is_some() || options.lesson.is_some()) {
+        eprintln!("No run was found, so no file was written.");
+    }
+    Ok(ending)
+}
+
+/// Counts on standard error, if that is a terminal. It disappears when dropped.
+fn progress_bar(unit: &str) -> ProgressBar {
+    let style =
+        ProgressStyle::with_template(&format!("{{spinner}} {{human_pos}} {unit} in {{elapsed}} {{msg}}"));
+    ProgressBar::new_spinner().with_style(style.expect("a valid template"))
+}
+
+impl Report<'_> {
+    /// Prints a line unless it is empty. Standard output is left to a file that is written there.
+    fn line(&self, text: &str) {
+        let is_taken =
+            [&self.options.json, &self.options.lesson].into_iter().flatten().any(|file| file == "-");
+        match text {
+            "" => {}
+            _ if is_taken => eprintln!("{text}"),
+            _ => println!("{text}"),
+        }
+    }
+
+    fn root(&self) -> &World {
+        self.problem.start.world()
+    }
+
+    fn random_search(&self, default_runs: u64) -> RandomSearch {
+        let Problem { sampled, sampled_goals, .. } = &self.problem;
+        let (seed, runs) =
+            (self.options.seed.unwrap_or(RandomSearch::SEED), self.options.runs.unwrap_or(default_runs));
+        RandomSearch::new(sampled.clone(), sampled_goals, seed, runs)
+    }
+
+    #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
+    fn random(&self) -> Result<Ending> {
+        let clusters: Vec<Setup> =
+            self.problem.sampled.iter().map(|root| Setup::clone(root.setup())).collect();
+        self.line(&random_search_words(&clusters));
+        self.line(&changed_rules(self.root().setup()));
+        let (begun, bar) = (Instant::now(), progress_bar("runs"));
+        let mut search = self.random_search(RandomSearch::RUNS);
+        while !search.advance(1_000) {
+            bar.set_position(search.progress().runs);
+        }
+        drop(bar);
+        let seconds = begun.elapsed().as_secs_f64();
+        let ending = self.random_verdict(&search)?;
+        let (seed, progress) = (self.options.seed.unwrap_or(RandomSearch::SEED), search.progress());
+        self.line(&format!(
+            "seed {seed} runs {} steps {} seconds {seconds:.3}",
+            progress.runs, progress.steps
+        ));
+        Ok(ending)
+    }
+
+    fn random_verdict(&self, search: &RandomSearch) -> Result<Ending> {
+        let Some(Counterexample { root, events, violation, .. }) = search.counterexample() else {
+            self.line(&random_pass_words(search.progress().runs));
+            return Ok(Ending::Nothing);
+        };
+        let name = match violation {
+            Violation::Goal(goal) => goal.write(),
+            Violation::Invariant(invariant) => invariant.key().to_owned(),
+            _ => "violation".to_owned(),
+        };
+        self.line(&format!("{name} in {} steps (random search)", events.len()));
+        self.line(&random_failure_words(violation, root.setup()));
+        let start = if root == self.root() {
+            self.problem.start.clone()
+        } else {
+            History::new(Rc::clone(root.setup()))
+        };
+        keep::keep(self, start, events, self.problem.terms)?;
+        Ok(Ending::Found)
+    }
+
+    /// The exhaustive search, followed by the random part if this is a standard check.
+    #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
+    fn exhaustive(&self) -> Result<Ending> {
+        let (begun, finder) = (Instant::now(), self.finder()?);
+        let (mut check, bar) =
+            (StandardCheck::new(finder, self.random_search(StandardCheck::RUNS)), progress_bar("states"));
+        while !check.advance(1_000) {
+            bar.set_position(check.exhaustive().progress().states);
+            let runs = check.random().progress().runs;
+            bar.set_message(if runs > 0 { format!("and {runs} random runs") } else { String::new() });
+        }
+        drop(bar);
+        let seconds = begun.elapsed().as_secs_f64();
+        let mut ending = self.exhaustive_verdict(check.exhaustive())?;
+        if ending != Ending::Found && !self.problem.sampled.is_empty() {
+            let random = self.random_verdict(check.random())?;
+            ending = if random == Ending::Found { random } else { ending };
+        }
+        let Progress { states, generated, depth, .. } = check.exhaustive().progress();
+        self.line(&counts(states, generated, depth, seconds));
+        Ok(ending)
+    }
+
+    /// Describes the exhaustive search, and sets it up.
+    fn finder(&self) -> Result<Finder> {
+        let (Problem { bounds, goals, preset, .. }, root) = (&self.problem, self.root());
+        self.line(&preset.as_ref().map(preset_words).unwrap_or_default());
+        self.line(&changed_rules(root.setup()));
+        if bounds.partitions > 0 && !Bounds::can_split(root.setup()) {
+            self.line(&format!("partitions are not tried: more than {} nodes", Bounds::SPLIT_MAX));
+        }
+        if self.options.symmetry && !Finder::is_reduced(root, bounds, goals) {
+            bail!("`--symmetry` supports safety goals only, not `stuck`, `livelock` or `non-blocking`");
+        }
+        Ok(if self.options.symmetry || self.options.preset {
+            Finder::new(root.clone(), *bounds, goals.clone())
+        } else {
+            Finder::Whole(Box::new(Search::new(root.clone(), *bounds, goals.clone())))
+        })
+    }
+
+    fn exhaustive_verdict(&self, finder: &Finder) -> Result<Ending> {
+        let Problem { bounds, goals, sampled, .. } = &self.problem;
+        // In a livelock nothing fails, and proposals are unbounded.
+        let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
+        let within =
+            if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
+        self.line(&format!("within {within}"));
+        let (ending, verdict) = match finder.outcome() {
+            Some(Outcome::Found(goal, events)) => return self.found(goal, events, finder.progress()),
+            Some(Outcome::Complete) => {
+                (Ending::Nothing, "complete: nothing found within the bounds".to_owned())
+            }
+            Some(Outcome::Stopped(Limit::Depth)) => {
+                (Ending::Stopped, format!("stopped at depth {}: this is not a proof", bounds.depth))
+            }
+            Some(Outcome::Stopped(Limit::Memory)) => {
+                (Ending::Stopped, format!("stopped at {} MB: this is not a proof", bounds.memory))
+            }
+            None => (Ending::Stopped, "unfinished: nothing found so far".to_owned()),
+        };
+        if let Some(coverage) = finder.coverage() {
+            self.line(&coverage_words(&coverage, self.root().setup()));
+            let is_out_of_memory = finder.outcome() == Some(&Outcome::Stopped(Limit::Memory));
+            if !self.options.preset
+                && self.root().steps() == 0
+                && (!coverage.is_adequate() || is_out_of_memory)
+            {
+                self.line("For a cluster and bounds that suit this protocol, use --preset");
+            }
+            self.line(&untried_faults(bounds));
+        }
+        self.line(&if sampled.is_empty() { verdict } else { format!("exhaustive part {verdict}") });
+        Ok(ending)
+    }
+
+    fn found(&self, goal: &Goal, events: &[Event], progress: Progress) -> Result<Ending> {
+        // If the search was incomplete, there may be a shorter loop.
+        let is_cut = progress.frontier > 0 || progress.depth >= self.problem.bounds.depth;
+        self.line(&found_words(goal, events.len(), is_cut));
+        keep::keep(self, self.problem.start.clone(), events, self.problem.terms)?;
+        if !RandomSearch::admits(self.root(), events) {
+            self.line(&say("verdict-inaccurate", &[]));
+            self.line("To search with accurate timeouts only, use --random");
+        }
+        if *goal == Goal::Breaks(Property::SafeProposals) {
+            let has_one_slot = Property::Agreement.applies_to(self.root().setup());
+            let agreement = if has_one_slot { Property::Agreement } else { Property::SlotAgreement };
+            self.line(&format!("To continue until two values are chosen, use --goal {}", agreement.key()));
+        }
+        Ok(Ending::Found)
+    }
+}
+
+/// The last line, which programs read: TLC's counts, in TLC's words.
+fn counts(distinct: u64, generated: u64, depth: u32, seconds: f64) -> String {
+    format!("distinct {distinct} generated {generated} depth {depth} seconds {seconds:.3}")
+}
+
+fn found_words(goal: &Goal, steps: usize, is_cut: bool) -> String {
+    match goal {
+        Goal::Livelock(Some(before)) => {
+            let rest = if is_cut {
+                "the shortest within `depth` and `memory`; a larger search may find a shorter one"
+            } else {
+                "and none is shorter"
+            };
+            format!("livelock: after {before} steps, a loop of {} steps, {rest}", steps - *before as usize)
+        }
+        _ => format!("{} in {steps} steps (shortest run)", goal.write()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn last_line_is_one_that_programs_can_read() {
+        assert_eq!(counts(3921, 18_734, 17, 0.0123), "distinct 3921 generated 18734 depth 17 seconds 0.012");
+    }
+
+    #[test]
+    fn a_stopped_search_is_inconclusive() {
+        let ends = |bounds: &str| {
+            let (protocol, bounds) = ("synod".to_owned(), bounds.to_owned());
+            super::protocol(&ExploreProtocol { protocol, bounds, trace: true, ..ExploreProtocol::default() })
+                .expect("it is searched")
+        };
+        assert_eq!(ends("proposals=3 drops=3 memory=1"), Ending::Stopped);
+        assert_eq!(ends("depth=3"), Ending::Stopped);
+    }
+}

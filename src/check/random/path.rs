@@ -1,0 +1,84 @@
+//! The steps that lead to a saved state.
+//!
+//! Whether a duplicate is useful shows only long after the original was delivered. A walk may therefore deliver any
+//! earlier message again, and the duplication is inserted when the path is turned into a run.
+
+use crate::sim::{Chance, Event, Packet, World};
+use std::rc::Rc;
+
+/// The steps from the start of the search. Copies share their past.
+#[derive(Clone, Default)]
+pub(super) struct Path {
+    shared: Option<Rc<Path>>,
+    recent: Vec<Move>,
+    len: usize,
+}
+
+/// A step of a walk.
+#[derive(Clone)]
+pub(super) enum Move {
+    /// An event, and the message that it takes out of flight.
+    Event(Event, Option<Rc<Packet>>),
+    /// Another delivery of this message.
+    Redelivery(Rc<Packet>),
+}
+
+impl Path {
+    pub fn len(&self) -> usize {
+        self.len
+    }
+
+    pub fn push(&mut self, step: Move) {
+        self.recent.push(step);
+        self.len += 1;
+    }
+
+    /// A copy that owns no steps.
+    pub fn share(&mut self) -> Path {
+        let len = self.len;
+        *self = Path { shared: Some(Rc::new(std::mem::take(self))), recent: Vec::new(), len };
+        self.clone()
+    }
+
+    /// The message of a random step, if that step is a delivery.
+    pub fn pick_delivered(&self, chance: &mut Chance) -> Option<&Rc<Packet>> {
+        match self.latest_first().nth(chance.within(0..=self.len.checked_sub(1)?))? {
+            Move::Event(Event::Deliver(_), packet) => packet.as_ref(),
+            Move::Event(..) | Move::Redelivery(_) => None,
+        }
+    }
+
+    /// The run from `root` that takes these steps.
+    pub fn events(&self, root: &World) -> Vec<Event> {
+        let (mut world, mut events) = (root.clone(), Vec::new());
+        let mut steps: Vec<&Move> = self.latest_first().collect();
+        while let Some(step) = steps.pop() {
+            let (event, packet) = match step {
+                Move::Event(event, packet) => (event.clone(), packet.as_ref()),
+                Move::Redelivery(packet) => (Event::Deliver(packet.id), Some(packet)),
+            };
+            let mut planned = vec![event];
+            if let Some(packet) = packet {
+                let is_same = |it: &&Rc<Packet>| {
+                    (it.from, it.to, &it.message) == (packet.from, packet.to, &packet.message)
+                };
+                let id =
+                    world.in_flight().iter().find(is_same).expect("the message or its copy is in flight").id;
+                planned[0] = planned[0].with_message(id);
+                if steps.iter().any(|later| matches!(later, Move::Redelivery(it) if Rc::ptr_eq(it, packet))) {
+                    planned.insert(0, Event::Duplicate(id));
+                }
+            }
+            for event in planned {
+                world.apply(&event).expect("the walk has taken this step");
+                events.push(event);
+            }
+        }
+        events
+    }
+
+    fn latest_first(&self) -> impl Iterator<Item = &Move> {
+        std::iter::successors(Some(self), |path| path.shared.as_deref())
+            .flat_map(|part| part.recent.iter().rev())
+    }
+}

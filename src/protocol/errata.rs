@@ -1,0 +1,93 @@
+//! Rules that released versions had by mistake. Each remains available as a deliberate bug, because a stored run may
+//! depend on it.
+
+use super::synod::Layout;
+use super::{Numbering, Setup, synod};
+use strum::VariantArray;
+
+/// A mistaken rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+pub(crate) enum Erratum {
+    /// The ladder: an accept or a resend replaces the command of an executed slot.
+    OverwrittenSlots,
+    /// Three-phase commit: the backup coordinator decides on reports that may be out of date.
+    StaleReports,
+    /// Paxos Made Moderately Complex: a replica mistakes one command for another.
+    MergedCommands,
+    /// Servers in both roles draw their plain ballots from the same sequence.
+    SharedBallots,
+    /// Ties between ballots follow the order in which the proposers are listed, against their names.
+    ListedRanks,
+}
+
+impl Erratum {
+    /// The key of its description in the text catalogue, after `erratum-`.
+    pub fn key(self) -> &'static str {
+        match self {
+            Erratum::OverwrittenSlots => "overwritten-slots",
+            Erratum::StaleReports => "stale-reports",
+            Erratum::MergedCommands => "merged-commands",
+            Erratum::SharedBallots => "shared-ballots",
+            Erratum::ListedRanks => "listed-ranks",
+        }
+    }
+
+    /// The setting that selects it.
+    pub fn setting(self) -> (&'static str, &'static str) {
+        match self {
+            Erratum::OverwrittenSlots => ("executed", "overwritten"),
+            Erratum::StaleReports => ("termination", "stale-reports"),
+            Erratum::MergedCommands => ("commands", "merged"),
+            Erratum::SharedBallots => ("server-ballots", "shared"),
+            Erratum::ListedRanks => ("ties", "listed"),
+        }
+    }
+}
+
+impl Setup {
+    /// The mistaken rules that this cluster follows.
+    pub(crate) fn errata(&self) -> Vec<Erratum> {
+        let rules = self.cluster().rules();
+        let is_on =
+            |erratum: &Erratum| rules.iter().any(|(key, value)| (*key, value.as_str()) == erratum.setting());
+        Erratum::VARIANTS.iter().copied().filter(is_on).collect()
+    }
+
+    /// The keys of the mistaken rules that this protocol has, whether or not they matter in this cluster.
+    pub(crate) fn errata_keys(&self) -> impl Iterator<Item = &'static str> {
+        let settings = Erratum::VARIANTS.iter().map(|erratum| erratum.setting());
+        settings.filter(|(key, value)| self.clone().cluster_mut().set(key, value).is_ok()).map(|(key, _)| key)
+    }
+
+    /// The cluster as released versions ran it; `None` if they ran it as it runs now. The proposers must still be in the
+    /// order in which they were listed.
+    pub(crate) fn as_released(&self) -> Option<Setup> {
+        let of_synod = |config: &synod::Config| match config.numbering {
+            Numbering::Plain => (config.layout == Layout::Together).then_some(Erratum::SharedBallots),
+            _ => (self.clone().ranked() != *self).then_some(Erratum::ListedRanks),
+        };
+        let erratum = match self {
+            Setup::Ladder(config) => config.keeps_executed().then_some(Erratum::OverwrittenSlots),
+            Setup::Commit(config) => config.has_termination().then_some(Erratum::StaleReports),
+            Setup::Pmmc(_) => Some(Erratum::MergedCommands),
+            Setup::Synod(config) => of_synod(config),
+            Setup::Election(config) => of_synod(&config.paxos),
+            Setup::Attempt(_) | Setup::Bank(_) => None,
+        };
+        let (key, value) = erratum?.setting();
+        let mut released = self.clone();
+        (released.cluster_mut().set(key, value).is_ok() && released != *self).then_some(released)
+    }
+
+    /// The cluster with its proposers in the order that their names imply. Node ids break ties between ballots, so this
+    /// makes ballot 3.5 outrank 3.1.
+    #[must_use]
+    pub(crate) fn ranked(mut self) -> Setup {
+        match &mut self {
+            Setup::Synod(config) => config.rank_proposers(),
+            Setup::Election(config) => config.paxos.rank_proposers(),
+            Setup::Attempt(_) | Setup::Commit(_) | Setup::Bank(_) | Setup::Ladder(_) | Setup::Pmmc(_) => {}
+        }
+        self
+    }
+}

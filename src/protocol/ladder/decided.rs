@@ -1,0 +1,24 @@
+//! A server's log, which is on stable storage. A slot holds the server's latest vote until the slot is executed, and the
+//! decided command from then on.
+
+use super::{Accepted, Context, Request, Server};
+
+impl Server {
+    /// The decided command of an executed slot.
+    pub(super) fn decided(&self, ctx: Context<'_>, slot: u32) -> Option<&Request> {
+        let is_final = ctx.config.keeps_executed() && slot <= self.done;
+        self.accepted.get(slot).filter(|_| is_final).map(|entry| &entry.request)
+    }
+
+    /// The decided command of a slot, if it differs from this one.
+    pub(super) fn conflict(&self, ctx: Context<'_>, slot: u32, request: &Request) -> Option<&Request> {
+        self.decided(ctx, slot).filter(|decided| decided.value != request.value)
+    }
+
+    /// The only way to write to the log. A decided slot keeps its command.
+    pub(super) fn write(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted) {
+        if self.conflict(ctx, slot, &entry.request).is_none() {
+            self.accepted.set(slot, entry);
+        }
+    }
+}

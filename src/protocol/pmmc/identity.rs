@@ -1,0 +1,90 @@
+//! Command identity. Each request is a command of its own, and a replica executes it exactly once.
+//!
+//! A client numbers its commands. A replica that is given a request directly numbers it in the same way, with one
+//! exception: a name such as `A` that is new to the replica stands for the same command at every replica. That is how the
+//! deck gives one command to two replicas.
+
+use super::{Command, Config, Context, Replica};
+use crate::protocol::Value;
+use crate::protocol::store::Operation;
+
+impl Replica {
+    /// The command for a request that is given to this replica directly.
+    pub(super) fn identify(&mut self, ctx: Context<'_>, value: Value) -> Command {
+        let mut command = Command::by_hand(value);
+        let is_name = Operation::parse(command.value.as_str()) == Operation::Plain;
+        if ctx.config.merges_commands
+            || command.is_nothing()
+            || (is_name && !self.knows(ctx.config, &command))
+        {
+            return command;
+        }
+        let mut number = self.numbered();
+        loop {
+            number += 1;
+            command.asked_by = Some((ctx.me, number));
+            if !self.knows(ctx.config, &command) {
+                self.set_numbered(number);
+                return command;
+            }
+        }
+    }
+
+    /// Whether this very command has been executed. A client's commands can be decided in any order.
+    pub(super) fn has_executed(&self, config: &Config, command: &Command) -> bool {
+        match command.asked_by {
+            _ if command.is_nothing() && command.asked_by.is_none() => false,
+            id if !config.merges_commands => self.executed.contains_command(&command.value, id),
+            Some((client, number)) => self.answers.get(&client).is_some_and(|(last, _)| *last >= number),
+            None => self.executed.contains(&command.value),
+        }
+    }
+
+    /// Whether the command is waiting to be proposed or decided.
+    pub(super) fn is_pending(&self, command: &Command) -> bool {
+        self.requests.contains(command) || self.proposals.values().any(|known| known == command)
+    }
+
+    /// Whether it has a command that has yet to be executed.
+    pub(crate) fn has_backlog(&self, config: &Config) -> bool {
+        let mut commands = self.requests.iter().chain(self.proposals.values());
+        commands.any(|command| !command.is_nothing() && !self.has_executed(config, command))
+    }
+
+    /// Whether it has been given this value before, so that another request would be a further command.
+    pub(crate) fn has_been_given(&self, config: &Config, value: &Value) -> bool {
+        let is_it = |command: &Command| command.value == *value;
+        self.executed.contains(value)
+            || self.requests.iter().chain(self.proposals.values()).any(is_it)
+            || self.knows(config, &Command::by_hand(value.clone()))
+    }
+
+    fn knows(&self, config: &Config, command: &Command) -> bool {
+        let is_decided = |slot| self.decisions.get(slot) == Some(command);
+        self.has_executed(config, command)
+            || self.is_pending(command)
+            || (self.slot_out..self.decisions.end()).any(is_decided)
+    }
+}
+
+#[cfg(feature = "full")]
+impl Replica {
+    pub(super) fn numbered(&self) -> u32 {
+        self.numbered
+    }
+
+    pub(super) fn set_numbered(&mut self, number: u32) {
+        self.numbered = number;
+    }
+}
+
+/// The released `Replica` has no room for a counter, so a number that a crash has erased may be used again.
+#[cfg(not(feature = "full"))]
+#[expect(clippy::unused_self, reason = "the signatures with the feature")]
+impl Replica {
+    pub(super) fn numbered(&self) -> u32 {
+        0
+    }
+
+    pub(super) fn set_numbered(&mut self, _: u32) {}
+}
