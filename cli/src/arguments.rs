@@ -23,7 +23,7 @@ pub enum Command {
     #[command(
         after_help = "Exit status: 0 if nothing is found, 3 if something is, 4 if a limit stops the search."
     )]
-    Explore(Explore),
+    Explore(Box<Explore>),
     /// Decide whether Paxos can leave the acceptors with these last votes
     #[command(after_help = "The last line is `reachable` or `unreachable`; both exit with 0.")]
     Reach(Reach),
@@ -159,6 +159,7 @@ pub enum Model {
 #[expect(clippy::struct_excessive_bools, reason = "command-line flags")]
 pub struct ExploreProtocol {
     /// A protocol, such as synod or multi-paxos; or a run to start from: a run file, a lesson file, a link or lesson:SLUG:STEP
+    #[arg(value_name = "PROTOCOL|RUN")]
     pub protocol: String,
     /// A cluster setting (repeatable)
     #[arg(long = "set", value_name = "KEY=VALUE", value_parser = setting)]

@@ -168,7 +168,7 @@ impl<'a> Entries<'a> {
         let mut known = COMMON.to_vec();
         match setup {
             Some(setup) => {
-                known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()))
+                known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()));
             }
             None => known.extend(APART.into_iter().chain(Setting::all().map(Setting::key))),
         }

@@ -354,3 +354,33 @@ fn the_standard_check_opens_its_cluster_and_undo_returns() {
     assert_eq!(state.session().expect("a run").run(), before);
     assert_eq!(state.checker.bounds.timers, 0);
 }
+
+#[test]
+fn a_random_counterexample_opens_on_its_own_cluster() {
+    let mut state = AppState::new(Progress::default());
+    state.reduce(Action::Go(Route::Sandbox(crate::common::cases::setup("multi-paxos&executed=overwritten"))));
+    act(&mut state, CheckAction::Open);
+    let before = state.session().expect("a run").run();
+    state.apply(paxoscope::app::Intent::CheckPreset);
+    serve(&mut state, 10_000);
+    let view = state.finding().expect("a verdict");
+    assert_eq!((view.is_found, view.can_play), (Some(true), true), "{view:?}");
+    assert!(!view.title.contains("hortest") && view.note.contains("a shorter run may exist"), "{view:?}");
+    assert!(
+        state.session().expect("a run").history.world().setup().quorums().expect("quorums").voters.len() > 3
+    );
+    // The first undo takes back the counterexample, and the second the cluster.
+    state.reduce(Action::Undo);
+    state.reduce(Action::Undo);
+    assert_eq!(state.session().expect("a run").run(), before);
+}
+
+#[test]
+fn the_overwritten_slot_is_found_from_its_opening() {
+    let mut state = AppState::new(Progress::default());
+    act(&mut state, CheckAction::Try("overwritten-slot"));
+    assert!(state.session().expect("a run").history.world().steps() > 20);
+    act(&mut state, CheckAction::Begin { is_from_now: false });
+    serve(&mut state, 10_000);
+    assert_eq!(state.finding().expect("a verdict").is_found, Some(true));
+}

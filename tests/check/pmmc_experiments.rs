@@ -53,7 +53,7 @@ fn harmless_switches_and_the_rules_themselves_break_nothing() {
             "every-slot" => 1_957_199,
             // Too large without reduction.
             "log-read-all" => continue,
-            "log-collect" => 33_788,
+            "log-collect" => 4_866,
             _ => 132_972,
         };
         let root = start(experiment);

@@ -5,6 +5,7 @@
 //! `A>top prepare` for a delivery, and `drop`, `twice`, `hold`, `release`, `ask`, `fire`, `suspect` and `again` for
 //! detection and retransmission, `crash`, `restart`, `cut`, `mend`, `split`, `heal` before what they are about.
 
+pub mod cases;
 pub mod lessons;
 pub mod pmmc;
 pub mod readers;

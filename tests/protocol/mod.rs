@@ -4,6 +4,7 @@ mod attempts;
 mod bank;
 mod commit;
 mod election;
+mod errata;
 mod ladder;
 mod pmmc;
 mod registry;

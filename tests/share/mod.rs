@@ -4,6 +4,7 @@ mod files;
 mod fuzz;
 mod links;
 mod mangled;
+mod migration;
 mod settings_golden;
 mod switches;
 mod traces;

@@ -194,7 +194,9 @@ fn every_key_of_the_catalogue_is_used() {
         );
     }
     literals.insert("round-server");
-    literals.extend(paxoscope::check::Invariant::all().map(paxoscope::check::Invariant::key));
+    for invariant in paxoscope::check::Invariant::all() {
+        literals.insert(invariant.key());
+    }
     let patterns: Vec<&str> = literals.iter().copied().filter(|literal| is_pattern(literal)).collect();
     // The groups of starts stand in their list.
     let groups: BTreeSet<String> =

@@ -120,7 +120,9 @@ impl Report<'_> {
             _ => "violation".to_owned(),
         };
         self.line(&format!("{name} in {} steps (random search)", events.len()));
-        self.line(&random_failure_words(violation, root.setup()));
+        if !events.is_empty() {
+            self.line(&random_failure_words(violation, root.setup()));
+        }
         let start = if root == self.root() {
             self.problem.start.clone()
         } else {

@@ -1,6 +1,7 @@
 //! Runs the `paxoscope` command as a user would.
 
 mod exit_codes;
+mod explore;
 mod files;
 
 use std::process::{Command, Output};

@@ -96,7 +96,7 @@ impl AppState {
         };
         (search.setup, search.from) = (Rc::clone(session.history.world().setup()), session.history.cursor());
         self.show_run(session);
-        // One undo still returns to the user's run.
+        // Undo skips the preset's cluster and returns to the user's run.
         if let (Page::Sandbox(sandbox), Some(_)) = (&mut self.page, &previous) {
             sandbox.previous = previous;
         }

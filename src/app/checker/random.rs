@@ -8,7 +8,13 @@ use crate::text::{grouped, say};
 
 /// The clusters and faults that a random search covers.
 pub fn random_search_words(clusters: &[Setup]) -> String {
-    let names: Vec<String> = clusters.iter().map(cluster_words).collect();
+    let mut names = Vec::new();
+    // Clusters that differ only in their commands have the same description.
+    for name in clusters.iter().map(cluster_words) {
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
     let has_assumptions = clusters.iter().any(RandomSearch::assumes_accurate_timeouts);
     say(
         if has_assumptions { "random-plan-accurate" } else { "random-plan" },

@@ -6,6 +6,7 @@
 use super::workload::Workload;
 use crate::protocol::{Ballot, NodeId, Phase, Proposal, Sequence, Value};
 use crate::sim::{Step, World, fingerprint_of};
+use std::cmp::Ordering;
 
 pub(super) struct Summary<'a> {
     workload: &'a dyn Workload,
@@ -63,8 +64,8 @@ impl<'a> Summary<'a> {
             |ballot: Option<Ballot>| ballot.zip(reference).map(|(own, it)| numbering.compare(own, it.ballot));
         let summary = |(id, node): (NodeId, &NodeFacts)| {
             let vote = node.vote.as_ref().map(|vote| (rank(Some(vote.ballot)), agrees(&vote.value)));
-            let is_behind = rank(node.promised).is_some_and(|it| it.is_lt());
-            let is_reusing = rank(node.prepared).is_some_and(|it| it.is_eq());
+            let is_behind = rank(node.promised).is_some_and(Ordering::is_lt);
+            let is_reusing = rank(node.prepared).is_some_and(Ordering::is_eq);
             let executed = (node.executed_count, node.executed.as_ref().map(agrees));
             fingerprint_of(&(
                 setup.role(id),

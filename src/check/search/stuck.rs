@@ -99,7 +99,9 @@ impl StuckCheck {
                 continue;
             }
             if continuation.has_completed(&next) || self.live.contains(key(continuation.interner, &next)) {
-                visited.into_iter().for_each(|state| _ = self.live.insert(state));
+                for state in visited {
+                    self.live.insert(state);
+                }
                 return true;
             }
             std::mem::swap(&mut code, &mut next);

@@ -197,7 +197,7 @@ preset-property = Prüft die Eigenschaft „{ $property }“.
 preset-list = { $first } und { $last }
 
 # Die Zufallssuche.
-random-plan = Eine Zufallssuche fügt konkurrierende Befehle, Timeouts, Abstürze, Neustarts und Duplikate hinzu, in diesen Clustern: { $clusters }.
+random-plan = Eine Zufallssuche fügt konkurrierende Befehle, Timeouts, Abstürze, Neustarts sowie verlorene und doppelte Nachrichten hinzu, in diesen Clustern: { $clusters }.
 random-plan-accurate = Eine Zufallssuche fügt Abstürze, Neustarts und zutreffende Timeouts hinzu, in diesen Clustern: { $clusters }.
 random-pass = In { $runs } zufälligen Läufen wurde nichts gefunden. Das ist kein Beweis.
 random-property = Der Lauf verletzt die Eigenschaft „{ $property }“.

@@ -197,7 +197,7 @@ preset-property = Checks the property “{ $property }”.
 preset-list = { $first } and { $last }
 
 # The random search.
-random-plan = A random search adds competing commands, timeouts, crashes, restarts and duplicates on these clusters: { $clusters }.
+random-plan = A random search adds competing commands, timeouts, crashes, restarts, and lost or duplicated messages on these clusters: { $clusters }.
 random-plan-accurate = A random search adds crashes, restarts and accurate timeouts on these clusters: { $clusters }.
 random-pass = Nothing found in { $runs } random runs. This is not a proof.
 random-property = The run violates the property “{ $property }”.

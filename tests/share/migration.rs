@@ -1,0 +1,102 @@
+//! Runs that were stored before a rule was corrected. Commit 6214ef0 wrote the files in `tests/cases/errata`.
+
+use crate::common::cases::{case, setup};
+use crate::common::runs::tree;
+use crate::common::seeds;
+use paxoscope::check::{Property, judge};
+use paxoscope::lesson::{parse, run, warnings};
+use paxoscope::scene::erratum_notice;
+use paxoscope::share::{
+    Run, can_reopen_itf, parse_file, parse_itf, parse_link, parse_packed, write_file, write_itf, write_link,
+    write_packed,
+};
+use paxoscope::text::Terms;
+use std::rc::Rc;
+
+const AFFECTED: [(&str, &str, Option<Property>); 4] = [
+    ("overwritten-slots", "an executed slot can be overwritten", Some(Property::SlotAgreement)),
+    ("stale-reports", "trusts stale reports", Some(Property::SameDecision)),
+    ("shared-ballots", "servers share their ballots", Some(Property::Consistency)),
+    ("listed-ranks", "rank in the order listed", None),
+];
+
+fn stored(name: &str) -> Run {
+    parse_file(&case(&format!("errata/{name}.json"))).expect("it opens")
+}
+
+fn assert_round_trips(run: &Run, name: &str) {
+    assert_eq!(&parse_file(&write_file(run)).expect("a file"), run, "{name}");
+    assert_eq!(&parse_packed(&write_packed(run)).expect("a packed run"), run, "{name}");
+    let line = Run::of_line(&run.history().expect("valid"), run.terms, None);
+    let linked = parse_link(&write_link(&line).expect("short")).expect("a link");
+    assert_eq!((&linked.setup, &linked.events), (&line.setup, &line.events), "{name}");
+    if can_reopen_itf(&line) {
+        let traced = parse_itf(&write_itf(&line)).expect("a trace");
+        assert_eq!((&traced.setup, &traced.events), (&line.setup, &line.events), "{name}");
+    }
+}
+
+#[test]
+fn affected_runs_open_whole_with_a_notice() {
+    for (name, bug, property) in AFFECTED {
+        let run = stored(name);
+        assert_eq!(run.events.len(), case(&format!("errata/{name}.json")).matches("\"parent\"").count());
+        assert!(erratum_notice(&run.setup).is_some_and(|notice| notice.contains(bug)), "{name}");
+        let history = run.history().expect("valid");
+        assert!(property.is_none_or(|it| !judge(it, history.world()).holds()), "{name}");
+        assert_round_trips(&run, name);
+    }
+}
+
+#[test]
+fn affected_links_and_traces_open_like_their_files() {
+    for (name, ..) in AFFECTED {
+        let (file, link) =
+            (stored(name), parse_link(case(&format!("errata/{name}.link")).trim()).expect(name));
+        assert_eq!((link.setup, link.events), (file.setup, file.events), "{name}");
+    }
+    let (file, trace) =
+        (stored("listed-ranks"), parse_itf(&case("errata/listed-ranks.itf.json")).expect("a trace"));
+    assert_eq!((trace.setup, trace.events), (file.setup, file.events));
+}
+
+#[test]
+fn a_run_that_is_still_possible_moves_to_the_corrected_rule() {
+    for (name, possible) in [("overwritten-slots", 10), ("stale-reports", 10), ("listed-ranks", 4)] {
+        let mut json: serde_json::Value =
+            serde_json::from_str(&case(&format!("errata/{name}.json"))).expect("JSON");
+        json["events"].as_array_mut().expect("events").truncate(possible);
+        (json["cursor"], json["end"]) = (possible.into(), possible.into());
+        let run = parse_file(&json.to_string()).expect("it opens");
+        assert_eq!((erratum_notice(&run.setup), run.events.len()), (None, possible), "{name}");
+    }
+}
+
+#[test]
+fn an_affected_lesson_is_played_with_a_warning() {
+    let source = case("errata/listed-ranks.md");
+    assert_eq!(run(&parse("ties", &source).expect("a lesson")).expect("it holds").events.len(), 5);
+    assert!(format!("{:?}", warnings(&source)).contains("ties: listed"));
+    assert_eq!(warnings(&source.replacen("---\n", "---\nties: listed\n", 1)), []);
+}
+
+/// The migration must leave alone whatever is written today, under either rule.
+#[test]
+fn new_runs_reopen_unchanged() {
+    for query in [
+        "multi-paxos&servers=5",
+        "multi-paxos&executed=overwritten",
+        "three-phase-commit&termination=yes",
+        "three-phase-commit&termination=stale-reports",
+        "pmmc&application=bank",
+        "pmmc&commands=merged",
+        "attempt-4-continued&numbers=plain",
+        "attempt-4-continued&numbers=plain&server-ballots=shared",
+    ] {
+        let setup = Rc::new(setup(query));
+        for seed in seeds::of(0..60) {
+            let run = Run::of(&tree(&setup, seed, 120), Terms::usual(&setup), None);
+            assert_round_trips(&run, &format!("{query}, seed {seed}"));
+        }
+    }
+}
