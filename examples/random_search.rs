@@ -9,11 +9,12 @@ const SEEDS: u64 = 10;
 const CORRECT: [&str; 4] = ["multi-paxos", "pmmc", "synod", "three-phase-commit&termination=yes"];
 
 /// Clusters with a bug, and the goal. Without a goal, all properties and invariants are checked.
-const BUGS: [(&str, &str); 9] = [
+const BUGS: [(&str, &str); 10] = [
     ("multi-paxos&executed=overwritten", ""),
     ("multi-paxos&executed=overwritten", "slot-agreement"),
+    ("multi-paxos&executed=overwritten", "servers-agree"),
     ("await-commit&executed=overwritten", ""),
-    ("await-commit&executed=overwritten", "slot-agreement"),
+    ("await-commit&executed=overwritten", "servers-agree"),
     ("three-phase-commit&termination=stale-reports", ""),
     ("three-phase-commit&termination=stale-reports", "same-decision"),
     ("pmmc&commands=merged", ""),

@@ -37,7 +37,7 @@ impl Preset {
         let preset = checks(setup).preset.preset();
         Preset {
             bounds: preset.bounds.exercising(&preset.setup),
-            sampled: RandomSearch::clusters(setup),
+            sampled: RandomSearch::with_larger(&preset.setup, setup),
             ..preset
         }
     }

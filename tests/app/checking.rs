@@ -345,7 +345,9 @@ fn the_standard_check_opens_its_cluster_and_undo_returns() {
     serve(&mut state, 10_000);
     let view = state.finding().expect("a verdict");
     assert!(
-        view.note.starts_with("Exhaustive part: Some runs chose a value for 1 slot. Some changed leader"),
+        view.note.contains(
+            "not a proof.\nExhaustive part: Some runs chose a value for 1 slot. Some changed leader"
+        ),
         "{}",
         view.note
     );
@@ -383,4 +385,10 @@ fn the_overwritten_slot_is_found_from_its_opening() {
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 10_000);
     assert_eq!(state.finding().expect("a verdict").is_found, Some(true));
+}
+
+#[test]
+fn the_standard_check_does_not_depend_on_the_size_of_the_open_cluster() {
+    let sampled = |query| paxoscope::check::Preset::of(&crate::common::cases::setup(query)).sampled;
+    assert_eq!(sampled("multi-paxos"), sampled("multi-paxos&servers=5&clients=0"));
 }

@@ -2,9 +2,9 @@
 
 use crate::common::cases::case;
 use crate::common::lessons::played;
-use paxoscope::check::{Property, judge, properties};
+use paxoscope::check::{Experiment, Property, judge, properties};
 use paxoscope::lesson::{Lesson, examine, parse, warnings};
-use paxoscope::sim::World;
+use paxoscope::sim::{Event, World};
 use std::rc::Rc;
 
 /// Plays a lesson as far as its steps are possible. Returns the last state and the number of failed lines.
@@ -56,6 +56,14 @@ fn unsafe_schedules_need_the_deliberate_bug() {
         let (world, _) = play(&parse(name, &source).expect("a lesson"));
         assert!(!judge(property, &world).holds() && !violated(&world).is_empty(), "{name}");
     }
+}
+
+#[test]
+fn the_deliberate_overwrite_is_narrated() {
+    let history = Experiment::named("overwritten-slot").expect("listed").start().expect("an opening");
+    let late = history.world().in_flight()[0].id;
+    let (_, step) = history.world().step(&Event::Deliver(late)).expect("in flight");
+    assert_eq!(step.rules.iter().map(|(_, rule)| rule.key()).collect::<Vec<_>>(), ["overwrite-executed"]);
 }
 
 #[test]

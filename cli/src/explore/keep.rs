@@ -8,7 +8,7 @@ use paxoscope::lesson::record;
 use paxoscope::scene::event_words;
 use paxoscope::share::{Run, write_file, write_link};
 use paxoscope::sim::{Event, History};
-use paxoscope::text::{Terms, say};
+use paxoscope::text::say;
 use std::path::Path;
 
 /// Refuses outputs that would lose data, before the search takes its time.
@@ -32,8 +32,11 @@ pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
 }
 
 /// Appends the events to the run that the search started from.
-pub(super) fn keep(report: &Report, mut history: History, events: &[Event], terms: Terms) -> Result<()> {
-    let options = report.options;
+pub(super) fn keep(report: &Report, mut history: History, events: &[Event], goal: &str) -> Result<()> {
+    let (options, terms) = (report.options, report.problem.terms);
+    if events.is_empty() && history.world().steps() > 0 {
+        report.line("The given run has already reached this at its current step");
+    }
     for (event, step) in events.iter().zip(1..) {
         if options.trace {
             report.line(&format!("{step:>4}  {}", event_words(history.world(), terms, event)));
@@ -49,7 +52,8 @@ pub(super) fn keep(report: &Report, mut history: History, events: &[Event], term
         files::write(file, &write_file(&run))?;
     }
     if let Some(file) = &options.lesson {
-        let title = format!("A counterexample for {}", say(&format!("protocol-{}", run.setup.key()), &[]));
+        let title =
+            format!("A counterexample for {} ({goal})", say(&format!("protocol-{}", run.setup.key()), &[]));
         let lesson = record(&title, &history, terms).map_err(|step| {
             anyhow!("a lesson cannot express step {step} of this run; save it with --json")
         })?;

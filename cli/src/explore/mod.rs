@@ -128,7 +128,10 @@ impl Report<'_> {
         } else {
             History::new(Rc::clone(root.setup()))
         };
-        keep::keep(self, start, events, self.problem.terms)?;
+        keep::keep(self, start, events, &name)?;
+        if let Violation::Goal(goal) = violation {
+            self.advise(goal, root.setup());
+        }
         Ok(Ending::Found)
     }
 
@@ -208,20 +211,28 @@ impl Report<'_> {
         Ok(ending)
     }
 
+    /// An unsafe proposal is only the first sign of trouble, so this names the goal that shows the damage.
+    fn advise(&self, goal: &Goal, setup: &Setup) {
+        if *goal != Goal::Breaks(Property::SafeProposals) {
+            return;
+        }
+        self.line(if Property::Agreement.applies_to(setup) {
+            "To continue until two values are chosen, use --goal agreement"
+        } else {
+            "To continue until two nodes execute different commands, use --goal servers-agree"
+        });
+    }
+
     fn found(&self, goal: &Goal, events: &[Event], progress: Progress) -> Result<Ending> {
         // If the search was incomplete, there may be a shorter loop.
         let is_cut = progress.frontier > 0 || progress.depth >= self.problem.bounds.depth;
         self.line(&found_words(goal, events.len(), is_cut));
-        keep::keep(self, self.problem.start.clone(), events, self.problem.terms)?;
+        keep::keep(self, self.problem.start.clone(), events, &goal.write())?;
         if !RandomSearch::admits(self.root(), events) {
             self.line(&say("verdict-inaccurate", &[]));
             self.line("To search with accurate timeouts only, use --random");
         }
-        if *goal == Goal::Breaks(Property::SafeProposals) {
-            let has_one_slot = Property::Agreement.applies_to(self.root().setup());
-            let agreement = if has_one_slot { Property::Agreement } else { Property::SlotAgreement };
-            self.line(&format!("To continue until two values are chosen, use --goal {}", agreement.key()));
-        }
+        self.advise(goal, self.root().setup());
         Ok(Ending::Found)
     }
 }

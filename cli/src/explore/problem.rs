@@ -91,9 +91,14 @@ impl Problem {
     }
 }
 
-/// The preset, with the given settings applied to each of its clusters.
+/// The preset, with the given settings applied to each of its clusters. `--random` samples the given cluster in place of
+/// the preset's small one.
 fn preset(setup: &Setup, options: &ExploreProtocol) -> Result<Preset> {
-    Preset::of(setup).adjusted(|cluster| with_settings(&write_cluster(cluster), options))
+    let mut preset = Preset::of(setup);
+    if !options.preset {
+        preset.sampled = RandomSearch::clusters(setup);
+    }
+    preset.adjusted(|cluster| with_settings(&write_cluster(cluster), options))
 }
 
 /// Settings use the URL syntax, as in `export sandbox:…`.

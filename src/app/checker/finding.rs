@@ -1,8 +1,10 @@
 //! Formats search results and statistics for display.
 
-use super::random::{random_failure_words, random_pass_words};
+use super::random::random_failure_words;
 use crate::app::{AppState, Checker, Finding};
-use crate::check::{Bounds, Contention, Goal, Limit, NoLivelock, Property, Violation, checks, properties};
+use crate::check::{
+    Bounds, Contention, Goal, Limit, NoLivelock, Property, StandardCheck, Violation, checks, properties,
+};
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{changed_rules, coverage_words, untried_faults};
 use crate::text::{grouped, say, tenths};
@@ -102,23 +104,22 @@ impl Finding {
         if let Some(sample) = sample.filter(|_| is_clear) {
             parts.retain(|part| !part.is_empty());
             let exhaustive = say("verdict-exhaustive-part", &[("text", parts.join(" ").into())]);
-            parts = vec![
-                exhaustive,
-                say("verdict-random-part", &[("text", random_pass_words(sample.runs).into())]),
-            ];
+            parts = vec![say("verdict-two-parts", &[("runs", grouped(sample.runs).into())]), exhaustive];
         }
         let parts = parts.into_iter().chain([inaccurate, changed]).filter(|part| !part.is_empty());
         let note = parts.collect::<Vec<_>>().join("\n");
+        let is_sampling =
+            self.state == SearchState::Searching && sample.is_some_and(|it| it.runs < StandardCheck::RUNS);
         FindingView {
             is_found: match self.state {
                 SearchState::Searching => None,
                 SearchState::Found(_) => Some(true),
                 SearchState::Complete | SearchState::Stopped(_) => Some(false),
             },
-            title,
+            title: if is_sampling { say("verdict-sampling", &[]) } else { title },
             note,
             figures: self.figures(sample),
-            within: self.within(),
+            within: if is_sampling { String::new() } else { self.within() },
             can_play: self.end.is_some_and(|(_, steps)| steps > 0),
         }
     }

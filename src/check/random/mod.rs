@@ -31,8 +31,10 @@ pub struct RandomSearch {
     chance: Chance,
     runs_max: u64,
     progress: RandomProgress,
-    /// The first broken invariant. It is reported only if no property is violated soon afterwards.
+    /// A broken invariant that is being followed up, in the hope of a violated property.
     suspect: Option<Suspect>,
+    /// The broken invariants that led to none. The first is reported if nothing better turns up.
+    dead_ends: Vec<(usize, Path, Invariant)>,
     found: Option<Counterexample>,
 }
 
@@ -98,8 +100,9 @@ impl RandomSearch {
     pub const SEED: u64 = 1;
     /// The default number of runs.
     pub const RUNS: u64 = 400_000;
-    /// The runs spent on turning a broken invariant into a violated property.
-    const AFTERMATH_RUNS: u32 = 20_000;
+    /// The runs spent on turning a broken invariant into a violated property, and how often that is tried.
+    const AFTERMATH_RUNS: u32 = 4_000;
+    const AFTERMATHS: usize = 5;
 
     /// A search that divides its runs among these states. Without goals it checks every property and invariant.
     pub fn new(roots: Vec<World>, goals: &[Goal], seed: u64, runs: u64) -> Self {
@@ -131,14 +134,20 @@ impl RandomSearch {
             chance: Chance::for_search(seed),
             progress: RandomProgress::default(),
             suspect: None,
+            dead_ends: Vec::new(),
             found,
         }
     }
 
     /// This cluster, and others with the same rules and enough nodes to expose rare bugs.
     pub fn clusters(setup: &Setup) -> Vec<Setup> {
-        let larger = checks(setup).workload.larger_clusters().into_iter().filter(|other| other != setup);
-        std::iter::once(setup.clone()).chain(larger).collect()
+        Self::with_larger(setup, setup)
+    }
+
+    /// The first cluster, and larger ones with the rules of the second.
+    pub(super) fn with_larger(first: &Setup, rules: &Setup) -> Vec<Setup> {
+        let larger = checks(rules).workload.larger_clusters().into_iter().filter(|other| other != first);
+        std::iter::once(first.clone()).chain(larger).collect()
     }
 
     /// The initial states of these clusters.
@@ -173,6 +182,12 @@ impl RandomSearch {
                 None => self.explore(),
             }
             self.progress.runs += 1;
+            if self.found.is_none()
+                && (self.has_ended() || self.dead_ends.len() == Self::AFTERMATHS)
+                && let Some((target, path, invariant)) = self.dead_ends.first().cloned()
+            {
+                self.report(target, &path, Violation::Invariant(invariant));
+            }
         }
         self.has_ended()
     }
@@ -221,7 +236,7 @@ impl RandomSearch {
         match walk(&mut suspect.aftermath, goals, false, &mut self.chance, &mut self.progress.steps) {
             Some(Failure { path, violation, .. }) => self.report(suspect.target, &path, violation),
             None if suspect.runs_left == 0 => {
-                self.report(suspect.target, &suspect.path, Violation::Invariant(suspect.invariant));
+                self.dead_ends.push((suspect.target, suspect.path, suspect.invariant));
             }
             None => self.suspect = Some(Suspect { runs_left: suspect.runs_left - 1, ..suspect }),
         }

@@ -15,6 +15,12 @@ impl Server {
         self.decided(ctx, slot).filter(|decided| decided.value != request.value)
     }
 
+    /// The executed command that this one would replace under the deliberate bug.
+    pub(super) fn overwritten(&self, ctx: Context<'_>, slot: u32, request: &Request) -> Option<&Request> {
+        let held = self.accepted.get(slot).filter(|_| ctx.config.overwrites_executed && slot <= self.done);
+        held.map(|entry| &entry.request).filter(|held| held.value != request.value)
+    }
+
     /// The only way to write to the log. A decided slot keeps its command.
     pub(super) fn write(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted) {
         if self.conflict(ctx, slot, &entry.request).is_none() {

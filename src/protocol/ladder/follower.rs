@@ -67,6 +67,9 @@ impl Server {
                 out.rule(Rule::DiscardOrder { value, slot, expected });
                 return false;
             }
+            Some(_) if self.overwritten(ctx, slot, &entry.request).is_some() => {
+                self.accept(ctx, slot, entry, out)
+            }
             held => {
                 out.rule(match held {
                     Some(_) if slot <= self.done => Rule::AcceptExecuted { value, slot },
@@ -82,6 +85,9 @@ impl Server {
     /// Accepts what is ordered under a sequence number. Whoever orders accepts it first, and so proposes it.
     pub(super) fn accept(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted, out: &mut Out) {
         let proposal = Proposal { ballot: entry.round, value: entry.request.value.clone() };
+        if let Some(executed) = self.overwritten(ctx, slot, &entry.request) {
+            out.rule(Rule::overwrite_executed(proposal.value.clone(), slot, executed.value.clone()));
+        }
         if entry.by == ctx.me && ctx.config.has_quorums() {
             out.observe(Observation::Issued(Some(slot), proposal.clone()));
         }

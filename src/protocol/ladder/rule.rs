@@ -93,4 +93,19 @@ rules! {
     LatePromise { from: Node(NodeId) } = "late-round-promise";
     /// The new leader sends again what was reported.
     ResendReported { value: Value(Value), slot: Count(u32) } = "resend-reported";
+    /// The deliberate bug: a server replaces the command of an executed slot.
+    OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed" if "full";
+}
+
+impl Rule {
+    #[cfg(feature = "full")]
+    pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
+        Rule::OverwriteExecuted { value, slot, holds }
+    }
+
+    /// The closest released rule.
+    #[cfg(not(feature = "full"))]
+    pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
+        Rule::ReplaceOrder { value, slot, holds }
+    }
 }

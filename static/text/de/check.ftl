@@ -201,7 +201,7 @@ random-plan = Eine Zufallssuche fügt konkurrierende Befehle, Timeouts, Abstürz
 random-plan-accurate = Eine Zufallssuche fügt Abstürze, Neustarts und zutreffende Timeouts hinzu, in diesen Clustern: { $clusters }.
 random-pass = In { $runs } zufälligen Läufen wurde nichts gefunden. Das ist kein Beweis.
 random-property = Der Lauf verletzt die Eigenschaft „{ $property }“.
-random-invariant = Der Lauf verletzt die Invariante „{ $invariant }“.
+random-invariant = Der Lauf verletzt die Invariante „{ $invariant }“. Noch ist keine Sicherheitseigenschaft verletzt, aber die Sicherheit hängt von dieser Invariante ab.
 random-found = Die Zufallssuche fand ihn in diesem Cluster: { $cluster }. Kein einzelner Schritt lässt sich weglassen, aber es kann einen kürzeren Lauf geben.
 random-after-complete = Die vollständige Suche im kleinen Cluster fand nichts.
 random-after-partial = Die vollständige Suche im kleinen Cluster wurde nicht abgeschlossen.
@@ -210,7 +210,8 @@ verdict-found-random = Verletzt in { $steps ->
    *[other] { $steps } Schritten
   } (Zufallssuche)
 verdict-exhaustive-part = Vollständiger Teil: { $text }
-verdict-random-part = Zufälliger Teil: { $text }
+verdict-two-parts = Nur das kleine Cluster wurde vollständig durchsucht. Größere Cluster mit Fehlern wurden in { $runs } zufälligen Läufen geprüft, was kein Beweis ist.
+verdict-sampling = Zufallssuche in größeren Clustern …
 verdict-inaccurate = In diesem Lauf hält ein Timeout einen laufenden Knoten für abgestürzt, oder das Netz ist unzuverlässig. Das Terminierungsprotokoll setzt voraus, dass beides nicht vorkommt.
 figure-runs = zufällige Läufe
 invariant-executed-is-final = Ein ausgeführter Slot ändert sich nie

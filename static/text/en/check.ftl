@@ -201,7 +201,7 @@ random-plan = A random search adds competing commands, timeouts, crashes, restar
 random-plan-accurate = A random search adds crashes, restarts and accurate timeouts on these clusters: { $clusters }.
 random-pass = Nothing found in { $runs } random runs. This is not a proof.
 random-property = The run violates the property “{ $property }”.
-random-invariant = The run breaks the invariant “{ $invariant }”.
+random-invariant = The run breaks the invariant “{ $invariant }”. No safety property has failed yet, but safety depends on this invariant.
 random-found = The random search found it with { $cluster }. No single step can be removed, but a shorter run may exist.
 random-after-complete = The exhaustive search of the small cluster found nothing.
 random-after-partial = The exhaustive search of the small cluster did not finish.
@@ -210,7 +210,8 @@ verdict-found-random = Violated in { $steps ->
    *[other] { $steps } steps
   } (random search)
 verdict-exhaustive-part = Exhaustive part: { $text }
-verdict-random-part = Random part: { $text }
+verdict-two-parts = Only the small cluster was searched exhaustively. Larger clusters with faults were sampled in { $runs } random runs, which is not a proof.
+verdict-sampling = Sampling larger clusters at random …
 verdict-inaccurate = In this run, a timeout takes a running node for crashed, or the network is unreliable. The termination protocol assumes that neither happens.
 figure-runs = random runs
 invariant-executed-is-final = An executed slot never changes

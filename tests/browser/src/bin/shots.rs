@@ -152,6 +152,11 @@ const SCREENS: &[Screen<'static>] = &[
         route: "#/sandbox?protocol=attempt-2",
         steps: &[Step::Press("k"), Step::Click("button", "Check from the start"), Step::Wait(2000)],
     },
+    Screen {
+        name: "check-random",
+        route: "#/sandbox?protocol=multi-paxos&executed=overwritten",
+        steps: &[Step::Press("k"), Step::Click("button", "Run the standard check"), Step::Wait(5000)],
+    },
     Screen { name: "hall", route: "#/lesson/duel/9", steps: &[Step::Press("f")] },
     Screen {
         name: "hall-both",

@@ -165,3 +165,22 @@ async fn standard_check_is_described_and_completes() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn standard_check_finds_a_bug_that_needs_five_servers() -> Result<()> {
+    visit("#/sandbox?protocol=multi-paxos&executed=overwritten", async |page| {
+        page.key("k").await?;
+        page.click("button", "Run the standard check").await?;
+        has_text(page, ".preset-verdict", "The random search found it with 5 servers.").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn experiment_is_checked_from_its_prepared_opening() -> Result<()> {
+    visit("#/experiments/overwritten-slot", async |page| {
+        page.click("button", "Check from the opening").await?;
+        verdict_says(page, "Violated in 9 steps (shortest run)").await
+    })
+    .await
+}

@@ -129,5 +129,5 @@ experiment-first-vote = Von einer Stimme lernen
 experiment-why-first-vote = Eine Stimme wählt keinen Wert. Ein höherer Ballot kann sie übersehen und einen anderen wählen.
 experiment-source-first-vote = Lamport, Paxos Made Simple §2.3
 experiment-overwritten-slot = Einen ausgeführten Slot überschreiben
-experiment-why-overwritten-slot = In der vorbereiteten Eröffnung wird y für Slot 1 gewählt. S₃ hat y ausgeführt, ohne von dessen Leader zu hören, ist also noch in Ballot 1, und das Accept von S₁ für x ist noch unterwegs. Darf es y im Log von S₃ ersetzen, kann S₃ später x als entschiedenen Befehl erneut senden.
+experiment-why-overwritten-slot = In der vorbereiteten Eröffnung wird y für Slot 1 gewählt. S₃ hat y ausgeführt, ohne von dessen Leader zu hören, ist also noch in Runde 1, und das Accept von S₁ für x ist noch unterwegs. Darf es y im Log von S₃ ersetzen, kann S₃ später x als entschiedenen Befehl erneut senden.
 experiment-source-overwritten-slot = Ein Fehler früherer Versionen von Paxoscope: Ein Log enthielt sowohl Stimmen als auch Entscheidungen.

@@ -129,5 +129,5 @@ experiment-first-vote = Learning from one vote
 experiment-why-first-vote = One vote does not choose a value. A higher ballot can miss it and choose another.
 experiment-source-first-vote = Lamport, Paxos Made Simple §2.3
 experiment-overwritten-slot = Overwriting an executed slot
-experiment-why-overwritten-slot = In the prepared opening, y is chosen for slot 1. S₃ has executed y without hearing from its leader, so S₃ is still in ballot 1, and S₁’s accept for x is still on its way. If that accept can replace y in S₃’s log, S₃ may later resend x as a decided command.
+experiment-why-overwritten-slot = In the prepared opening, y is chosen for slot 1. S₃ has executed y without hearing from its leader, so S₃ is still in round 1, and S₁’s accept for x is still on its way. If that accept can replace y in S₃’s log, S₃ may later resend x as a decided command.
 experiment-source-overwritten-slot = A bug that earlier versions of Paxoscope had: one log held both votes and decisions.
