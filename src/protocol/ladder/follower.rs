@@ -68,7 +68,7 @@ impl Server {
                 return false;
             }
             Some(_) if self.overwritten(ctx, slot, &entry.request).is_some() => {
-                self.accept(ctx, slot, entry, out)
+                self.accept(ctx, slot, entry, out);
             }
             held => {
                 out.rule(match held {

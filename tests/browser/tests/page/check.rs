@@ -171,7 +171,7 @@ async fn standard_check_finds_a_bug_that_needs_five_servers() -> Result<()> {
     visit("#/sandbox?protocol=multi-paxos&executed=overwritten", async |page| {
         page.key("k").await?;
         page.click("button", "Run the standard check").await?;
-        has_text(page, ".preset-verdict", "The random search found it with 5 servers.").await
+        has_text(page, ".preset-verdict", "5 servers. No single step can be removed").await
     })
     .await
 }
