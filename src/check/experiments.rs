@@ -11,9 +11,9 @@ use std::rc::Rc;
 /// A rule change and its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Experiment {
-    /// Its key, in addresses and in the text catalogue.
+    /// The experiment's key in URLs and in the text catalogue.
     pub key: &'static str,
-    /// The protocol, by its key.
+    /// The protocol's key.
     pub construction: &'static str,
     /// The keys and values that override the default cluster.
     pub settings: &'static [(&'static str, &'static str)],
@@ -28,7 +28,7 @@ pub struct Experiment {
 /// The violation that the search finds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Damage {
-    /// The property.
+    /// The violated property.
     pub property: Property,
     /// The length of the shortest counterexample, verified by `tests/check/experiments.rs` and
     /// `tests/check/pmmc_experiments.rs`.
@@ -38,11 +38,11 @@ pub struct Damage {
 /// Limits on events. Messages may always be left in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trouble {
-    /// How many times a proposer may prepare, all together.
+    /// The maximum total number of prepares, across all proposers.
     pub proposals: u32,
-    /// How many nodes may crash, each restarting at most once for it.
+    /// The maximum number of crashes, each followed by at most one restart.
     pub crashes: u32,
-    /// How many messages may be duplicated.
+    /// The maximum number of duplicated messages.
     pub duplicates: u32,
 }
 
@@ -50,7 +50,7 @@ pub struct Trouble {
 pub(crate) struct Opening {
     /// The experiment's key.
     pub experiment: &'static str,
-    /// The timeouts that the search needs afterwards.
+    /// The number of timeouts that the search needs after the opening.
     pub timers: u8,
     pub play: fn(&mut History),
 }
@@ -66,7 +66,7 @@ impl Trouble {
 }
 
 impl Experiment {
-    /// All experiments.
+    /// Returns all experiments.
     pub fn all() -> impl Iterator<Item = &'static Experiment> {
         synod::experiments::MISCOUNTS
             .iter()
@@ -75,7 +75,7 @@ impl Experiment {
             .chain(&ladder::experiments::EXPERIMENTS)
     }
 
-    /// The key of its name in the text catalogue.
+    /// The catalogue key of the name.
     pub fn name_key(&self) -> String {
         format!("experiment-{}", self.key)
     }
@@ -117,7 +117,7 @@ impl Experiment {
         }
     }
 
-    /// The run up to where the search starts. It is empty unless the experiment has a prepared opening, and
+    /// Returns the run up to the start of the search. It is empty unless the experiment has a prepared opening, and
     /// [`Self::bounds`] and [`Damage::steps`] count from its end.
     pub fn start(&self) -> Result<History, SettingError> {
         let mut history = History::new(Rc::new(self.setup()?));
@@ -136,7 +136,7 @@ impl Experiment {
         ladder::experiments::OPENINGS.iter().find(|opening| opening.experiment == self.key)
     }
 
-    /// The experiment with this key.
+    /// Returns the experiment with this key.
     pub fn named(key: &str) -> Option<&'static Experiment> {
         Self::all().find(|experiment| experiment.key == key)
     }
@@ -163,26 +163,26 @@ impl Bounds {
         // A proposer without a value never proposes.
         let proposers = setup.proposers().count().min(setup.cluster().values().len());
         let proposers = u32::try_from(proposers).unwrap_or(u32::MAX).max(1);
-        // To hide a vote, every acceptor that two quorums have in common must forget it.
+        // To hide a vote, every acceptor in the intersection of two quorums must lose it.
         let overlap =
             setup.quorums().map_or(1, |it| (it.promise + it.accept).saturating_sub(it.voters.len()).max(1));
         let raise = |bound: &mut u8, least: u32| *bound = u8::try_from(least).unwrap_or(u8::MAX).max(*bound);
         for (key, value) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
-            // An experiment's last setting is the rule that it is about.
-            let is_about = |experiment: &&Experiment| experiment.settings.last() == Some(&(key, &value));
+            // An experiment's last setting is the rule that it tests.
+            let tests_rule = |experiment: &&Experiment| experiment.settings.last() == Some(&(key, &value));
             let experiment = checks(setup)
                 .experiments
                 .iter()
                 .copied()
                 .flatten()
                 .filter(|it| it.breaks.is_some())
-                .find(is_about);
+                .find(tests_rule);
             let storage = key.starts_with("keep-").then_some(Trouble::crashing(1));
             if let Some(trouble) = experiment.map(|experiment| experiment.trouble).or(storage) {
                 raise(&mut self.proposals, trouble.proposals.div_ceil(proposers));
-                let is_of_acceptors =
+                let is_acceptor_state =
                     ["keep-promise", "keep-acceptance", "keep-ballot-num", "keep-accepted"].contains(&key);
-                let crashes = trouble.crashes * if is_of_acceptors { overlap } else { 1 };
+                let crashes = trouble.crashes * if is_acceptor_state { overlap } else { 1 };
                 raise(&mut self.crashes, crashes);
                 raise(&mut self.restarts, crashes);
                 raise(&mut self.duplicates, trouble.duplicates);

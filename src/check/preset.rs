@@ -1,4 +1,4 @@
-//! Each protocol's standard check: a small cluster, and bounds that exercise what the protocol is about.
+//! Each protocol's standard check: a small cluster, and bounds that exercise the protocol's main features.
 
 use super::{Bounds, Finder, Goal, RandomSearch, StandardCheck, checks, properties};
 use crate::protocol::{NodeId, Setup, Value};
@@ -9,7 +9,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Preset {
-    /// The cluster.
+    /// The cluster for the exhaustive search.
     pub setup: Setup,
     /// The events before the search starts, such as the arrival of two competing commands.
     pub opening: Vec<Event>,
@@ -25,14 +25,15 @@ pub(crate) trait HasPreset {
     /// The preset with this cluster's rules.
     fn preset(&self) -> Preset;
 
-    /// A cluster of this protocol, without the options under which an exhaustive search never ends.
+    /// Removes the options under which an exhaustive search of this cluster would never end.
     fn bounded(&self, setup: Setup) -> Setup {
         setup
     }
 }
 
 impl Preset {
-    /// The preset for a cluster's protocol. It keeps the cluster's rules, and allows the faults that changed rules need.
+    /// Returns the preset for a cluster's protocol. It keeps the cluster's rules, and allows the faults that changed
+    /// rules need.
     pub fn of(setup: &Setup) -> Self {
         let preset = checks(setup).preset.preset();
         Preset {
@@ -42,7 +43,7 @@ impl Preset {
         }
     }
 
-    /// The preset with each of its clusters changed in the same way, and with bounds that suit the result.
+    /// Applies the same change to each of the preset's clusters, and raises the bounds to suit the result.
     pub fn adjusted<E>(self, adjust: impl Fn(&Setup) -> Result<Setup, E>) -> Result<Self, E> {
         let setup = checks(&self.setup).preset.bounded(adjust(&self.setup)?);
         let mut sampled = Vec::new();
@@ -55,7 +56,7 @@ impl Preset {
         Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, ..self })
     }
 
-    /// Both parts of the standard check, with the default seed and effort.
+    /// Creates both parts of the standard check, with the default seed and number of runs.
     pub fn check(&self) -> Result<StandardCheck, NotEnabled> {
         let exhaustive = Finder::new(World::clone(self.start()?.world()), self.bounds, self.goals());
         let roots = RandomSearch::roots(&self.sampled);
@@ -71,7 +72,7 @@ impl Preset {
         self.goal.clone().map_or_else(all, |goal| vec![goal])
     }
 
-    /// The run up to where the search starts. It fails only if the cluster or the opening has been changed.
+    /// Returns the run up to the start of the search. Fails only if the cluster or the opening has been changed.
     pub fn start(&self) -> Result<History, NotEnabled> {
         let mut history = History::new(Rc::new(self.setup.clone()));
         for event in &self.opening {
@@ -92,7 +93,7 @@ impl Preset {
         Preset { goal: Some(goal), ..self }
     }
 
-    /// Starts with these commands at these nodes.
+    /// Sets the opening to these requests, each given as a node and a command.
     pub(super) fn requesting(self, commands: &[(u8, &str)]) -> Self {
         let opening =
             commands.iter().map(|&(node, command)| Event::Request(NodeId(node), Value::new(command)));

@@ -16,12 +16,12 @@ impl StandardCheck {
     /// A random run costs about as much as expanding this many states.
     const STATES_PER_RUN: u32 = 10;
 
-    /// A check that consists of these two searches.
+    /// Creates a check from an exhaustive and a random search.
     pub fn new(exhaustive: Finder, random: RandomSearch) -> Self {
         StandardCheck { exhaustive, random }
     }
 
-    /// A check without a random part.
+    /// Creates a check without a random part.
     pub fn exhaustive_only(exhaustive: Finder) -> Self {
         Self::new(exhaustive, RandomSearch::new(Vec::new(), &[], RandomSearch::SEED, 0))
     }
@@ -36,7 +36,7 @@ impl StandardCheck {
         self.has_ended()
     }
 
-    /// Whether there is a verdict.
+    /// Whether the check has reached a verdict.
     pub fn has_ended(&self) -> bool {
         match self.exhaustive.outcome() {
             Some(Outcome::Found(..)) => true,
@@ -54,7 +54,7 @@ impl StandardCheck {
         &self.random
     }
 
-    /// What the random part found.
+    /// The counterexample found by the random part, if any.
     pub fn counterexample(&self) -> Option<&Counterexample> {
         self.random.counterexample()
     }

@@ -11,29 +11,28 @@ use std::rc::Rc;
 /// A branch of the tree of runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// The first moment of its own; the start for the first branch.
+    /// The branch's first moment. For the first branch, this is the root.
     pub head: MomentId,
     /// The last moment.
     pub leaf: MomentId,
 }
 
-/// The longest name of a moment, in characters: a flag on the scrubber must still fit.
+/// The maximum length of a moment's name, in characters. The name must fit in a flag on the scrubber.
 pub const NAME_LENGTH_MAX: usize = 40;
 
 impl History {
-    /// The name of a moment, if it has one.
+    /// Returns the name of a moment, if it has one.
     pub fn name(&self, id: MomentId) -> Option<&str> {
-        self.place_of(id).ok().map(|at| &*self.names[at].1)
+        self.name_index(id).ok().map(|at| &*self.names[at].1)
     }
 
-    /// The moments that have names, with these, in the order in which they were first reached. Those of deleted
-    /// branches are left out.
+    /// Returns the named moments and their names, in order of creation. Moments in deleted branches are omitted.
     pub fn names(&self) -> impl Iterator<Item = (MomentId, &str)> {
         self.names.iter().filter(|(id, _)| !self.glance(*id).is_hidden).map(|(id, name)| (*id, &**name))
     }
 
-    /// Names a moment; an empty name takes its name away. Longer names than [`NAME_LENGTH_MAX`] are cut. Undo takes
-    /// it back. What is deleted gets no name.
+    /// Names a moment, or removes its name if `name` is empty. The name is truncated to [`NAME_LENGTH_MAX`] characters.
+    /// The change can be undone. Does nothing for a deleted moment.
     pub fn set_name(&mut self, id: MomentId, name: &str) {
         if self.glance(id).is_hidden {
             return;
@@ -43,30 +42,29 @@ impl History {
         if self.name(id) != name.as_deref() {
             let cursor = self.cursor();
             let inverse = self.apply(&Change::Name(id, name));
-            self.actions.note(cursor, Some(inverse));
+            self.actions.record(cursor, Some(inverse));
         }
     }
 
-    /// Names a moment of a run that is read: nothing that undo would take back.
+    /// Names a moment while loading a run, without adding an undo entry.
     pub(crate) fn load_name(&mut self, id: MomentId, name: &str) {
         self.apply(&Change::Name(id, Some(Rc::from(name))));
     }
 
-    /// Deletes what begins with a moment: it, and all that follows it in any branch. The cursor, if it is among
-    /// them, goes to where the branch left. The start stays, and what is deleted already: then false. Undo takes
-    /// it back.
+    /// Deletes a moment and all its descendants. If the cursor is among them, it moves to the moment's parent. The
+    /// deletion can be undone. Returns `false` and does nothing if `head` is the root or is already deleted.
     pub fn delete(&mut self, head: MomentId) -> bool {
         if head == MomentId(0) || self.glance(head).is_hidden {
             return false;
         }
         let cursor = self.cursor();
         let inverse = self.apply(&Change::Hide(head));
-        self.actions.note(cursor, Some(inverse));
+        self.actions.record(cursor, Some(inverse));
         true
     }
 
-    /// The first moment of what a branch has for itself: its head, but of the first branch, with which all others begin, what
-    /// follows the last fork. Nothing if that is the only one.
+    /// Returns the first moment that belongs only to the branch starting at `head`. This is `head` itself, except for
+    /// the first branch, where it is the moment after the last fork. Returns `None` if the first branch has no forks.
     pub fn own_part(&self, head: MomentId) -> Option<MomentId> {
         if head != MomentId(0) {
             return Some(head);
@@ -81,20 +79,20 @@ impl History {
         own
     }
 
-    /// How many steps lie between the start and a moment.
+    /// Returns the number of steps from the root to a moment.
     pub fn depth(&self, id: MomentId) -> usize {
         (self.moment(id).world.steps() - self.moment(MomentId(0)).world.steps()) as usize
     }
 
-    /// Whether the line goes through a moment.
+    /// Whether a moment is on the current line.
     pub fn is_on_line(&self, id: MomentId) -> bool {
         self.line().get(self.depth(id)) == Some(&id)
     }
 
-    /// The first moment of the branch to which a moment belongs.
+    /// Returns the first moment of the branch that contains a moment.
     pub fn head_of(&self, mut id: MomentId) -> MomentId {
         while let Some(parent) = self.moments.parent(id) {
-            // Where nothing forks there is one follower only, and the moments themselves need not be touched.
+            // A parent that does not fork has a single child, so its `Moment` need not be read.
             if self.glance(parent).forks && self.moment(parent).children[0] != id {
                 break;
             }
@@ -103,35 +101,35 @@ impl History {
         id
     }
 
-    /// All branches, in the order in which their last moments were reached. Deleted ones are left out.
+    /// Returns all branches that are not deleted, in the order in which their leaves were created.
     pub fn branches(&self) -> impl Iterator<Item = Branch> {
         let leaves = self.moments.leaves();
         leaves.map(|leaf| Branch { head: self.head_of(leaf), leaf })
     }
 
-    /// Where the name of a moment is, or would be.
-    fn place_of(&self, id: MomentId) -> Result<usize, usize> {
+    /// Returns the index of a moment in `names`, or the index at which to insert it.
+    fn name_index(&self, id: MomentId) -> Result<usize, usize> {
         self.names.binary_search_by_key(&id, |(named, _)| *named)
     }
 
-    /// Changes the tree, and returns what takes the change back.
+    /// Applies a change to the tree and returns its inverse.
     pub(super) fn apply(&mut self, change: &Change) -> Change {
         match change {
             Change::Hide(head) => {
                 let index = self.moments.hide(*head);
-                self.mend_line(self.moments.parent(*head).unwrap_or_default());
+                self.repair_line(self.moments.parent(*head).unwrap_or_default());
                 Change::Show(*head, index)
             }
             Change::Show(head, index) => {
                 self.moments.show(*head, *index);
-                self.mend_line(self.moments.parent(*head).unwrap_or_default());
+                self.repair_line(self.moments.parent(*head).unwrap_or_default());
                 Change::Hide(*head)
             }
             Change::Name(id, name) => {
                 let before = self.name(*id).map(Rc::from);
-                let place = self.place_of(*id);
+                let found = self.name_index(*id);
                 let names = Rc::make_mut(&mut self.names);
-                match (place, name) {
+                match (found, name) {
                     (Ok(at), Some(name)) => names[at].1 = Rc::clone(name),
                     (Ok(at), None) => drop(names.remove(at)),
                     (Err(at), Some(name)) => names.insert(at, (*id, Rc::clone(name))),

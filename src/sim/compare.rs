@@ -2,19 +2,19 @@
 
 use super::{Event, History, MomentId, Packet, World};
 
-/// Two paths through a tree of runs, from where they part.
+/// Two paths through a history, from their last common moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     /// The last moment that both paths share.
     pub ancestor: MomentId,
-    /// What follows it on the way to the first moment, that one included.
+    /// The path from the ancestor (exclusive) to the first moment (inclusive).
     pub left: Vec<MomentId>,
-    /// What follows it on the way to the second moment, that one included.
+    /// The path from the ancestor (exclusive) to the second moment (inclusive).
     pub right: Vec<MomentId>,
-    /// Where they part; none if they are the same moment.
+    /// The first step at which the paths differ, or `None` if both moments are the same.
     pub difference: Option<Difference>,
-    /// After how many steps from the ancestor the two runs first agree again, if ever: the nodes, the links, and what
-    /// is in flight are the same, whoever sent it first. Compared is what is equally far from the ancestor.
+    /// The number of steps after the ancestor at which the runs first converge, if they do. They converge when their
+    /// nodes, links and messages in flight are equal, ignoring send order. Only states at the same depth are compared.
     pub agreement: Option<usize>,
 }
 
@@ -23,9 +23,9 @@ pub struct Comparison {
 pub struct Difference {
     /// The step, counted from 1 at the start of the run.
     pub step: usize,
-    /// What happens on the way to the first moment; none if that path ends here.
+    /// The event on the path to the first moment, or `None` if that path has ended.
     pub left: Option<Event>,
-    /// What happens on the way to the second moment; none if that path ends here.
+    /// The event on the path to the second moment, or `None` if that path has ended.
     pub right: Option<Event>,
 }
 
@@ -33,19 +33,19 @@ pub struct Difference {
 pub fn compare(history: &History, a: MomentId, b: MomentId) -> Comparison {
     let (mut left, mut right) = (vec![a], vec![b]);
     let (mut at_left, mut at_right) = (a, b);
-    // Numbers grow along every path: the greater of two different moments is not on the way to the other.
+    // Ids increase along every path, so the moment with the greater id cannot be an ancestor of the other.
     while at_left != at_right {
         let (at, path) =
             if at_left > at_right { (&mut at_left, &mut left) } else { (&mut at_right, &mut right) };
-        *at = history.moments.parent(*at).expect("the start is on every path");
+        *at = history.moments.parent(*at).expect("every path leads to the root");
         path.push(*at);
     }
-    let towards = |mut path: Vec<MomentId>| {
+    let from_ancestor = |mut path: Vec<MomentId>| {
         path.pop();
         path.reverse();
         path
     };
-    let (left, right) = (towards(left), towards(right));
+    let (left, right) = (from_ancestor(left), from_ancestor(right));
     let event = |path: &[MomentId]| {
         let step = history.moment(*path.first()?).step.as_ref()?;
         Some(step.event.clone())
@@ -60,22 +60,22 @@ pub fn compare(history: &History, a: MomentId, b: MomentId) -> Comparison {
     Comparison { ancestor: at_left, left, right, difference, agreement: agreement.map(|index| index + 1) }
 }
 
-/// Whether two worlds look the same, however they came to be.
+/// Whether two states have the same nodes, crashes, cut links and messages in flight.
 fn agree(a: &World, b: &World) -> bool {
     (a.down(), a.cuts(), a.in_flight().len()) == (b.down(), b.cuts(), b.in_flight().len())
         && a.setup().nodes().all(|node| a.node(node) == b.node(node))
-        && have_same_flying(a, b)
+        && have_same_in_flight(a, b)
 }
 
-/// Whether the same messages are in flight, in whichever order they were sent.
-fn have_same_flying(a: &World, b: &World) -> bool {
+/// Whether the same messages are in flight, ignoring send order.
+fn have_same_in_flight(a: &World, b: &World) -> bool {
     let mut rest: Vec<&Packet> = b.in_flight().iter().map(|packet| &**packet).collect();
     a.in_flight().iter().all(|packet| {
         let is_same = |other: &&Packet| {
             (other.from, other.to, other.is_held) == (packet.from, packet.to, packet.is_held)
                 && other.message == packet.message
         };
-        let twin = rest.iter().position(is_same);
-        twin.map(|index| rest.swap_remove(index)).is_some()
+        let matching = rest.iter().position(is_same);
+        matching.map(|index| rest.swap_remove(index)).is_some()
     })
 }

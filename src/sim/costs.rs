@@ -2,21 +2,22 @@
 
 use crate::protocol::{Effects, MessageKind, NodeId, Role, Setup};
 
-/// What a run has cost so far.
+/// The costs of a run so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Costs {
-    /// Messages between servers. What clients send and are told is not among them, since every protocol needs that.
+    /// The number of messages between servers. Client requests and replies are excluded, since every protocol needs
+    /// them.
     pub messages: u32,
-    /// How often somebody asked the others for promises: one round trip each.
+    /// The number of prepare broadcasts, each of which costs one round trip.
     pub prepares: u32,
-    /// How often somebody asked the others to accept something: one round trip each. What is sent again is another one.
+    /// The number of accept broadcasts, including retransmissions. Each costs one round trip.
     pub accepts: u32,
-    /// How often somebody had to wait for stable storage.
+    /// The number of waits for stable storage.
     pub writes: u32,
 }
 
 impl Costs {
-    /// Adds what a node sent in one go.
+    /// Adds the costs of one handler call.
     pub(super) fn add(&mut self, setup: &Setup, from: NodeId, effects: &Effects) {
         self.writes += effects.writes;
         if effects.sends.is_empty() || setup.role(from) == Role::Client {
@@ -32,7 +33,7 @@ impl Costs {
         }
     }
 
-    /// How many round trips a leader began.
+    /// Returns the number of round trips started by leaders.
     pub fn round_trips(self) -> u32 {
         self.prepares + self.accepts
     }

@@ -5,7 +5,7 @@ use super::{Event, Packet, World};
 use crate::protocol::{Act, Ballot, MessageKind, NodeId};
 use std::rc::Rc;
 
-/// The next event of the duel; none unless two proposers that want values are up.
+/// Returns the duel's next event, or `None` if fewer than two live proposers can prepare.
 pub(super) fn next(world: &World) -> Option<Event> {
     let duellists: Vec<NodeId> =
         world.setup().proposers().filter(|&node| prepare_of(world, node).is_some()).collect();
@@ -22,21 +22,21 @@ fn prepare_of(world: &World, node: NodeId) -> Option<Event> {
     Some(Event::Act(node, prepare))
 }
 
-/// The oldest message whose arrival can't make anything accepted.
+/// Returns the delivery of the oldest message that cannot cause an acceptance.
 fn deliver_harmless(world: &World) -> Option<Event> {
     let harmless = |packet: &&Rc<Packet>| {
         let is_too_late = || {
-            let (promised, asked) = (world.node(packet.to).promised(), packet.message.ballot());
-            let numbers = promised.zip(asked);
-            numbers
-                .is_some_and(|(promised, asked)| world.setup().numbering().compare(promised, asked).is_gt())
+            let (promised, requested) = (world.node(packet.to).promised(), packet.message.ballot());
+            let ballots = promised.zip(requested);
+            ballots
+                .is_some_and(|(promised, requested)| world.setup().numbering().compare(promised, requested).is_gt())
         };
         !packet.is_held && (packet.message.kind() != MessageKind::Accept || is_too_late())
     };
     world.in_flight().iter().find(harmless).map(|packet| Event::Deliver(packet.id))
 }
 
-/// A send of accepts that has come too late: some other proposer has prepared with a higher number since.
+/// Returns a step that sends accept requests after another proposer has prepared a higher ballot.
 fn late_accept(world: &World, duellists: &[NodeId]) -> Option<Event> {
     let late = |node: NodeId| duellists.iter().any(|&other| latest(world, other) > latest(world, node));
     let may_send = |node: NodeId| world.acts(node).contains(&Act::SendAccept);
@@ -46,7 +46,7 @@ fn late_accept(world: &World, duellists: &[NodeId]) -> Option<Event> {
         .map(|&node| Event::Act(node, Act::SendAccept))
 }
 
-/// The last number that a proposer prepared with, as its acceptors have seen it.
+/// Returns the last ballot that a proposer prepared.
 fn latest(world: &World, proposer: NodeId) -> Option<Ballot> {
     world.node(proposer).last_ballot(proposer)
 }

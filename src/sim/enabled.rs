@@ -7,9 +7,9 @@ use crate::protocol::{NodeId, NodeSet, Value};
 use std::rc::Rc;
 
 impl World {
-    /// The events that can happen now, in a fixed order: for each node its own steps; for each message deliver,
-    /// drop, duplicate, hold or release; timers; crashes and restarts; links; heal. Requests and partitions are
-    /// left out, since there is no end of them.
+    /// Returns the enabled events in a fixed order: the events of [`World::progress`]; drop, duplicate, and hold or
+    /// release for each message; crashes and restarts; link changes; heal. Requests and partitions are omitted, because
+    /// there are too many.
     pub fn enabled(&self) -> Vec<Event> {
         let mut events = self.progress();
         for packet in self.in_flight() {
@@ -28,7 +28,7 @@ impl World {
         events
     }
 
-    /// The enabled events by which a run goes on when nothing fails: own steps, deliveries, timers.
+    /// Returns the enabled events that are not faults: local steps, deliveries and timeouts.
     pub fn progress(&self) -> Vec<Event> {
         let acts = self
             .setup()
@@ -40,7 +40,7 @@ impl World {
         events
     }
 
-    /// Whether an event can happen now.
+    /// Checks that an event is enabled.
     pub fn check(&self, event: &Event) -> Result<(), NotEnabled> {
         match event {
             Event::Request(node, value) => self.check_request(*node, value),

@@ -1,4 +1,4 @@
-//! The events that change a world. Clicks, lessons, links, schedulers and the checker all produce them, so each can
+//! The events that change a state. Clicks, lessons, links, schedulers and the checker all produce them, so each can
 //! replay the others' runs.
 //!
 //! Steps that a lecture separates are separate events. For example, a proposer with a quorum of promises can crash, or
@@ -6,45 +6,45 @@
 
 use crate::protocol::{Act, Link, NodeId, NodeSet, Timer, Value};
 
-/// A message's number within its run: the first one sent is 0, a duplicate gets a number of its own.
+/// A message's id within its run, counted from 0 in send order. A duplicate gets a new id.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MsgId(pub u32);
 
-/// The only way a world changes.
+/// A state transition. Only events change a [`World`](super::World).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
-    /// A person or a client asks a node to propose a value.
+    /// The user or a client asks a node to propose a value.
     Request(NodeId, Value),
-    /// A node takes a step of its own.
+    /// A node takes a local step.
     Act(NodeId, Act),
-    /// A message arrives. At a crashed node it is lost.
+    /// A message is delivered. It is lost if the receiver has crashed.
     Deliver(MsgId),
     /// A message is lost.
     Drop(MsgId),
-    /// The network delivers a message twice: a copy of it joins it in flight.
+    /// A message is duplicated, which puts a copy in flight.
     Duplicate(MsgId),
-    /// A message is held back: schedules leave it alone until it is released or a person moves it.
+    /// A message is held. Schedulers skip it until it is released, but the user can still deliver or drop it.
     Hold(MsgId),
-    /// A held message is as any other again.
+    /// A held message is released to the schedulers.
     Release(MsgId),
     /// A node's timer fires.
     Fire(NodeId, Timer),
-    /// A node crashes and forgets what is not on stable storage. Its messages stay in flight.
+    /// A node crashes and loses its volatile state. Its messages stay in flight.
     Crash(NodeId),
-    /// A crashed node starts again from its stable storage.
+    /// A crashed node restarts from its stable storage.
     Restart(NodeId),
-    /// A link is cut: what is sent across it from now on is lost.
+    /// A link is cut. Messages sent across it afterwards are lost.
     Cut(Link),
-    /// A cut link works again.
+    /// A cut link is healed.
     Mend(Link),
-    /// The nodes are split into groups: links between groups are cut, all others work.
+    /// The nodes are split into groups. Links between groups are cut, and all others are healed.
     Partition(Vec<NodeSet>),
-    /// All links work again.
+    /// All links are healed.
     Heal,
 }
 
 impl Event {
-    /// The message that the event moves, if it is about one.
+    /// Returns the message that the event applies to, if any.
     pub fn message(&self) -> Option<MsgId> {
         match self {
             Event::Deliver(id)
@@ -56,7 +56,7 @@ impl Event {
         }
     }
 
-    /// The same event for another message. An event that moves no message is unchanged.
+    /// Returns the same event for another message. An event without a message is returned unchanged.
     pub(crate) fn with_message(&self, id: MsgId) -> Event {
         match self {
             Event::Deliver(_) => Event::Deliver(id),
@@ -68,7 +68,7 @@ impl Event {
         }
     }
 
-    /// The node that the event happens to, if it is about no message and no link.
+    /// Returns the node that the event applies to, or `None` for a message or link event.
     pub fn node(&self) -> Option<NodeId> {
         match self {
             Event::Request(node, _)
@@ -81,7 +81,7 @@ impl Event {
     }
 }
 
-/// Why an event can't happen now.
+/// The reason why an event is not enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotEnabled {
     /// The cluster has no such node.
@@ -99,22 +99,22 @@ pub enum NotEnabled {
     /// The node's state does not allow this step.
     #[error("the node's state does not allow this step")]
     ActNotAllowed,
-    /// The node takes no requests.
+    /// The node does not accept requests.
     #[error("the node takes no requests")]
     TakesNoRequests,
     /// The value is empty or too long.
     #[error("the value is empty or too long")]
     BadValue,
-    /// The node is asked for a vote, and this is none.
+    /// The node expects a vote, but the value is not one.
     #[error("the value is not a vote")]
     NoVote,
     /// The timer is not set.
     #[error("the timer is not set")]
     TimerNotSet,
-    /// These nodes exchange no messages.
+    /// The nodes have no link between them.
     #[error("these nodes have no link")]
     NoSuchLink,
-    /// The link is cut already.
+    /// The link is already cut.
     #[error("the link is already cut")]
     LinkIsCut,
     /// The link is not cut.
@@ -123,13 +123,13 @@ pub enum NotEnabled {
     /// No link is cut.
     #[error("no link is cut")]
     NothingIsCut,
-    /// The message is held already.
+    /// The message is already held.
     #[error("the message is already held")]
     IsHeld,
     /// The message is not held.
     #[error("the message is not held")]
     IsNotHeld,
-    /// The groups don't split the nodes: each node belongs to exactly one of at least two.
+    /// The groups are not a partition. There must be at least two, with each node in exactly one.
     #[error("each node must be in exactly one of at least two groups")]
     BadGroups,
 }

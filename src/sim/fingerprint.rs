@@ -11,7 +11,7 @@ use crate::protocol::{Link, Node, NodeId, Set, Timer};
 use foldhash::quality::FixedState;
 use std::hash::{BuildHasher, Hash};
 
-/// A world's fingerprint.
+/// Returns the fingerprint of a state.
 pub fn world_fingerprint(world: &World) -> u64 {
     let nodes = world.setup().nodes().map(|id| {
         let timers = world.timers_of(id);
@@ -22,28 +22,28 @@ pub fn world_fingerprint(world: &World) -> u64 {
     nodes.chain(in_flight).chain(rest).fold(0, u64::wrapping_add)
 }
 
-/// That of a node, with the timers that it has running, in order.
+/// Returns the fingerprint of a node and its running timers, which must be sorted.
 pub fn node_fingerprint(id: NodeId, node: &Node, timers: &[Timer], is_down: bool) -> u64 {
     fingerprint_of(&(id, node, timers, is_down))
 }
 
-/// That of a message in flight.
+/// Returns the fingerprint of a message in flight.
 pub fn packet_fingerprint(packet: &Packet) -> u64 {
     fingerprint_of(&(packet.from, packet.to, &packet.message))
 }
 
-/// That of the links that are cut.
+/// Returns the fingerprint of the set of cut links.
 pub fn cuts_fingerprint(cuts: &Set<Link>) -> u64 {
     fingerprint_of(&(cuts, "cuts"))
 }
 
-/// That of anything: the same in every run.
-pub fn fingerprint_of(what: &impl Hash) -> u64 {
-    // Any seed will do, as long as it stays the same.
-    FixedState::with_seed(0).hash_one(what)
+/// Hashes a value with a fixed seed, so the result is the same in every run.
+pub fn fingerprint_of(value: &impl Hash) -> u64 {
+    // Any constant seed works.
+    FixedState::with_seed(0).hash_one(value)
 }
 
-/// That of what has happened so far.
+/// Returns the fingerprint of the ledger.
 pub fn ledger_fingerprint(ledger: &Ledger) -> u64 {
     let sum = |parts: &mut dyn Iterator<Item = u64>| parts.fold(0, u64::wrapping_add);
     let votes = ledger.votes.iter().map(|vote| fingerprint_of(&(vote.node, vote.is_yes)));
@@ -56,17 +56,17 @@ pub fn ledger_fingerprint(ledger: &Ledger) -> u64 {
             sum(&mut page.issued.iter().map(fingerprint_of)),
         ))
     });
-    let of_logs = (
+    let log_parts = (
         slots.collect::<Vec<_>>(),
         ledger.slots.breach.is_some(),
-        of_calls(ledger),
+        calls_fingerprint(ledger),
         ledger.seen.as_ref().map(|sight| &sight.state),
         ledger.contradiction.is_some(),
         (sum(&mut ledger.slots.asked.iter().map(fingerprint_of)), ledger.slots.stray.is_some()),
         ledger.slots.premature.is_some(),
     );
     let issued = &ledger.issued;
-    let of_numbers = (
+    let issued_parts = (
         sum(&mut issued.proposals.iter().map(fingerprint_of)),
         issued.twins.is_some(),
         issued.reckless.is_some(),
@@ -80,16 +80,17 @@ pub fn ledger_fingerprint(ledger: &Ledger) -> u64 {
         ledger.broken_promises.is_empty(),
         sum(&mut votes.collect::<Vec<_>>().into_iter()),
         ledger.decisions.iter().map(|decision| (decision.node, decision.outcome)).collect::<Vec<_>>(),
-        of_logs,
-        of_numbers,
+        log_parts,
+        issued_parts,
     ))
 }
 
-/// Of calls only their order in time counts, which is told by how many had been asked when each was answered.
-fn of_calls(ledger: &Ledger) -> u64 {
-    let asked_by = |step: u32| ledger.calls.iter().filter(|call| call.asked <= step).count();
+/// Hashes the client calls. Only their relative order matters, so a reply's time is replaced by the number of calls
+/// made before it.
+fn calls_fingerprint(ledger: &Ledger) -> u64 {
+    let calls_until = |step: u32| ledger.calls.iter().filter(|call| call.asked <= step).count();
     let call = |call: &super::Call| {
-        let answer = call.answer.as_ref().map(|(result, step)| (result.clone(), asked_by(*step)));
+        let answer = call.answer.as_ref().map(|(result, step)| (result.clone(), calls_until(*step)));
         fingerprint_of(&(call.client, &call.command, answer))
     };
     fingerprint_of(&ledger.calls.iter().map(call).collect::<Vec<_>>())

@@ -9,53 +9,53 @@ use super::{Event, NotEnabled, Step, World};
 use crate::protocol::Setup;
 use std::rc::Rc;
 
-/// A moment's number in its history, in the order of creation; the start is 0.
+/// A moment's index in its history, in order of creation. The root is 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MomentId(pub u32);
 
 impl MomentId {
-    /// The number as an index.
+    /// Returns the id as a `usize`.
     pub fn index(self) -> usize {
         self.0 as usize
     }
 }
 
-/// A world, and how it came to be.
+/// A state and the step that led to it.
 #[derive(Clone, Debug)]
 pub struct Moment {
-    /// The moment before; none at the start.
+    /// The previous moment, or `None` for the root.
     pub parent: Option<MomentId>,
-    /// What led here from the moment before; none at the start.
+    /// The step from the parent to this moment, or `None` for the root.
     pub step: Option<Rc<Step>>,
-    /// The world.
+    /// The state of the cluster.
     pub world: Rc<World>,
-    /// The moments that follow, in the order in which they were first reached. Deleted ones are left out.
+    /// The child moments that are not deleted, in order of creation.
     pub children: Vec<MomentId>,
 }
 
-/// All moments that were reached, and the one that is looked at.
+/// A tree of moments with a cursor.
 ///
-/// The *line* is the path from the start through the cursor to the end of the branch that was last followed: what
-/// step, back and the scrubber move along.
+/// The *line* is the path from the root through the cursor to the end of the most recently followed branch. Stepping
+/// forward, stepping back and the scrubber all move along it.
 #[derive(Clone, Debug)]
 pub struct History {
     pub(super) moments: Moments,
     line: Vec<MomentId>,
     position: usize,
-    /// Whether the cursor came to where it is from further on.
+    /// Whether the cursor last moved backwards.
     has_come_back: bool,
     pub(super) actions: Actions,
-    /// By moment, in ascending order. Few are ever named.
+    /// The names of moments, sorted by id. Few moments have one.
     pub(super) names: Rc<Vec<(MomentId, Rc<str>)>>,
 }
 
 impl History {
-    /// The history of a run that starts now.
+    /// Creates a history that starts in the cluster's initial state.
     pub fn new(setup: Rc<Setup>) -> Self {
         Self::from_world(World::new(setup))
     }
 
-    /// A history that starts at this world.
+    /// Creates a history that starts in the given state.
     pub fn from_world(world: World) -> Self {
         let start = Moment { parent: None, step: None, world: Rc::new(world), children: Vec::new() };
         History {
@@ -68,57 +68,57 @@ impl History {
         }
     }
 
-    /// The moment that is looked at.
+    /// The id of the current moment.
     pub fn cursor(&self) -> MomentId {
         self.line[self.position]
     }
 
-    /// A moment.
+    /// Returns the moment with the given id.
     pub fn moment(&self, id: MomentId) -> &Moment {
         self.moments.get(id)
     }
 
-    /// The moment that is looked at.
+    /// The moment at the cursor.
     pub fn current(&self) -> &Moment {
         self.moment(self.cursor())
     }
 
-    /// The world that is looked at.
+    /// The state at the cursor.
     pub fn world(&self) -> &Rc<World> {
         &self.current().world
     }
 
-    /// What there is to know of a moment without looking at it.
+    /// Returns a moment's summary, which is cheaper to read than the moment.
     pub fn glance(&self, id: MomentId) -> Glance {
         self.moments.glance(id)
     }
 
-    /// The moments of the line, from the start.
+    /// The moments on the line, starting with the root.
     pub fn line(&self) -> &[MomentId] {
         &self.line
     }
 
-    /// Where on the line the cursor is; 0 is the start.
+    /// The cursor's index on the line. The root is at 0.
     pub fn position(&self) -> usize {
         self.position
     }
 
-    /// Whether the cursor was further on before it came here: then the last step is not news.
+    /// Whether the cursor last moved backwards, in which case the user has already seen the current step.
     pub fn has_come_back(&self) -> bool {
         self.has_come_back
     }
 
-    /// How many moments there are in all branches, deleted ones included.
+    /// The number of moments in all branches, including deleted ones.
     pub fn len(&self) -> usize {
         self.moments.len()
     }
 
-    /// Whether nothing has happened yet.
+    /// Whether the history contains only the root.
     pub fn is_empty(&self) -> bool {
         self.moments.len() == 1
     }
 
-    /// The places on the line at which other branches leave it, with how many do.
+    /// Returns each position on the line where other branches leave it, with the number of those branches.
     pub fn forks(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
         let is_last = |at: usize| at + 1 == self.line.len();
         let may_fork = move |(at, id): &(usize, &MomentId)| is_last(*at) || self.glance(**id).forks;
@@ -128,28 +128,29 @@ impl History {
         })
     }
 
-    /// Lets an event happen after the cursor's moment, and goes there. The same event again follows the branch that
-    /// exists; another one starts a branch of its own.
+    /// Applies an event at the cursor and moves the cursor to the result. A repeated event follows the existing branch,
+    /// and a different event starts a new one.
     pub fn act(&mut self, event: &Event) -> Result<MomentId, NotEnabled> {
         let cursor = self.cursor();
-        if let Some(known) = self.child_by(cursor, event) {
-            self.follow(known);
-            return Ok(known);
+        if let Some(child) = self.child_by(cursor, event) {
+            self.follow(child);
+            return Ok(child);
         }
         let id = self.grow(cursor, event)?;
         self.line.truncate(self.position + 1);
         self.line.push(id);
-        self.place(self.position + 1);
+        self.set_position(self.position + 1);
         Ok(id)
     }
 
-    /// The moment to which an event leads after another one; it may be there already. The line and the cursor stay.
+    /// Returns the child that `event` leads to from `parent`, creating it if necessary. The line and cursor do not
+    /// change.
     pub fn reach(&mut self, parent: MomentId, event: &Event) -> Result<MomentId, NotEnabled> {
         self.child_by(parent, event).map_or_else(|| self.grow(parent, event), Ok)
     }
 
-    /// Adds the moment to which an event leads after another one, even if it led to one there before; the line and the
-    /// cursor stay as they are. For trees that were written down.
+    /// Adds the child that `event` leads to from `parent`, even if an equal child exists. The line and cursor do not
+    /// change. Used to load stored trees.
     pub fn grow(&mut self, parent: MomentId, event: &Event) -> Result<MomentId, NotEnabled> {
         let (world, step) = self.moment(parent).world.step(event)?;
         let id = MomentId(u32::try_from(self.moments.len()).expect("fewer than four billion moments"));
@@ -164,39 +165,39 @@ impl History {
     }
 
     fn child_by(&self, parent: MomentId, event: &Event) -> Option<MomentId> {
-        let is_it = |id: &&MomentId| self.moment(**id).step.as_ref().is_some_and(|step| step.event == *event);
-        self.moment(parent).children.iter().find(is_it).copied()
+        let has_event = |id: &&MomentId| self.moment(**id).step.as_ref().is_some_and(|step| step.event == *event);
+        self.moment(parent).children.iter().find(has_event).copied()
     }
 
     fn follow(&mut self, child: MomentId) {
         if self.line.get(self.position + 1) == Some(&child) {
-            self.place(self.position + 1);
+            self.set_position(self.position + 1);
         } else {
             self.travel(child);
         }
     }
 
-    /// Goes to a place on the line; past its end means to the end.
+    /// Moves the cursor to a position on the line, clamped to the line's end.
     pub fn seek(&mut self, position: usize) {
-        self.place(position.min(self.line.len() - 1));
+        self.set_position(position.min(self.line.len() - 1));
     }
 
-    /// Puts the cursor at a place that the line has.
-    fn place(&mut self, position: usize) {
+    /// Moves the cursor to a position, which must be on the line.
+    fn set_position(&mut self, position: usize) {
         if position != self.position {
             self.has_come_back = position < self.position;
         }
         self.position = position;
     }
 
-    /// Goes to any moment. If it is not on the line, the line becomes the one through it. What is deleted can't be
-    /// gone to.
+    /// Moves the cursor to any moment, switching the line to pass through it if necessary. Does nothing for a deleted
+    /// moment.
     pub fn travel(&mut self, id: MomentId) {
         if self.glance(id).is_hidden {
             return;
         }
         if self.is_on_line(id) {
-            self.place(self.depth(id));
+            self.set_position(self.depth(id));
         } else {
             let mut line = vec![id];
             let mut at = id;
@@ -212,18 +213,18 @@ impl History {
         }
     }
 
-    /// Takes the line on from its end along the branch that was started first.
+    /// Extends the line to a leaf by following first children.
     fn extend_line(&mut self) {
-        let mut at = *self.line.last().expect("the start is always there");
+        let mut at = *self.line.last().expect("the line contains the root");
         while let Some(&child) = self.moment(at).children.first() {
             self.line.push(child);
             at = child;
         }
     }
 
-    /// After the branches at a moment have changed: the line leaves what is deleted and goes on where it can.
-    pub(super) fn mend_line(&mut self, fork: MomentId) {
-        let last = *self.line.last().expect("the start is always there");
+    /// Updates the line after the children of `fork` have changed: removes deleted moments and extends it to a leaf.
+    pub(super) fn repair_line(&mut self, fork: MomentId) {
+        let last = *self.line.last().expect("the line contains the root");
         if self.glance(last).is_hidden {
             self.line.truncate(self.depth(fork) + 1);
             self.position = self.position.min(self.line.len() - 1);
@@ -233,52 +234,52 @@ impl History {
         }
     }
 
-    /// Ends the line at the cursor. What followed stays in the tree.
+    /// Truncates the line at the cursor. Later moments stay in the tree.
     pub fn leave_line(&mut self) {
         self.line.truncate(self.position + 1);
     }
 
-    /// A history of only what led to the cursor, with the names that moments have on the way.
+    /// Returns a history with only the moments from the root to the cursor, and their names.
     #[must_use]
     pub fn until_cursor(&self) -> History {
         let mut history = History::from_world(World::clone(&self.moment(self.line[0]).world));
         for event in self.events() {
-            history.act(event).expect("what happened once can happen again");
+            history.act(event).expect("replay is deterministic");
         }
-        let on_way = self.names().filter(|(id, _)| self.is_on_line(*id) && self.depth(*id) <= self.position);
-        let names = on_way.map(|(id, name)| (history.line[self.depth(id)], Rc::from(name)));
+        let on_path = self.names().filter(|(id, _)| self.is_on_line(*id) && self.depth(*id) <= self.position);
+        let names = on_path.map(|(id, name)| (history.line[self.depth(id)], Rc::from(name)));
         history.names = Rc::new(names.collect());
         history
     }
 
-    /// Remembers where the cursor is, so that [`History::undo`] returns here. Called before a person's action.
+    /// Records the cursor so that [`History::undo`] returns to it. Call this before a user action.
     pub fn remember(&mut self) {
-        self.actions.note(self.cursor(), None);
+        self.actions.record(self.cursor(), None);
     }
 
-    /// Notes that a step or a jump has just led here from this moment, so that [`History::undo`] returns there.
+    /// Records that the cursor has just moved from `moment`, so that [`History::undo`] returns there.
     pub fn came_from(&mut self, moment: MomentId) {
         if moment != self.cursor() {
-            self.actions.note(moment, None);
+            self.actions.record(moment, None);
         }
     }
 
-    /// Whether there is something to undo.
+    /// Whether an action can be undone.
     pub fn can_undo(&self) -> bool {
         !self.actions.undo.is_empty()
     }
 
-    /// How many actions can be undone. Every change of a name or a branch is one.
+    /// The number of actions that can be undone. Each change to a name or a branch counts as one.
     pub fn undo_count(&self) -> usize {
         self.actions.undo.len()
     }
 
-    /// Whether there is something to redo.
+    /// Whether an action can be redone.
     pub fn can_redo(&self) -> bool {
         !self.actions.redo.is_empty()
     }
 
-    /// Takes the last action back: returns to where the cursor was before it, undeletes, takes names back.
+    /// Undoes the last action, restoring the cursor and any branch or name that the action changed.
     pub fn undo(&mut self) {
         if let Some(entry) = Rc::make_mut(&mut self.actions.undo).pop() {
             let inverse = self.revert(&entry);
@@ -286,7 +287,7 @@ impl History {
         }
     }
 
-    /// Takes the last undo back.
+    /// Redoes the last undone action.
     pub fn redo(&mut self) {
         if let Some(entry) = Rc::make_mut(&mut self.actions.redo).pop() {
             let inverse = self.revert(&entry);
@@ -301,7 +302,7 @@ impl History {
         Entry { cursor, change }
     }
 
-    /// The events that led from the start to the cursor.
+    /// Returns the events from the root to the cursor.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         self.line[1..=self.position]
             .iter()

@@ -3,70 +3,70 @@
 
 use crate::protocol::{NodeId, NodeSet, Proposal, Role, Setup};
 
-/// The first breaches of what must hold of every proposal, and all proposals, as far as they are not kept elsewhere.
+/// The issued single-decree proposals, and the first violation of each condition on proposals.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Issued {
-    /// The proposals for which acceptors were asked, each once; those for the slots of a log are kept with their slots.
+    /// The distinct proposals sent to acceptors. Proposals for log slots are stored with their slots instead.
     pub proposals: Vec<Proposal>,
-    /// Two values under one number.
+    /// The first two proposals with the same ballot and different values.
     pub twins: Option<NumberBreach>,
-    /// A proposal that is not safe at its number.
+    /// The first proposal whose value is not safe at its ballot (P2c).
     pub reckless: Option<NumberBreach>,
 }
 
-/// Two proposals that must not both be: of the slot of a log, where there is a log.
+/// Two conflicting proposals, for the same slot if the protocol has a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NumberBreach {
-    /// The slot.
+    /// The log slot, if the protocol has a log.
     pub slot: Option<u32>,
-    /// What was proposed, or accepted first.
+    /// The unsafe proposal, or the earlier of two with the same ballot.
     pub proposal: Proposal,
-    /// What has the same number, or was accepted under a lower one.
+    /// The conflicting proposal, which has the same ballot or was accepted in a lower one.
     pub other: Proposal,
 }
 
-/// What was accepted: each proposal with those who did.
+/// The accepted proposals, each with the nodes that accepted it.
 pub(super) type Votes<'a> = &'a mut dyn Iterator<Item = (&'a Proposal, NodeSet)>;
 
-/// Of two values under one number the earlier and the later proposal; and a proposal that is not safe with what was accepted
-/// below it.
+/// Two possible violations: an earlier and a later proposal with the same ballot and different values, and an unsafe
+/// proposal with the lower accepted proposal that it conflicts with.
 pub(super) type Breaches = [Option<(Proposal, Proposal)>; 2];
 
 impl Issued {
-    /// Remembers the first breach of each kind.
-    pub(super) fn note(&mut self, slot: Option<u32>, [twins, reckless]: Breaches) {
+    /// Records the first violation of each kind.
+    pub(super) fn record(&mut self, slot: Option<u32>, [twins, reckless]: Breaches) {
         let breach = |(proposal, other): (Proposal, Proposal)| NumberBreach { slot, proposal, other };
         self.twins = self.twins.take().or(twins.map(breach));
         self.reckless = self.reckless.take().or(reckless.map(breach));
     }
 }
 
-/// What comes of a proposal that was issued or accepted just now; it is among those already.
+/// Returns the violations caused by a newly issued or accepted proposal, which must already be in `issued` or `votes`.
 pub(super) fn breaches(setup: &Setup, new: &Proposal, issued: &[Proposal], votes: Votes<'_>) -> Breaches {
     let votes: Vec<(&Proposal, NodeSet)> = votes.collect();
     let order = |a: &Proposal, b: &Proposal| setup.numbering().compare(a.ballot, b.ballot);
     let mut all = issued.iter().chain(votes.iter().map(|(proposal, _)| *proposal));
     let twin = all.find(|other| other.value != new.value && order(other, new).is_eq());
-    // Only those of other values that are above it can suffer by an acceptance; itself, if it is what was issued.
-    let suffers = |p: &&Proposal| *p == new || p.value != new.value && order(p, new).is_gt();
-    let reckless = issued.iter().filter(suffers).find_map(|proposal| {
-        unsafe_for(setup, proposal, &votes).map(|other| (proposal.clone(), other.clone()))
+    // An acceptance can only make higher proposals with other values unsafe. A newly issued proposal is checked itself.
+    let is_affected = |p: &&Proposal| *p == new || p.value != new.value && order(p, new).is_gt();
+    let reckless = issued.iter().filter(is_affected).find_map(|proposal| {
+        p2c_conflict(setup, proposal, &votes).map(|other| (proposal.clone(), other.clone()))
     });
     [twin.map(|twin| (twin.clone(), new.clone())), reckless]
 }
 
-/// What keeps a proposal from being safe, if it is not: the highest-numbered of what was accepted below it with another
-/// value.
+/// If a proposal is unsafe, returns the highest lower accepted proposal with a different value.
 ///
-/// That is P2c of *Paxos Made Simple* §2.2, judged of all that was ever accepted: "if a proposal with value v and number n
+/// This checks P2c of *Paxos Made Simple* §2.2 against all acceptances so far: "if a proposal with value v and number n
 /// is issued, then there is a set S consisting of a majority of acceptors such that either (a) no acceptor in S has
-/// accepted any proposal numbered less than n, or (b) v is the value of the highest-numbered proposal among all proposals
-/// numbered less than n accepted by the acceptors in S". It must hold when the proposal is issued and for ever after: that
-/// it stays so is what promises are for. Where quorums are of other sizes, S is a set that meets every quorum that chooses.
+/// accepted any proposal numbered less than n, or (b) v is the value of the highest-numbered proposal among all
+/// proposals numbered less than n accepted by the acceptors in S". It must hold when the proposal is issued, and
+/// promises keep it true afterwards. With other quorum sizes, S is a set that intersects every phase 2 quorum.
 ///
-/// With one value for each number it gives agreement: were the lowest proposal above a choice one of another value, S would
-/// share an acceptor with the quorum that chose, and the highest that S has accepted below would be of the chosen value.
-fn unsafe_for<'a>(
+/// Together with one value per ballot, P2c implies agreement. Suppose that the lowest proposal above a chosen one had a
+/// different value. S would share an acceptor with the choosing quorum, so the highest lower proposal accepted in S
+/// would have the chosen value, a contradiction.
+fn p2c_conflict<'a>(
     setup: &Setup,
     issued: &Proposal,
     votes: &[(&'a Proposal, NodeSet)],
@@ -75,23 +75,23 @@ fn unsafe_for<'a>(
     let mut below: Vec<_> = votes.iter().filter(|(accepted, _)| compare(accepted, issued).is_lt()).collect();
     below.sort_by(|(a, _), (b, _)| compare(b, a));
     let (other, _) = below.iter().find(|(accepted, _)| accepted.value != issued.value)?;
-    let asked = voters(setup, issued);
-    let need = (asked.len() + 1).saturating_sub(setup.quorums()?.accept);
-    // Those who have accepted nothing from the number on that is looked at, from the highest down.
-    let mut free = asked;
+    let acceptors = voters(setup, issued);
+    let needed = (acceptors.len() + 1).saturating_sub(setup.quorums()?.accept);
+    // The acceptors with no vote in the ballots examined so far, going from the highest ballot down.
+    let mut remaining = acceptors;
     for group in below.chunk_by(|(a, _), (b, _)| compare(a, b).is_eq()) {
-        let vouch = |(accepted, nodes): &&(&Proposal, NodeSet)| {
-            accepted.value == issued.value && !free.intersection(*nodes).is_empty()
+        let supports = |(accepted, nodes): &&(&Proposal, NodeSet)| {
+            accepted.value == issued.value && !remaining.intersection(*nodes).is_empty()
         };
-        if free.len() < need || group.iter().any(vouch) {
+        if remaining.len() < needed || group.iter().any(supports) {
             break;
         }
-        free = NodeSet(free.0 & !group.iter().fold(0, |all, (_, nodes)| all | nodes.0));
+        remaining = NodeSet(remaining.0 & !group.iter().fold(0, |all, (_, nodes)| all | nodes.0));
     }
-    (free.len() < need).then_some(*other)
+    (remaining.len() < needed).then_some(*other)
 }
 
-/// Whom a proposer asks.
+/// Returns the acceptors that a proposal's proposer sends requests to.
 fn voters(setup: &Setup, issued: &Proposal) -> NodeSet {
     let cluster = setup.cluster();
     let votes = |&node: &NodeId| {

@@ -10,120 +10,121 @@ use crate::protocol::{
     Ballot, Chunks, Map, NodeId, NodeSet, Observation, Outcome, Proposal, Role, Sequence, Set, Setup, Value,
 };
 
-/// A protocol that promises nothing breaks promises all the time; the first ones tell enough.
-const BROKEN_MAX: usize = 16;
+/// The maximum number of recorded broken promises. A protocol without promises breaks them constantly, and the first
+/// few are enough.
+const BROKEN_PROMISES_MAX: usize = 16;
 
-/// What has happened so far in a run.
+/// The observations recorded so far in a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ledger {
-    /// The values that proposers brought into play, each once, in the order in which they first were.
+    /// The distinct proposed values, in order of first proposal.
     pub proposed: Vec<Value>,
-    /// Who ever accepted which proposal.
+    /// The nodes that have ever accepted each proposal.
     pub acceptances: Map<Proposal, NodeSet>,
-    /// The proposals that were chosen, in the order in which they were, where that is spoken of.
+    /// The chosen proposals, in order. Choices for log slots are included only if the protocol reports them.
     pub chosen: Chunks<Choice, 16>,
-    /// What learners learned, and what any other node wrongly took to be chosen, in order.
+    /// The values learned by learners, and any unchosen values learned by other nodes, in order.
     pub learned: Vec<Learning>,
-    /// The highest number that each node ever promised.
+    /// The highest ballot that each node has ever promised.
     pub promised: Map<NodeId, Ballot>,
-    /// Acceptances below a promise.
+    /// The acceptances of ballots lower than the node's promise.
     pub broken_promises: Vec<BrokenPromise>,
-    /// The proposals that acceptors were asked to accept, and what is wrong with them.
+    /// The proposals sent to acceptors, and their violations.
     pub issued: Issued,
-    /// With whose promises each number went on to phase 2.
+    /// For each ballot that reached phase 2, the nodes whose promises it used.
     pub led: Map<Ballot, NodeSet>,
-    /// Who voted on the transaction and how, in order.
+    /// The votes on the transaction, in order.
     pub votes: Vec<Vote>,
-    /// Who decided how the transaction ends, in order.
+    /// The decisions on the transaction, in order.
     pub decisions: Vec<Decision>,
-    /// The longest state that a client was told.
+    /// The longest state returned to a client.
     pub seen: Option<Sight>,
-    /// The first two states that clients were told of which neither is a prefix of the other.
+    /// The first two states returned to clients such that neither is a prefix of the other.
     pub contradiction: Option<(Sight, Sight)>,
-    /// What was accepted for the slots of a log.
+    /// The acceptances for each log slot.
     pub slots: SlotBook,
-    /// What clients asked for and were told, in the order in which they asked.
+    /// The client requests and their replies, in request order.
     pub calls: Chunks<Call, 16>,
 }
 
-/// A client asked for a command.
+/// A client request and its reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
-    /// The client.
+    /// The client that sent the request.
     pub client: NodeId,
-    /// The command.
+    /// The requested command.
     pub command: Value,
-    /// The step at which it asked, counted from 1.
+    /// The step at which the request was sent, counted from 1.
     pub asked: u32,
-    /// What it was told, and at which step, if it was.
+    /// The result and the step at which the client received it, if it has.
     pub answer: Option<(Value, u32)>,
 }
 
-/// A client was told the state of a server.
+/// A server state that was returned to a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sight {
-    /// The client.
+    /// The client that received the state.
     pub client: NodeId,
-    /// The state.
+    /// The server's state.
     pub state: Sequence,
 }
 
-/// A proposal became chosen: a quorum had accepted it.
+/// The record of a proposal becoming chosen, that is, accepted by a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The slot of the log that it was chosen for, where there is a log.
+    /// The log slot, if the protocol has a log.
     pub slot: Option<u32>,
-    /// The proposal.
+    /// The chosen proposal.
     pub proposal: Proposal,
-    /// The quorum that had accepted it at that moment.
+    /// The quorum that had accepted the proposal when it became chosen.
     pub quorum: NodeSet,
-    /// The step at which it happened, counted from 1.
+    /// The step at which the proposal became chosen, counted from 1.
     pub step: u32,
 }
 
-/// A node learned a value.
+/// The record of a node learning a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Learning {
-    /// The node.
+    /// The node that learned the value.
     pub node: NodeId,
-    /// The value.
+    /// The learned value.
     pub value: Value,
-    /// Whether the value was chosen at that moment.
+    /// Whether the value was already chosen when the node learned it.
     pub was_chosen: bool,
-    /// The step at which it happened, counted from 1.
+    /// The step at which the value was learned, counted from 1.
     pub step: u32,
 }
 
-/// A node voted on a transaction.
+/// A node's vote on a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vote {
-    /// The node.
+    /// The voter.
     pub node: NodeId,
-    /// Whether it voted yes.
+    /// Whether the vote was yes.
     pub is_yes: bool,
-    /// The step at which it happened, counted from 1.
+    /// The step at which the node voted, counted from 1.
     pub step: u32,
 }
 
-/// A node decided how a transaction ends.
+/// A node's decision on a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Decision {
-    /// The node.
+    /// The node that decided.
     pub node: NodeId,
-    /// What it decided.
+    /// The decided outcome.
     pub outcome: Outcome,
-    /// The step at which it happened, counted from 1.
+    /// The step at which the node decided, counted from 1.
     pub step: u32,
 }
 
-/// A node accepted below its promise.
+/// An acceptance of a ballot lower than the node's promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokenPromise {
-    /// The node.
+    /// The node that broke its promise.
     pub node: NodeId,
-    /// What it had promised.
+    /// The promised ballot.
     pub promised: Ballot,
-    /// What it accepted all the same.
+    /// The lower ballot that the node accepted.
     pub accepted: Ballot,
 }
 
@@ -133,12 +134,12 @@ impl Ledger {
         self.chosen.get(0).map(|choice| &choice.proposal.value)
     }
 
-    /// All values that were ever chosen: more than one breaks agreement.
+    /// Returns all chosen values. More than one violates agreement.
     pub fn chosen_values(&self) -> Set<&Value> {
         self.chosen.iter().map(|choice| &choice.proposal.value).collect()
     }
 
-    /// Who has accepted by now what is, or will be, chosen.
+    /// Returns the nodes that have so far accepted the proposal of `choice`.
     pub fn acceptors_of(&self, setup: &Setup, choice: &Choice) -> NodeSet {
         let proposal = &choice.proposal;
         if let Some(slot) = choice.slot {
@@ -151,13 +152,13 @@ impl Ledger {
         self.acceptances.get(&canonical).copied().unwrap_or_default()
     }
 
-    /// Everything that was chosen, whether it is spoken of or not.
+    /// Returns all chosen proposals, including those for log slots that are not reported in `chosen`.
     pub fn all_chosen(&self) -> impl Iterator<Item = &Proposal> {
-        let of_slots = self.slots.pages().flat_map(|page| &page.chosen);
-        self.chosen.iter().map(|choice| &choice.proposal).chain(of_slots)
+        let in_slots = self.slots.pages().flat_map(|page| &page.chosen);
+        self.chosen.iter().map(|choice| &choice.proposal).chain(in_slots)
     }
 
-    /// The nodes that decided like this, in the order in which they did.
+    /// Returns the nodes that decided on `outcome`, in order.
     pub fn deciders(&self, outcome: Outcome) -> impl Iterator<Item = NodeId> {
         self.decisions
             .iter()
@@ -165,8 +166,8 @@ impl Ledger {
             .map(|decision| decision.node)
     }
 
-    /// Notes what a node did at this step.
-    pub(super) fn note(&mut self, setup: &Setup, node: NodeId, step: u32, observation: Observation) {
+    /// Records a node's observation at the given step.
+    pub(super) fn record(&mut self, setup: &Setup, node: NodeId, step: u32, observation: Observation) {
         match observation {
             Observation::Proposed(value) => {
                 if !self.proposed.contains(&value) {
@@ -176,9 +177,9 @@ impl Ledger {
             Observation::Led(ballot, promises) => {
                 self.led.insert(ballot, promises);
             }
-            Observation::Issued(slot, proposal) => self.note_issue(setup, slot, &proposal),
-            Observation::Promised(ballot) => self.note_promise(setup, node, ballot),
-            Observation::Accepted(proposal) => self.note_acceptance(setup, node, step, &proposal),
+            Observation::Issued(slot, proposal) => self.record_issued(setup, slot, &proposal),
+            Observation::Promised(ballot) => self.record_promise(setup, node, ballot),
+            Observation::Accepted(proposal) => self.record_acceptance(setup, node, step, &proposal),
             Observation::Learned(value) => {
                 let was_chosen = self.chosen_values().contains(&value);
                 if !was_chosen || setup.role(node) == Role::Learner {
@@ -187,38 +188,38 @@ impl Ledger {
             }
             Observation::Voted(is_yes) => self.votes.push(Vote { node, is_yes, step }),
             Observation::Decided(outcome) => self.decisions.push(Decision { node, outcome, step }),
-            Observation::Saw(state) => self.note_sight(Sight { client: node, state }),
+            Observation::Saw(state) => self.record_client_state(Sight { client: node, state }),
             Observation::AcceptedIn(slot, proposal) => {
                 self.slots.latest.insert(node, slot);
-                // Where nobody votes there is nothing to judge.
+                // A protocol without quorums has no votes to check.
                 if setup.quorums().is_some() {
-                    self.note_vote(setup, node, step, slot, &proposal);
+                    self.record_slot_vote(setup, node, step, slot, &proposal);
                 }
             }
-            Observation::LearnedIn(slot, value) => self.slots.note_learning(node, slot, value),
+            Observation::LearnedIn(slot, value) => self.slots.record_learning(node, slot, value),
             Observation::Asked(command) => self.slots.asked.push(command),
             Observation::Called(command) => {
                 self.slots.asked.push(command.clone());
                 self.calls.push(Call { client: node, command, asked: step, answer: None });
             }
-            Observation::Answered(command, result) => self.note_answer(node, &command, result, step),
+            Observation::Answered(command, result) => self.record_answer(node, &command, result, step),
         }
     }
 
-    /// Notes that a node accepted a proposal for a slot of a log.
-    fn note_vote(&mut self, setup: &Setup, node: NodeId, step: u32, slot: u32, proposal: &Proposal) {
-        self.note_promised(setup, node, proposal.ballot);
-        let quorum = self.slots.note(setup, node, step, slot, proposal);
+    /// Records that a node accepted a proposal for a log slot.
+    fn record_slot_vote(&mut self, setup: &Setup, node: NodeId, step: u32, slot: u32, proposal: &Proposal) {
+        self.check_promise(setup, node, proposal.ballot);
+        let quorum = self.slots.record(setup, node, step, slot, proposal);
         if let Some(quorum) = quorum.filter(|_| setup.cluster().speaks_of_choices()) {
             let proposal = proposal.clone();
             self.chosen.push(Choice { slot: Some(slot), proposal, quorum, step });
         }
-        self.look_at_numbers(setup, Some(slot), proposal);
+        self.check_proposal(setup, Some(slot), proposal);
     }
 
-    /// As long as there is no contradiction, every state that was told is a prefix of the longest one, so it is enough to
-    /// compare with that.
-    fn note_sight(&mut self, sight: Sight) {
+    /// Records a state returned to a client. Until there is a contradiction, every earlier state is a prefix of the
+    /// longest, so comparing with the longest is enough.
+    fn record_client_state(&mut self, sight: Sight) {
         match &self.seen {
             Some(longest) if !longest.state.fits(&sight.state) => {
                 if self.contradiction.is_none() {
@@ -230,25 +231,25 @@ impl Ledger {
         }
     }
 
-    /// The client's last call of this command is answered.
-    fn note_answer(&mut self, client: NodeId, command: &Value, result: Value, step: u32) {
-        let is_meant = |call: &&Call| call.client == client && call.command == *command;
-        let behind = self.calls.iter().rev().position(|call| is_meant(&call));
-        let place = behind.map(|behind| self.calls.len() - 1 - behind);
-        if let Some(call) = place.and_then(|place| self.calls.get_mut(place)) {
+    /// Records the reply to the client's latest request for this command.
+    fn record_answer(&mut self, client: NodeId, command: &Value, result: Value, step: u32) {
+        let is_match = |call: &&Call| call.client == client && call.command == *command;
+        let from_end = self.calls.iter().rev().position(|call| is_match(&call));
+        let index = from_end.map(|from_end| self.calls.len() - 1 - from_end);
+        if let Some(call) = index.and_then(|index| self.calls.get_mut(index)) {
             call.answer = Some((result, step));
         }
     }
 
-    fn note_promise(&mut self, setup: &Setup, node: NodeId, ballot: Ballot) {
+    fn record_promise(&mut self, setup: &Setup, node: NodeId, ballot: Ballot) {
         let highest = self.promised.get_or_insert(node, ballot);
         if setup.numbering().compare(ballot, *highest).is_gt() {
             *highest = ballot;
         }
     }
 
-    fn note_acceptance(&mut self, setup: &Setup, node: NodeId, step: u32, proposal: &Proposal) {
-        self.note_promised(setup, node, proposal.ballot);
+    fn record_acceptance(&mut self, setup: &Setup, node: NodeId, step: u32, proposal: &Proposal) {
+        self.check_promise(setup, node, proposal.ballot);
         let ballot = setup.numbering().canonical(proposal.ballot);
         let canonical = Proposal { ballot, value: proposal.value.clone() };
         let nodes = self.acceptances.get_or_insert(canonical.clone(), NodeSet::default());
@@ -258,25 +259,25 @@ impl Ledger {
             let quorum = *nodes;
             self.chosen.push(Choice { slot: None, proposal: proposal.clone(), quorum, step });
         }
-        self.look_at_numbers(setup, None, &canonical);
+        self.check_proposal(setup, None, &canonical);
     }
 
-    fn note_issue(&mut self, setup: &Setup, slot: Option<u32>, proposal: &Proposal) {
+    fn record_issued(&mut self, setup: &Setup, slot: Option<u32>, proposal: &Proposal) {
         let ballot = setup.numbering().canonical(proposal.ballot);
         let canonical = Proposal { ballot, value: proposal.value.clone() };
         let issued = match slot {
             Some(slot) => self.slots.issued_mut(slot),
             None => Some(&mut self.issued.proposals),
         };
-        // Asking again is no new proposal.
+        // A retransmission is not a new proposal.
         if let Some(issued) = issued.filter(|issued| !issued.contains(&canonical)) {
             issued.push(canonical.clone());
-            self.look_at_numbers(setup, slot, &canonical);
+            self.check_proposal(setup, slot, &canonical);
         }
     }
 
-    /// Looks whether a proposal that was issued or accepted just now breaks what must hold of numbers.
-    fn look_at_numbers(&mut self, setup: &Setup, slot: Option<u32>, new: &Proposal) {
+    /// Checks a newly issued or accepted proposal for ballot uniqueness and P2c, and records any violation.
+    fn check_proposal(&mut self, setup: &Setup, slot: Option<u32>, new: &Proposal) {
         let page = slot.and_then(|slot| self.slots.page(slot));
         let breaches = if let Some(page) = page {
             let votes = &mut page.votes.iter().map(|(proposal, nodes)| (proposal, *nodes));
@@ -285,19 +286,20 @@ impl Ledger {
             let votes = &mut self.acceptances.iter().map(|(proposal, nodes)| (proposal, *nodes));
             breaches(setup, new, &self.issued.proposals, votes)
         };
-        self.issued.note(slot, breaches);
+        self.issued.record(slot, breaches);
     }
 
-    /// If what is accepted is below a promise, that is broken. It is promised as well, unless that rule is switched off.
-    fn note_promised(&mut self, setup: &Setup, node: NodeId, accepted: Ballot) {
+    /// Records a broken promise if the accepted ballot is below the node's promise. Also raises the promise to that
+    /// ballot, unless that rule is disabled.
+    fn check_promise(&mut self, setup: &Setup, node: NodeId, accepted: Ballot) {
         if let Some(&promised) = self.promised.get(&node)
             && setup.numbering().compare(promised, accepted).is_gt()
-            && self.broken_promises.len() < BROKEN_MAX
+            && self.broken_promises.len() < BROKEN_PROMISES_MAX
         {
             self.broken_promises.push(BrokenPromise { node, promised, accepted });
         }
         if setup.cluster().accepting_promises() {
-            self.note_promise(setup, node, accepted);
+            self.record_promise(setup, node, accepted);
         }
     }
 }

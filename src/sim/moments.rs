@@ -5,7 +5,7 @@ use super::history::{Moment, MomentId};
 use super::{Event, Notice, Step};
 use crate::protocol::{Chunks, MessageKind};
 
-/// How many moments share a chunk: what a step copies, against what a copy of the whole counts.
+/// The number of moments per chunk. Larger chunks make a step copy more, and make cloning the history cheaper.
 const CHUNK: usize = 64;
 
 /// The moments of a history.
@@ -13,40 +13,40 @@ const CHUNK: usize = 64;
 pub(super) struct Moments {
     list: Chunks<Moment, CHUNK>,
     glances: Vec<Glance>,
-    /// The moment before each; the start is its own.
+    /// The parent of each moment. The root is its own parent.
     parents: Vec<MomentId>,
 }
 
-/// What there is to know of a moment without looking at it. Glances lie side by side, so that a scrubber over ten
-/// thousand steps touches fifty kilobytes and not ten thousand worlds.
+/// A compact summary of a moment. Summaries are stored contiguously, so a scrubber over ten thousand steps reads fifty
+/// kilobytes instead of ten thousand states.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Glance {
-    /// What led to the moment.
+    /// The kind of step that led to the moment.
     pub mark: Mark,
-    /// Whether more than one moment follows it.
+    /// Whether the moment has more than one child.
     pub forks: bool,
-    /// Whether any moment follows it.
+    /// Whether the moment has any children.
     pub goes_on: bool,
-    /// Whether it belongs to a branch that was deleted.
+    /// Whether the moment belongs to a deleted branch.
     pub is_hidden: bool,
 }
 
-/// What a step looks like from afar.
+/// The kind of a step, as shown on the scrubber.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mark {
-    /// A node's own step, or none at all.
+    /// A node's local step, any other unmarked event, or no step.
     #[default]
     Act,
-    /// A message of this kind arrived.
+    /// The delivery of a message of this kind.
     Arrival(MessageKind),
-    /// Something failed: a message was lost, a node crashed, a link was cut.
+    /// A fault: a lost message, a crash or a cut link.
     Fault,
-    /// A proposal became chosen.
+    /// A step that made a proposal chosen.
     Chosen,
 }
 
 impl Mark {
-    /// The mark of a step.
+    /// Classifies a step.
     pub fn of(step: &Step) -> Self {
         match (&step.event, &step.consumed) {
             _ if step.chosen > 0 => Mark::Chosen,
@@ -57,7 +57,7 @@ impl Mark {
         }
     }
 
-    /// The mark's key in styles.
+    /// The mark's key in the style sheets.
     pub fn key(self) -> &'static str {
         match self {
             Mark::Act => "act",
@@ -69,7 +69,7 @@ impl Mark {
 }
 
 impl Moments {
-    /// The start, and nothing after it.
+    /// Creates a store that contains only the root.
     pub(super) fn new(start: Moment) -> Self {
         let mut list = Chunks::default();
         list.push(start);
@@ -81,21 +81,21 @@ impl Moments {
     }
 
     pub(super) fn get(&self, id: MomentId) -> &Moment {
-        self.list.get(id.index()).expect("a moment of this history")
+        self.list.get(id.index()).expect("the id belongs to this history")
     }
 
-    /// What there is to know of a moment. One that was never here, since it is of another run, is like one that is deleted.
+    /// Returns a moment's summary. An unknown id, such as one from another run, is treated as deleted.
     pub(super) fn glance(&self, id: MomentId) -> Glance {
-        let nowhere = Glance { is_hidden: true, ..Glance::default() };
-        self.glances.get(id.index()).copied().unwrap_or(nowhere)
+        let unknown = Glance { is_hidden: true, ..Glance::default() };
+        self.glances.get(id.index()).copied().unwrap_or(unknown)
     }
 
-    /// The moment before; none at the start.
+    /// Returns a moment's parent, or `None` for the root.
     pub(super) fn parent(&self, id: MomentId) -> Option<MomentId> {
         (id != MomentId(0)).then(|| self.parents[id.index()])
     }
 
-    /// The moments at which nothing follows, in order.
+    /// Returns the moments that have no children and are not deleted, in order.
     pub(super) fn leaves(&self) -> impl Iterator<Item = MomentId> {
         let ids = (0..).map(MomentId).zip(&self.glances);
         ids.filter(|(_, glance)| !glance.goes_on && !glance.is_hidden).map(|(id, _)| id)
@@ -113,11 +113,12 @@ impl Moments {
         self.glances.push(Glance { mark, ..Glance::default() });
     }
 
-    /// Takes a moment off its parent's children, and returns which of them it was. It must not be hidden yet.
+    /// Detaches a moment from its parent and returns its index among the children. The moment must not already be
+    /// hidden.
     pub(super) fn hide(&mut self, id: MomentId) -> usize {
         let parent = self.parents[id.index()];
         let index = self.get(parent).children.iter().position(|&child| child == id);
-        let index = index.expect("what is not hidden is among its parent's children");
+        let index = index.expect("a visible moment is a child of its parent");
         self.change_children(parent, |children| {
             children.remove(index);
         });
@@ -125,7 +126,7 @@ impl Moments {
         index
     }
 
-    /// Puts a moment that was hidden back among its parent's children.
+    /// Reattaches a hidden moment to its parent at the given index.
     pub(super) fn show(&mut self, id: MomentId, index: usize) {
         let parent = self.parents[id.index()];
         self.change_children(parent, |children| children.insert(index.min(children.len()), id));
@@ -133,13 +134,13 @@ impl Moments {
     }
 
     fn change_children(&mut self, parent: MomentId, change: impl FnOnce(&mut Vec<MomentId>)) {
-        let children = &mut self.list.get_mut(parent.index()).expect("a moment of this history").children;
+        let children = &mut self.list.get_mut(parent.index()).expect("the id belongs to this history").children;
         change(children);
         let glance = &mut self.glances[parent.index()];
         (glance.forks, glance.goes_on) = (children.len() > 1, !children.is_empty());
     }
 
-    /// Marks a moment and what follows it. A branch of it that was deleted before stays so: it is no child any more.
+    /// Sets `is_hidden` on a moment and its descendants. Branches deleted earlier are detached, so they stay hidden.
     fn mark_hidden(&mut self, id: MomentId, is_hidden: bool) {
         let mut rest = vec![id];
         while let Some(id) = rest.pop() {

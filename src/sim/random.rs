@@ -9,22 +9,22 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::rc::Rc;
 
-/// How long messages are in flight, between the shortest and the longest time of a [`RandomSchedule`].
+/// The distribution of message delays, between the minimum and maximum of a [`RandomSchedule`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Latency {
-    /// At every step, chance chooses among the messages that may arrive and the steps that nodes may take.
+    /// Each step picks at random among the deliverable messages and the nodes' local steps.
     Memoryless,
-    /// Every message takes the longest time.
+    /// Every message has the maximum delay.
     Fixed,
-    /// Each time from the shortest to the longest is equally likely.
+    /// All delays from the minimum to the maximum are equally likely.
     Uniform,
-    /// Most messages are quick and a few very slow: of those that take longer than some time, half take longer than
-    /// twice that (a Pareto distribution with exponent 1, cut off at the longest time).
+    /// Most messages are fast and a few are very slow: doubling a delay halves the share of messages that exceed it.
+    /// This is a Pareto distribution with exponent 1, capped at the maximum.
     HeavyTailed,
 }
 
 impl Latency {
-    /// Every distribution, in the order in which they are shown.
+    /// All distributions, in display order.
     pub const ALL: [Latency; 4] =
         [Latency::Memoryless, Latency::Fixed, Latency::Uniform, Latency::HeavyTailed];
 
@@ -39,44 +39,45 @@ impl Latency {
     }
 }
 
-/// A seeded schedule. Rates are in thousandths: 50 means one time in twenty.
+/// A seeded random scheduler. Rates are in thousandths: 50 means one time in twenty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RandomSchedule {
-    /// Where the chance comes from.
+    /// The seed of the random number generator.
     pub seed: u64,
-    /// How long messages are in flight. All but [`Latency::Memoryless`] say so for each message when it is sent: it
-    /// goes before anything else once its time has come.
+    /// The distribution of message delays. Except with [`Latency::Memoryless`], a message's delay is fixed when it is
+    /// sent, and the message takes priority once it is due.
     pub latency: Latency,
-    /// A message is in flight for at least this many steps.
+    /// The minimum message delay, in steps.
     pub latency_min: u32,
-    /// A message that has been in flight for this many steps goes before anything else.
+    /// The maximum message delay, in steps. A message this old takes priority.
     pub latency_max: u32,
-    /// How many of a thousand messages may overtake earlier ones on their way from one node to another. With 0, each
-    /// such way is a queue.
+    /// The rate at which messages may overtake earlier ones with the same sender and receiver. With 0, every channel is
+    /// FIFO.
     pub reordering: u32,
-    /// How many of a thousand messages are lost.
+    /// The message loss rate.
     pub loss: u32,
-    /// How many of a thousand messages are duplicated; more than [`Self::DUPLICATION_MAX`] count as that many.
+    /// The message duplication rate, capped at [`Self::DUPLICATION_MAX`].
     pub duplication: u32,
-    /// How often in a thousand steps a node crashes.
+    /// The number of crashes per thousand steps.
     pub crash: u32,
-    /// How often in a thousand steps a crashed node restarts.
+    /// The number of restarts per thousand steps while a node is down.
     pub restart: u32,
-    /// No more nodes than this are down at once.
+    /// The maximum number of nodes that are down at once.
     pub crashed_max: u32,
-    /// How often in a thousand steps a link is cut.
+    /// The number of link cuts per thousand steps.
     pub cut: u32,
-    /// How often a cut link heals, per thousand steps.
+    /// The number of healed links per thousand steps while a link is cut.
     pub mend: u32,
-    /// A timer may fire when it has run for this many steps.
+    /// The number of steps after which a timer may fire.
     pub patience: u32,
 }
 
 impl RandomSchedule {
-    /// A message that was duplicated is still in flight, and may be duplicated again. So if all were, none would arrive.
+    /// The maximum duplication rate. A duplicated message stays in flight and may be duplicated again, so at a rate of
+    /// 1000 no original would ever arrive.
     pub const DUPLICATION_MAX: u32 = 500;
 
-    /// Play in which messages take their time and overtake each other, but nothing fails.
+    /// Returns a schedule that delays and reorders messages but injects no faults.
     pub fn calm(seed: u64) -> Self {
         RandomSchedule {
             seed,
@@ -95,7 +96,7 @@ impl RandomSchedule {
         }
     }
 
-    /// Play in which everything fails now and then.
+    /// Returns a schedule with occasional message loss, duplication, crashes and restarts.
     pub fn stormy(seed: u64) -> Self {
         RandomSchedule {
             loss: 80,
@@ -108,98 +109,99 @@ impl RandomSchedule {
         }
     }
 
-    /// The event that chance chooses in this world.
+    /// Returns the randomly chosen event for this state.
     pub fn next(&self, world: &World) -> Option<Event> {
-        let mut chance = Chance::new(self.seed, world.steps());
-        self.fault(world, &mut chance)
-            .or_else(|| self.progress(world, &mut chance))
+        let mut rng = Chance::new(self.seed, world.steps());
+        self.fault(world, &mut rng)
+            .or_else(|| self.progress(world, &mut rng))
             .or_else(|| world.down().iter().next().map(Event::Restart))
     }
 
-    fn fault(&self, world: &World, chance: &mut Chance) -> Option<Event> {
+    fn fault(&self, world: &World, rng: &mut Chance) -> Option<Event> {
         let down = world.down();
-        if down.len() < self.crashed_max && chance.strikes(self.crash) {
-            // Clients stand outside of what fails.
+        if down.len() < self.crashed_max && rng.occurs(self.crash) {
+            // Clients never crash.
             let up: Vec<NodeId> = world.setup().splittable().filter(|&node| !world.is_down(node)).collect();
-            return chance.pick(&up).copied().map(Event::Crash);
+            return rng.pick(&up).copied().map(Event::Crash);
         }
-        if !down.is_empty() && chance.strikes(self.restart) {
+        if !down.is_empty() && rng.occurs(self.restart) {
             let down: Vec<NodeId> = down.iter().collect();
-            return chance.pick(&down).copied().map(Event::Restart);
+            return rng.pick(&down).copied().map(Event::Restart);
         }
-        // A rate of 0 rolls no dice, so that settings which know nothing of links play as they always have.
-        if chance.strikes(self.cut) {
-            let is_whole = |link: &Link| !world.cuts().contains(link);
-            let whole: Vec<Link> = world.setup().links().into_iter().filter(is_whole).collect();
-            return chance.pick(&whole).copied().map(Event::Cut);
+        // A rate of 0 draws no random number, so settings without link faults give the same runs as in released
+        // versions.
+        if rng.occurs(self.cut) {
+            let is_intact = |link: &Link| !world.cuts().contains(link);
+            let intact: Vec<Link> = world.setup().links().into_iter().filter(is_intact).collect();
+            return rng.pick(&intact).copied().map(Event::Cut);
         }
-        if !world.cuts().is_empty() && chance.strikes(self.mend) {
+        if !world.cuts().is_empty() && rng.occurs(self.mend) {
             let cuts: Vec<Link> = world.cuts().iter().copied().collect();
-            return chance.pick(&cuts).copied().map(Event::Mend);
+            return rng.pick(&cuts).copied().map(Event::Mend);
         }
         None
     }
 
-    fn progress(&self, world: &World, chance: &mut Chance) -> Option<Event> {
+    fn progress(&self, world: &World, rng: &mut Chance) -> Option<Event> {
         let age = |since: u32| world.steps() - since;
-        // Where anything may overtake, there is nothing to roll for.
-        let in_turn = self.reordering < 1000 && !chance.strikes(self.reordering);
-        let free = Free { packets: world.in_flight(), in_turn };
-        let soonest = self.soonest(free);
+        // With unrestricted reordering, no random number is drawn.
+        let is_fifo = self.reordering < 1000 && !rng.occurs(self.reordering);
+        let deliverable = Deliverable { packets: world.in_flight(), is_fifo };
+        let soonest = self.soonest(deliverable);
         if let Some((due, _)) = soonest.filter(|(_, arrival)| *arrival <= world.steps()) {
-            return Some(self.fate(due, chance));
+            return Some(self.deliver_or_fault(due, rng));
         }
-        // This is asked for every event of a run, so messages are counted and not collected.
-        let ripe = || {
-            let is_ripe = |packet: &&Packet| age(packet.sent_at) >= self.latency_min;
-            free.iter().filter(move |packet| self.latency == Latency::Memoryless && is_ripe(packet))
+        // This runs for every event, so it counts the messages instead of collecting them.
+        let ready = || {
+            let is_ready = |packet: &&Packet| age(packet.sent_at) >= self.latency_min;
+            deliverable.iter().filter(move |packet| self.latency == Latency::Memoryless && is_ready(packet))
         };
         let mut others: Vec<Event> = spontaneous(world).collect();
         let fires = world.timers().iter().filter(|pending| age(pending.set_at) >= self.patience);
         others.extend(fires.map(|pending| Event::Fire(pending.node, pending.timer)));
-        let messages = ripe().count();
-        match chance.below(messages + others.len()) {
-            Some(index) if index < messages => ripe().nth(index).map(|packet| self.fate(packet, chance)),
+        let messages = ready().count();
+        match rng.below(messages + others.len()) {
+            Some(index) if index < messages => ready().nth(index).map(|packet| self.deliver_or_fault(packet, rng)),
             Some(index) => Some(others.swap_remove(index - messages)),
-            // Nothing is due: time passes until the first thing is.
-            None => soonest.map(|(packet, _)| self.fate(packet, chance)).or_else(|| {
+            // Nothing is due, so skip ahead to the earliest message or timer.
+            None => soonest.map(|(packet, _)| self.deliver_or_fault(packet, rng)).or_else(|| {
                 let first = world.timers().iter().min_by_key(|pending| pending.set_at)?;
                 Some(Event::Fire(first.node, first.timer))
             }),
         }
     }
 
-    /// The message that arrives before all others, and when.
-    fn soonest<'a>(&self, free: Free<'a>) -> Option<(&'a Packet, u32)> {
+    /// Returns the message with the earliest arrival time, and that time.
+    fn soonest<'a>(&self, deliverable: Deliverable<'a>) -> Option<(&'a Packet, u32)> {
         let arrival = |packet: &'a Packet| (packet, self.arrival(packet));
         match self.latency {
-            // All take as long, so the oldest arrives first.
-            Latency::Memoryless | Latency::Fixed => free.iter().next().map(arrival),
+            // All delays are equal, so the oldest message arrives first.
+            Latency::Memoryless | Latency::Fixed => deliverable.iter().next().map(arrival),
             Latency::Uniform | Latency::HeavyTailed => {
-                free.iter().map(arrival).min_by_key(|soonest| soonest.1)
+                deliverable.iter().map(arrival).min_by_key(|soonest| soonest.1)
             }
         }
     }
 
-    /// The step at which a message arrives, unless others are due before it.
+    /// Returns the step at which a message is due. Messages that are due earlier can delay it.
     fn arrival(&self, packet: &Packet) -> u32 {
         let span = self.latency_max.saturating_sub(self.latency_min);
         let delay = match self.latency {
             Latency::Memoryless | Latency::Fixed => self.latency_max,
             Latency::Uniform => self.latency_min + Chance::of(self.seed, packet.id).up_to(span),
             Latency::HeavyTailed => {
-                let mut chance = Chance::of(self.seed, packet.id);
-                let doublings = chance.0.next_u32().leading_zeros().min(31);
-                self.latency_min + chance.up_to((1 << doublings) - 1 + (1 << doublings)).min(span)
+                let mut rng = Chance::of(self.seed, packet.id);
+                let doublings = rng.0.next_u32().leading_zeros().min(31);
+                self.latency_min + rng.up_to((1 << doublings) - 1 + (1 << doublings)).min(span)
             }
         };
         packet.sent_at.saturating_add(delay)
     }
 
-    fn fate(&self, packet: &Packet, chance: &mut Chance) -> Event {
-        if chance.strikes(self.loss) {
+    fn deliver_or_fault(&self, packet: &Packet, rng: &mut Chance) -> Event {
+        if rng.occurs(self.loss) {
             Event::Drop(packet.id)
-        } else if packet.copy_of.is_none() && chance.strikes(self.duplication.min(Self::DUPLICATION_MAX)) {
+        } else if packet.copy_of.is_none() && rng.occurs(self.duplication.min(Self::DUPLICATION_MAX)) {
             Event::Duplicate(packet.id)
         } else {
             Event::Deliver(packet.id)
@@ -207,38 +209,38 @@ impl RandomSchedule {
     }
 }
 
-/// The messages that may arrive, oldest first.
+/// The deliverable messages, oldest first.
 #[derive(Clone, Copy)]
-struct Free<'a> {
+struct Deliverable<'a> {
     packets: &'a [Rc<Packet>],
-    /// Whether none may overtake an earlier one on its way from one node to another.
-    in_turn: bool,
+    /// Whether messages with the same sender and receiver must arrive in order.
+    is_fifo: bool,
 }
 
-impl<'a> Free<'a> {
+impl<'a> Deliverable<'a> {
     fn iter(self) -> impl Iterator<Item = &'a Packet> {
-        let Free { packets, in_turn } = self;
-        let is_behind = move |(place, packet): (usize, &Packet)| {
-            let mut earlier = packets[..place].iter().filter(|other| !other.is_held);
+        let Deliverable { packets, is_fifo } = self;
+        let is_behind = move |(index, packet): (usize, &Packet)| {
+            let mut earlier = packets[..index].iter().filter(|other| !other.is_held);
             earlier.any(|other| (other.from, other.to) == (packet.from, packet.to))
         };
-        let moving = packets.iter().enumerate().filter(|(_, packet)| !packet.is_held);
-        moving
-            .filter(move |&(place, packet)| !in_turn || !is_behind((place, packet)))
+        let unheld = packets.iter().enumerate().filter(|(_, packet)| !packet.is_held);
+        unheld
+            .filter(move |&(index, packet)| !is_fifo || !is_behind((index, packet)))
             .map(|(_, packet)| &**packet)
     }
 }
 
-/// The chance of one step: a stream of its own for every step, so that it does not matter how a world was reached.
+/// A seeded random source. Each step has its own stream, so the choice does not depend on how a state was reached.
 pub(crate) struct Chance(ChaCha8Rng);
 
 impl Chance {
-    /// The random source of a generated exercise.
+    /// Returns the random source for a generated exercise.
     pub(crate) fn for_exercise(seed: u32) -> Self {
         Self::stream(seed.into(), 2, 0)
     }
 
-    /// The random source of a random search.
+    /// Returns the random source for a random search.
     pub(crate) fn for_search(seed: u64) -> Self {
         Self::stream(seed, 3, 0)
     }
@@ -251,7 +253,7 @@ impl Chance {
         Self::stream(seed, 0, step)
     }
 
-    /// The chance of one message: what it decides does not depend on when it is asked.
+    /// Returns the random source for a message's delay, which is the same at every step.
     fn of(seed: u64, message: MsgId) -> Self {
         Self::stream(seed, 1, message.0)
     }
@@ -265,22 +267,22 @@ impl Chance {
         Chance(generator)
     }
 
-    /// A number from 0 to `most`.
-    pub(crate) fn up_to(&mut self, most: u32) -> u32 {
-        let scaled = (u64::from(self.0.next_u32()) * (u64::from(most) + 1)) >> 32;
-        u32::try_from(scaled).expect("at most `most`")
+    /// Returns a number from 0 to `max`, inclusive.
+    pub(crate) fn up_to(&mut self, max: u32) -> u32 {
+        let scaled = (u64::from(self.0.next_u32()) * (u64::from(max) + 1)) >> 32;
+        u32::try_from(scaled).expect("the result is at most `max`")
     }
 
-    /// A number below `bound`; none if there is no such number.
+    /// Returns a number below `bound`, or `None` if `bound` is 0.
     fn below(&mut self, bound: usize) -> Option<usize> {
         if bound == 0 {
             return None;
         }
         let scaled = (u64::from(self.0.next_u32()) * bound as u64) >> 32;
-        Some(usize::try_from(scaled).expect("below a usize"))
+        Some(usize::try_from(scaled).expect("the result is below `bound`"))
     }
 
-    fn strikes(&mut self, per_thousand: u32) -> bool {
+    fn occurs(&mut self, per_thousand: u32) -> bool {
         per_thousand > 0 && self.below(1000).is_some_and(|roll| roll < per_thousand as usize)
     }
 
@@ -295,8 +297,8 @@ mod tests {
     use crate::protocol::synod;
     use crate::protocol::{Ballot, Message};
 
-    /// The times of many messages, shortest first.
-    fn times(latency: Latency, latency_min: u32, latency_max: u32) -> Vec<u32> {
+    /// Returns the delays of 20,000 messages, in ascending order.
+    fn delays(latency: Latency, latency_min: u32, latency_max: u32) -> Vec<u32> {
         let schedule = RandomSchedule { latency, latency_min, latency_max, ..RandomSchedule::calm(2026) };
         let time = |id| {
             let message = Message::Synod(synod::Message::Prepare(Ballot { round: 1, proposer: NodeId(0) }));
@@ -304,43 +306,43 @@ mod tests {
             let packet = Packet { id: MsgId(id), from, to, message, sent_at, copy_of: None, is_held: false };
             schedule.arrival(&packet) - sent_at
         };
-        let mut times: Vec<u32> = (0..20_000).map(time).collect();
-        times.sort_unstable();
-        times
+        let mut delays: Vec<u32> = (0..20_000).map(time).collect();
+        delays.sort_unstable();
+        delays
     }
 
     #[test]
-    fn fixed_times_are_the_longest() {
-        let times = times(Latency::Fixed, 4, 67);
-        assert_eq!((times[0], times[19_999]), (67, 67));
+    fn fixed_latency_always_uses_maximum() {
+        let delays = delays(Latency::Fixed, 4, 67);
+        assert_eq!((delays[0], delays[19_999]), (67, 67));
     }
 
     #[test]
-    fn uniform_times_are_spread_evenly() {
-        let times = times(Latency::Uniform, 4, 67);
-        assert_eq!((times[0], times[19_999]), (4, 67));
+    fn uniform_latency_is_evenly_spread() {
+        let delays = delays(Latency::Uniform, 4, 67);
+        assert_eq!((delays[0], delays[19_999]), (4, 67));
         for quarter in 1..4_u32 {
-            let found = times[20_000 * quarter as usize / 4];
+            let found = delays[20_000 * quarter as usize / 4];
             assert!(found.abs_diff(4 + 16 * quarter) <= 1, "{quarter}/4: {found}");
         }
     }
 
     #[test]
-    fn heavy_tails_halve_as_times_double() {
-        let times = times(Latency::HeavyTailed, 4, 1004);
-        assert_eq!((times[0], times[19_999]), (4, 1004), "cut off at the longest");
-        let beyond = |time: u32| times.iter().filter(|&&found| found >= 4 + time).count();
+    fn heavy_tail_halves_when_delay_doubles() {
+        let delays = delays(Latency::HeavyTailed, 4, 1004);
+        assert_eq!((delays[0], delays[19_999]), (4, 1004), "delays are capped at the maximum");
+        let beyond = |time: u32| delays.iter().filter(|&&found| found >= 4 + time).count();
         for doublings in 1..8 {
             let (once, twice) = (beyond(1 << doublings), beyond(2 << doublings));
             assert!((40..=60).contains(&(twice * 100 / once)), "from {}: {twice} of {once}", 1 << doublings);
         }
-        assert!(beyond(2) < 8_000, "most are quick");
+        assert!(beyond(2) < 8_000, "most delays are short");
     }
 
     #[test]
-    fn a_longest_time_below_the_shortest_does_no_harm() {
+    fn maximum_below_minimum_does_not_panic() {
         for latency in Latency::ALL {
-            assert_eq!(times(latency, 9, 5).len(), 20_000);
+            assert_eq!(delays(latency, 9, 5).len(), 20_000);
         }
     }
 }

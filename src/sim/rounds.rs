@@ -29,7 +29,8 @@ impl History {
         }
     }
 
-    /// Whether an event belongs to the same round as the last step. Servers that execute or reply in turn form one too.
+    /// Whether an event belongs to the same round as the last step. Consecutive execute or reply steps also form a
+    /// round.
     pub(crate) fn continues_round(&self, next: &Event) -> bool {
         let Some(last) = &self.current().step else { return false };
         match (&last.event, next) {

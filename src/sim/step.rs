@@ -4,30 +4,30 @@ use super::{Event, Packet};
 use crate::protocol::{NodeId, Rule};
 use std::rc::Rc;
 
-/// What one event did.
+/// The effects of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The event.
+    /// The event that was applied.
     pub event: Event,
     /// The rules that nodes applied, in order.
     pub rules: Vec<(NodeId, Rule)>,
-    /// The messages that are in flight because of it.
+    /// The messages that the event put in flight.
     pub sent: Vec<Rc<Packet>>,
-    /// The messages that were sent across a cut link, and so lost at once.
+    /// The messages that were sent across a cut link and lost immediately.
     pub lost: Vec<Rc<Packet>>,
-    /// The message that it took out of flight.
+    /// The message that the event delivered or dropped.
     pub consumed: Option<Rc<Packet>>,
-    /// What the network or a crash made of it, where no rule of a node did.
+    /// The network or crash effect, for events that no protocol rule explains.
     pub notice: Option<Notice>,
-    /// How many proposals it made chosen.
+    /// The number of proposals that became chosen.
     pub chosen: usize,
 }
 
 impl Step {
-    /// The node at which it happened, if it did at one.
+    /// Returns the node at which the step happened, or `None` for a network event.
     pub fn place(&self) -> Option<NodeId> {
         match &self.event {
-            // A message that reaches a crashed node is lost without a trace.
+            // Delivery to a crashed node is not an event at that node.
             Event::Deliver(_) if self.notice != Some(Notice::LostAtCrashedNode) => {
                 self.consumed.as_ref().map(|packet| packet.to)
             }
@@ -35,7 +35,7 @@ impl Step {
         }
     }
 
-    /// A step of which nothing has come yet.
+    /// Creates a step with no effects yet.
     pub(super) fn of(event: Event) -> Self {
         Step {
             event,
@@ -49,7 +49,7 @@ impl Step {
     }
 }
 
-/// What happened without any node's rule.
+/// An effect of the network or of a crash, rather than of a protocol rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Notice {
     /// The message reached a crashed node and was lost.
@@ -58,7 +58,7 @@ pub enum Notice {
     Dropped,
     /// A message was duplicated.
     Duplicated,
-    /// A message is held back.
+    /// A message was held.
     Held,
     /// A held message was released.
     Released,
@@ -70,7 +70,7 @@ pub enum Notice {
     Cut,
     /// A link was healed.
     Mended,
-    /// The network was split.
+    /// The network was partitioned.
     Partitioned,
     /// All links were healed.
     Healed,

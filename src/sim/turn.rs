@@ -1,28 +1,29 @@
-//! The current turn and round of turn-based schedulers. The world stores them, so these schedulers remain pure
-//! functions of the state.
+//! The current turn and round of turn-based schedulers. `World` stores them, so these schedulers remain pure functions
+//! of the state.
 
 use super::{Event, MsgId};
 use crate::protocol::NodeId;
 
-/// Whose turn it is, and which round. It follows from the events alone, whoever chose them.
+/// The current turn and round. They depend only on the events, not on which scheduler chose them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Turn {
-    /// The node that took the last step: by itself, by a timer, or because a message reached it.
+    /// The node that last took a local step, timed out or received a message.
     pub last: Option<NodeId>,
-    /// How many rounds have begun.
+    /// The number of rounds started.
     pub round: u32,
-    /// Messages with smaller numbers were in flight when the round began.
+    /// The id of the first message sent after the round began.
     pub round_end: MsgId,
 }
 
 impl Turn {
-    /// Notes an event before it happens: to whom a delivered message goes, and the number of the next message.
-    pub fn note(&mut self, event: &Event, receiver: Option<NodeId>, next: MsgId) {
+    /// Records an event before it is applied. `receiver` is the recipient of a delivered message, and `next` is the
+    /// next unused message id.
+    pub fn record(&mut self, event: &Event, receiver: Option<NodeId>, next: MsgId) {
         match event {
             Event::Act(node, _) | Event::Fire(node, _) => self.last = Some(*node),
             Event::Deliver(id) => {
                 self.last = receiver;
-                // The first delivery of what was sent in one round begins the next.
+                // Delivering a message sent during the current round starts the next round.
                 if *id >= self.round_end {
                     self.round += 1;
                     self.round_end = next;

@@ -3,39 +3,39 @@
 use super::MomentId;
 use std::rc::Rc;
 
-/// An action that can be taken back.
+/// An undoable action.
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
-    /// Where the cursor was before it.
+    /// The cursor before the action.
     pub cursor: MomentId,
-    /// What takes it back, if it was more than a move of the cursor.
+    /// The change that reverts the action, or `None` if the action only moved the cursor.
     pub change: Option<Rc<Change>>,
 }
 
-/// A change of the tree itself. Applying one gives the change that takes it back.
+/// A change to the tree. Applying a change returns its inverse.
 #[derive(Clone, Debug)]
 pub(super) enum Change {
-    /// The branch that begins with this moment is deleted.
+    /// Deletes the branch that starts at this moment.
     Hide(MomentId),
-    /// It is there again, at this place among its siblings.
+    /// Restores a deleted branch at this index among its siblings.
     Show(MomentId, usize),
-    /// A moment has this name, or none.
+    /// Sets or removes a moment's name.
     Name(MomentId, Option<Rc<str>>),
 }
 
-/// The actions that can be taken back, and those that were. Copies share them: a step by hand is one, and every change of the page
-/// copies the history several times.
+/// The undo and redo stacks. Clones share them, because each manual step adds an entry and each update of the page
+/// clones the history several times.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Actions {
-    /// What undo takes back, the last action at the end.
+    /// The undo stack, most recent last.
     pub undo: Rc<Vec<Entry>>,
-    /// What redo brings back, the last undo at the end.
+    /// The redo stack, most recent last.
     pub redo: Rc<Vec<Entry>>,
 }
 
 impl Actions {
-    /// Notes an action. Moves of the cursor from one place are one action, until something else has happened there.
-    pub fn note(&mut self, cursor: MomentId, change: Option<Change>) {
+    /// Records an action and clears the redo stack. Consecutive cursor moves from the same moment count as one action.
+    pub fn record(&mut self, cursor: MomentId, change: Option<Change>) {
         let is_same = |last: &Entry| last.change.is_none() && last.cursor == cursor;
         if change.is_some() || !self.undo.last().is_some_and(is_same) {
             Rc::make_mut(&mut self.undo).push(Entry { cursor, change: change.map(Rc::new) });

@@ -16,7 +16,7 @@ use crate::protocol::{
 };
 use std::rc::Rc;
 
-/// The state of a whole run at one moment. Cloning shares the nodes and messages.
+/// The state of a cluster at one moment. Clones share the nodes and messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
     setup: Rc<Setup>,
@@ -35,35 +35,35 @@ pub struct World {
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Packet {
-    /// Its number within the run.
+    /// The message's id within the run.
     pub id: MsgId,
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// What it says.
+    /// The payload.
     pub message: Message,
-    /// The step at which it was sent or, for a copy, duplicated.
+    /// The step at which the message was sent or, for a copy, duplicated.
     pub sent_at: u32,
-    /// The message that it is a copy of, if it was made by duplication.
+    /// The original message, if this is a duplicate.
     pub copy_of: Option<MsgId>,
-    /// Whether it is held back.
+    /// Whether the message is held.
     pub is_held: bool,
 }
 
-/// A timer that runs.
+/// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PendingTimer {
-    /// Whose timer it is.
+    /// The node that set the timer.
     pub node: NodeId,
-    /// Which one.
+    /// The kind of timer.
     pub timer: Timer,
-    /// The step at which it was set.
+    /// The step at which the timer was set.
     pub set_at: u32,
 }
 
 impl World {
-    /// The start of a run.
+    /// Creates the initial state of a cluster.
     pub fn new(setup: Rc<Setup>) -> Self {
         let mut world = World {
             nodes: setup.start().into_iter().map(Rc::new).collect(),
@@ -85,13 +85,15 @@ impl World {
         world
     }
 
-    /// What somebody imagines who has missed a rule, and not a world of any run: this one, with its cluster's rules otherwise from now on. The cluster has the same nodes.
+    /// Returns this state with different protocol rules, to model a student who has overlooked a rule. The result may
+    /// be unreachable. `setup` must have the same nodes.
     #[must_use]
     pub fn under(&self, setup: Rc<Setup>) -> World {
         World { setup, ..self.clone() }
     }
 
-    /// What somebody imagines who has missed a step: this world, with a node in the state that it has in another world of the same cluster.
+    /// Returns this state with one node copied from another state of the same cluster, to model a student who has
+    /// overlooked a step.
     #[must_use]
     pub fn with_node_of(&self, node: NodeId, other: &World) -> World {
         let mut world = self.clone();
@@ -99,17 +101,17 @@ impl World {
         world
     }
 
-    /// The cluster.
+    /// The cluster's configuration.
     pub fn setup(&self) -> &Rc<Setup> {
         &self.setup
     }
 
-    /// A node.
+    /// Returns the state of a node.
     pub fn node(&self, id: NodeId) -> &Node {
         &self.nodes[id.index()]
     }
 
-    /// A node's state as named fields.
+    /// Returns a node's state as named fields.
     pub fn fields(&self, id: NodeId) -> Vec<Field> {
         self.node(id).fields(&self.setup, id)
     }
@@ -134,17 +136,17 @@ impl World {
         &self.in_flight
     }
 
-    /// A message in flight.
+    /// Returns the message with this id, if it is in flight.
     pub fn packet(&self, id: MsgId) -> Option<&Rc<Packet>> {
         self.position(id).ok().map(|index| &self.in_flight[index])
     }
 
-    /// The timers that run.
+    /// The running timers.
     pub fn timers(&self) -> &[PendingTimer] {
         &self.timers
     }
 
-    /// The timers that a node has running, in order.
+    /// Returns a node's running timers, sorted.
     pub fn timers_of(&self, node: NodeId) -> Vec<Timer> {
         let mut timers: Vec<Timer> =
             self.timers.iter().filter(|pending| pending.node == node).map(|pending| pending.timer).collect();
@@ -157,19 +159,19 @@ impl World {
         &self.cuts
     }
 
-    /// How many events led here.
+    /// The number of events applied so far.
     pub fn steps(&self) -> u32 {
         self.steps
     }
 
-    /// How many rounds have begun. A round delivers what was in flight when it began; whether anything else happens
-    /// meanwhile is up to who chooses the events.
+    /// The number of rounds started. A round delivers the messages that were in flight at its start. The scheduler
+    /// decides whether other events happen in between.
     pub fn round(&self) -> u32 {
         self.turn.round
     }
 
-    /// Whether a message was in flight already when the current round began.
-    pub(super) fn is_of_round(&self, id: MsgId) -> bool {
+    /// Whether a message was already in flight when the current round began.
+    pub(super) fn is_in_round(&self, id: MsgId) -> bool {
         id < self.turn.round_end
     }
 
@@ -178,39 +180,39 @@ impl World {
         self.turn.last
     }
 
-    /// What the run has cost so far.
+    /// The costs of the run so far.
     pub fn costs(&self) -> Costs {
         self.costs
     }
 
-    /// How many requests have been executed, by whoever has executed most.
+    /// Returns the highest number of requests that any node has executed.
     pub fn served(&self) -> u32 {
         self.nodes.iter().filter_map(|node| node.executed()).map(Sequence::len).max().unwrap_or(0)
     }
 
-    /// What has happened so far.
+    /// The observations recorded so far.
     pub fn ledger(&self) -> &Ledger {
         &self.ledger
     }
 
-    /// The steps of its own that a node may take now.
+    /// Returns a node's enabled local steps.
     pub fn acts(&self, id: NodeId) -> Vec<Act> {
         if self.is_down(id) { Vec::new() } else { self.node(id).acts(&self.setup, id) }
     }
 
-    /// The world after an event, and what the event did. This world stays as it is.
+    /// Returns the state after an event and the event's effects, leaving `self` unchanged.
     pub fn step(&self, event: &Event) -> Result<(World, Step), NotEnabled> {
         let mut next = self.clone();
         let step = next.apply(event)?;
         Ok((next, step))
     }
 
-    /// Changes this world by an event. On an error nothing has changed.
+    /// Applies an event in place. On error, the state is unchanged.
     pub fn apply(&mut self, event: &Event) -> Result<Step, NotEnabled> {
         self.check(event)?;
         self.steps += 1;
         let receiver = event.message().and_then(|id| self.packet(id)).map(|packet| packet.to);
-        self.turn.note(event, receiver, MsgId(self.messages_sent));
+        self.turn.record(event, receiver, MsgId(self.messages_sent));
         let mut step = Step::of(event.clone());
         let chosen_before = self.ledger.chosen.len();
         match event {
@@ -240,7 +242,7 @@ impl World {
     }
 
     fn position(&self, id: MsgId) -> Result<usize, usize> {
-        // Numbers only grow, and new messages join at the end.
+        // `in_flight` is sorted, because ids increase and new messages are appended.
         self.in_flight.binary_search_by_key(&id, |packet| packet.id)
     }
 
@@ -290,7 +292,7 @@ impl World {
     fn crash(&mut self, node: NodeId, step: &mut Step) {
         self.down.insert(node);
         self.timers.retain(|t| t.node != node);
-        // Through the handler directly: what a crash does is forgetting, and nothing is sent.
+        // Call the handler directly, because a crash only erases state and sends nothing.
         self.handle(node, Input::Crash, step);
         step.notice = Some(Notice::Crashed);
     }
@@ -306,7 +308,7 @@ impl World {
                 Notice::Mended
             }
             Event::Partition(groups) => {
-                // Whoever is in no group, a client, is cut off from nobody.
+                // Clients belong to no group and keep all their links.
                 let group = |node: NodeId| groups.iter().position(|group| group.contains(node));
                 let is_between = |link: &Link| match (group(link.low), group(link.high)) {
                     (Some(low), Some(high)) => low != high,
@@ -322,16 +324,16 @@ impl World {
         });
     }
 
-    /// Runs a handler and then, in eager mode, the steps of its own that it made possible.
+    /// Runs a handler and then, in eager mode, the local steps that it enabled.
     fn run(&mut self, node: NodeId, input: Input<'_>, step: &mut Step) {
         let effects = self.handle(node, input, step);
-        self.take_effects(node, effects, step);
+        self.apply_effects(node, effects, step);
         if !self.setup.is_eager() {
             return;
         }
         while let Some(act) = self.node(node).eager_act(&self.setup, node) {
             let effects = self.handle(node, Input::Act(act), step);
-            self.take_effects(node, effects, step);
+            self.apply_effects(node, effects, step);
         }
     }
 
@@ -339,7 +341,7 @@ impl World {
         Rc::make_mut(&mut self.nodes[node.index()]).handle(&self.setup, node, input, &mut step.rules)
     }
 
-    fn take_effects(&mut self, node: NodeId, effects: Effects, step: &mut Step) {
+    fn apply_effects(&mut self, node: NodeId, effects: Effects, step: &mut Step) {
         self.costs.add(&self.setup, node, &effects);
         step.sent.reserve(effects.sends.len());
         for (to, message) in effects.sends {
@@ -355,7 +357,7 @@ impl World {
         if !effects.observations.is_empty() {
             let ledger = Rc::make_mut(&mut self.ledger);
             for observation in effects.observations {
-                ledger.note(&self.setup, node, self.steps, observation);
+                ledger.record(&self.setup, node, self.steps, observation);
             }
         }
     }
@@ -365,7 +367,7 @@ impl World {
         self.messages_sent += 1;
         let packet =
             Rc::new(Packet { id, from, to, message, sent_at: self.steps, copy_of: None, is_held: false });
-        // A cut acts here, at send time: what is in flight already may still arrive.
+        // A cut takes effect at send time, so messages already in flight may still arrive.
         if !self.cuts.is_empty() && self.cuts.contains(&Link::new(from, to)) {
             step.lost.push(packet);
         } else {

@@ -1,5 +1,5 @@
-//! Internal invariants of the protocols. A bug usually breaks one of them many steps before it violates a property, so
-//! the random search watches them.
+//! Internal invariants of the protocols. A bug usually violates one of them many steps before it violates a property,
+//! so the random search monitors them.
 
 use super::Property;
 use crate::check::checks;
@@ -17,14 +17,14 @@ pub enum Invariant {
     ExecutedIsFinal,
     /// An acceptor's promised ballot never decreases.
     PromiseOnlyGrows,
-    /// Each request is a command of its own, and a replica executes each decided command exactly once.
+    /// Each request is a distinct command, and a replica executes each decided command exactly once.
     ExactlyOnce,
     /// In three-phase commit, no operational node is still READY after a commit, or in PRECOMMIT after an abort.
     AdjacentStates,
 }
 
 impl Invariant {
-    /// Every invariant.
+    /// Returns every invariant.
     pub fn all() -> impl Iterator<Item = Invariant> {
         Self::VARIANTS.iter().copied()
     }
@@ -47,7 +47,7 @@ impl Invariant {
 
 /// Checks the invariants along one run.
 pub(crate) struct Monitor {
-    /// What each node had promised and executed after its last step.
+    /// Each node's promised ballot and executed commands after its last step.
     nodes: Vec<(Option<Ballot>, Option<Sequence>)>,
 }
 
@@ -56,7 +56,7 @@ impl Monitor {
         Monitor { nodes: world.setup().nodes().map(|id| Self::observe(world, id)).collect() }
     }
 
-    /// The invariant that this step has broken, if any.
+    /// Returns the invariant that this step violated, if any.
     pub fn check(&mut self, world: &World, step: &Step) -> Option<Invariant> {
         let (setup, id) = (world.setup(), step.place()?);
         let (promised, executed) = std::mem::replace(&mut self.nodes[id.index()], Self::observe(world, id));

@@ -15,62 +15,62 @@ use crate::protocol::{
 };
 use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBreach, World};
 
-/// A property that is shown live.
+/// A property that is checked live on the current run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Property {
     /// Only a single value is chosen.
     Agreement,
-    /// Only a value that has been proposed is accepted, and so chosen.
+    /// Only a value that has been proposed is accepted or chosen.
     Validity,
     /// A learner, or a replica, learns only a value that has been chosen.
     LearnedIsChosen,
-    /// No acceptor accepts below what it promised (P1a).
+    /// No acceptor accepts a ballot lower than its promise (P1a).
     PromisesKept,
-    /// No two values are proposed, or accepted, under one ballot.
+    /// No two values are proposed or accepted in the same ballot.
     OneValue,
     /// Every proposal is safe at its ballot (P2c): no other value is or will be chosen in a lower one. See
     /// `sim/issued.rs`.
     SafeProposals,
     /// Helwer's first requirement: only one value can be chosen.
     Consistency,
-    /// His second: once a value is chosen, no different one is.
+    /// Helwer's second requirement: once a value is chosen, no different value is chosen.
     Immutability,
-    /// His third: while a majority is up, a value can still be chosen.
+    /// Helwer's third requirement: while a majority is up, a value can still be chosen.
     Durability,
-    /// Atomic commitment: all who decide decide the same (AC1 and AC2 of Bernstein, Hadzilacos and Goodman, chapter 7).
+    /// Atomic commitment: all nodes that decide reach the same decision (AC1 and AC2 of Bernstein, Hadzilacos and
+    /// Goodman, chapter 7).
     SameDecision,
-    /// Atomic commitment: nobody commits unless all participants voted yes (AC3).
+    /// Atomic commitment: no node commits unless all participants voted yes (AC3).
     UnanimousCommit,
     /// Atomic commitment: running nodes can decide without the crashed ones (Skeen).
     NonBlocking,
-    /// At no moment does more than one node consider itself leader. Evaluated on the current state only.
+    /// At most one node considers itself leader. Evaluated on the current state only.
     OneLeader,
-    /// Of any two states that clients were told, one is a prefix of the other (Meling, slides 4 to 8).
+    /// Of any two states returned to clients, one is a prefix of the other (Meling, slides 4 to 8).
     ClientsAgree,
     /// Of any two running servers' states, one is a prefix of the other. Evaluated on the current state only.
     ServersAgree,
-    /// Replicas that have executed equally many commands have executed the same ones, and have the same state.
+    /// Replicas that have executed the same number of commands have executed the same commands and have the same state.
     SameState,
     /// If a value is chosen for a slot on a ballot, any value accepted for that slot on a higher ballot is the same
     /// (Krishnamurthy, slide "Acceptors").
     SlotAgreement,
-    /// Of any two replicas that are up, one has executed a prefix of what the other has. Evaluated on the current state
-    /// only.
+    /// Of any two running replicas' executed logs, one is a prefix of the other. Evaluated on the current state only.
     LogsAgree,
     /// Responses match a single copy of the application that executes each command at some point between its invocation
     /// and its response (Herlihy and Wing).
     Linearizable,
-    /// A server executes only what has been chosen for its place in the log.
+    /// A server executes only the command chosen for each slot.
     ExecutedIsChosen,
 }
 
-/// The properties that a cluster must satisfy, under the names that its lecture deck uses.
+/// Returns the properties that a cluster must satisfy, under the names that its lecture deck uses.
 pub fn properties(setup: &Setup) -> &'static [Property] {
     checks(setup).properties
 }
 
 impl Property {
-    /// Every property, in the order in which they are shown.
+    /// All properties, in display order.
     pub const ALL: [Property; 20] = [
         Property::Agreement,
         Property::Validity,
@@ -94,7 +94,7 @@ impl Property {
         Property::ExecutedIsChosen,
     ];
 
-    /// Whether runs of a cluster record what the property is about. Besides [`properties`], that covers the same
+    /// Whether runs of a cluster record the data that the property needs. This covers [`properties`], and the same
     /// properties under other decks' names.
     pub fn applies_to(self, setup: &Setup) -> bool {
         let has_log = setup.first_slot().is_some();
@@ -118,7 +118,7 @@ impl Property {
         }
     }
 
-    /// The property with this key.
+    /// Returns the property with this key.
     pub fn named(key: &str) -> Option<Property> {
         Property::ALL.into_iter().find(|property| property.key() == key)
     }
@@ -153,21 +153,21 @@ impl Property {
 /// Whether a property holds so far, with a witness if it is violated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds.
+    /// The property holds.
     Holds,
     /// Two proposals with different values were chosen.
     TwoChosen(Proposal, Proposal),
-    /// A value was accepted that nobody proposed.
+    /// A value was accepted without having been proposed.
     NeverProposed(Value),
     /// A node learned a value that was not chosen at that moment.
     LearnedUnchosen(NodeId, Value),
-    /// A node accepted below its promise: what it had promised, what it accepted.
+    /// A node accepted a ballot lower than its promise. Holds the node, the promised ballot and the accepted ballot.
     PromiseBroken(NodeId, Ballot, Ballot),
-    /// Two values have one ballot.
+    /// Two values were proposed in the same ballot.
     TwoValues(NumberBreach),
     /// A proposal is not safe at its ballot.
     Unsafe(NumberBreach),
-    /// A value was chosen after another one.
+    /// A second, different value was chosen.
     Replaced(Choice, Choice),
     /// These running acceptors form a quorum, but no value can still get the required number of votes.
     Stuck(NodeSet, u32),
@@ -180,11 +180,12 @@ pub enum Verdict {
     WaitForDown(NodeSet, NodeSet),
     /// The first nodes are blocked waiting for the second, some of which are up but unreachable.
     WaitForCutOff(NodeSet, NodeSet),
-    /// These nodes lead at once.
+    /// These nodes are leaders at the same time.
     SeveralLead(NodeSet),
-    /// These two replicas differ in what they have executed, or in their state, after this many commands.
+    /// These two replicas differ in their executed commands or their state after this many commands.
     Diverged(NodeId, NodeId, u32),
-    /// Neither of these states, of these nodes or told to them, is a prefix of the other.
+    /// Neither of these states is a prefix of the other. Each is paired with the server that holds it or the client
+    /// that received it.
     NoPrefix((Sequence, NodeId), (Sequence, NodeId)),
     /// A value accepted for a slot differs from the one chosen in a lower ballot.
     SlotBroken(SlotBreach),
@@ -199,7 +200,7 @@ impl Verdict {
     }
 }
 
-/// Judges one property of the run that led to this state. The verdict means something only if the property
+/// Evaluates one property of the run that led to this state. The verdict is meaningful only if the property
 /// [applies](Property::applies_to) to the cluster.
 pub fn judge(property: Property, world: &World) -> Verdict {
     let ledger = world.ledger();
@@ -227,8 +228,8 @@ pub fn judge(property: Property, world: &World) -> Verdict {
     }
 }
 
-/// Commands are only ever added, so it is enough to compare what two replicas have in common: each of them had executed
-/// that many at some time.
+/// Checks that replicas agree on their common prefix. Commands are only appended, so each replica passed through that
+/// prefix at some point.
 fn same_state(world: &World) -> Verdict {
     let executed = |node: NodeId| world.node(node).executed().filter(|executed| !executed.is_empty());
     let nodes: Vec<(NodeId, &Sequence)> =
@@ -237,35 +238,36 @@ fn same_state(world: &World) -> Verdict {
         let fields = world.fields(node);
         fields.into_iter().find(|field| field.key == FieldKey::Balance).map(|field| field.value)
     };
-    for (index, &(a, of_a)) in nodes.iter().enumerate() {
-        for &(b, of_b) in &nodes[index + 1..] {
-            let differs = !of_a.fits(of_b);
-            if differs || (of_a.len() == of_b.len() && balance(a) != balance(b)) {
-                return Verdict::Diverged(a, b, first_difference(of_a, of_b));
+    for (index, &(a, executed_a)) in nodes.iter().enumerate() {
+        for &(b, executed_b) in &nodes[index + 1..] {
+            let differs = !executed_a.fits(executed_b);
+            if differs || (executed_a.len() == executed_b.len() && balance(a) != balance(b)) {
+                return Verdict::Diverged(a, b, first_difference(executed_a, executed_b));
             }
         }
     }
     Verdict::Holds
 }
 
-/// After how many commands two sequences differ; their length, if they don't.
+/// Returns the length of the shortest prefix on which two sequences differ, or the shorter sequence's length if there
+/// is none.
 fn first_difference(a: &Sequence, b: &Sequence) -> u32 {
     let length = a.len().min(b.len());
     (1..=length).find(|&length| a.first(length) != b.first(length)).unwrap_or(length)
 }
 
-/// Prefers a witness in which a single client saw both conflicting states.
+/// Checks the states returned to clients. Prefers a witness in which a single client saw both conflicting states.
 fn clients_agree(world: &World) -> Verdict {
     let Some((first, second)) = &world.ledger().contradiction else { return Verdict::Holds };
-    let told = world.setup().nodes().find_map(|node| {
+    let single_client = world.setup().nodes().find_map(|node| {
         let fields = world.fields(node);
         let seen = fields.into_iter().find(|field| field.key == FieldKey::Seen)?;
         let FieldValue::Seen(seen) = seen.value else { return None };
         let seen: Vec<State> = seen.into_iter().map(|(state, _)| (state, node)).collect();
-        let (a, b) = misfits(&seen)?;
+        let (a, b) = conflicting_pair(&seen)?;
         Some(Verdict::NoPrefix(a, b))
     });
-    told.unwrap_or_else(|| {
+    single_client.unwrap_or_else(|| {
         Verdict::NoPrefix((first.state.clone(), first.client), (second.state.clone(), second.client))
     })
 }
@@ -274,16 +276,16 @@ fn servers_agree(world: &World) -> Verdict {
     let up = world.setup().nodes().filter(|&node| !world.is_down(node));
     let states: Vec<State> =
         up.filter_map(|node| Some((world.node(node).executed()?.clone(), node))).collect();
-    misfits(&states).map_or(Verdict::Holds, |(a, b)| Verdict::NoPrefix(a, b))
+    conflicting_pair(&states).map_or(Verdict::Holds, |(a, b)| Verdict::NoPrefix(a, b))
 }
 
 type State = (Sequence, NodeId);
 
-/// The first two states of which neither is a prefix of the other.
-fn misfits(states: &[State]) -> Option<(State, State)> {
+/// Returns the first two states of which neither is a prefix of the other.
+fn conflicting_pair(states: &[State]) -> Option<(State, State)> {
     let pairs = states.iter().enumerate().flat_map(|(index, a)| states[..index].iter().map(move |b| (b, a)));
-    let mut misfits = pairs.filter(|(a, b)| !a.0.fits(&b.0));
-    misfits.next().map(|(a, b)| (a.clone(), b.clone()))
+    let mut conflicts = pairs.filter(|(a, b)| !a.0.fits(&b.0));
+    conflicts.next().map(|(a, b)| (a.clone(), b.clone()))
 }
 
 fn agreement(ledger: &Ledger) -> Verdict {
@@ -302,7 +304,8 @@ fn immutability(ledger: &Ledger) -> Verdict {
     other.map_or(Verdict::Holds, |other| Verdict::Replaced(first.clone(), other.clone()))
 }
 
-/// Acceptors that may accept again can always be asked again; those that keep their first value can be stuck.
+/// Checks that a value can still be chosen. This can fail only if acceptors keep their first value, since other
+/// acceptors can always vote again.
 fn durability(world: &World) -> Verdict {
     let setup = world.setup();
     let (Some(quorums), true) = (setup.quorums(), setup.cluster().votes_once()) else {
@@ -325,9 +328,9 @@ fn validity(ledger: &Ledger) -> Verdict {
 }
 
 fn learned_is_chosen(ledger: &Ledger) -> Verdict {
-    let of_one = ledger.learned.iter().find(|learning| !learning.was_chosen);
-    let of_one = of_one.map(|learning| (learning.node, learning.value.clone()));
-    let premature = of_one.or_else(|| ledger.slots.premature.clone());
+    let single_decree = ledger.learned.iter().find(|learning| !learning.was_chosen);
+    let single_decree = single_decree.map(|learning| (learning.node, learning.value.clone()));
+    let premature = single_decree.or_else(|| ledger.slots.premature.clone());
     premature.map_or(Verdict::Holds, |(node, value)| Verdict::LearnedUnchosen(node, value))
 }
 
@@ -342,7 +345,7 @@ mod tests {
 
     /// No switch causes this violation, so the ledger is built by hand.
     #[test]
-    fn a_value_that_nobody_proposed_must_not_be_accepted() {
+    fn validity_rejects_unproposed_value() {
         let [foo, bar] = ["foo", "bar"].map(Value::new);
         let ballot = Ballot { round: 1, proposer: NodeId(0) };
         let mut ledger = Ledger { proposed: vec![foo.clone()], ..Ledger::default() };

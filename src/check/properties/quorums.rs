@@ -12,7 +12,7 @@ pub struct QuorumPair {
     pub is_safe: bool,
 }
 
-/// All pairs of sizes for this many acceptors, grouped by phase 1 size.
+/// Returns all pairs of sizes for this many acceptors, grouped by phase 1 size.
 pub fn quorum_pairs(acceptors: u32) -> Vec<QuorumPair> {
     let pair = move |promise| {
         (1..=acceptors).map(move |accept| {

@@ -9,13 +9,13 @@ use crate::sim::World;
 pub enum Lack {
     /// Only this many voters are up.
     Voters(u32),
-    /// No proposer reaches more than this many of them.
+    /// No proposer can reach more than this many running voters.
     Links(u32),
     /// All proposers are down.
     Proposers,
 }
 
-/// The obstacle to a new proposal and the required quorum size; `None` if there is no obstacle or no quorum.
+/// Returns the obstacle to a new proposal and the required quorum size, or `None` if there is no obstacle or no quorum.
 pub fn lack(world: &World) -> Option<(Lack, u32)> {
     let setup = world.setup();
     let quorums = setup.quorums()?;

@@ -1,4 +1,4 @@
-//! Everything in the checker that depends on the protocol, with one folder for each.
+//! The protocol-specific parts of the checker, with one folder per protocol.
 
 pub(crate) mod attempts;
 pub(crate) mod bank;
@@ -19,12 +19,12 @@ use super::{Experiment, Property};
 use crate::protocol::{Node, Setup};
 use crate::sim::World;
 
-/// How to check one cluster. There are no defaults: every protocol states every field.
+/// The checker's configuration for one cluster. There are no defaults, so every protocol sets every field.
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Checks<'a> {
     /// The properties that the page shows and a search checks by default.
     pub properties: &'static [Property],
-    /// Whether handlers report promises and votes, so that [`Property::PromisesKept`] can be judged.
+    /// Whether handlers report promises and votes, so that [`Property::PromisesKept`] can be evaluated.
     pub records_promises: bool,
     pub has_leader: bool,
     /// Whether "can this value be chosen?" is offered for each configured value.
@@ -50,7 +50,7 @@ pub(crate) enum NeededQuorum {
     Phase2OnceElected,
 }
 
-/// Why a livelock search does not apply.
+/// The reason why a livelock search does not apply.
 pub(crate) enum NoLivelock {
     GivenOrder,
     OneCoordinator,
@@ -58,7 +58,7 @@ pub(crate) enum NoLivelock {
     NoQuorums,
 }
 
-/// The nodes that are up.
+/// Returns the nodes that are up.
 fn running(world: &World) -> impl Iterator<Item = &Node> {
     world.setup().nodes().filter(|&id| !world.is_down(id)).map(|id| world.node(id))
 }

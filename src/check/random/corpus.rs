@@ -1,7 +1,7 @@
 //! The saved states from which walks start.
 //!
-//! States are grouped by their rarest node summary. Every group is picked equally often and keeps its shallowest states,
-//! so a node in an unusual state gets as much attention as all the ordinary ones together.
+//! States are grouped by their rarest node summary. Every group is picked equally often and keeps its shallowest
+//! states, so an unusual node state gets as many walks as a common one.
 
 use super::path::Path;
 use crate::sim::{Chance, World};
@@ -11,7 +11,7 @@ const GROUP_SIZE: usize = 8;
 /// These limits keep a corpus within a few tens of megabytes.
 const GROUPS_MAX: usize = 1_000;
 const SUMMARIES_MAX: usize = 200_000;
-/// Longer runs are slow to shrink, and too long to follow.
+/// The maximum depth of a saved state. Longer runs are slow to shrink and hard to read.
 const DEPTH_MAX: usize = 200;
 
 pub(super) struct Corpus {
@@ -19,7 +19,7 @@ pub(super) struct Corpus {
     pub slot: Option<u32>,
     /// The first group holds only the root.
     groups: Vec<Vec<Saved>>,
-    /// How often each group has been picked.
+    /// The number of times each group has been picked.
     picks: Vec<u32>,
     /// The fewest steps in which each summary was reached.
     depths: BTreeMap<u64, usize>,
@@ -35,13 +35,13 @@ struct Saved {
 
 #[derive(Default)]
 struct NodeSummary {
-    /// The number of distinct summaries that contain it.
+    /// The number of distinct state summaries that contain this node summary.
     occurrences: u32,
     group: Option<usize>,
 }
 
 impl Corpus {
-    /// A corpus of one state, which this path leads to.
+    /// Creates a corpus with a single state and the path to it.
     pub fn new(world: World, mut path: Path, slot: Option<u32>) -> Self {
         let path = path.share();
         Corpus {
@@ -54,11 +54,11 @@ impl Corpus {
         }
     }
 
-    /// A state of the group that has been picked least, so that a new group catches up at once.
-    pub fn pick(&mut self, chance: &mut Chance) -> (World, Path) {
+    /// Picks a random state from the least-picked group, so that a new group catches up immediately.
+    pub fn pick(&mut self, rng: &mut Chance) -> (World, Path) {
         let group = (0..self.picks.len()).min_by_key(|&group| self.picks[group]).unwrap_or(0);
         self.picks[group] += 1;
-        let saved = chance.pick(&self.groups[group]).expect("no group is empty");
+        let saved = rng.pick(&self.groups[group]).expect("no group is empty");
         (saved.world.clone(), saved.path.clone())
     }
 
@@ -76,14 +76,14 @@ impl Corpus {
         }
         let Some(group) = self.group_of(nodes) else { return };
         group.retain(|saved| saved.summary != summary);
-        let place = group.partition_point(|saved| saved.path.len() < path.len());
-        if place < GROUP_SIZE {
-            group.insert(place, Saved { summary, world: world.clone(), path: path.share() });
+        let index = group.partition_point(|saved| saved.path.len() < path.len());
+        if index < GROUP_SIZE {
+            group.insert(index, Saved { summary, world: world.clone(), path: path.share() });
             group.truncate(GROUP_SIZE);
         }
     }
 
-    /// The group of the rarest of these node summaries; `None` if there is no room for it.
+    /// Returns the group of the rarest of these node summaries, or `None` if the group limit is reached.
     fn group_of(&mut self, nodes: &[u64]) -> Option<&mut Vec<Saved>> {
         let rarest = nodes.iter().min_by_key(|node| self.node_summaries[node].occurrences)?;
         let group = &mut self.node_summaries.get_mut(rarest)?.group;

@@ -22,23 +22,24 @@ use std::rc::Rc;
 use summary::Summary;
 use walk::Walk;
 
-/// The steps of one walk.
+/// The maximum number of steps in a walk.
 const WALK_STEPS: u32 = 30;
 
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
     targets: Vec<Target>,
-    chance: Chance,
+    rng: Chance,
     runs_max: u64,
     progress: RandomProgress,
-    /// A broken invariant that is being followed up, in the hope of a violated property.
+    /// A violated invariant from which the search is trying to reach a violated property.
     suspect: Option<Suspect>,
-    /// The broken invariants that led to none. The first is reported if nothing better turns up.
+    /// The violated invariants that led to no violated property. The first is reported if the search finds nothing
+    /// else.
     dead_ends: Vec<(usize, Path, Invariant)>,
     found: Option<Counterexample>,
 }
 
-/// How much a random search has done.
+/// Statistics of a random search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RandomProgress {
@@ -54,19 +55,19 @@ pub struct RandomProgress {
 pub struct Counterexample {
     /// The state in which the search of this cluster started.
     pub root: World,
-    /// The events from there.
+    /// The events from `root` to the violation.
     pub events: Vec<Event>,
-    /// What they lead to.
+    /// The violation at the end of the run.
     pub violation: Violation,
 }
 
-/// What a random search found.
+/// The kind of failure that a random search found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Violation {
     /// A goal is reached.
     Goal(Goal),
-    /// An internal invariant is broken, and no property was seen to fail as a result.
+    /// An internal invariant is violated, but no resulting property violation was found.
     Invariant(Invariant),
 }
 
@@ -83,12 +84,12 @@ struct Suspect {
     target: usize,
     path: Path,
     invariant: Invariant,
-    /// The states that follow the broken invariant.
-    aftermath: Corpus,
+    /// The saved states after the invariant violation.
+    successors: Corpus,
     runs_left: u32,
 }
 
-/// The end of a walk that found something.
+/// The final state and path of a failing walk.
 struct Failure {
     world: World,
     path: Path,
@@ -100,11 +101,13 @@ impl RandomSearch {
     pub const SEED: u64 = 1;
     /// The default number of runs.
     pub const RUNS: u64 = 400_000;
-    /// The runs spent on turning a broken invariant into a violated property, and how often that is tried.
-    const AFTERMATH_RUNS: u32 = 4_000;
-    const AFTERMATHS: usize = 5;
+    /// The number of runs spent on extending an invariant violation to a property violation, and the number of
+    /// attempts.
+    const FOLLOW_UP_RUNS: u32 = 4_000;
+    const FOLLOW_UPS_MAX: usize = 5;
 
-    /// A search that divides its runs among these states. Without goals it checks every property and invariant.
+    /// Creates a search that divides its runs among these states. Without goals, it checks every property and
+    /// invariant.
     pub fn new(roots: Vec<World>, goals: &[Goal], seed: u64, runs: u64) -> Self {
         let target = |root: World| {
             let setup = root.setup();
@@ -131,7 +134,7 @@ impl RandomSearch {
         RandomSearch {
             runs_max: if targets.is_empty() { 0 } else { runs },
             targets,
-            chance: Chance::for_search(seed),
+            rng: Chance::for_search(seed),
             progress: RandomProgress::default(),
             suspect: None,
             dead_ends: Vec::new(),
@@ -139,28 +142,29 @@ impl RandomSearch {
         }
     }
 
-    /// This cluster, and others with the same rules and enough nodes to expose rare bugs.
+    /// Returns this cluster and larger ones with the same rules, which expose rare bugs.
     pub fn clusters(setup: &Setup) -> Vec<Setup> {
         Self::with_larger(setup, setup)
     }
 
-    /// The first cluster, and larger ones with the rules of the second.
+    /// Returns `first`, followed by larger clusters with the rules of `rules`.
     pub(super) fn with_larger(first: &Setup, rules: &Setup) -> Vec<Setup> {
         let larger = checks(rules).workload.larger_clusters().into_iter().filter(|other| other != first);
         std::iter::once(first.clone()).chain(larger).collect()
     }
 
-    /// The initial states of these clusters.
+    /// Returns the initial states of these clusters.
     pub fn roots(clusters: &[Setup]) -> Vec<World> {
         clusters.iter().map(|setup| World::new(Rc::new(setup.clone()))).collect()
     }
 
-    /// Whether the protocol is correct only if every silent node has crashed. The search then keeps to that assumption.
+    /// Whether the protocol is correct only if every silent node has crashed. If so, the search respects that
+    /// assumption.
     pub fn assumes_accurate_timeouts(setup: &Setup) -> bool {
         checks(setup).workload.assumes_accurate_timeouts()
     }
 
-    /// Whether these events keep to the protocol's assumptions.
+    /// Whether these events satisfy the protocol's assumptions.
     pub fn admits(root: &World, events: &[Event]) -> bool {
         let (workload, mut world) = (checks(root.setup()).workload, root.clone());
         events.iter().all(|event| workload.admits(&world, event) && world.apply(event).is_ok())
@@ -183,7 +187,7 @@ impl RandomSearch {
             }
             self.progress.runs += 1;
             if self.found.is_none()
-                && (self.has_ended() || self.dead_ends.len() == Self::AFTERMATHS)
+                && (self.has_ended() || self.dead_ends.len() == Self::FOLLOW_UPS_MAX)
                 && let Some((target, path, invariant)) = self.dead_ends.first().cloned()
             {
                 self.report(target, &path, Violation::Invariant(invariant));
@@ -192,7 +196,7 @@ impl RandomSearch {
         self.has_ended()
     }
 
-    /// Searches to the end.
+    /// Runs the search to completion.
     pub fn run(mut self) -> (Option<Counterexample>, RandomProgress) {
         while !self.advance(u32::MAX) {}
         (self.found, self.progress)
@@ -208,32 +212,33 @@ impl RandomSearch {
         self.progress
     }
 
-    /// Whether it has found something or used up its runs.
+    /// Whether the search has found a counterexample or used all its runs.
     pub fn has_ended(&self) -> bool {
         self.found.is_some() || (self.suspect.is_none() && self.progress.runs >= self.runs_max)
     }
 
     fn explore(&mut self) {
-        let index = usize::try_from(self.progress.runs % self.targets.len() as u64).expect("an index");
+        let index = usize::try_from(self.progress.runs % self.targets.len() as u64).expect("the index is below the number of targets");
         let Target { goals, checks_invariants, corpora, .. } = &mut self.targets[index];
         // Most bugs show in the first slot, so the next one gets a quarter of the runs.
-        let focus = usize::from(self.chance.up_to(3) == 0).min(corpora.len() - 1);
+        let focus = usize::from(self.rng.up_to(3) == 0).min(corpora.len() - 1);
         let corpus = &mut corpora[focus];
-        match walk(corpus, goals, *checks_invariants, &mut self.chance, &mut self.progress.steps) {
+        match walk(corpus, goals, *checks_invariants, &mut self.rng, &mut self.progress.steps) {
             Some(Failure { world, path, violation: Violation::Invariant(invariant) }) => {
-                let aftermath = Corpus::new(world, path.clone(), corpus.slot);
-                let runs_left = Self::AFTERMATH_RUNS;
-                self.suspect = Some(Suspect { target: index, path, invariant, aftermath, runs_left });
+                let successors = Corpus::new(world, path.clone(), corpus.slot);
+                let runs_left = Self::FOLLOW_UP_RUNS;
+                self.suspect = Some(Suspect { target: index, path, invariant, successors, runs_left });
             }
             Some(Failure { path, violation, .. }) => self.report(index, &path, violation),
             None => {}
         }
     }
 
-    /// A student can see a violated property in the safety panel, so it makes the better counterexample.
+    /// Continues from a violated invariant. A violated property is a better counterexample, because the safety panel
+    /// shows it.
     fn follow_up(&mut self, mut suspect: Suspect) {
         let goals = &self.targets[suspect.target].goals;
-        match walk(&mut suspect.aftermath, goals, false, &mut self.chance, &mut self.progress.steps) {
+        match walk(&mut suspect.successors, goals, false, &mut self.rng, &mut self.progress.steps) {
             Some(Failure { path, violation, .. }) => self.report(suspect.target, &path, violation),
             None if suspect.runs_left == 0 => {
                 self.dead_ends.push((suspect.target, suspect.path, suspect.invariant));
@@ -249,26 +254,26 @@ impl RandomSearch {
     }
 }
 
-/// Walks from one of the saved states, and saves the new ones on the way.
+/// Runs one walk from a saved state, saving new states along the way.
 fn walk(
     corpus: &mut Corpus,
     goals: &[Goal],
     checks_invariants: bool,
-    chance: &mut Chance,
+    rng: &mut Chance,
     steps: &mut u64,
 ) -> Option<Failure> {
-    let (mut world, mut path) = corpus.pick(chance);
+    let (mut world, mut path) = corpus.pick(rng);
     let setup = Rc::clone(world.setup());
     let workload = checks(&setup).workload;
     let mut summary = Summary::of(&world, corpus.slot, workload);
-    let mut walk = Walk::new(&world, workload, chance);
+    let mut walk = Walk::new(&world, workload, rng);
     let mut monitor = checks_invariants.then(|| Monitor::new(&world));
     let reached = |world: &World, is_due: &dyn Fn(&Goal) -> bool| {
         goals.iter().find(|goal| is_due(goal) && goal.is_reached(world)).cloned().map(Violation::Goal)
     };
     let mut violation = None;
     for _ in 0..WALK_STEPS {
-        let (step, taken) = match walk.next(&world, &path, chance) {
+        let (step, taken) = match walk.next(&world, &path, rng) {
             Some(Move::Event(event, _)) => {
                 let step = world.apply(&event).expect("a walk takes enabled events");
                 let taken = Move::Event(event, step.consumed.clone());
@@ -279,9 +284,9 @@ fn walk(
         };
         *steps += 1;
         path.push(taken);
-        walk.note(&world, &step);
+        walk.update(&world, &step);
         let has_changed = summary.update(&world, &step);
-        violation = reached(&world, &|goal| !goal.is_of_ledger() && (has_changed || !goal.is_safety()))
+        violation = reached(&world, &|goal| !goal.is_ledger_only() && (has_changed || !goal.is_safety()))
             .or_else(|| monitor.as_mut()?.check(&world, &step).map(Violation::Invariant));
         if violation.is_some() {
             break;
@@ -290,7 +295,7 @@ fn walk(
             corpus.offer(&summary.nodes(&world), &world, &mut path);
         }
     }
-    // The ledger remembers, so its properties need to be judged only once.
+    // The ledger is cumulative, so its properties need to be checked only at the end of the walk.
     let violation = reached(&world, &|_| true).or(violation)?;
     Some(Failure { world, path, violation })
 }

@@ -1,12 +1,12 @@
 //! The steps that lead to a saved state.
 //!
-//! Whether a duplicate is useful shows only long after the original was delivered. A walk may therefore deliver any
-//! earlier message again, and the duplication is inserted when the path is turned into a run.
+//! A duplicate may turn out to be useful only long after the original was delivered. A walk may therefore redeliver any
+//! earlier message, and the duplication is inserted when the path is turned into a run.
 
 use crate::sim::{Chance, Event, Packet, World};
 use std::rc::Rc;
 
-/// The steps from the start of the search. Copies share their past.
+/// The steps from the start of the search. Clones share their common prefix.
 #[derive(Clone, Default)]
 pub(super) struct Path {
     shared: Option<Rc<Path>>,
@@ -17,9 +17,9 @@ pub(super) struct Path {
 /// A step of a walk.
 #[derive(Clone)]
 pub(super) enum Move {
-    /// An event, and the message that it takes out of flight.
+    /// An event, and the message that it delivers or drops.
     Event(Event, Option<Rc<Packet>>),
-    /// Another delivery of this message.
+    /// A repeated delivery of this message.
     Redelivery(Rc<Packet>),
 }
 
@@ -33,22 +33,22 @@ impl Path {
         self.len += 1;
     }
 
-    /// A copy that owns no steps.
+    /// Moves all steps into the shared prefix and returns a cheap clone.
     pub fn share(&mut self) -> Path {
         let len = self.len;
         *self = Path { shared: Some(Rc::new(std::mem::take(self))), recent: Vec::new(), len };
         self.clone()
     }
 
-    /// The message of a random step, if that step is a delivery.
-    pub fn pick_delivered(&self, chance: &mut Chance) -> Option<&Rc<Packet>> {
-        match self.latest_first().nth(chance.within(0..=self.len.checked_sub(1)?))? {
+    /// Picks a random step and returns its message if the step is a delivery.
+    pub fn pick_delivered(&self, rng: &mut Chance) -> Option<&Rc<Packet>> {
+        match self.latest_first().nth(rng.within(0..=self.len.checked_sub(1)?))? {
             Move::Event(Event::Deliver(_), packet) => packet.as_ref(),
             Move::Event(..) | Move::Redelivery(_) => None,
         }
     }
 
-    /// The run from `root` that takes these steps.
+    /// Converts the path to events from `root`, inserting the duplications that redeliveries need.
     pub fn events(&self, root: &World) -> Vec<Event> {
         let (mut world, mut events) = (root.clone(), Vec::new());
         let mut steps: Vec<&Move> = self.latest_first().collect();

@@ -1,7 +1,7 @@
 //! Shrinks a failing run until no single step can be removed.
 //!
-//! Removing a step renumbers the later messages and may change their ballots, so the rest of the run is replayed by
-//! what each step did. Steps that have become impossible are removed as well.
+//! Removing a step renumbers the later messages and may change their ballots, so the remaining steps are matched by
+//! content instead of by id. Steps that have become impossible are removed as well.
 
 use super::Violation;
 use crate::check::checks;
@@ -11,7 +11,7 @@ use crate::sim::{Event, Packet, World};
 use std::mem::discriminant;
 use std::rc::Rc;
 
-/// An event, with what identifies it in another run.
+/// An event, with the message or command that identifies it in another run.
 #[derive(Clone)]
 struct Move {
     event: Event,
@@ -19,11 +19,11 @@ struct Move {
     command: Option<Value>,
 }
 
-/// How closely a replayed step must match the original.
+/// The rule for matching a replayed step to the original.
 #[derive(Clone, Copy)]
 enum Matching {
     Exact,
-    /// A message of the same kind on the same link will do, and so will a local step of the same kind.
+    /// Also matches a message of the same kind on the same link, or a local step of the same kind.
     Similar,
 }
 
@@ -53,7 +53,7 @@ pub(super) fn shrink(root: &World, events: &[Event], violation: &Violation) -> V
                 }
             }
         }
-        // A crash and its restart can only go together.
+        // A crash and its restart can only be removed together.
         let restarts = moves.iter().enumerate().filter(|(_, it)| matches!(it.event, Event::Restart(_)));
         let shorter = restarts.into_iter().find_map(|(restart, it)| {
             let crash = Event::Crash(it.event.node()?);
@@ -67,7 +67,8 @@ pub(super) fn shrink(root: &World, events: &[Event], violation: &Violation) -> V
     }
 }
 
-/// The moves that are possible, up to the first violation; `None` if there is no violation.
+/// Replays the moves that are still possible and returns them up to the first violation, or `None` if there is no
+/// violation.
 fn replay<'a>(
     root: &World,
     moves: impl Iterator<Item = &'a Move>,
@@ -77,7 +78,7 @@ fn replay<'a>(
     let workload = checks(root.setup()).workload;
     let (mut world, mut monitor, mut taken) = (root.clone(), Monitor::new(root), Vec::new());
     for original in moves {
-        let Some(event) = original.in_world(&world, matching).filter(|it| workload.admits(&world, it)) else {
+        let Some(event) = original.event_in(&world, matching).filter(|it| workload.admits(&world, it)) else {
             continue;
         };
         let recorded = Move::of(&world, event);
@@ -104,8 +105,8 @@ impl Move {
         Move { event, packet, command }
     }
 
-    /// The event that does the same in this world.
-    fn in_world(&self, world: &World, matching: Matching) -> Option<Event> {
+    /// Returns the equivalent event in this state.
+    fn event_in(&self, world: &World, matching: Matching) -> Option<Event> {
         fn choose<T: Copy>(similar: &[T], is_same: impl Fn(&T) -> bool, matching: Matching) -> Option<T> {
             let fallback = similar.last().filter(|_| matches!(matching, Matching::Similar));
             similar.iter().find(|it| is_same(it)).or(fallback).copied()

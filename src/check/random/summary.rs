@@ -1,4 +1,4 @@
-//! A coarse summary of each node, which tells the search whether a state is unlike those it has seen.
+//! A coarse summary of each node, used to decide whether a state differs from those already visited.
 //!
 //! Ballots and values are described relative to the chosen proposal, or else to the highest vote. States that differ
 //! only in names or in the size of their ballots therefore have the same summary. A log is summarized by one slot.
@@ -18,12 +18,12 @@ pub(super) struct Summary<'a> {
 #[derive(PartialEq)]
 struct NodeFacts {
     promised: Option<Ballot>,
-    /// The ballot for which it collects promises.
+    /// The ballot for which the node is collecting promises.
     prepared: Option<Ballot>,
     vote: Option<Proposal>,
-    /// How many commands it has executed, not counting those after the slot.
+    /// The number of executed commands, up to and including the slot.
     executed_count: Option<u32>,
-    /// The command that it has executed in the slot.
+    /// The command executed in the slot.
     executed: Option<Value>,
     leads: bool,
     detail: u64,
@@ -36,7 +36,7 @@ impl<'a> Summary<'a> {
         summary
     }
 
-    /// Takes account of a step. Returns whether the summary may have changed.
+    /// Updates the summary after a step. Returns whether it may have changed.
     pub fn update(&mut self, world: &World, step: &Step) -> bool {
         let Some(id) = step.place() else { return false };
         let facts = self.facts(world, id);
@@ -45,7 +45,7 @@ impl<'a> Summary<'a> {
         has_changed
     }
 
-    /// A fingerprint of each node's summary.
+    /// Returns a fingerprint of each node's summary.
     pub fn nodes(&self, world: &World) -> Vec<u64> {
         let (setup, ledger, numbering) = (world.setup(), world.ledger(), world.setup().numbering());
         let chosen = match self.slot {

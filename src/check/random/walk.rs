@@ -1,28 +1,28 @@
 //! Chooses the events of one random walk.
 //!
-//! Each walk draws its own rates for timers and faults, and leaves some of them out altogether (Groce et al., "Swarm
-//! Testing", ISSTA 2012). It also picks some messages and local steps that stay slow throughout, because uniform delivery
-//! almost never keeps a message in flight for long.
+//! Each walk draws its own rates for timers and faults, and disables some of them entirely (Groce et al., "Swarm
+//! Testing", ISSTA 2012). It also picks some messages and local steps that stay slow throughout, because uniform
+//! delivery almost never keeps a message in flight for long.
 
 use super::path::{Move, Path};
 use super::workload::Workload;
-use crate::check::search::opens;
+use crate::check::search::starts_proposal;
 use crate::protocol::{Act, MessageKind, NodeId, Value};
 use crate::sim::{Chance, Event, MsgId, Packet, Step, World};
 
-/// Walks rarely get further by crashing more nodes than this at once.
+/// The maximum number of crashed nodes. Crashing more rarely leads to new states.
 const DOWN_MAX: u32 = 3;
 
 pub(super) struct Walk<'a> {
     workload: &'a dyn Workload,
-    /// How often each kind of disturbance is tried, per thousand steps.
+    /// The rate of each kind of disturbance, per thousand steps.
     rates: [u32; Disturbance::ALL.len()],
     delays: Delays,
     /// The deliveries and local steps that are not slow.
     prompt: Vec<Event>,
 }
 
-/// An event that does not simply continue what is under way.
+/// An event other than a prompt delivery or a follow-up step.
 #[derive(Clone, Copy)]
 enum Disturbance {
     /// A timer, or a local step that starts a proposal.
@@ -36,18 +36,18 @@ enum Disturbance {
     Drop,
 }
 
-/// Which messages and local steps are slow in a walk.
+/// The messages and local steps that are slow in a walk.
 struct Delays {
     grouping: Grouping,
     /// One bit for each group, set if the group is slow.
     slow: [u32; 32],
-    /// The messages below this number, sent before the walk, are all slow.
+    /// Messages with lower ids were sent before the walk and are all slow.
     stale_below: MsgId,
     /// One bit for each node whose local steps are slow.
     slow_nodes: u32,
 }
 
-/// What the messages that are slow together have in common.
+/// The criterion that groups messages. All messages in a group are either slow or prompt.
 #[derive(Clone, Copy)]
 enum Grouping {
     Nothing,
@@ -82,9 +82,9 @@ impl Disturbance {
 }
 
 impl<'a> Walk<'a> {
-    pub fn new(world: &World, workload: &'a dyn Workload, chance: &mut Chance) -> Self {
-        let rates = Disturbance::ALL.map(|it| chance.pick(it.rates()).copied().unwrap_or(0));
-        let mut walk = Walk { workload, rates, delays: Delays::draw(world, chance), prompt: Vec::new() };
+    pub fn new(world: &World, workload: &'a dyn Workload, rng: &mut Chance) -> Self {
+        let rates = Disturbance::ALL.map(|it| rng.pick(it.rates()).copied().unwrap_or(0));
+        let mut walk = Walk { workload, rates, delays: Delays::draw(world, rng), prompt: Vec::new() };
         for packet in world.in_flight() {
             walk.add_message(packet);
         }
@@ -94,11 +94,11 @@ impl<'a> Walk<'a> {
         walk
     }
 
-    /// The next event; `None` if the cluster seems to have nothing left to do.
-    pub fn next(&mut self, world: &World, path: &Path, chance: &mut Chance) -> Option<Move> {
+    /// Returns the next move, or `None` if repeated attempts find no possible one.
+    pub fn next(&mut self, world: &World, path: &Path, rng: &mut Chance) -> Option<Move> {
         const ATTEMPTS: usize = 20;
         for _ in 0..ATTEMPTS {
-            let mut roll = chance.up_to(999);
+            let mut roll = rng.up_to(999);
             let drawn = Disturbance::ALL.into_iter().zip(self.rates).find_map(|(disturbance, rate)| {
                 let is_hit = roll < rate;
                 roll = roll.saturating_sub(rate);
@@ -107,11 +107,11 @@ impl<'a> Walk<'a> {
             let idle =
                 [Disturbance::Initiative, Disturbance::Request, Disturbance::Straggler, Disturbance::Restart];
             let disturbance =
-                drawn.or_else(|| chance.pick(&idle).copied().filter(|_| self.prompt.is_empty()));
+                drawn.or_else(|| rng.pick(&idle).copied().filter(|_| self.prompt.is_empty()));
             let step = match disturbance {
-                Some(disturbance) => self.disturb(disturbance, world, path, chance),
+                Some(disturbance) => self.disturb(disturbance, world, path, rng),
                 None => {
-                    Some(Move::Event(self.prompt.swap_remove(chance.within(0..=self.prompt.len() - 1)), None))
+                    Some(Move::Event(self.prompt.swap_remove(rng.within(0..=self.prompt.len() - 1)), None))
                 }
             };
             if let Some(step) = step.filter(|step| self.is_possible(world, step)) {
@@ -121,8 +121,8 @@ impl<'a> Walk<'a> {
         None
     }
 
-    /// Takes account of the messages and local steps that a step has enabled.
-    pub fn note(&mut self, world: &World, step: &Step) {
+    /// Adds the deliveries and local steps that a step has enabled.
+    pub fn update(&mut self, world: &World, step: &Step) {
         for packet in &step.sent {
             self.add_message(packet);
         }
@@ -140,12 +140,13 @@ impl<'a> Walk<'a> {
 
     fn add_acts(&mut self, world: &World, node: NodeId) {
         if self.delays.slow_nodes & (1 << node.0) == 0 {
-            let acts = world.acts(node).into_iter().filter(|act| !opens(*act));
+            let acts = world.acts(node).into_iter().filter(|act| !starts_proposal(*act));
             self.prompt.extend(acts.map(|act| Event::Act(node, act)));
         }
     }
 
-    /// A message to a crashed node stays in flight, which allows everything that losing it does.
+    /// Whether the walk may take this move. A message to a crashed node stays in flight, which allows everything that
+    /// losing it does.
     fn is_possible(&self, world: &World, step: &Move) -> bool {
         let admits = |event: &Event| self.workload.admits(world, event);
         match step {
@@ -163,51 +164,51 @@ impl<'a> Walk<'a> {
         disturbance: Disturbance,
         world: &World,
         path: &Path,
-        chance: &mut Chance,
+        rng: &mut Chance,
     ) -> Option<Move> {
         let nodes = || world.setup().nodes();
         let acts = |is_wanted: fn(Act) -> bool| {
-            let of = move |node| world.acts(node).into_iter().map(move |act| (node, act));
-            nodes().flat_map(of).filter(move |it| is_wanted(it.1)).map(|(node, act)| Event::Act(node, act))
+            let acts_of = move |node| world.acts(node).into_iter().map(move |act| (node, act));
+            nodes().flat_map(acts_of).filter(move |it| is_wanted(it.1)).map(|(node, act)| Event::Act(node, act))
         };
-        let message = |chance: &mut Chance| chance.pick(world.in_flight()).map(|packet| packet.id);
+        let message = |rng: &mut Chance| rng.pick(world.in_flight()).map(|packet| packet.id);
         let choices: Vec<Event> = match disturbance {
             Disturbance::Initiative => {
                 let timers = world.timers().iter().map(|it| Event::Fire(it.node, it.timer));
-                timers.chain(acts(opens)).collect()
+                timers.chain(acts(starts_proposal)).collect()
             }
             Disturbance::Request => {
                 let commands = self.workload.commands(world);
-                let command = Value::new(chance.pick(&commands)?);
-                let takers = nodes().filter(|&node| world.node(node).takes_requests());
-                takers.map(|node| Event::Request(node, command.clone())).collect()
+                let command = Value::new(rng.pick(&commands)?);
+                let recipients = nodes().filter(|&node| world.node(node).takes_requests());
+                recipients.map(|node| Event::Request(node, command.clone())).collect()
             }
-            Disturbance::Straggler if self.delays.slow_nodes != 0 && chance.up_to(3) == 0 => {
-                acts(|act| !opens(act)).collect()
+            Disturbance::Straggler if self.delays.slow_nodes != 0 && rng.up_to(3) == 0 => {
+                acts(|act| !starts_proposal(act)).collect()
             }
-            Disturbance::Straggler => vec![Event::Deliver(message(chance)?)],
+            Disturbance::Straggler => vec![Event::Deliver(message(rng)?)],
             Disturbance::Crash if world.down().len() >= DOWN_MAX => return None,
             Disturbance::Crash => nodes().map(Event::Crash).collect(),
             Disturbance::Restart => world.down().iter().map(Event::Restart).collect(),
-            Disturbance::Duplicate => return path.pick_delivered(chance).cloned().map(Move::Redelivery),
-            Disturbance::Drop => vec![Event::Drop(message(chance)?)],
+            Disturbance::Duplicate => return path.pick_delivered(rng).cloned().map(Move::Redelivery),
+            Disturbance::Drop => vec![Event::Drop(message(rng)?)],
         };
-        chance.pick(&choices).map(|event| Move::Event(event.clone(), None))
+        rng.pick(&choices).map(|event| Move::Event(event.clone(), None))
     }
 }
 
 impl Delays {
-    fn draw(world: &World, chance: &mut Chance) -> Self {
+    fn draw(world: &World, rng: &mut Chance) -> Self {
         let groupings = [Grouping::Nothing, Grouping::Link, Grouping::Receiver, Grouping::KindAndReceiver];
-        let grouping = groupings[chance.within(0..=groupings.len() - 1)];
+        let grouping = groupings[rng.within(0..=groupings.len() - 1)];
         // Each further draw halves the share of slow groups.
-        let draws = chance.within(1..=3);
-        let mut bits = |draws: usize| (0..draws).fold(u32::MAX, |bits, _| bits & chance.up_to(u32::MAX));
+        let draws = rng.within(1..=3);
+        let mut bits = |draws: usize| (0..draws).fold(u32::MAX, |bits, _| bits & rng.up_to(u32::MAX));
         let slow = std::array::from_fn(|_| bits(draws));
         let slow_nodes = bits(4);
-        let newest = world.in_flight().last().filter(|_| chance.up_to(1) == 0);
+        let newest = world.in_flight().last().filter(|_| rng.up_to(1) == 0);
         let stale_below =
-            newest.map_or(MsgId(0), |packet| MsgId(packet.id.0.saturating_sub(chance.up_to(8))));
+            newest.map_or(MsgId(0), |packet| MsgId(packet.id.0.saturating_sub(rng.up_to(8))));
         Delays { grouping, slow, stale_below, slow_nodes }
     }
 

@@ -1,4 +1,4 @@
-//! What the random search needs to know about a protocol.
+//! The protocol-specific inputs to the random search.
 
 use crate::check::properties::invariants::Invariant;
 use crate::check::{Property, properties};
@@ -6,13 +6,13 @@ use crate::protocol::{Member, NodeId, Setup};
 use crate::sim::{Event, Step, World};
 
 pub(crate) trait Workload {
-    /// Clusters with the same rules, and enough nodes to expose rare bugs.
+    /// Returns clusters with the same rules and enough nodes to expose rare bugs.
     fn larger_clusters(&self) -> Vec<Setup>;
 
-    /// The commands that may be given to a node now.
+    /// Returns the commands that may be submitted in this state.
     fn commands(&self, world: &World) -> Vec<&'static str>;
 
-    /// The properties that the protocol claims under its assumptions.
+    /// Returns the properties that the protocol claims under its assumptions.
     fn properties(&self, setup: &Setup) -> Vec<Property> {
         properties(setup).to_vec()
     }
@@ -22,17 +22,17 @@ pub(crate) trait Workload {
         false
     }
 
-    /// Whether the protocol's assumptions allow a timeout or a fault. Most protocols assume nothing about either.
+    /// Whether the protocol's assumptions allow a timeout or a fault. Most protocols allow all of them.
     fn admits(&self, _world: &World, _event: &Event) -> bool {
         true
     }
 
-    /// A fingerprint of what matters about a node, besides its vote, its executed commands and whether it leads.
+    /// Returns a fingerprint of a node's relevant state, other than its vote, executed commands and leadership.
     fn detail(&self, _world: &World, _node: NodeId) -> u64 {
         0
     }
 
-    /// The protocol's own invariant that this step has broken, if any.
+    /// Returns the protocol-specific invariant that this step violated, if any.
     fn broken_invariant(&self, _world: &World, _step: &Step) -> Option<Invariant> {
         None
     }
@@ -41,7 +41,7 @@ pub(crate) trait Workload {
 /// Enough different values for three ballots to compete.
 pub(crate) const VALUES: [&str; 3] = ["x", "y", "z"];
 
-/// The servers of a single-decree cluster, the first of which want [`VALUES`].
+/// Returns the servers of a single-decree cluster. The first three propose [`VALUES`].
 pub(crate) fn competing_servers(count: usize) -> Vec<Member> {
     Member::numbered('S', count, &VALUES.map(Some))
 }

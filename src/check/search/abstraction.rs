@@ -23,25 +23,25 @@ pub(crate) trait Abstraction {
     }
 
     /// Whether an event can occur in a shortest run from here.
-    fn has_part(&self, event: &Event) -> bool;
+    fn is_relevant(&self, event: &Event) -> bool;
 
     /// A fingerprint of the abstract state and the budget spent.
     fn fingerprint(&self) -> u64;
 
-    /// The moves that can occur in a shortest run from here, with their original indices.
+    /// Returns the moves that can occur in a shortest run from here, with their original indices.
     fn choose(&self, moves: Vec<Event>) -> Vec<(u16, Event)> {
         let mut moves: Vec<(u16, Event)> = (0..).zip(moves).collect();
         if let Some(free) = moves.iter().position(|(_, event)| self.is_free(event)) {
             return vec![moves.swap_remove(free)];
         }
-        moves.retain(|(_, event)| self.has_part(event));
+        moves.retain(|(_, event)| self.is_relevant(event));
         moves
     }
 }
 
 /// A protocol that has state abstractions.
 pub(crate) trait Reducible {
-    /// A reduction that is sound for this search, if there is one.
+    /// Returns a reduction that is sound for this search, if there is one.
     fn reduction(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Rc<dyn Reduction>>;
 }
 
@@ -59,8 +59,8 @@ pub(super) fn reduction(root: &World, bounds: &Bounds, goals: &[Goal]) -> Option
     checks(root.setup()).reduction?.reduction(root, bounds, goals)
 }
 
-pub(crate) fn of(what: &impl Hash) -> u64 {
-    FixedState::with_seed(2).hash_one(what)
+pub(crate) fn hash_of(value: &impl Hash) -> u64 {
+    FixedState::with_seed(2).hash_one(value)
 }
 
 pub(crate) fn sum(parts: impl Iterator<Item = u64>) -> u64 {

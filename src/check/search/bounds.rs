@@ -7,35 +7,35 @@ use crate::protocol::{Act, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Event, MsgId, Packet, World};
 use std::rc::Rc;
 
-/// How far a search may go.
+/// The limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// How many proposals, transactions or client requests each node may start.
+    /// The maximum number of proposals, transactions or client requests that each node may start.
     pub proposals: u8,
-    /// How many crashes there may be in all.
+    /// The maximum total number of crashes.
     pub crashes: u8,
-    /// How many restarts.
+    /// The maximum number of restarts.
     pub restarts: u8,
-    /// How many messages may be dropped. Any message may also be delayed forever, which is equivalent except when
+    /// The maximum number of dropped messages. Any message may also be delayed forever, which is equivalent except when
     /// checking progress.
     pub drops: u8,
-    /// How many messages are duplicated.
+    /// The maximum number of duplicated messages.
     pub duplicates: u8,
-    /// How many timers fire, those of failure detectors included.
+    /// The maximum number of timeouts, including those of failure detectors.
     pub timers: u8,
-    /// How many two-way partitions may occur; each may heal. Clusters of more than 16 nodes have too many and are never
-    /// partitioned.
+    /// The maximum number of two-way partitions, each of which may heal. Clusters of more than 16 nodes have too many
+    /// possible partitions and are never partitioned.
     pub partitions: u8,
-    /// How many steps a run may have.
+    /// The maximum number of steps in a run.
     pub depth: u32,
-    /// How many megabytes of memory (2²⁰ bytes) the search may use.
+    /// The memory limit, in mebibytes.
     pub memory: u32,
 }
 
-/// A bound that can't be used.
+/// An error in parsing a bound.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BoundsError {
-    /// There is no such bound.
+    /// No bound has this key.
     #[error("unknown bound {0:?}")]
     Unknown(String),
     /// The value is not a number or is too large. Holds the key, the input and the maximum.
@@ -60,10 +60,10 @@ impl Default for Bounds {
 }
 
 impl Bounds {
-    /// More nodes can be cut into two sides in too many ways.
+    /// The largest cluster that the search partitions. Larger ones have too many possible partitions.
     pub const SPLIT_MAX: u32 = 16;
 
-    /// Whether partitions are tried in this cluster, if there may be any.
+    /// Whether the search can partition this cluster, if the bounds allow partitions.
     pub fn can_split(setup: &Setup) -> bool {
         (2..=Self::SPLIT_MAX as usize).contains(&setup.splittable().count())
     }
@@ -81,7 +81,7 @@ impl Bounds {
         ("memory", 2_048),
     ];
 
-    /// The keys of the bounds on events, as opposed to depth and memory.
+    /// Returns the keys of the bounds on events, as opposed to depth and memory.
     pub fn of_events() -> impl Iterator<Item = &'static str> {
         Self::KEYS.into_iter().map(|(key, _)| key).filter(|key| !matches!(*key, "depth" | "memory"))
     }
@@ -91,7 +91,7 @@ impl Bounds {
         Self::of_events().all(|key| self.get(key) >= others.get(key))
     }
 
-    /// What a bound is set to.
+    /// Returns the bound with this key, if there is one.
     pub fn get(&self, key: &str) -> Option<u32> {
         Some(match key {
             "proposals" => self.proposals.into(),
@@ -110,10 +110,10 @@ impl Bounds {
     /// Parses and sets one bound.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), BoundsError> {
         let unknown = || BoundsError::Unknown(key.to_owned());
-        let (key, most) = Self::KEYS.into_iter().find(|(other, _)| *other == key).ok_or_else(unknown)?;
-        let bad = || BoundsError::Bad(key, text.to_owned(), most);
-        let number = text.trim().parse::<u32>().ok().filter(|number| *number <= most).ok_or_else(bad)?;
-        // Small ones are below ten.
+        let (key, limit) = Self::KEYS.into_iter().find(|(other, _)| *other == key).ok_or_else(unknown)?;
+        let bad = || BoundsError::Bad(key, text.to_owned(), limit);
+        let number = text.trim().parse::<u32>().ok().filter(|number| *number <= limit).ok_or_else(bad)?;
+        // Event bounds are at most 9, so they fit in a `u8`.
         let small = u8::try_from(number).unwrap_or(u8::MAX);
         match key {
             "proposals" => self.proposals = small,
@@ -159,10 +159,10 @@ pub struct Spent {
 }
 
 impl Spent {
-    /// What these events have used up, whatever the bounds.
+    /// Returns the budget that these events spend, ignoring any bounds.
     pub fn by<'a>(events: impl IntoIterator<Item = &'a Event>) -> Self {
         const ALL: u8 = u8::MAX;
-        let boundless = Bounds {
+        let unbounded = Bounds {
             proposals: ALL,
             crashes: ALL,
             restarts: ALL,
@@ -172,11 +172,11 @@ impl Spent {
             partitions: ALL,
             ..Bounds::default()
         };
-        let spend = |spent: Spent, event| spent.after(event, &boundless).unwrap_or(spent);
+        let spend = |spent: Spent, event| spent.after(event, &unbounded).unwrap_or(spent);
         events.into_iter().fold(Spent::default(), spend)
     }
 
-    /// The first bound that is exceeded.
+    /// Returns the key of the first exceeded bound, if any.
     pub fn beyond(&self, bounds: &Bounds) -> Option<&'static str> {
         let used = Bounds {
             proposals: self.proposals.into_iter().max().unwrap_or(0),
@@ -191,15 +191,15 @@ impl Spent {
         Bounds::of_events().find(|key| used.get(key) > bounds.get(key))
     }
 
-    /// How many proposals a node has started.
+    /// Returns the number of proposals that a node has started.
     pub(crate) fn proposals(&self, node: NodeId) -> u8 {
         self.proposals[node.index()]
     }
 
-    /// What is used up after an event; `None` if a bound forbids it.
+    /// Returns the budget spent after an event, or `None` if the event exceeds a bound.
     pub(super) fn after(mut self, event: &Event, bounds: &Bounds) -> Option<Spent> {
-        let (count, most) = match event {
-            Event::Act(node, act) if opens(*act) => (&mut self.proposals[node.index()], bounds.proposals),
+        let (count, limit) = match event {
+            Event::Act(node, act) if starts_proposal(*act) => (&mut self.proposals[node.index()], bounds.proposals),
             // A request counts as a proposal.
             Event::Request(node, _) => (&mut self.proposals[node.index()], bounds.proposals),
             Event::Crash(_) => (&mut self.crashes, bounds.crashes),
@@ -207,22 +207,22 @@ impl Spent {
             Event::Drop(_) => (&mut self.drops, bounds.drops),
             Event::Duplicate(_) => (&mut self.duplicates, bounds.duplicates),
             Event::Fire(..) => (&mut self.timers, bounds.timers),
-            // No search cuts single links, but a person may.
+            // The search never cuts a single link, but the user can.
             Event::Partition(_) | Event::Cut(_) => (&mut self.partitions, bounds.partitions),
             _ => return Some(self),
         };
         *count = count.saturating_add(1);
-        (*count <= most).then_some(self)
+        (*count <= limit).then_some(self)
     }
 }
 
 /// Whether an action counts against the proposal bound.
-pub(in crate::check) fn opens(act: Act) -> bool {
+pub(in crate::check) fn starts_proposal(act: Act) -> bool {
     matches!(act, Act::Prepare { .. } | Act::SendCheck | Act::Begin | Act::Ask)
 }
 
-/// The events that a search considers in a state, in a fixed order. Arrivals at nodes that are down are left out: a
-/// message that stays where it is can do all that a lost one can.
+/// Returns the events that a search considers in a state, in a fixed order. Deliveries to crashed nodes are omitted,
+/// because leaving a message in flight allows everything that losing it does.
 pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     let arrives = |event: &Event| match event {
         Event::Deliver(id) => {
@@ -233,8 +233,8 @@ pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     };
     let mut moves: Vec<Event> = world.progress().into_iter().filter(arrives).collect();
     moves.extend(requests(world));
-    let first_of_its_kind = |id: &MsgId| !is_repeated(world, *id);
-    let packets = || world.in_flight().iter().map(|packet| packet.id).filter(first_of_its_kind);
+    let is_first_copy = |id: &MsgId| !is_repeated(world, *id);
+    let packets = || world.in_flight().iter().map(|packet| packet.id).filter(is_first_copy);
     if bounds.drops > 0 {
         moves.extend(packets().map(Event::Drop));
     }
@@ -254,7 +254,7 @@ pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     moves
 }
 
-/// All two-way partitions, or the heal event if the cluster is partitioned.
+/// Returns all two-way partitions, or the heal event if the cluster is partitioned.
 pub(super) fn splits(world: &World) -> Vec<Event> {
     if !world.cuts().is_empty() {
         return vec![Event::Heal];
@@ -264,34 +264,34 @@ pub(super) fn splits(world: &World) -> Vec<Event> {
     }
     let nodes: Vec<NodeId> = world.setup().splittable().collect();
     let links = world.setup().links();
-    // The first node is on the first side, so no two ways are the same.
+    // The first node is always on the first side, so no partition is listed twice.
     let sides = (0..(1_u32 << (nodes.len() - 1)) - 1).map(|mask| {
-        let is_first = |place: usize| place == 0 || mask >> (place - 1) & 1 == 1;
+        let is_first = |position: usize| position == 0 || mask >> (position - 1) & 1 == 1;
         let side = |wanted: bool| -> NodeSet {
-            let members = nodes.iter().enumerate().filter(|(place, _)| is_first(*place) == wanted);
+            let members = nodes.iter().enumerate().filter(|(position, _)| is_first(*position) == wanted);
             members.map(|(_, node)| *node).collect()
         };
         [side(true), side(false)]
     });
-    let cuts_something = |[first, second]: &[NodeSet; 2]| {
+    let cuts_a_link = |[first, second]: &[NodeSet; 2]| {
         links.iter().any(|link| {
             first.contains(link.low) && second.contains(link.high)
                 || second.contains(link.low) && first.contains(link.high)
         })
     };
-    sides.filter(cuts_something).map(|sides| Event::Partition(sides.to_vec())).collect()
+    sides.filter(cuts_a_link).map(|sides| Event::Partition(sides.to_vec())).collect()
 }
 
-/// One request per replica, each with a distinct value, for clusters without clients.
+/// Returns one request per replica, each with a distinct value, for clusters without clients.
 fn requests(world: &World) -> Vec<Event> {
     let setup = world.setup();
     let values = setup.cluster().values();
     let replicas = setup.with_role(Role::Replica);
-    let asks = replicas.zip(values).filter(|(id, value)| {
+    let candidates = replicas.zip(values).filter(|(id, value)| {
         let node = world.node(*id);
         !world.is_down(*id) && node.takes_requests() && !node.would_repeat(setup, value)
     });
-    asks.map(|(node, value)| Event::Request(node, value.clone())).collect()
+    candidates.map(|(node, value)| Event::Request(node, value.clone())).collect()
 }
 
 /// Whether an identical older message is in flight, making this one redundant as a move.

@@ -18,22 +18,22 @@ use crate::sim::{Event, World};
 use foldhash::quality::FixedState;
 use std::hash::{BuildHasher, Hash};
 
-/// What a search for livelocks must know of a protocol in which nodes compete for a choice.
+/// Livelock support for a protocol in which nodes compete to get a value chosen.
 pub(crate) trait Contention {
     /// Whether a livelock needs failure detectors that keep suspecting a live leader.
     fn needs_false_suspicion(&self) -> bool {
         false
     }
 
-    /// A state's fingerprint up to ballot renaming. It omits whatever cannot affect whether a value is chosen, assuming
-    /// no faults and no need for timers.
+    /// Returns a state's fingerprint up to ballot renaming. It omits whatever cannot affect whether a value is chosen,
+    /// assuming no faults and no need for timers.
     fn fingerprint(&self, world: &World) -> u64;
 
-    /// An enabled event that commutes with all others, if any.
-    fn free(&self, world: &World) -> Option<Event>;
+    /// Returns an enabled event that commutes with all others, if any.
+    fn independent_event(&self, world: &World) -> Option<Event>;
 
-    /// The node that starts a new ballot in this event, if any.
-    fn bidder(&self, _: &World, event: &Event) -> Option<NodeId> {
+    /// Returns the node that starts a new ballot in this event, if any.
+    fn preparing_node(&self, _: &World, event: &Event) -> Option<NodeId> {
         match event {
             Event::Act(node, Act::Prepare { .. }) => Some(*node),
             _ => None,
@@ -49,17 +49,17 @@ pub(crate) trait Contention {
 
     /// Whether a cycle may start here, given the enabled events. By default, a choice must be outstanding and the
     /// network empty, so that everything sent in the cycle is delivered in it.
-    fn begins(&self, world: &World, _: &[Event]) -> bool {
+    fn can_start_cycle(&self, world: &World, _: &[Event]) -> bool {
         world.in_flight().is_empty()
     }
 
-    /// The nodes with messages in flight at the start of a cycle. Each must retry within the cycle, which ensures that
-    /// its messages have arrived.
-    fn open(&self, _: &World) -> NodeSet {
+    /// Returns the nodes with messages in flight at the start of a cycle. Each must retry within the cycle, which
+    /// ensures that its messages have arrived.
+    fn must_retry(&self, _: &World) -> NodeSet {
         NodeSet::default()
     }
 
-    /// Whether there is nothing more to choose.
+    /// Whether nothing is left to choose.
     fn is_over(&self, _: &World) -> bool {
         false
     }
@@ -69,13 +69,13 @@ pub(super) fn contention(setup: &Setup) -> Option<&dyn Contention> {
     checks(setup).livelock.ok()
 }
 
-/// A state's fingerprint up to ballot renaming, or `None` if the protocol has no contention.
+/// Returns a state's fingerprint up to ballot renaming, or `None` if the protocol has no contention.
 pub fn fingerprint(world: &World) -> Option<u64> {
     contention(world.setup()).map(|contention| contention.fingerprint(world))
 }
 
-pub(crate) fn of(what: &impl Hash) -> u64 {
-    FixedState::with_seed(1).hash_one(what)
+pub(crate) fn hash_of(value: &impl Hash) -> u64 {
+    FixedState::with_seed(1).hash_one(value)
 }
 
 pub(crate) fn sum(parts: &mut dyn Iterator<Item = u64>) -> u64 {
@@ -112,8 +112,8 @@ impl CanonicalBallots {
         if round >= self.level {
             return round - self.shift;
         }
-        let place = self.low.binary_search(&round);
-        place.map_or(0, |place| u32::try_from(place).unwrap_or(u32::MAX) + self.first)
+        let index = self.low.binary_search(&round);
+        index.map_or(0, |index| u32::try_from(index).unwrap_or(u32::MAX) + self.first)
     }
 
     pub(crate) fn ballot(&self, ballot: Ballot) -> Ballot {

@@ -4,20 +4,20 @@ use crate::protocol::NodeSet;
 
 /// A state, as the ids of its parts in the [`Interner`](super::interner::Interner).
 #[derive(Clone, Debug, Default)]
-pub(super) struct Code {
+pub(super) struct EncodedState {
     /// The sum of the fingerprints of all its parts.
     pub(super) fingerprint: u64,
-    /// The ledger.
+    /// The id of the ledger.
     pub(super) ledger: u32,
-    /// The links that are cut.
+    /// The id of the set of cut links.
     pub(super) cuts: u32,
-    /// The budget spent.
+    /// The id of the budget spent.
     pub(super) spent: u32,
-    /// The nodes that have led on the way here. Not part of the fingerprint.
+    /// The nodes that have been leader on the path to this state. Not part of the fingerprint.
     pub(super) leaders: NodeSet,
-    /// The state of each node.
+    /// The id of each node's state.
     pub(super) nodes: Vec<u32>,
-    /// The messages in flight, oldest first.
+    /// The ids of the messages in flight, oldest first.
     pub(super) messages: Vec<u32>,
 }
 
@@ -25,9 +25,9 @@ pub(super) struct Code {
 #[derive(Default)]
 pub(super) struct Frontier {
     /// The current level, and the offset of its next state.
-    now: Vec<u32>,
+    current: Vec<u32>,
     at: usize,
-    /// Those of the next level.
+    /// The states of the next level.
     next: Vec<u32>,
     len: usize,
     depth: u32,
@@ -35,7 +35,7 @@ pub(super) struct Frontier {
 
 impl Frontier {
     /// Adds a state and its index to the next level.
-    pub(super) fn push(&mut self, index: u32, code: &Code) {
+    pub(super) fn push(&mut self, index: u32, code: &EncodedState) {
         let messages = u32::try_from(code.messages.len()).unwrap_or(u32::MAX);
         let [low, high] = halves(code.fingerprint);
         self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, code.leaders.0, messages]);
@@ -45,24 +45,24 @@ impl Frontier {
     }
 
     /// Pops the next state into `code` and returns its index.
-    pub(super) fn pop(&mut self, code: &mut Code) -> Option<u32> {
-        if self.at == self.now.len() {
-            std::mem::swap(&mut self.now, &mut self.next);
+    pub(super) fn pop(&mut self, code: &mut EncodedState) -> Option<u32> {
+        if self.at == self.current.len() {
+            std::mem::swap(&mut self.current, &mut self.next);
             self.next.clear();
             self.at = 0;
             self.depth += 1;
         }
         let [index, low, high, ledger, cuts, spent, leaders, messages] =
-            *self.now[self.at..].first_chunk()?;
+            *self.current[self.at..].first_chunk()?;
         (code.ledger, code.cuts, code.spent) = (ledger, cuts, spent);
         code.fingerprint = u64::from(high) << 32 | u64::from(low);
         code.leaders = NodeSet(leaders);
         let nodes = self.at + 8;
         let first = nodes + code.nodes.len();
         self.at = first + messages as usize;
-        code.nodes.copy_from_slice(&self.now[nodes..first]);
+        code.nodes.copy_from_slice(&self.current[nodes..first]);
         code.messages.clear();
-        code.messages.extend_from_slice(&self.now[first..self.at]);
+        code.messages.extend_from_slice(&self.current[first..self.at]);
         self.len -= 1;
         Some(index)
     }
@@ -79,11 +79,11 @@ impl Frontier {
 
     /// Memory use in bytes.
     pub(super) fn bytes(&self) -> usize {
-        (self.now.capacity() + self.next.capacity()) * size_of::<u32>()
+        (self.current.capacity() + self.next.capacity()) * size_of::<u32>()
     }
 }
 
-#[expect(clippy::cast_possible_truncation, reason = "these are the halves")]
+#[expect(clippy::cast_possible_truncation, reason = "truncation splits the fingerprint into halves")]
 fn halves(fingerprint: u64) -> [u32; 2] {
     [fingerprint as u32, (fingerprint >> 32) as u32]
 }

@@ -1,19 +1,19 @@
-//! What the runs of a search achieved. A search in which nothing is chosen passes without showing anything.
+//! Tracks the progress made by the explored runs. A search in which nothing is chosen passes vacuously.
 
 use crate::check::checks;
 use crate::protocol::{FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
 use crate::sim::{Ledger, World};
 use serde::{Deserialize, Serialize};
 
-/// How far the explored runs got.
+/// The progress made by the explored runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Coverage {
-    /// What counts as a result; `None` if the protocol only elects leaders.
+    /// The kind of result that is counted, or `None` if the protocol only elects leaders.
     pub(crate) milestone: Option<Milestone>,
     /// The most slots that one run filled. Without a log, it is 1 if a value was chosen or a transaction decided.
     pub slots: u32,
-    /// The same among the runs in which a second node led; `None` if there was no such run.
+    /// The most slots filled by a run with a leader change, or `None` if there was no such run.
     pub slots_with_leader_change: Option<u32>,
     /// Whether another node can take over in this protocol.
     pub can_change_leader: bool,
@@ -38,14 +38,15 @@ impl Coverage {
         }
     }
 
-    /// Whether some run reached a result, and some run changed leader, as far as the protocol has these.
+    /// Whether some run reached a result and some run changed leader. Each condition applies only if the protocol
+    /// supports it.
     pub fn is_adequate(&self) -> bool {
         (self.milestone.is_none() || self.slots > 0)
             && (!self.can_change_leader || self.slots_with_leader_change.is_some())
     }
 
-    /// Records a state, given the nodes that led on the way to it.
-    pub(super) fn note<'a>(&mut self, settled: u32, nodes: impl Iterator<Item = &'a Node>, leaders: NodeSet) {
+    /// Records a state, given the nodes that were leader on the path to it.
+    pub(super) fn record<'a>(&mut self, settled: u32, nodes: impl Iterator<Item = &'a Node>, leaders: NodeSet) {
         let slots = match self.milestone {
             Some(Milestone::Execution) => {
                 nodes.filter_map(Node::executed).map(Sequence::len).max().unwrap_or(0)
@@ -59,7 +60,7 @@ impl Coverage {
     }
 }
 
-/// The number of slots with a chosen value or a decision.
+/// Returns the number of slots with a chosen value or a decision.
 pub(super) fn settled(ledger: &Ledger) -> u32 {
     let slots: u32 = ledger.slots.pages().map(|page| u32::from(!page.chosen.is_empty())).sum();
     slots.max(u32::from(!ledger.chosen.is_empty() || !ledger.decisions.is_empty()))

@@ -4,10 +4,10 @@
 //! replaying those transitions from the root.
 
 use super::bounds::{Bounds, Spent};
-use super::code::{Code, Frontier};
+use super::code::{EncodedState, Frontier};
 use super::coverage::Coverage;
 use super::goal::Goal;
-use super::interner::{After, Cause, Interner};
+use super::interner::{Successor, Cause, Interner};
 use super::livelock::LoopSearch;
 use super::stuck::StuckCheck;
 use super::visited::VisitedSet;
@@ -22,38 +22,38 @@ pub struct Search {
     origins: Vec<Origin>,
     frontier: Frontier,
     /// Scratch buffers for the current state, its transitions and its successors, reused to avoid allocation.
-    code: Code,
-    next: Code,
+    code: EncodedState,
+    next: EncodedState,
     causes: Vec<Cause>,
-    ways: Vec<(Cause, After)>,
+    successors: Vec<(Cause, Successor)>,
     generated: u64,
     depth: u32,
     is_cut: bool,
     coverage: Coverage,
-    /// Looks for a livelock instead, if that is the goal.
+    /// The livelock search, which replaces the normal search if the goal is a livelock.
     loops: Option<Box<LoopSearch>>,
     /// Present if [`Goal::Stuck`] is among the goals.
     stuck: Option<StuckCheck>,
     outcome: Option<Outcome>,
 }
 
-/// How a search ended.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// These events are a shortest path to the goal.
     Found(Goal, Vec<Event>),
     /// No state within the event bounds satisfies a goal.
     Complete,
-    /// This bound stopped it before it had seen everything.
+    /// The search reached this limit before exploring every state.
     Stopped(Limit),
 }
 
-/// A bound on the search itself, rather than on what may happen.
+/// A resource limit of the search, as opposed to a bound on events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Limit {
-    /// Runs were cut off at the greatest number of steps.
+    /// Some runs were cut off at the depth limit.
     Depth,
-    /// The memory is used up.
+    /// The memory limit was reached.
     Memory,
 }
 
@@ -97,8 +97,8 @@ impl Search {
             origins: Vec::new(),
             frontier: Frontier::default(),
             causes: Vec::new(),
-            ways: Vec::new(),
-            next: Code::default(),
+            successors: Vec::new(),
+            next: EncodedState::default(),
             generated: 1,
             depth: 0,
             is_cut: false,
@@ -112,18 +112,18 @@ impl Search {
         };
         if !is_loop {
             search.seen.insert(code.fingerprint);
-            search.find(0, Cause::START, &code);
+            search.discover(0, Cause::START, &code);
         }
         search
     }
 
     /// Expands up to this many states. Returns the outcome if the search has ended.
-    pub fn advance(&mut self, worlds: u32) -> Option<&Outcome> {
+    pub fn advance(&mut self, states_max: u32) -> Option<&Outcome> {
         if let Some(loops) = self.loops.as_mut().filter(|_| self.outcome.is_none()) {
-            self.outcome = loops.advance(worlds);
+            self.outcome = loops.advance(states_max);
             return self.outcome.as_ref();
         }
-        for _ in 0..worlds {
+        for _ in 0..states_max {
             if self.outcome.is_some() {
                 break;
             }
@@ -141,7 +141,7 @@ impl Search {
         self.outcome.as_ref()
     }
 
-    /// Searches to the end.
+    /// Runs the search to completion.
     pub fn run(mut self) -> (Outcome, Progress) {
         const SLICE: u32 = 1_000;
         while self.advance(SLICE).is_none() {}
@@ -168,7 +168,7 @@ impl Search {
         }
     }
 
-    /// What the explored runs did; `None` in a livelock search.
+    /// The coverage of the explored runs, or `None` in a livelock search.
     pub(super) fn coverage(&self) -> Option<Coverage> {
         self.loops.is_none().then_some(self.coverage)
     }
@@ -178,42 +178,42 @@ impl Search {
         self.origins.capacity() * size_of::<Origin>() + self.seen.bytes() + self.frontier.bytes() + stuck
     }
 
-    fn expand(&mut self, index: u32, code: &Code) {
+    fn expand(&mut self, index: u32, code: &EncodedState) {
         self.depth = self.frontier.depth();
-        let (mut causes, mut ways) = (std::mem::take(&mut self.causes), std::mem::take(&mut self.ways));
+        let (mut causes, mut successors) = (std::mem::take(&mut self.causes), std::mem::take(&mut self.successors));
         self.interner.causes(code, &mut causes);
-        ways.clear();
+        successors.clear();
         for &cause in &causes {
             let Some(spent) = self.interner.pay(code.spent, cause) else { continue };
             if self.depth == self.bounds.depth {
                 self.is_cut = true;
                 break;
             }
-            ways.extend(self.interner.after(code, cause, spent).map(|after| (cause, after)));
+            successors.extend(self.interner.after(code, cause, spent).map(|after| (cause, after)));
         }
-        self.seen.approach(ways.iter().map(|(_, after)| after.fingerprint));
+        self.seen.approach(successors.iter().map(|(_, after)| after.fingerprint));
         let mut next = std::mem::take(&mut self.next);
-        for (cause, after) in &ways {
+        for (cause, after) in &successors {
             self.generated += 1;
             if self.seen.insert(after.fingerprint) {
                 self.interner.next(code, *cause, after, &mut next);
-                self.find(index, *cause, &next);
+                self.discover(index, *cause, &next);
                 if self.outcome.is_some() {
                     break;
                 }
             }
         }
-        (self.causes, self.ways, self.next) = (causes, ways, next);
+        (self.causes, self.successors, self.next) = (causes, successors, next);
     }
 
     /// Records a new state, and ends the search if it satisfies a goal.
-    fn find(&mut self, parent: u32, cause: Cause, code: &Code) {
+    fn discover(&mut self, parent: u32, cause: Cause, code: &EncodedState) {
         let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
         self.origins.push(Origin { parent, cause });
         self.interner.cover(code, &mut self.coverage);
         match self.reached(code) {
             Ok(Some(goal)) => {
-                let events = self.way_to(index);
+                let events = self.path_to(index);
                 self.depth = u32::try_from(events.len()).unwrap_or(u32::MAX);
                 self.end(Outcome::Found(goal, events));
             }
@@ -222,8 +222,8 @@ impl Search {
         }
     }
 
-    /// The goal that a state satisfies, or the limit that makes it impossible to tell.
-    fn reached(&mut self, code: &Code) -> Result<Option<Goal>, Limit> {
+    /// Returns the goal that a state satisfies, or the limit that prevented a verdict.
+    fn reached(&mut self, code: &EncodedState) -> Result<Option<Goal>, Limit> {
         let goal = self.interner.reached(code);
         if goal.is_some() || self.stuck.is_none() {
             return Ok(goal);
@@ -235,7 +235,7 @@ impl Search {
     }
 
     /// Rebuilds the events leading to a state by replaying its transitions from the root.
-    fn way_to(&self, index: u32) -> Vec<Event> {
+    fn path_to(&self, index: u32) -> Vec<Event> {
         let mut causes = Vec::new();
         let mut at = index;
         while at != 0 {

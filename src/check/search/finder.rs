@@ -19,7 +19,7 @@ pub enum Finder {
 }
 
 impl Finder {
-    /// A search from a state for the first of these goals.
+    /// Starts a search from `root` for any of these goals.
     pub fn new(root: World, bounds: Bounds, goals: Vec<Goal>) -> Self {
         Self::after(Spent::default(), root, bounds, goals)
     }
@@ -51,7 +51,7 @@ impl Finder {
         }))
     }
 
-    /// How far the explored runs got; `None` in a livelock search.
+    /// The coverage of the explored runs, or `None` in a livelock search.
     pub fn coverage(&self) -> Option<Coverage> {
         match self {
             Finder::Brief(search) => Some(search.strategy.coverage()),
@@ -65,14 +65,14 @@ impl Finder {
     }
 
     /// Expands up to this many states. Returns the outcome if the search has ended.
-    pub fn advance(&mut self, worlds: u32) -> Option<&Outcome> {
+    pub fn advance(&mut self, states: u32) -> Option<&Outcome> {
         match self {
-            Finder::Brief(search) => search.advance(worlds),
-            Finder::Whole(search) => search.advance(worlds),
+            Finder::Brief(search) => search.advance(states),
+            Finder::Whole(search) => search.advance(states),
         }
     }
 
-    /// Searches to the end.
+    /// Runs the search to completion.
     pub fn run(mut self) -> (Outcome, Progress) {
         const SLICE: u32 = 1_000;
         while self.advance(SLICE).is_none() {}
@@ -110,7 +110,7 @@ pub(super) trait Strategy {
     fn coverage(&self) -> Coverage;
 }
 
-/// The outcome when the frontier is empty.
+/// Returns the outcome when the frontier is empty.
 pub(super) fn exhausted(is_cut: bool) -> Outcome {
     if is_cut { Outcome::Stopped(Limit::Depth) } else { Outcome::Complete }
 }

@@ -22,7 +22,7 @@ pub enum Goal {
 }
 
 impl Goal {
-    /// Reads a property's key, `chosen`, `chosen VALUE`, `stuck`, `livelock`, or `livelock STEPS`.
+    /// Parses a property's key, `chosen`, `chosen VALUE`, `stuck`, `livelock`, or `livelock STEPS`.
     pub fn parse(text: &str) -> Option<Goal> {
         match text.split_once(' ') {
             Some(("chosen", value)) => Some(Goal::Chosen(Some(Value::new(value)))),
@@ -35,7 +35,7 @@ impl Goal {
         }
     }
 
-    /// Writes what [`Goal::parse`] reads.
+    /// Formats the goal for [`Goal::parse`].
     pub fn write(&self) -> String {
         match self {
             Goal::Breaks(property) => property.key().to_owned(),
@@ -47,7 +47,7 @@ impl Goal {
         }
     }
 
-    /// Whether the goal applies to a cluster. A search for one that does not would pass without checking anything.
+    /// Whether the goal applies to a cluster. A search for an inapplicable goal would pass vacuously.
     pub fn fits(&self, setup: &Setup) -> bool {
         match self {
             Goal::Breaks(property) => property.applies_to(setup),
@@ -58,7 +58,7 @@ impl Goal {
     }
 
     /// Whether the goal depends only on the ledger.
-    pub(in crate::check) fn is_of_ledger(&self) -> bool {
+    pub(in crate::check) fn is_ledger_only(&self) -> bool {
         match self {
             Goal::Chosen(_) => true,
             Goal::Breaks(property) => matches!(
@@ -81,13 +81,13 @@ impl Goal {
         }
     }
 
-    /// Whether the goal depends only on the ledger, on which nodes are down and on each node's [`Self::view`]. The
-    /// others ask what can still happen, so every message in flight matters to them.
+    /// Whether the goal depends only on the ledger, on which nodes are down and on each node's [`Self::view`]. Other
+    /// goals concern future steps, so they depend on every message in flight.
     pub(in crate::check) fn is_safety(&self) -> bool {
         !matches!(self, Goal::Stuck | Goal::Livelock(_) | Goal::Breaks(Property::NonBlocking))
     }
 
-    /// A fingerprint of what a safety goal reads of a node.
+    /// Returns a fingerprint of the node state that a safety goal depends on.
     pub(super) fn view(&self, node: &Node) -> u64 {
         match self {
             Goal::Breaks(Property::OneLeader) => node.leads().into(),
@@ -98,14 +98,14 @@ impl Goal {
             }
             Goal::Breaks(Property::UnanimousCommit) => 0,
             // Execution stays visible, because coverage counts it.
-            _ if self.is_of_ledger() => fingerprint_of(&node.executed()),
+            _ if self.is_ledger_only() => fingerprint_of(&node.executed()),
             // Any other goal may read everything.
             _ => fingerprint_of(node),
         }
     }
 
-    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states, and for a
-    /// state whose continuations are too many to tell whether it is stuck.
+    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states, and for a state
+    /// with too many continuations to decide whether it is stuck.
     pub fn is_reached(&self, world: &World) -> bool {
         match self {
             Goal::Breaks(property) => !judge(*property, world).holds(),

@@ -5,7 +5,7 @@
 //! The simulator computes each combination once. The search contains no protocol rules.
 
 use super::bounds::{Bounds, Spent, moves, splits};
-use super::code::Code;
+use super::code::EncodedState;
 use super::coverage::{self, Coverage};
 use super::goal::Goal;
 use super::memo::Memo;
@@ -33,26 +33,26 @@ pub(super) enum Kind {
 
 /// The result of a transition.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct After {
+pub(super) struct Successor {
     /// The successor's fingerprint.
     pub(super) fingerprint: u64,
     pub(super) ledger: u32,
     pub(super) cuts: u32,
     pub(super) spent: u32,
-    /// What it does to a node, if any.
+    /// The id of the transition's effect on a node, if it has one.
     pub(super) reaction: Option<u32>,
 }
 
-/// A node in one of its states.
+/// An interned node state.
 pub(super) struct State {
     pub(super) id: NodeId,
     pub(super) node: Rc<Node>,
     pub(super) timers: Vec<Timer>,
     pub(super) is_down: bool,
     pub(super) fingerprint: u64,
-    /// A fingerprint of what the goals read of this state.
+    /// A fingerprint of the part of this state that the goals depend on.
     pub(super) visible: u64,
-    /// The node itself, if it acts as leader.
+    /// A set containing this node if it acts as leader, and otherwise empty.
     pub(super) leader: NodeSet,
     /// The node's local actions, and its other non-message events.
     pub(super) acts: Vec<u32>,
@@ -66,7 +66,7 @@ pub(super) struct InternedPacket {
 }
 
 /// An interned ledger.
-pub(super) struct Record {
+pub(super) struct InternedLedger {
     pub(super) ledger: Rc<Ledger>,
     pub(super) fingerprint: u64,
     /// The first ledger-only goal that is satisfied, if any.
@@ -77,7 +77,7 @@ pub(super) struct Record {
     pub(super) steps: u32,
 }
 
-/// Links that are cut, and how that can change.
+/// An interned set of cut links, with the events that can change it.
 pub(super) struct Cuts {
     pub(super) links: Set<Link>,
     pub(super) fingerprint: u64,
@@ -85,11 +85,11 @@ pub(super) struct Cuts {
 }
 
 /// An event that involves no message.
-pub(super) struct Happening {
+pub(super) struct InternedEvent {
     pub(super) event: Event,
-    /// The node that it happens to; `None` if it is about links.
+    /// The node that the event applies to, or `None` for a link event.
     pub(super) node: Option<NodeId>,
-    /// Whether it uses up nothing of the bounds.
+    /// Whether the event spends no budget.
     pub(super) is_free: bool,
 }
 
@@ -97,18 +97,18 @@ pub(super) struct Happening {
 pub(super) struct Reaction {
     pub(super) id: NodeId,
     pub(super) state: u32,
-    /// The messages that it sends, in order.
+    /// The ids of the sent messages, in order.
     pub(super) sends: Vec<u32>,
     /// The fingerprint increment if all sent messages enter the network.
-    pub(super) growth: u64,
-    /// Whether it updates the ledger.
-    pub(super) is_noted: bool,
-    /// A fingerprint of everything that other nodes or the goals can notice; `None` if there is nothing.
+    pub(super) fingerprint_delta: u64,
+    /// Whether the event updates the ledger.
+    pub(super) updates_ledger: bool,
+    /// A fingerprint of all effects visible to other nodes or to the goals, or `None` if there are none.
     pub(super) output: Option<u64>,
 }
 
 /// An interned record of the budget spent.
-pub(super) struct Paid {
+pub(super) struct InternedBudget {
     pub(super) spent: Spent,
     pub(super) fingerprint: u64,
 }
@@ -120,19 +120,19 @@ pub(super) struct Interner {
     pub(super) goals: Vec<Goal>,
     pub(super) states: Vec<State>,
     pub(super) messages: Vec<InternedPacket>,
-    pub(super) ledgers: Vec<Record>,
+    pub(super) ledgers: Vec<InternedLedger>,
     pub(super) cuts: Vec<Cuts>,
-    pub(super) spent: Vec<Paid>,
-    pub(super) happenings: Vec<Happening>,
+    pub(super) spent: Vec<InternedBudget>,
+    pub(super) events: Vec<InternedEvent>,
     pub(super) reactions: Vec<Reaction>,
     /// Ids by fingerprint.
-    pub(super) numbers: Memo,
+    pub(super) ids: Memo,
     /// Memoized results for (node state, cause), (ledger, reaction) and (budget, event).
-    pub(super) reacted: Memo,
-    pub(super) noted: Memo,
-    pub(super) paid: Memo,
+    pub(super) reaction_ids: Memo,
+    pub(super) ledger_updates: Memo,
+    pub(super) budget_updates: Memo,
     /// The first satisfied goal, by the visible part of a state.
-    judged: Memo,
+    verdicts: Memo,
 }
 
 impl Cause {
@@ -147,14 +147,14 @@ impl Cause {
         [Kind::Event, Kind::Arrival, Kind::Loss, Kind::Copy][(self.0 & 3) as usize]
     }
 
-    pub(super) fn place(self) -> usize {
+    pub(super) fn index(self) -> usize {
         (self.0 >> 2) as usize
     }
 }
 
 impl Interner {
     /// Creates an interner and encodes `root`, with part of the budget already spent.
-    pub(super) fn new(root: &World, bounds: Bounds, spent: Spent, goals: Vec<Goal>) -> (Self, Code) {
+    pub(super) fn new(root: &World, bounds: Bounds, spent: Spent, goals: Vec<Goal>) -> (Self, EncodedState) {
         let mut interner = Interner {
             setup: Rc::clone(root.setup()),
             bounds,
@@ -164,16 +164,16 @@ impl Interner {
             ledgers: Vec::new(),
             cuts: Vec::new(),
             spent: Vec::new(),
-            happenings: Vec::new(),
+            events: Vec::new(),
             reactions: Vec::new(),
-            numbers: Memo::default(),
-            reacted: Memo::default(),
-            noted: Memo::default(),
-            paid: Memo::default(),
-            judged: Memo::default(),
+            ids: Memo::default(),
+            reaction_ids: Memo::default(),
+            ledger_updates: Memo::default(),
+            budget_updates: Memo::default(),
+            verdicts: Memo::default(),
         };
         let parts = root.clone().into_parts();
-        let code = Code {
+        let code = EncodedState {
             nodes: root
                 .setup()
                 .nodes()
@@ -184,7 +184,7 @@ impl Interner {
             cuts: interner.cuts(root),
             spent: interner.spent(spent),
             leaders: coverage::leaders(root),
-            ..Code::default()
+            ..EncodedState::default()
         };
         let fingerprint = code.nodes.iter().map(|&state| interner.states[state as usize].fingerprint);
         let fingerprint = fingerprint
@@ -192,35 +192,35 @@ impl Interner {
         let rest =
             [interner.ledgers[0].fingerprint, interner.cuts[0].fingerprint, interner.spent[0].fingerprint];
         let fingerprint = fingerprint.chain(rest).fold(0, u64::wrapping_add);
-        (interner, Code { fingerprint, ..code })
+        (interner, EncodedState { fingerprint, ..code })
     }
 
-    /// About how many bytes it takes.
+    /// Approximate memory use in bytes.
     pub(super) fn bytes(&self) -> usize {
-        const OF_STATE: usize = 500;
-        const OF_LEDGER: usize = 1_000;
-        const OF_REACTION: usize = size_of::<Reaction>() + 40;
-        let memos = [&self.numbers, &self.reacted, &self.noted, &self.paid, &self.judged];
-        self.states.len() * OF_STATE
-            + self.ledgers.len() * OF_LEDGER
-            + (self.reactions.len() + self.messages.len() + self.happenings.len()) * OF_REACTION
+        const BYTES_PER_STATE: usize = 500;
+        const BYTES_PER_LEDGER: usize = 1_000;
+        const BYTES_PER_REACTION: usize = size_of::<Reaction>() + 40;
+        let memos = [&self.ids, &self.reaction_ids, &self.ledger_updates, &self.budget_updates, &self.verdicts];
+        self.states.len() * BYTES_PER_STATE
+            + self.ledgers.len() * BYTES_PER_LEDGER
+            + (self.reactions.len() + self.messages.len() + self.events.len()) * BYTES_PER_REACTION
             + memos.into_iter().map(Memo::bytes).sum::<usize>()
     }
 
-    /// The id of the part with this fingerprint, and whether it is new.
-    fn number(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
-        if let Some(known) = self.numbers.get(fingerprint) {
+    /// Returns the id of the part with this fingerprint, and whether it is new.
+    fn intern(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
+        if let Some(known) = self.ids.get(fingerprint) {
             return (known, false);
         }
         let number = u32::try_from(next).unwrap_or(NEVER);
-        self.numbers.insert(fingerprint, number);
+        self.ids.insert(fingerprint, number);
         (number, true)
     }
 
     pub(super) fn state(&mut self, world: &World, id: NodeId, node: &Rc<Node>) -> u32 {
         let (timers, is_down) = (world.timers_of(id), world.is_down(id));
         let fingerprint = node_fingerprint(id, node, &timers, is_down);
-        let (number, is_new) = self.number(fingerprint, self.states.len());
+        let (number, is_new) = self.intern(fingerprint, self.states.len());
         if is_new {
             let (mut acts, mut others) = (Vec::new(), Vec::new());
             // Link and message faults are enumerated globally, not per node.
@@ -228,8 +228,8 @@ impl Interner {
             for event in moves(world, &own) {
                 let is_act = matches!(event, Event::Act(..));
                 if event.node() == Some(id) {
-                    let happening = self.happening(event);
-                    if is_act { acts.push(happening) } else { others.push(happening) }
+                    let event_id = self.intern_event(event);
+                    if is_act { acts.push(event_id) } else { others.push(event_id) }
                 }
             }
             let visible = fingerprint_of(&(
@@ -246,7 +246,7 @@ impl Interner {
 
     pub(super) fn message(&mut self, packet: &Rc<Packet>) -> u32 {
         let fingerprint = packet_fingerprint(packet);
-        let (number, is_new) = self.number(fingerprint, self.messages.len());
+        let (number, is_new) = self.intern(fingerprint, self.messages.len());
         if is_new {
             self.messages.push(InternedPacket { packet: Rc::clone(packet), fingerprint });
         }
@@ -255,10 +255,10 @@ impl Interner {
 
     pub(super) fn ledger(&mut self, world: &World, ledger: &Rc<Ledger>) -> u32 {
         let fingerprint = ledger_fingerprint(ledger);
-        let (number, is_new) = self.number(fingerprint, self.ledgers.len());
+        let (number, is_new) = self.intern(fingerprint, self.ledgers.len());
         if is_new {
-            let reached = self.goals.iter().position(|goal| goal.is_of_ledger() && goal.is_reached(world));
-            self.ledgers.push(Record {
+            let reached = self.goals.iter().position(|goal| goal.is_ledger_only() && goal.is_reached(world));
+            self.ledgers.push(InternedLedger {
                 ledger: Rc::clone(ledger),
                 fingerprint,
                 reached,
@@ -271,10 +271,10 @@ impl Interner {
 
     pub(super) fn cuts(&mut self, world: &World) -> u32 {
         let fingerprint = cuts_fingerprint(world.cuts());
-        let (number, is_new) = self.number(fingerprint, self.cuts.len());
+        let (number, is_new) = self.intern(fingerprint, self.cuts.len());
         if is_new {
             let changes = if self.bounds.partitions > 0 { splits(world) } else { Vec::new() };
-            let changes = changes.into_iter().map(|event| self.happening(event)).collect();
+            let changes = changes.into_iter().map(|event| self.intern_event(event)).collect();
             self.cuts.push(Cuts { links: world.cuts().clone(), fingerprint, changes });
         }
         number
@@ -282,32 +282,32 @@ impl Interner {
 
     pub(super) fn spent(&mut self, spent: Spent) -> u32 {
         let fingerprint = fingerprint_of(&spent);
-        let (number, is_new) = self.number(fingerprint, self.spent.len());
+        let (number, is_new) = self.intern(fingerprint, self.spent.len());
         if is_new {
-            self.spent.push(Paid { spent, fingerprint });
+            self.spent.push(InternedBudget { spent, fingerprint });
         }
         number
     }
 
-    fn happening(&mut self, event: Event) -> u32 {
-        let (number, is_new) = self.number(fingerprint_of(&event), self.happenings.len());
+    fn intern_event(&mut self, event: Event) -> u32 {
+        let (number, is_new) = self.intern(fingerprint_of(&event), self.events.len());
         if is_new {
             let is_free = Spent::default().after(&event, &self.bounds) == Some(Spent::default());
-            self.happenings.push(Happening { node: event.node(), event, is_free });
+            self.events.push(InternedEvent { node: event.node(), event, is_free });
         }
         number
     }
 
     /// Decodes a state. Its messages are numbered by position.
-    pub(super) fn world(&self, code: &Code) -> World {
+    pub(super) fn world(&self, code: &EncodedState) -> World {
         let states = || code.nodes.iter().map(|&state| &self.states[state as usize]);
         let record = &self.ledgers[code.ledger as usize];
         let timers = states().flat_map(|state| {
             state.timers.iter().map(|&timer| PendingTimer { node: state.id, timer, set_at: 0 })
         });
-        let messages = code.messages.iter().zip(0..).map(|(&message, place)| {
+        let messages = code.messages.iter().zip(0..).map(|(&message, position)| {
             let packet = &self.messages[message as usize].packet;
-            Rc::new(Packet { id: MsgId(place), ..Packet::clone(packet) })
+            Rc::new(Packet { id: MsgId(position), ..Packet::clone(packet) })
         });
         let parts = Parts {
             nodes: states().map(|state| Rc::clone(&state.node)).collect(),
@@ -321,10 +321,10 @@ impl Interner {
         World::of_parts(Rc::clone(&self.setup), parts)
     }
 
-    /// The first goal that the encoded state satisfies.
-    pub(super) fn reached(&mut self, code: &Code) -> Option<Goal> {
+    /// Returns the first goal that the encoded state satisfies.
+    pub(super) fn reached(&mut self, code: &EncodedState) -> Option<Goal> {
         let record = &self.ledgers[code.ledger as usize];
-        if self.goals.iter().all(Goal::is_of_ledger) {
+        if self.goals.iter().all(Goal::is_ledger_only) {
             return record.reached.map(|goal| self.goals[goal].clone());
         }
         let visible = code.nodes.iter().map(|&state| self.states[state as usize].visible);
@@ -333,12 +333,12 @@ impl Interner {
             .iter()
             .all(Goal::is_safety)
             .then(|| visible.fold(record.fingerprint, u64::wrapping_add));
-        if let Some(known) = key.and_then(|key| self.judged.get(key)) {
+        if let Some(known) = key.and_then(|key| self.verdicts.get(key)) {
             return self.goals.get(known as usize).cloned();
         }
         let world = self.world(code);
         let is_reached = |(index, goal): &(u32, &Goal)| {
-            if goal.is_of_ledger() {
+            if goal.is_ledger_only() {
                 record.reached == Some(*index as usize)
             } else {
                 goal.is_reached(&world)
@@ -346,18 +346,18 @@ impl Interner {
         };
         let found = (0..).zip(&self.goals).find(is_reached);
         if let Some(key) = key {
-            self.judged.insert(key, found.map_or(NEVER, |(index, _)| index));
+            self.verdicts.insert(key, found.map_or(NEVER, |(index, _)| index));
         }
         found.map(|(_, goal)| goal.clone())
     }
 
     /// Adds a visited state to the coverage.
-    pub(super) fn cover(&self, code: &Code, coverage: &mut Coverage) {
+    pub(super) fn cover(&self, code: &EncodedState, coverage: &mut Coverage) {
         let nodes = code.nodes.iter().map(|&state| &*self.states[state as usize].node);
-        coverage.note(self.ledgers[code.ledger as usize].settled, nodes, code.leaders);
+        coverage.record(self.ledgers[code.ledger as usize].settled, nodes, code.leaders);
     }
 
-    /// Turns transitions into the events of a run from `root`.
+    /// Converts transitions to the events of a run from `root`.
     pub(super) fn replay(&self, root: &World, causes: impl Iterator<Item = Cause>) -> Vec<Event> {
         let mut world = root.clone();
         causes

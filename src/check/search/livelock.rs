@@ -19,43 +19,43 @@ use crate::sim::{Event, World};
 use std::collections::{BTreeMap, VecDeque};
 
 /// Approximate bytes per map entry and per unexpanded state.
-const OF_MAP: usize = 24;
-const OF_WORLD: usize = 1_000;
+const BYTES_PER_ENTRY: usize = 24;
+const BYTES_PER_STATE: usize = 1_000;
 
 /// Memory always granted to cycle detection, so that it can run even after exploration has exhausted the limit.
-const OF_LOOPS: u64 = 16 << 20;
+const CYCLE_BYTES_MIN: u64 = 16 << 20;
 
 /// A search for a livelock.
 pub(super) struct LoopSearch {
     root: World,
     bounds: Bounds,
-    /// The states in which nothing is chosen, by their fingerprints up to renumbering.
-    places: BTreeMap<u64, u32>,
+    /// The index of each state in which nothing is chosen, by canonical fingerprint.
+    indices: BTreeMap<u64, u32>,
     states: Vec<State>,
     /// The outgoing edges, grouped by state.
-    ways: Vec<Way>,
+    edges: Vec<Edge>,
     frontier: VecDeque<World>,
     /// The number of states expanded, and the number tried as the start of a cycle.
     expanded: usize,
     started: usize,
-    /// The most bytes that looking for a loop has taken so far.
-    tables: usize,
-    /// No loop of at most this many moves was missed for want of memory.
-    sure: usize,
+    /// The peak memory use of cycle detection, in bytes.
+    cycle_bytes: usize,
+    /// The length up to which no cycle was missed for lack of memory.
+    complete_up_to: usize,
     best: Option<Found>,
-    /// The bound that kept it from looking at everything.
+    /// The limit that stopped the search early, if any.
     cut: Option<Limit>,
     generated: u64,
 }
 
-/// A state that was found.
+/// A discovered state.
 struct State {
     fingerprint: u64,
     parent: u32,
     depth: u32,
     /// The enabled local actions, as a bit set.
     open: u32,
-    /// Whether a loop may begin here.
+    /// Whether a cycle may start here.
     is_start: bool,
     /// The index of its first outgoing edge.
     first: u32,
@@ -63,7 +63,7 @@ struct State {
 
 /// An edge: the target state and the action's bit, or no bit for a delivery.
 #[derive(Clone, Copy)]
-struct Way {
+struct Edge {
     to: u32,
     taken: u32,
 }
@@ -71,42 +71,42 @@ struct Way {
 /// A cycle, listed from the start's successor back to the start.
 struct Found {
     start: u32,
-    around: Vec<u32>,
+    cycle: Vec<u32>,
 }
 
 impl LoopSearch {
     pub(super) fn new(root: World, bounds: Bounds) -> Self {
         let mut search = LoopSearch {
             bounds,
-            places: BTreeMap::new(),
+            indices: BTreeMap::new(),
             states: Vec::new(),
-            ways: Vec::new(),
+            edges: Vec::new(),
             frontier: VecDeque::new(),
             expanded: 0,
             started: 0,
-            tables: 0,
-            sure: usize::MAX,
+            cycle_bytes: 0,
+            complete_up_to: usize::MAX,
             best: None,
             cut: None,
             generated: 1,
             root,
         };
         if contention(search.root.setup()).is_some_and(|contention| !contention.is_over(&search.root)) {
-            search.place(search.root.clone(), 0, 0);
+            search.intern(search.root.clone(), 0, 0);
         }
         search
     }
 
     /// Expands, or seeks cycles from, up to this many states. Returns the outcome if the search has ended.
-    pub(super) fn advance(&mut self, worlds: u32) -> Option<Outcome> {
-        for _ in 0..worlds {
+    pub(super) fn advance(&mut self, states_max: u32) -> Option<Outcome> {
+        for _ in 0..states_max {
             if let Some(world) = self.frontier.pop_front() {
                 self.expand(&world);
-                if self.progress().bytes > self.most_bytes() {
+                if self.progress().bytes > self.bytes_max() {
                     self.stop_expanding();
                 }
             } else if self.started < self.expanded {
-                self.look_from(self.started);
+                self.search_from(self.started);
                 self.started += 1;
             } else {
                 return Some(self.outcome());
@@ -117,50 +117,50 @@ impl LoopSearch {
 
     pub(super) fn progress(&self) -> Progress {
         let depth = self.states.get(self.expanded.saturating_sub(1)).map_or(0, |state| state.depth);
-        let lists = self.states.capacity() * size_of::<State>() + self.ways.capacity() * size_of::<Way>();
-        let bytes = lists + self.places.len() * OF_MAP + self.frontier.len() * OF_WORLD + self.tables;
+        let lists = self.states.capacity() * size_of::<State>() + self.edges.capacity() * size_of::<Edge>();
+        let bytes = lists + self.indices.len() * BYTES_PER_ENTRY + self.frontier.len() * BYTES_PER_STATE + self.cycle_bytes;
         Progress {
             states: self.states.len() as u64,
             generated: self.generated,
             depth,
             // A shorter cycle that may have been missed counts as unexplored.
-            frontier: (self.states.len() - self.expanded + usize::from(self.most() > self.sure)) as u64,
+            frontier: (self.states.len() - self.expanded + usize::from(self.max_length() > self.complete_up_to)) as u64,
             bytes: bytes as u64,
         }
     }
 
-    /// How many moves a loop may have to be shorter than the best so far.
-    fn most(&self) -> usize {
-        self.best.as_ref().map_or(usize::MAX, |best| best.around.len() - 1)
+    /// The maximum length of a cycle that is shorter than the best so far.
+    fn max_length(&self) -> usize {
+        self.best.as_ref().map_or(usize::MAX, |best| best.cycle.len() - 1)
     }
 
-    fn most_bytes(&self) -> u64 {
+    fn bytes_max(&self) -> u64 {
         u64::from(self.bounds.memory) << 20
     }
 
-    /// The index of a state, which is added if new.
-    fn place(&mut self, world: World, parent: u32, depth: u32) -> Option<u32> {
+    /// Returns the index of a state, adding the state if it is new.
+    fn intern(&mut self, world: World, parent: u32, depth: u32) -> Option<u32> {
         let fingerprint = canonical::fingerprint(&world)?;
-        if let Some(&place) = self.places.get(&fingerprint) {
-            return Some(place);
+        if let Some(&index) = self.indices.get(&fingerprint) {
+            return Some(index);
         }
-        let place = u32::try_from(self.states.len()).ok()?;
+        let index = u32::try_from(self.states.len()).ok()?;
         let contention = contention(world.setup())?;
         let moves = fair_moves(&world, &self.bounds);
         let open = moves.iter().fold(0, |open, event| open | bit(event));
-        let open = contention.open(&world).iter().fold(open, |open, node| open | bit_of_try(node));
-        let is_start = contention.begins(&world, &moves);
-        self.places.insert(fingerprint, place);
+        let open = contention.must_retry(&world).iter().fold(open, |open, node| open | retry_bit(node));
+        let is_start = contention.can_start_cycle(&world, &moves);
+        self.indices.insert(fingerprint, index);
         self.states.push(State { fingerprint, parent, depth, open, is_start, first: 0 });
         self.frontier.push_back(world);
-        Some(place)
+        Some(index)
     }
 
     fn expand(&mut self, world: &World) {
-        let place = self.expanded;
+        let index = self.expanded;
         self.expanded += 1;
-        self.states[place].first = u32::try_from(self.ways.len()).unwrap_or(u32::MAX);
-        let depth = self.states[place].depth;
+        self.states[index].first = u32::try_from(self.edges.len()).unwrap_or(u32::MAX);
+        let depth = self.states[index].depth;
         for event in fair_moves(world, &self.bounds) {
             if depth == self.bounds.depth {
                 self.cut = Some(Limit::Depth);
@@ -171,10 +171,10 @@ impl LoopSearch {
             if choices(&after) > choices(&self.root) {
                 continue;
             }
-            let parent = u32::try_from(place).unwrap_or(u32::MAX);
-            // What is sent across a cut link does not arrive, so that no fair loop has such a step.
-            if let Some(to) = self.place(after, parent, depth + 1).filter(|_| step.lost.is_empty()) {
-                self.ways.push(Way { to, taken: bit(&event) | bit_of_answer(world, &event) });
+            let parent = u32::try_from(index).unwrap_or(u32::MAX);
+            // A message sent across a cut link never arrives, so no fair cycle contains such a step.
+            if let Some(to) = self.intern(after, parent, depth + 1).filter(|_| step.lost.is_empty()) {
+                self.edges.push(Edge { to, taken: bit(&event) | reply_bit(world, &event) });
             }
         }
     }
@@ -183,31 +183,31 @@ impl LoopSearch {
     fn stop_expanding(&mut self) {
         self.cut = Some(Limit::Memory);
         self.frontier = VecDeque::new();
-        let end = u32::try_from(self.ways.len()).unwrap_or(u32::MAX);
+        let end = u32::try_from(self.edges.len()).unwrap_or(u32::MAX);
         self.states[self.expanded..].iter_mut().for_each(|state| state.first = end);
     }
 
-    fn ways_of(&self, state: u32) -> &[Way] {
-        let at = |state: usize| self.states.get(state).map_or(self.ways.len(), |next| next.first as usize);
-        &self.ways[at(state as usize)..at(state as usize + 1)]
+    fn edges_of(&self, state: u32) -> &[Edge] {
+        let at = |state: usize| self.states.get(state).map_or(self.edges.len(), |next| next.first as usize);
+        &self.edges[at(state as usize)..at(state as usize + 1)]
     }
 
-    /// Looks for a fair loop from a state, shorter than the best so far.
-    fn look_from(&mut self, start: usize) {
+    /// Searches for a fair cycle from a state that is shorter than the best so far.
+    fn search_from(&mut self, start: usize) {
         if !self.states[start].is_start {
             return;
         }
         let start = u32::try_from(start).unwrap_or(u32::MAX);
-        let others = self.progress().bytes - self.tables as u64;
-        let room = self.most_bytes().saturating_sub(others).max(OF_LOOPS);
-        if let Some(around) = self.fair_loop(start, self.most(), room) {
-            self.best = Some(Found { start, around });
+        let others = self.progress().bytes - self.cycle_bytes as u64;
+        let bytes_left = self.bytes_max().saturating_sub(others).max(CYCLE_BYTES_MIN);
+        if let Some(cycle) = self.fair_cycle(start, self.max_length(), bytes_left) {
+            self.best = Some(Found { start, cycle });
         }
     }
 
-    /// The shortest fair cycle from `start` with at most `most` moves. If it needs more than `room` bytes, records that
-    /// longer cycles may have been missed.
-    fn fair_loop(&mut self, start: u32, most: usize, room: u64) -> Option<Vec<u32>> {
+    /// Returns the shortest fair cycle from `start` with at most `max_length` moves. If that needs more than
+    /// `bytes_left` bytes, records that longer cycles may have been missed.
+    fn fair_cycle(&mut self, start: u32, max_length: usize, bytes_left: u64) -> Option<Vec<u32>> {
         struct Step {
             state: u32,
             open: u32,
@@ -220,34 +220,34 @@ impl LoopSearch {
         let mut seen = VisitedSet::<u128>::default();
         let mut next = 0;
         while let Some(&Step { state, open, taken, length, .. }) = steps.get(next) {
-            if length == most {
+            if length == max_length {
                 return None;
             }
             let bytes = steps.capacity() * size_of::<Step>() + seen.bytes();
-            self.tables = self.tables.max(bytes);
-            if bytes as u64 > room {
+            self.cycle_bytes = self.cycle_bytes.max(bytes);
+            if bytes as u64 > bytes_left {
                 self.cut = Some(Limit::Memory);
-                self.sure = self.sure.min(length);
+                self.complete_up_to = self.complete_up_to.min(length);
                 return None;
             }
-            for way in self.ways_of(state) {
-                let (open, taken) = (open | self.states[way.to as usize].open, taken | way.taken);
-                let key = u128::from(way.to) << 64 | u128::from(open) << 32 | u128::from(taken);
+            for edge in self.edges_of(state) {
+                let (open, taken) = (open | self.states[edge.to as usize].open, taken | edge.taken);
+                let key = u128::from(edge.to) << 64 | u128::from(open) << 32 | u128::from(taken);
                 if !seen.insert(key) {
                     continue;
                 }
-                steps.push(Step { state: way.to, open, taken, length: length + 1, before: next });
-                if way.to == start && open & !taken == 0 {
-                    let mut around = Vec::new();
+                steps.push(Step { state: edge.to, open, taken, length: length + 1, before: next });
+                if edge.to == start && open & !taken == 0 {
+                    let mut cycle = Vec::new();
                     let mut at = steps.len() - 1;
                     while at != 0 {
-                        around.push(steps[at].state);
+                        cycle.push(steps[at].state);
                         at = steps[at].before;
                     }
-                    around.reverse();
+                    cycle.reverse();
                     // A cycle that never changes state is a standstill, not a livelock.
-                    if around.iter().any(|state| *state != start) {
-                        return Some(around);
+                    if cycle.iter().any(|state| *state != start) {
+                        return Some(cycle);
                     }
                 }
             }
@@ -258,25 +258,25 @@ impl LoopSearch {
 
     fn outcome(&self) -> Outcome {
         let Some(found) = &self.best else { return self.cut.map_or(Outcome::Complete, Outcome::Stopped) };
-        let (begin, events) = self.events(found).expect("what was found can be gone around");
+        let (begin, events) = self.events(found).expect("the cycle can be replayed");
         Outcome::Found(Goal::Livelock(Some(begin)), events)
     }
 
-    /// The length of the prefix, and the events up to the end of the cycle's first iteration.
+    /// Returns the length of the prefix, and the events up to the end of the cycle's first iteration.
     fn events(&self, found: &Found) -> Option<(u32, Vec<Event>)> {
-        let mut way = Vec::new();
+        let mut path = Vec::new();
         let mut at = found.start;
         while at != 0 {
-            way.push(at);
+            path.push(at);
             at = self.states[at as usize].parent;
         }
-        way.reverse();
-        let begin = u32::try_from(way.len()).ok()?;
-        way.extend(&found.around);
+        path.reverse();
+        let begin = u32::try_from(path.len()).ok()?;
+        path.extend(&found.cycle);
         let mut world = self.root.clone();
         let mut events = Vec::new();
-        for place in way {
-            let fingerprint = self.states[place as usize].fingerprint;
+        for index in path {
+            let fingerprint = self.states[index as usize].fingerprint;
             // Merged states have the same moves up to renaming.
             let (event, after) = fair_moves(&world, &self.bounds).into_iter().find_map(|event| {
                 let (after, _) = world.step(&event).ok()?;
@@ -289,27 +289,27 @@ impl LoopSearch {
     }
 }
 
-/// How many choices have been made: one, or one for each slot of a log.
+/// Returns the number of choices made: at most one, or one per slot of a log.
 fn choices(world: &World) -> usize {
     let ledger = world.ledger();
     let slots = ledger.slots.pages().filter(|page| !page.chosen.is_empty()).count();
     slots.max(ledger.chosen.len().min(1))
 }
 
-/// The moves with no faults and patient proposers. An event that commutes with all others is taken immediately, since
-/// any cycle can be reordered that way at equal length.
+/// Returns the moves with no faults and patient proposers. An event that commutes with all others is taken immediately,
+/// since any cycle can be reordered that way at equal length.
 fn fair_moves(world: &World, bounds: &Bounds) -> Vec<Event> {
     let Some(contention) = contention(world.setup()) else { return Vec::new() };
-    // Nobody is restarted here: what is in flight to a node that is down is lost, whenever it arrives.
+    // Nodes never restart here, so a message to a crashed node is lost whenever it is delivered.
     if let Some(lost) = world.in_flight().iter().find(|packet| world.is_down(packet.to)) {
         return vec![Event::Deliver(lost.id)];
     }
-    if let Some(free) = contention.free(world) {
+    if let Some(free) = contention.independent_event(world) {
         return vec![free];
     }
-    let calm = Bounds { crashes: 0, restarts: 0, drops: 0, duplicates: 0, partitions: 0, ..*bounds };
-    let mut all = moves(world, &calm);
-    all.retain(|event| match (contention.bidder(world, event), event) {
+    let no_faults = Bounds { crashes: 0, restarts: 0, drops: 0, duplicates: 0, partitions: 0, ..*bounds };
+    let mut all = moves(world, &no_faults);
+    all.retain(|event| match (contention.preparing_node(world, event), event) {
         (Some(node), _) => !contention.is_busy(world, node),
         (None, Event::Fire(..)) => false,
         // Clients issue the requests if there are any. Repeating a known request has no effect.
@@ -325,7 +325,7 @@ fn fair_moves(world: &World, bounds: &Bounds) -> Vec<Event> {
 /// The bit for one-time actions. No cycle contains one, so a cycle that leaves one enabled is unfair.
 const ONCE: u32 = 1 << 31;
 
-/// The bit for a local action. Deliveries have none, nor do failure detectors, which need never fire.
+/// Returns the bit for a local action. Deliveries have none, nor do failure detectors, which need never fire.
 fn bit(event: &Event) -> u32 {
     match event {
         Event::Request(..)
@@ -333,21 +333,21 @@ fn bit(event: &Event) -> u32 {
             _,
             Act::Ask | Act::Propose { .. } | Act::Execute { .. } | Act::Reply { .. } | Act::SendCommit,
         ) => ONCE,
-        Event::Act(node, Act::Prepare { .. } | Act::SendCheck) => bit_of_try(*node),
+        Event::Act(node, Act::Prepare { .. } | Act::SendCheck) => retry_bit(*node),
         Event::Act(node, _) => 2 << (node.0 * 2 % 32),
         _ => 0,
     }
 }
 
-/// The bit of a node that tries again.
-fn bit_of_try(node: NodeId) -> u32 {
+/// Returns the bit for a node's retry.
+fn retry_bit(node: NodeId) -> u32 {
     1 << (node.0 * 2 % 32)
 }
 
-/// The retry bit for a node that retries as soon as this reply arrives.
-fn bit_of_answer(world: &World, event: &Event) -> u32 {
-    let bidder = contention(world.setup()).and_then(|contention| contention.bidder(world, event));
-    bidder.filter(|_| matches!(event, Event::Deliver(_))).map_or(0, bit_of_try)
+/// Returns the retry bit for a node that retries as soon as this reply arrives.
+fn reply_bit(world: &World, event: &Event) -> u32 {
+    let preparing_node = contention(world.setup()).and_then(|contention| contention.preparing_node(world, event));
+    preparing_node.filter(|_| matches!(event, Event::Deliver(_))).map_or(0, retry_bit)
 }
 
 #[cfg(test)]
@@ -358,7 +358,7 @@ mod tests {
     use std::rc::Rc;
 
     #[test]
-    fn looking_for_loops_counts_as_memory_and_says_what_it_missed() {
+    fn cycle_detection_counts_its_memory_and_reports_missed_cycles() {
         let root = World::new(Rc::new(Setup::Synod(Config::apart(2, 1, 0))));
         let mut search = LoopSearch::new(root, Bounds { depth: 1_000, ..Bounds::default() });
         while !search.frontier.is_empty() {
@@ -366,7 +366,7 @@ mod tests {
         }
         let before = search.progress();
         assert_eq!((before.frontier, search.cut), (0, None));
-        assert_eq!(search.fair_loop(0, usize::MAX, 0), None);
+        assert_eq!(search.fair_cycle(0, usize::MAX, 0), None);
         let after = search.progress();
         assert!(after.bytes > before.bytes && after.frontier > 0, "{after:?}");
         assert_eq!(search.outcome(), Outcome::Stopped(Limit::Memory));

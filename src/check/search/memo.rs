@@ -16,10 +16,10 @@ impl Default for Memo {
 }
 
 impl Memo {
-    /// The value for a key.
+    /// Returns the value for a key.
     #[inline]
     pub(super) fn get(&self, key: u64) -> Option<u32> {
-        let (found, value) = self.slots[self.place(key.wrapping_add(1))];
+        let (found, value) = self.slots[self.slot_index(key.wrapping_add(1))];
         (found != 0).then_some(value)
     }
 
@@ -30,14 +30,14 @@ impl Memo {
             let larger = vec![(0, 0); self.slots.len() * 2];
             for (key, value) in std::mem::replace(&mut self.slots, larger) {
                 if key != 0 {
-                    let place = self.place(key);
-                    self.slots[place] = (key, value);
+                    let index = self.slot_index(key);
+                    self.slots[index] = (key, value);
                 }
             }
         }
         let key = key.wrapping_add(1);
-        let place = self.place(key);
-        self.slots[place] = (key, value);
+        let index = self.slot_index(key);
+        self.slots[index] = (key, value);
         self.len += 1;
     }
 
@@ -46,9 +46,9 @@ impl Memo {
         self.slots.capacity() * size_of::<(u64, u32)>()
     }
 
-    /// The slot that holds the key, or the one where it would be inserted.
+    /// Returns the slot that holds the key, or the one where it would be inserted.
     #[inline]
-    fn place(&self, key: u64) -> usize {
+    fn slot_index(&self, key: u64) -> usize {
         let mask = self.slots.len() - 1;
         let mut at = usize::try_from(key.spread() >> 32).unwrap_or(0) & mask;
         while self.slots[at].0 != 0 && self.slots[at].0 != key {

@@ -22,7 +22,7 @@ mod steps;
 pub(crate) mod stuck;
 pub(crate) mod visited;
 
-pub(super) use bounds::opens;
+pub(super) use bounds::starts_proposal;
 pub use bounds::{Bounds, BoundsError, Spent};
 pub use canonical::fingerprint as canonical_fingerprint;
 pub use engine::{Limit, Outcome, Progress, Search};

@@ -6,9 +6,9 @@ use std::ops::{BitOr, Shl, Shr};
 pub trait PackedState:
     Copy + Ord + From<u32> + BitOr<Output = Self> + Shl<u32, Output = Self> + Shr<u32, Output = Self>
 {
-    /// No bit is set.
+    /// The value with no bits set.
     const ZERO: Self;
-    /// The lowest bit is set.
+    /// The value with only the lowest bit set.
     const ONE: Self;
     /// A 64-bit hash whose upper half selects the slot in the visited set.
     fn spread(self) -> u64;
@@ -16,7 +16,8 @@ pub trait PackedState:
     fn low(self) -> u32;
 }
 
-/// 2⁶⁴ divided by the golden ratio (Knuth, volume 3, 6.4): multiplying by it spreads what differs in few bits.
+/// 2⁶⁴ divided by the golden ratio (Knuth, volume 3, 6.4). Multiplying by it spreads keys that differ in only a few
+/// bits.
 const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl PackedState for u32 {
@@ -34,7 +35,7 @@ impl PackedState for u32 {
     }
 }
 
-#[expect(clippy::cast_possible_truncation, reason = "that is what they are for")]
+#[expect(clippy::cast_possible_truncation, reason = "truncation is intended")]
 impl PackedState for u64 {
     const ZERO: Self = 0;
     const ONE: Self = 1;
@@ -50,7 +51,7 @@ impl PackedState for u64 {
     }
 }
 
-#[expect(clippy::cast_possible_truncation, reason = "that is what they are for")]
+#[expect(clippy::cast_possible_truncation, reason = "truncation is intended")]
 impl PackedState for u128 {
     const ZERO: Self = 0;
     const ONE: Self = 1;

@@ -1,4 +1,4 @@
-//! The search over a protocol's state abstraction, which merges states that have the same one.
+//! The search over a protocol's state abstraction, which merges states with equal abstractions.
 
 use super::abstraction::Reduction;
 use super::bounds::{Bounds, Spent, moves};
@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// Approximate unshared bytes per frontier state. The experiments measure 1,400 to 2,600.
-const OF_WORLD: usize = 2_000;
+const BYTES_PER_STATE: usize = 2_000;
 
 /// A breadth-first search that expands each abstract state once.
 pub(super) struct AbstractSearch {
@@ -37,7 +37,7 @@ struct Reached {
     spent: Spent,
     index: u32,
     depth: u32,
-    /// The nodes that have led on the way here.
+    /// The nodes that have been leader on the path to this state.
     leaders: NodeSet,
 }
 
@@ -63,7 +63,7 @@ impl AbstractSearch {
             outcome: None,
         };
         let leaders = coverage::leaders(&root);
-        search.find(root, spent, (0, 0), 0, leaders);
+        search.discover(root, spent, (0, 0), 0, leaders);
         search
     }
 
@@ -78,7 +78,7 @@ impl AbstractSearch {
                 self.is_cut = true;
                 return;
             }
-            // An event that the simulator refuses has no successor.
+            // An event that the simulator rejects has no successor.
             let Ok((world, step)) = reached.world.step(&event) else { continue };
             let leaders = reached
                 .leaders
@@ -86,7 +86,7 @@ impl AbstractSearch {
                 .chain(step.place().filter(|&node| coverage::leads(&world, node)))
                 .collect();
             self.progress.generated += 1;
-            self.find(world, spent, (reached.index, choice), depth + 1, leaders);
+            self.discover(world, spent, (reached.index, choice), depth + 1, leaders);
             if self.outcome.is_some() {
                 return;
             }
@@ -94,8 +94,8 @@ impl AbstractSearch {
     }
 
     /// Records a state if its abstraction is new, and ends the search if it satisfies a goal.
-    fn find(&mut self, world: World, spent: Spent, origin: (u32, u16), depth: u32, leaders: NodeSet) {
-        self.coverage.note(
+    fn discover(&mut self, world: World, spent: Spent, origin: (u32, u16), depth: u32, leaders: NodeSet) {
+        self.coverage.record(
             coverage::settled(world.ledger()),
             world.setup().nodes().map(|id| world.node(id)),
             leaders,
@@ -107,7 +107,7 @@ impl AbstractSearch {
         self.origins.push(origin);
         if let Some(goal) = self.goals.iter().find(|goal| goal.is_reached(&world)).cloned() {
             self.progress.depth = depth;
-            let events = self.way_to(index);
+            let events = self.path_to(index);
             self.outcome = Some(Outcome::Found(goal, events));
         } else {
             self.frontier.push_back(Reached { world, spent, index, depth, leaders });
@@ -115,7 +115,7 @@ impl AbstractSearch {
     }
 
     /// Rebuilds the events leading to a state by replaying its moves from the root.
-    fn way_to(&self, mut index: u32) -> Vec<Event> {
+    fn path_to(&self, mut index: u32) -> Vec<Event> {
         let mut choices = Vec::new();
         while index != 0 {
             let (parent, choice) = self.origins[index as usize];
@@ -126,7 +126,7 @@ impl AbstractSearch {
         let mut events = Vec::new();
         for choice in choices.into_iter().rev() {
             let event = moves(&world, &self.bounds).swap_remove(usize::from(choice));
-            world.apply(&event).expect("it could happen before");
+            world.apply(&event).expect("the search has taken this step");
             events.push(event);
         }
         events
@@ -147,7 +147,7 @@ impl Strategy for AbstractSearch {
         Progress {
             states: self.seen.len() as u64,
             frontier: self.frontier.len() as u64,
-            bytes: (lists + self.frontier.len() * (size_of::<Reached>() + OF_WORLD)) as u64,
+            bytes: (lists + self.frontier.len() * (size_of::<Reached>() + BYTES_PER_STATE)) as u64,
             ..self.progress
         }
     }

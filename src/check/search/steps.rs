@@ -1,19 +1,19 @@
 //! Successor computation on interned states. A test checks the state counts against a search of plain simulator states.
 
-use super::code::Code;
-use super::interner::{After, Cause, Interner, Kind, NEVER, Reaction};
+use super::code::EncodedState;
+use super::interner::{Successor, Cause, Interner, Kind, NEVER, Reaction};
 use crate::protocol::{Link, NodeId, Observation};
 use crate::sim::{Event, MsgId, World, fingerprint_of, packet_fingerprint};
 
 impl Interner {
-    /// The transitions from a state, in a fixed order: local actions, deliveries, then other events. Identical messages
-    /// count once, and deliveries to crashed nodes are skipped.
-    pub(super) fn causes(&self, code: &Code, causes: &mut Vec<Cause>) {
+    /// Fills `causes` with the transitions from a state, in a fixed order: local actions, deliveries, then other
+    /// events. Identical messages count once, and deliveries to crashed nodes are skipped.
+    pub(super) fn causes(&self, code: &EncodedState, causes: &mut Vec<Cause>) {
         causes.clear();
         let states = || code.nodes.iter().map(|&state| &self.states[state as usize]);
-        let event = |&happening: &u32| Cause::new(Kind::Event, happening);
+        let event = |&event_id: &u32| Cause::new(Kind::Event, event_id);
         causes.extend(states().flat_map(|state| &state.acts).map(event));
-        let is_first = |(place, message): &(usize, &u32)| !code.messages[..*place].contains(message);
+        let is_first = |(index, message): &(usize, &u32)| !code.messages[..*index].contains(message);
         let messages = || code.messages.iter().enumerate().filter(is_first).map(|(_, message)| *message);
         let is_up = |message: &u32| {
             let to = self.messages[*message as usize].packet.to;
@@ -21,37 +21,37 @@ impl Interner {
         };
         causes.extend(messages().filter(is_up).map(|message| Cause::new(Kind::Arrival, message)));
         causes.extend(states().flat_map(|state| &state.others).map(event));
-        for (kind, most) in [(Kind::Loss, self.bounds.drops), (Kind::Copy, self.bounds.duplicates)] {
-            if most > 0 {
+        for (kind, max) in [(Kind::Loss, self.bounds.drops), (Kind::Copy, self.bounds.duplicates)] {
+            if max > 0 {
                 causes.extend(messages().map(|message| Cause::new(kind, message)));
             }
         }
         causes.extend(self.cuts[code.cuts as usize].changes.iter().map(event));
     }
 
-    /// The result of a transition, if it is possible. `spent` is the budget spent afterwards.
+    /// Returns the result of a transition, if it is possible. `spent` is the budget spent afterwards.
     #[inline]
-    pub(super) fn after(&mut self, code: &Code, cause: Cause, spent: u32) -> Option<After> {
-        let paid =
+    pub(super) fn after(&mut self, code: &EncodedState, cause: Cause, spent: u32) -> Option<Successor> {
+        let budget_delta =
             self.spent[spent as usize].fingerprint.wrapping_sub(self.spent[code.spent as usize].fingerprint);
-        let same = After {
-            fingerprint: code.fingerprint.wrapping_add(paid),
+        let same = Successor {
+            fingerprint: code.fingerprint.wrapping_add(budget_delta),
             ledger: code.ledger,
             cuts: code.cuts,
             spent,
             reaction: None,
         };
         match cause.kind() {
-            Kind::Loss => Some(After {
-                fingerprint: same.fingerprint.wrapping_sub(self.messages[cause.place()].fingerprint),
+            Kind::Loss => Some(Successor {
+                fingerprint: same.fingerprint.wrapping_sub(self.messages[cause.index()].fingerprint),
                 ..same
             }),
-            Kind::Copy => Some(After {
-                fingerprint: same.fingerprint.wrapping_add(self.messages[cause.place()].fingerprint),
+            Kind::Copy => Some(Successor {
+                fingerprint: same.fingerprint.wrapping_add(self.messages[cause.index()].fingerprint),
                 ..same
             }),
-            Kind::Arrival => self.react(code, cause, self.messages[cause.place()].packet.to, same),
-            Kind::Event => match self.happenings[cause.place()].node {
+            Kind::Arrival => self.react(code, cause, self.messages[cause.index()].packet.to, same),
+            Kind::Event => match self.events[cause.index()].node {
                 Some(node) => self.react(code, cause, node, same),
                 None => self.change_links(code, cause, same),
             },
@@ -59,84 +59,84 @@ impl Interner {
     }
 
     #[inline]
-    fn react(&mut self, code: &Code, cause: Cause, node: NodeId, same: After) -> Option<After> {
+    fn react(&mut self, code: &EncodedState, cause: Cause, node: NodeId, same: Successor) -> Option<Successor> {
         let state = code.nodes[node.index()];
         let key = pair(state, cause.0);
-        let number = match self.reacted.get(key) {
+        let number = match self.reaction_ids.get(key) {
             Some(known) => known,
-            None => self.learn(code, cause, node),
+            None => self.simulate(code, cause, node),
         };
         let reaction = self.reactions.get(number as usize)?;
-        let mut fingerprint = same.fingerprint.wrapping_add(reaction.growth);
+        let mut fingerprint = same.fingerprint.wrapping_add(reaction.fingerprint_delta);
         if code.cuts != 0 || !self.cuts[0].links.is_empty() {
             let lost = reaction.sends.iter().filter(|&&message| self.is_lost(code.cuts, message));
             let lost = lost.map(|&message| self.messages[message as usize].fingerprint);
             fingerprint = lost.fold(fingerprint, u64::wrapping_sub);
         }
         let mut ledger = code.ledger;
-        if reaction.is_noted {
+        if reaction.updates_ledger {
             let key = pair(code.ledger, number);
-            ledger = self.noted.get(key).or_else(|| {
-                self.learn(code, cause, node);
-                self.noted.get(key)
+            ledger = self.ledger_updates.get(key).or_else(|| {
+                self.simulate(code, cause, node);
+                self.ledger_updates.get(key)
             })?;
             let [old, new] = [code.ledger, ledger].map(|ledger| self.ledgers[ledger as usize].fingerprint);
             fingerprint = fingerprint.wrapping_sub(old).wrapping_add(new);
         }
-        Some(After { fingerprint, ledger, reaction: Some(number), ..same })
+        Some(Successor { fingerprint, ledger, reaction: Some(number), ..same })
     }
 
     /// Runs the simulator to memoize a transition's effect on a node and the ledger. Returns the reaction's id.
     #[cold]
-    fn learn(&mut self, code: &Code, cause: Cause, id: NodeId) -> u32 {
+    fn simulate(&mut self, code: &EncodedState, cause: Cause, id: NodeId) -> u32 {
         let before = self.world(code);
         let state = code.nodes[id.index()];
         let Ok((after, step)) = before.step(&self.event(cause, &before)) else {
-            // An event that the simulator refuses has no successor.
-            self.reacted.insert(pair(state, cause.0), NEVER);
+            // An event that the simulator rejects has no successor.
+            self.reaction_ids.insert(pair(state, cause.0), NEVER);
             return NEVER;
         };
         // The ledger is copy-on-write and `before` still holds it, so an update changes the pointer.
-        let is_noted = !std::ptr::eq(before.ledger(), after.ledger());
+        let updates_ledger = !std::ptr::eq(before.ledger(), after.ledger());
         let parts = after.clone().into_parts();
-        let number = self.reacted.get(pair(state, cause.0)).unwrap_or_else(|| {
+        let number = self.reaction_ids.get(pair(state, cause.0)).unwrap_or_else(|| {
             let mut sent: Vec<_> = step.sent.iter().chain(&step.lost).collect();
             sent.sort_by_key(|packet| packet.id);
             let sends: Vec<u32> = sent.into_iter().map(|packet| self.message(packet)).collect();
             let next = self.state(&after, id, &parts.nodes[id.index()]);
             let fingerprint =
                 |interner: &Interner, message: u32| interner.messages[message as usize].fingerprint;
-            let mut growth =
+            let mut fingerprint_delta =
                 sends.iter().map(|&message| fingerprint(self, message)).fold(0, u64::wrapping_add);
             if cause.kind() == Kind::Arrival {
-                growth = growth.wrapping_sub(self.messages[cause.place()].fingerprint);
+                fingerprint_delta = fingerprint_delta.wrapping_sub(self.messages[cause.index()].fingerprint);
             }
             let [old, new] = [state, next].map(|state| self.states[state as usize].fingerprint);
-            let growth = growth.wrapping_sub(old).wrapping_add(new);
+            let fingerprint_delta = fingerprint_delta.wrapping_sub(old).wrapping_add(new);
             let number = u32::try_from(self.reactions.len()).unwrap_or(NEVER);
             let mut observations = before.observations(id, &step.event);
-            // No property reads who has been elected from the ledger.
+            // No property depends on the ledger's record of elections.
             observations.retain(|it| !matches!(it, Observation::Led(..)));
             let [old, new] = [state, next].map(|state| self.states[state as usize].visible);
             let is_silent = sends.is_empty() && observations.is_empty() && old == new;
             let output = (!is_silent).then(|| fingerprint_of(&(&sends, observations, new)));
-            self.reactions.push(Reaction { id, state: next, sends, growth, is_noted, output });
-            self.reacted.insert(pair(state, cause.0), number);
+            self.reactions.push(Reaction { id, state: next, sends, fingerprint_delta, updates_ledger, output });
+            self.reaction_ids.insert(pair(state, cause.0), number);
             number
         });
-        if is_noted && self.noted.get(pair(code.ledger, number)).is_none() {
+        if updates_ledger && self.ledger_updates.get(pair(code.ledger, number)).is_none() {
             let ledger = self.ledger(&after, &parts.ledger);
-            self.noted.insert(pair(code.ledger, number), ledger);
+            self.ledger_updates.insert(pair(code.ledger, number), ledger);
         }
         number
     }
 
-    fn change_links(&mut self, code: &Code, cause: Cause, same: After) -> Option<After> {
+    fn change_links(&mut self, code: &EncodedState, cause: Cause, same: Successor) -> Option<Successor> {
         let world = self.world(code);
-        let (after, _) = world.step(&self.happenings[cause.place()].event).ok()?;
+        let (after, _) = world.step(&self.events[cause.index()].event).ok()?;
         let cuts = self.cuts(&after);
         let [old, new] = [code.cuts, cuts].map(|cuts| self.cuts[cuts as usize].fingerprint);
-        Some(After { fingerprint: same.fingerprint.wrapping_sub(old).wrapping_add(new), cuts, ..same })
+        Some(Successor { fingerprint: same.fingerprint.wrapping_sub(old).wrapping_add(new), cuts, ..same })
     }
 
     fn is_lost(&self, cuts: u32, message: u32) -> bool {
@@ -144,33 +144,33 @@ impl Interner {
         self.cuts[cuts as usize].links.contains(&Link::new(packet.from, packet.to))
     }
 
-    /// What is used up after a cause, if the bounds allow it.
+    /// Returns the budget spent after a transition, or `None` if the bounds forbid it.
     #[inline]
     pub(super) fn pay(&mut self, spent: u32, cause: Cause) -> Option<u32> {
-        // Which message is lost or copied makes no difference.
-        let what = match cause.kind() {
+        // The cost does not depend on which message is dropped or duplicated.
+        let label = match cause.kind() {
             Kind::Arrival => return Some(spent),
-            Kind::Event if self.happenings[cause.place()].is_free => return Some(spent),
+            Kind::Event if self.events[cause.index()].is_free => return Some(spent),
             Kind::Event => cause,
             kind => Cause::new(kind, 0),
         };
-        let key = pair(spent, what.0);
-        let after = self.paid.get(key).unwrap_or_else(|| {
+        let key = pair(spent, label.0);
+        let after = self.budget_updates.get(key).unwrap_or_else(|| {
             let event = match cause.kind() {
-                Kind::Event => self.happenings[cause.place()].event.clone(),
+                Kind::Event => self.events[cause.index()].event.clone(),
                 Kind::Copy => Event::Duplicate(MsgId(0)),
                 _ => Event::Drop(MsgId(0)),
             };
             let after = self.spent[spent as usize].spent.after(&event, &self.bounds);
             let after = after.map_or(NEVER, |after| self.spent(after));
-            self.paid.insert(key, after);
+            self.budget_updates.insert(key, after);
             after
         });
         (after != NEVER).then_some(after)
     }
 
     /// Takes a transition, if it is possible within the bounds, and encodes the successor into `next`.
-    pub(super) fn take(&mut self, code: &Code, cause: Cause, next: &mut Code) -> Option<After> {
+    pub(super) fn take(&mut self, code: &EncodedState, cause: Cause, next: &mut EncodedState) -> Option<Successor> {
         let spent = self.pay(code.spent, cause)?;
         let after = self.after(code, cause, spent)?;
         self.next(code, cause, &after, next);
@@ -178,7 +178,7 @@ impl Interner {
     }
 
     /// Encodes the successor state into `next`.
-    pub(super) fn next(&self, code: &Code, cause: Cause, after: &After, next: &mut Code) {
+    pub(super) fn next(&self, code: &EncodedState, cause: Cause, after: &Successor, next: &mut EncodedState) {
         next.nodes.clone_from(&code.nodes);
         next.messages.clone_from(&code.messages);
         (next.fingerprint, next.ledger, next.cuts, next.spent) =
@@ -187,8 +187,8 @@ impl Interner {
         let message = cause.0 >> 2;
         match cause.kind() {
             Kind::Arrival | Kind::Loss => {
-                let place = next.messages.iter().position(|other| *other == message);
-                next.messages.remove(place.expect("it is on its way"));
+                let index = next.messages.iter().position(|other| *other == message);
+                next.messages.remove(index.expect("the message is in flight"));
             }
             Kind::Copy => next.messages.push(message),
             Kind::Event => {}
@@ -205,12 +205,12 @@ impl Interner {
     /// Converts a transition label to an event in `world`.
     pub(super) fn event(&self, cause: Cause, world: &World) -> Event {
         let id = || {
-            let fingerprint = self.messages[cause.place()].fingerprint;
+            let fingerprint = self.messages[cause.index()].fingerprint;
             let packet = world.in_flight().iter().find(|packet| packet_fingerprint(packet) == fingerprint);
-            packet.expect("it is on its way").id
+            packet.expect("the message is in flight").id
         };
         match cause.kind() {
-            Kind::Event => self.happenings[cause.place()].event.clone(),
+            Kind::Event => self.events[cause.index()].event.clone(),
             Kind::Arrival => Event::Deliver(id()),
             Kind::Loss => Event::Drop(id()),
             Kind::Copy => Event::Duplicate(id()),
@@ -230,8 +230,8 @@ mod tests {
     use crate::sim::{World, fingerprint_of, world_fingerprint};
     use std::rc::Rc;
 
-    /// The distinct and generated state counts, computed without interning.
-    fn counted(root: &World, bounds: &Bounds) -> [u64; 2] {
+    /// Returns the distinct and generated state counts, computed without interning.
+    fn plain_counts(root: &World, bounds: &Bounds) -> [u64; 2] {
         let mut seen = VisitedSet::<u64>::default();
         let mut is_new = |world: &World, spent: &Spent| {
             seen.insert(world_fingerprint(world).wrapping_add(fingerprint_of(spent)))
@@ -258,18 +258,18 @@ mod tests {
     }
 
     #[test]
-    fn numbers_stand_for_what_the_simulator_does() {
-        let calm = "proposals=2 timers=2 depth=5 memory=2000";
-        let storm =
+    fn interned_search_matches_plain_state_counts() {
+        let no_faults = "proposals=2 timers=2 depth=5 memory=2000";
+        let all_faults =
             "proposals=2 timers=1 crashes=1 restarts=1 drops=1 duplicates=1 partitions=1 depth=3 memory=2000";
         for key in Setup::KEYS {
-            let root = World::new(Rc::new(Setup::usual(key).expect("a construction")));
-            for bounds in [calm, storm] {
-                let bounds = Bounds::parse(bounds).expect("bounds");
+            let root = World::new(Rc::new(Setup::usual(key).expect("the protocol exists")));
+            for bounds in [no_faults, all_faults] {
+                let bounds = Bounds::parse(bounds).expect("the bounds are valid");
                 let (_, progress) = Search::new(root.clone(), bounds, Vec::new()).run();
                 assert_eq!(
                     [progress.states, progress.generated],
-                    counted(&root, &bounds),
+                    plain_counts(&root, &bounds),
                     "{key}: {bounds:?}"
                 );
             }

@@ -1,12 +1,12 @@
 //! Decides whether a state is stuck: work is outstanding, and no sequence of deliveries, local steps and timeouts
 //! completes any of it.
 //!
-//! That continuation has no budget, and no faults, restarts or new requests. A few direct attempts usually complete
-//! something. Only if they fail is every continuation searched. Two simplifications keep that search finite: identical
+//! The continuation has no budget, and no faults, restarts or new requests. A few direct attempts usually complete some
+//! work. All continuations are searched only if those fail. Two simplifications keep that search finite: identical
 //! messages in flight count once, and no higher ballot is prepared if none can succeed.
 
-use super::bounds::{Bounds, Spent, opens};
-use super::code::{Code, Frontier};
+use super::bounds::{Bounds, Spent, starts_proposal};
+use super::code::{EncodedState, Frontier};
 use super::engine::Limit;
 use super::interner::{Cause, Interner, Kind};
 use super::visited::VisitedSet;
@@ -19,10 +19,11 @@ const ATTEMPT_STEPS: u32 = 120;
 
 /// A protocol's notion of work.
 pub(crate) trait Backlog {
-    /// Whether a running node is waiting for something to be chosen, decided, executed or answered.
+    /// Whether a running node is waiting for a choice, a decision, an execution or a reply.
     fn is_outstanding(&self, world: &World) -> bool;
 
-    /// A number that grows whenever this node completes some work. Without a log, choosing a value counts as well.
+    /// Returns a number that grows whenever this node completes some work. Without a log, choosing a value counts as
+    /// well.
     fn completed(&self, node: &Node) -> u32;
 }
 
@@ -32,7 +33,7 @@ pub(crate) fn has_laggard(world: &World) -> bool {
     running.filter_map(|id| world.node(id).executed()).any(|executed| executed.len() < world.served())
 }
 
-/// Whether this state is stuck, or the limit that stopped the search for a continuation.
+/// Returns whether this state is stuck, or the limit that stopped the search for a continuation.
 pub(super) fn is_stuck(world: &World) -> Result<bool, Limit> {
     let (mut interner, code) = Interner::new(world, Bounds::default(), Spent::default(), Vec::new());
     StuckCheck::new().is_stuck(&mut interner, &code, 0)
@@ -41,31 +42,31 @@ pub(super) fn is_stuck(world: &World) -> Result<bool, Limit> {
 pub(super) struct StuckCheck {
     /// The states from which some work is known to complete.
     live: VisitedSet<u64>,
-    chance: Chance,
+    rng: Chance,
 }
 
 /// The continuations of one state.
 struct Continuation<'a> {
     interner: &'a mut Interner,
-    start: &'a Code,
+    start: &'a EncodedState,
     /// The highest round that is worth preparing.
     round_max: u32,
 }
 
 impl StuckCheck {
     pub(super) fn new() -> Self {
-        StuckCheck { live: VisitedSet::default(), chance: Chance::for_search(0) }
+        StuckCheck { live: VisitedSet::default(), rng: Chance::for_search(0) }
     }
 
     pub(super) fn bytes(&self) -> usize {
         self.live.bytes()
     }
 
-    /// `bytes_used` is the memory that the caller holds besides the interner.
+    /// Returns whether a state is stuck. `bytes_used` is the memory that the caller holds besides the interner.
     pub(super) fn is_stuck(
         &mut self,
         interner: &mut Interner,
-        code: &Code,
+        code: &EncodedState,
         bytes_used: usize,
     ) -> Result<bool, Limit> {
         if self.live.contains(key(interner, code)) {
@@ -82,10 +83,10 @@ impl StuckCheck {
         Ok(!continuation.search(bytes_used)?)
     }
 
-    /// Follows one continuation, which starts something new only when nothing is under way. Returns whether it completes
-    /// some work.
+    /// Follows one continuation, which fires a timer or starts a proposal only when no other step is enabled. Returns
+    /// whether it completes some work.
     fn attempt(&mut self, continuation: &mut Continuation<'_>, is_in_order: bool) -> bool {
-        let (mut code, mut next) = (continuation.start.clone(), Code::default());
+        let (mut code, mut next) = (continuation.start.clone(), EncodedState::default());
         let (mut visited, mut causes) = (Vec::new(), Vec::new());
         for _ in 0..ATTEMPT_STEPS {
             visited.push(key(continuation.interner, &code));
@@ -94,7 +95,7 @@ impl StuckCheck {
                 causes.retain(|&cause| !continuation.is_initiative(cause));
             }
             let arrival = causes.iter().find(|cause| is_in_order && cause.kind() == Kind::Arrival);
-            let Some(&cause) = arrival.or_else(|| self.chance.pick(&causes)) else { return false };
+            let Some(&cause) = arrival.or_else(|| self.rng.pick(&causes)) else { return false };
             if !continuation.take(&code, cause, &mut next) {
                 continue;
             }
@@ -114,7 +115,7 @@ impl Continuation<'_> {
     /// Searches breadth first. Returns whether some continuation completes work.
     fn search(&mut self, bytes_used: usize) -> Result<bool, Limit> {
         let (mut seen, mut frontier) = (VisitedSet::<u64>::default(), Frontier::default());
-        let (mut code, mut next, mut causes) = (self.start.clone(), Code::default(), Vec::new());
+        let (mut code, mut next, mut causes) = (self.start.clone(), EncodedState::default(), Vec::new());
         seen.insert(code.fingerprint);
         frontier.push(0, &code);
         while frontier.pop(&mut code).is_some() {
@@ -135,8 +136,8 @@ impl Continuation<'_> {
         Ok(false)
     }
 
-    /// The deliveries, local steps and timeouts that are enabled.
-    fn causes(&self, code: &Code, causes: &mut Vec<Cause>) {
+    /// Fills `causes` with the enabled deliveries, local steps and timeouts.
+    fn causes(&self, code: &EncodedState, causes: &mut Vec<Cause>) {
         self.interner.causes(code, causes);
         causes.retain(|&cause| match self.event(cause) {
             Some(Event::Act(_, act)) => *act != Act::Ask,
@@ -146,15 +147,15 @@ impl Continuation<'_> {
     }
 
     fn is_initiative(&self, cause: Cause) -> bool {
-        self.event(cause).is_some_and(|event| !matches!(event, Event::Act(_, act) if !opens(*act)))
+        self.event(cause).is_some_and(|event| !matches!(event, Event::Act(_, act) if !starts_proposal(*act)))
     }
 
     fn event(&self, cause: Cause) -> Option<&Event> {
-        (cause.kind() == Kind::Event).then(|| &self.interner.happenings[cause.place()].event)
+        (cause.kind() == Kind::Event).then(|| &self.interner.events[cause.index()].event)
     }
 
     /// Encodes a successor into `next`, unless the step prepares a ballot that cannot succeed.
-    fn take(&mut self, code: &Code, cause: Cause, next: &mut Code) -> bool {
+    fn take(&mut self, code: &EncodedState, cause: Cause, next: &mut EncodedState) -> bool {
         let Some(after) = self.interner.after(code, cause, code.spent) else { return false };
         let Interner { reactions, messages, states, .. } = &*self.interner;
         let sends = after.reaction.map_or(&[][..], |reaction| &reactions[reaction as usize].sends);
@@ -167,39 +168,40 @@ impl Continuation<'_> {
             return false;
         }
         self.interner.next(code, cause, &after, next);
-        // No node restarts, so a message to a crashed node is as good as lost.
-        let mut place = 0;
-        while let Some(&id) = next.messages.get(place) {
+        // No node restarts, so a message to a crashed node is effectively lost.
+        let mut index = 0;
+        while let Some(&id) = next.messages.get(index) {
             let message = &messages[id as usize];
             if states[next.nodes[message.packet.to.index()] as usize].is_down
-                || next.messages[..place].contains(&id)
+                || next.messages[..index].contains(&id)
             {
                 next.fingerprint = next.fingerprint.wrapping_sub(message.fingerprint);
-                next.messages.remove(place);
+                next.messages.remove(index);
             } else {
-                place += 1;
+                index += 1;
             }
         }
         true
     }
 
-    fn has_completed(&self, code: &Code) -> bool {
+    fn has_completed(&self, code: &EncodedState) -> bool {
         let Interner { setup, states, ledgers, .. } = &*self.interner;
         let backlog = checks(setup).backlog;
         let completed = |state: u32| backlog.completed(&states[state as usize].node);
-        let settled = |code: &Code| ledgers[code.ledger as usize].settled;
+        let settled = |code: &EncodedState| ledgers[code.ledger as usize].settled;
         let mut nodes = code.nodes.iter().zip(&self.start.nodes);
         nodes.any(|(&now, &before)| now != before && completed(now) > completed(before))
             || (setup.first_slot().is_none() && settled(code) > settled(self.start))
     }
 }
 
-/// A state's fingerprint without the budget spent, which no continuation depends on.
-fn key(interner: &Interner, code: &Code) -> u64 {
+/// Returns a state's fingerprint without the budget spent, which no continuation depends on.
+fn key(interner: &Interner, code: &EncodedState) -> u64 {
     code.fingerprint.wrapping_sub(interner.spent[code.spent as usize].fingerprint)
 }
 
-/// A new ballot cannot succeed if no quorum can be reached, and is of no use if no node is left to execute its command.
+/// Returns the highest round worth preparing. A new ballot cannot succeed if no quorum is reachable, and is useless if
+/// no node is left to execute its command.
 fn round_max(world: &World) -> u32 {
     let nodes = || world.setup().nodes();
     let mut executors = nodes().filter(|&id| world.node(id).executed().is_some()).peekable();

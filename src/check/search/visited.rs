@@ -27,7 +27,7 @@ impl<W: PackedState> VisitedSet<W> {
         if (self.len + 1) * 4 > self.slots.len() * 3 {
             self.grow();
         }
-        let is_new = place(&mut self.slots, word);
+        let is_new = insert_into(&mut self.slots, word);
         self.len += usize::from(is_new);
         is_new
     }
@@ -38,7 +38,7 @@ impl<W: PackedState> VisitedSet<W> {
             return self.has_zero;
         }
         let mask = self.slots.len() - 1;
-        let probes = (home(word, mask)..).map(|at| self.slots[at & mask]);
+        let probes = (home_slot(word, mask)..).map(|at| self.slots[at & mask]);
         probes.take_while(|slot| *slot != W::ZERO).any(|slot| slot == word)
     }
 
@@ -47,7 +47,7 @@ impl<W: PackedState> VisitedSet<W> {
     #[inline]
     pub fn approach(&self, words: impl Iterator<Item = W>) {
         let mask = self.slots.len() - 1;
-        std::hint::black_box(words.filter(|word| self.slots[home(*word, mask)] == W::ZERO).count());
+        std::hint::black_box(words.filter(|word| self.slots[home_slot(*word, mask)] == W::ZERO).count());
     }
 
     /// Inserts these states and appends the unseen ones to `new`.
@@ -76,22 +76,22 @@ impl<W: PackedState> VisitedSet<W> {
     fn grow(&mut self) {
         let mut larger = vec![W::ZERO; self.slots.len() * 2];
         for &word in self.slots.iter().filter(|word| **word != W::ZERO) {
-            place(&mut larger, word);
+            insert_into(&mut larger, word);
         }
         self.slots = larger;
     }
 }
 
-/// The first slot to probe.
+/// Returns the first slot to probe.
 #[inline]
-fn home<W: PackedState>(word: W, mask: usize) -> usize {
+fn home_slot<W: PackedState>(word: W, mask: usize) -> usize {
     usize::try_from(word.spread() >> 32).unwrap_or(0) & mask
 }
 
 #[inline]
-fn place<W: PackedState>(slots: &mut [W], word: W) -> bool {
+fn insert_into<W: PackedState>(slots: &mut [W], word: W) -> bool {
     let mask = slots.len() - 1;
-    let mut at = home(word, mask);
+    let mut at = home_slot(word, mask);
     loop {
         let slot = slots[at];
         if slot == W::ZERO {

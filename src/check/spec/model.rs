@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 pub enum TlcFile {
     /// The specification.
     Specification,
-    /// The module `MC`, which says what the constants are.
+    /// The module `MC`, which defines the constants.
     Model,
     /// The configuration, which lists the properties to check.
     Configuration,
@@ -25,12 +25,13 @@ impl TlcFile {
         ["Paxos.tla", "MC.tla", "MC.cfg"][self as usize]
     }
 
-    /// Its text, with the same constants and quorums as our own search.
+    /// Returns the file's text, with the same constants and quorums as the built-in search.
     pub fn text(self, constants: &Constants, symmetry: bool) -> String {
         self.text_with_bugs(constants, symmetry, &[])
     }
 
-    /// Its text for a cluster of single-decree Paxos. A comment lists any changed rule that the specification cannot express.
+    /// Returns the file's text for a single-decree Paxos cluster. A comment in it lists any changed rule that the
+    /// specification cannot express.
     pub(crate) fn text_for(self, setup: &Setup) -> String {
         let (mut bugs, mut notes) = (Vec::new(), String::new());
         if let Some(quorums) = setup.quorums().filter(|quorums| *quorums != Quorums::majority(quorums.voters))
@@ -48,7 +49,7 @@ impl TlcFile {
         notes + &self.text_with_bugs(&Constants::of(setup), false, &bugs)
     }
 
-    /// Its text with the same bugs that our own search can introduce.
+    /// Returns the file's text with the given bugs, which match those of the built-in search.
     pub fn text_with_bugs(self, constants: &Constants, symmetry: bool, bugs: &[Broken]) -> String {
         let mut specification = SPECIFICATION.to_owned();
         let mut quorum = r"Cardinality(MCAcceptor) \div 2 + 1".to_owned();
@@ -79,8 +80,8 @@ impl TlcFile {
     }
 }
 
-fn names(message: char, count: u32) -> String {
-    (1..=count).map(|number| format!("{message}{number}")).collect::<Vec<_>>().join(", ")
+fn names(prefix: char, count: u32) -> String {
+    (1..=count).map(|number| format!("{prefix}{number}")).collect::<Vec<_>>().join(", ")
 }
 
 fn model(constants: &Constants, quorum: &str) -> String {

@@ -16,20 +16,20 @@ pub struct SpecOptions {
     pub symmetry: bool,
     /// The deliberate bug to introduce.
     pub broken: Broken,
-    /// How many states are stored at most.
+    /// The maximum number of stored states.
     pub states_max: usize,
 }
 
 /// The result of a search of the specification.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpecReport {
-    /// How many different states there are.
+    /// The number of distinct states.
     pub distinct: u64,
     /// The number of states generated, including the initial one, as TLC counts them.
     pub generated: u64,
-    /// How many states the longest of the shortest runs has: TLC's "depth".
+    /// The number of breadth-first levels, which TLC reports as the depth.
     pub depth: u32,
-    /// How many bytes it used.
+    /// Memory use in bytes.
     pub bytes: u64,
     /// The steps to a state in which two values are chosen, if there is one.
     pub trace: Option<Vec<Action>>,
@@ -38,9 +38,9 @@ pub struct SpecReport {
 }
 
 /// States expanded per batch: enough to overlap many cache misses.
-const AT_ONCE: usize = 32;
+const EXPANSION_BATCH: usize = 32;
 
-/// The search lists every quorum. This many acceptors have 2.5 million.
+/// The maximum number of acceptors. The search lists every quorum, and 24 acceptors have 2.5 million.
 const SEARCHED_ACCEPTORS_MAX: u32 = 24;
 
 /// A state has a successor for each quorum and value, mostly duplicates. They are merged in batches of this size.
@@ -67,13 +67,13 @@ pub fn explore_spec_with_progress(
     })
 }
 
-/// Every non-stuttering step adds exactly one message. A state's level is therefore its message count, and only states
-/// of the same level need comparing.
+/// Runs the search with one integer width. Every non-stuttering step adds exactly one message. A state's level is
+/// therefore its message count, and only states of the same level need comparing.
 fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64)) -> SpecReport {
     let steps = Steps::new(options.constants, options.broken);
-    let named = |state: W| if options.symmetry { steps.canonical(state) } else { state };
+    let normalize = |state: W| if options.symmetry { steps.canonical(state) } else { state };
     let mut seen = VisitedSet::<W>::default();
-    // In the order in which they were found, which is by levels: a trace is found by looking through them backwards.
+    // States are stored in discovery order, level by level, so that a trace can be rebuilt by scanning backwards.
     let mut states = vec![W::ZERO];
     let mut levels = vec![0];
     let mut report =
@@ -86,14 +86,14 @@ fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64))
         let end = states.len();
         seen.clear();
         while next < end && bad.is_none() && !report.is_stopped {
-            let last = end.min(next + AT_ONCE);
+            let last = end.min(next + EXPANSION_BATCH);
             for at in next..last {
                 let state = states[at];
                 steps.each(state, |action, after| {
                     report.generated += 1;
                     if after != state {
                         let is_vote = matches!(action, Action::Phase2b { .. });
-                        if is_vote { &mut votes } else { &mut others }.push(named(after));
+                        if is_vote { &mut votes } else { &mut others }.push(normalize(after));
                         if others.len() == BATCH_MAX {
                             if states.len() <= options.states_max {
                                 seen.insert_all(&others, &mut states);
@@ -120,14 +120,14 @@ fn explore<W: PackedState>(options: &SpecOptions, progress: &mut dyn FnMut(u64))
     }
     report.distinct = states.len() as u64;
     report.bytes = (seen.bytes() + states.capacity() * size_of::<W>()) as u64;
-    report.trace = bad.map(|bad| trace(&steps, &named, &states, &levels, bad));
+    report.trace = bad.map(|bad| trace(&steps, &normalize, &states, &levels, bad));
     report
 }
 
 /// Rebuilds a trace by finding a predecessor in each earlier level.
 fn trace<W: PackedState>(
     steps: &Steps,
-    named: &impl Fn(W) -> W,
+    normalize: &impl Fn(W) -> W,
     states: &[W],
     levels: &[usize],
     bad: W,
@@ -138,7 +138,7 @@ fn trace<W: PackedState>(
         for &state in &states[levels[level]..levels[level + 1]] {
             let mut action = None;
             steps.each(state, |taken, after| {
-                if action.is_none() && named(after) == target {
+                if action.is_none() && normalize(after) == target {
                     action = Some(taken);
                 }
             });

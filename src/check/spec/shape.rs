@@ -17,13 +17,13 @@ use crate::protocol::Setup;
 pub struct Constants {
     /// The number of acceptors.
     pub acceptors: u32,
-    /// How many values.
+    /// The number of values.
     pub values: u32,
-    /// How many ballots: 0, 1, and so on.
+    /// The number of ballots, which are numbered from 0.
     pub ballots: u32,
 }
 
-/// Why constants can't be searched.
+/// The reason why a set of constants cannot be searched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ConstantsError {
     /// This constant is zero.
@@ -43,8 +43,8 @@ impl Constants {
     /// The maximum number of values. Each adds a successor, and all successors of a state are held at once.
     pub const VALUES_MAX: u32 = 1_000_000;
 
-    /// The cluster's acceptor count, with one value and one ballot per proposer. There are at least two values and
-    /// ballots, since fewer cannot conflict.
+    /// Returns the constants for a cluster: its acceptor count, and one value and one ballot per proposer. There are at
+    /// least two values and ballots, since fewer cannot conflict.
     pub fn of(setup: &Setup) -> Self {
         let proposers = u32::try_from(setup.proposers().count()).unwrap_or(u32::MAX).max(2);
         let acceptors = setup.quorums().map_or(0, |quorums| quorums.voters.len()).max(2);
@@ -57,35 +57,35 @@ impl Constants {
         if let Some((name, _)) = all.into_iter().find(|(_, count)| *count == 0) {
             return Err(ConstantsError::Nothing(name));
         }
-        let most = [Self::ACCEPTORS_MAX, Self::VALUES_MAX];
-        if let Some(((name, _), most)) = all.into_iter().zip(most).find(|((_, count), most)| count > most) {
-            return Err(ConstantsError::Crowded(name, most));
+        let limit = [Self::ACCEPTORS_MAX, Self::VALUES_MAX];
+        if let Some(((name, _), limit)) = all.into_iter().zip(limit).find(|((_, count), limit)| count > limit) {
+            return Err(ConstantsError::Crowded(name, limit));
         }
         if self.bits() > 128 { Err(ConstantsError::TooLarge(self.bits())) } else { Ok(()) }
     }
 
     /// The number of bits per state, which can exceed `u32::MAX` with many ballots.
     pub fn bits(&self) -> u64 {
-        let of_ballot = u64::from(self.acceptors) * 2 + 1 + u64::from(self.value_bits());
-        u64::from(self.ballots) * of_ballot
+        let bits_per_ballot = u64::from(self.acceptors) * 2 + 1 + u64::from(self.value_bits());
+        u64::from(self.ballots) * bits_per_ballot
     }
 
-    /// How many acceptors make a quorum: a majority.
+    /// The size of a majority quorum.
     pub fn quorum(&self) -> u32 {
         self.acceptors / 2 + 1
     }
 
-    /// An acceptor's bits: for each ballot whether it has answered, then whether it has voted.
+    /// The number of bits per acceptor: a promise bit for each ballot, followed by a vote bit for each ballot.
     pub(super) fn column_bits(&self) -> u32 {
         2 * self.ballots
     }
 
-    /// Enough for every value, and for none.
+    /// The number of bits needed to store any value or the absence of one.
     pub(super) fn value_bits(&self) -> u32 {
         u32::BITS - self.values.leading_zeros()
     }
 
-    /// The offset of an acceptor's bits.
+    /// Returns the offset of an acceptor's bits.
     pub(super) fn column(&self, acceptor: u32) -> u32 {
         acceptor * self.column_bits()
     }
@@ -95,7 +95,7 @@ impl Constants {
         self.acceptors * self.column_bits()
     }
 
-    /// The offset of a ballot's proposed value, which is numbered from 1.
+    /// Returns the offset of a ballot's proposed value, which is numbered from 1.
     pub(super) fn value(&self, ballot: u32) -> u32 {
         self.begun() + self.ballots + ballot * self.value_bits()
     }

@@ -6,30 +6,30 @@ use crate::check::search::PackedState;
 /// A step of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A ballot begins.
+    /// A ballot starts.
     Phase1a {
-        /// Which ballot.
+        /// The new ballot.
         ballot: u32,
     },
-    /// An acceptor promises.
+    /// An acceptor promises a ballot.
     Phase1b {
-        /// Which acceptor.
+        /// The acceptor's index.
         acceptor: u32,
-        /// To which ballot.
+        /// The promised ballot.
         ballot: u32,
     },
     /// A value is proposed.
     Phase2a {
-        /// In which ballot.
+        /// The proposal's ballot.
         ballot: u32,
-        /// Which value, from 0.
+        /// The value's index, from 0.
         value: u32,
     },
-    /// An acceptor votes.
+    /// An acceptor votes for a ballot's proposal.
     Phase2b {
-        /// Which acceptor.
+        /// The acceptor's index.
         acceptor: u32,
-        /// In which ballot.
+        /// The ballot of the vote.
         ballot: u32,
     },
 }
@@ -51,7 +51,7 @@ pub enum Broken {
         /// The phase 2 quorum size.
         accept: u32,
     },
-    /// Phase 2b does not look at what was promised.
+    /// Phase 2b ignores the acceptor's promise.
     VotesBelowPromise,
 }
 
@@ -63,7 +63,7 @@ impl Broken {
         ("votes-below-promise", Broken::VotesBelowPromise),
     ];
 
-    /// The sizes of a promise quorum and of an accept quorum.
+    /// Returns the phase 1 and phase 2 quorum sizes.
     pub(super) fn quorum_sizes(self, constants: &Constants) -> (u32, u32) {
         match self {
             Broken::HalfQuorums => [(constants.acceptors / 2).max(1); 2].into(),
@@ -73,19 +73,19 @@ impl Broken {
     }
 }
 
-/// The specification, for packed states.
+/// The specification's next-state relation on packed states.
 #[derive(Clone, Debug)]
 pub struct Steps {
     constants: Constants,
     broken: Broken,
-    /// The quorums of phase 1, each as a set of acceptors: those of the smallest size.
+    /// The minimal phase 1 quorums, each as a bit set of acceptors.
     quorums: Vec<u32>,
-    /// How many votes choose.
+    /// The number of votes needed to choose a value.
     votes: usize,
 }
 
 impl Steps {
-    /// The specification with these constants, which have been checked.
+    /// Creates the next-state relation. The constants must have passed [`Constants::check`].
     pub fn new(constants: Constants, broken: Broken) -> Self {
         let (size, votes) = broken.quorum_sizes(&constants);
         let sets = 0..1_u32 << constants.acceptors;
@@ -93,34 +93,34 @@ impl Steps {
         Steps { constants, broken, quorums, votes: votes as usize }
     }
 
-    /// Calls `show` with every enabled action and its successor, once per witness, to match TLC's counts.
+    /// Calls `visit` with every enabled action and its successor, once per witness, to match TLC's counts.
     #[inline]
-    pub fn each<W: PackedState>(&self, state: W, mut show: impl FnMut(Action, W)) {
+    pub fn each<W: PackedState>(&self, state: W, mut visit: impl FnMut(Action, W)) {
         let c = &self.constants;
         let begun = low_bits(state >> c.begun(), c.ballots);
         let proposed = self.proposed(state);
         for ballot in members(mask(c.ballots) & !begun) {
-            show(Action::Phase1a { ballot }, state | W::ONE << (c.begun() + ballot));
+            visit(Action::Phase1a { ballot }, state | W::ONE << (c.begun() + ballot));
         }
         for acceptor in 0..c.acceptors {
-            let [answered, voted] = self.column(state, acceptor);
-            let highest = u32::BITS - (answered | voted).leading_zeros();
-            for ballot in members(begun & from(highest)) {
-                show(Action::Phase1b { acceptor, ballot }, state | W::ONE << (c.column(acceptor) + ballot));
+            let [promises, voted] = self.column(state, acceptor);
+            let highest = u32::BITS - (promises | voted).leading_zeros();
+            for ballot in members(begun & bits_from(highest)) {
+                visit(Action::Phase1b { acceptor, ballot }, state | W::ONE << (c.column(acceptor) + ballot));
             }
-            // Not below the highest ballot that it has answered.
+            // An acceptor votes only in ballots at or above its highest promise or vote.
             let open = if self.broken == Broken::VotesBelowPromise { 0 } else { highest.saturating_sub(1) };
-            for ballot in members(proposed & from(open)) {
+            for ballot in members(proposed & bits_from(open)) {
                 let next = state | W::ONE << (c.column(acceptor) + c.ballots + ballot);
-                show(Action::Phase2b { acceptor, ballot }, next);
+                visit(Action::Phase2b { acceptor, ballot }, next);
             }
         }
         for ballot in members(begun & !proposed) {
-            self.propose(state, ballot, &mut show);
+            self.propose(state, ballot, &mut visit);
         }
     }
 
-    fn propose<W: PackedState>(&self, state: W, ballot: u32, show: &mut impl FnMut(Action, W)) {
+    fn propose<W: PackedState>(&self, state: W, ballot: u32, visit: &mut impl FnMut(Action, W)) {
         let c = &self.constants;
         let promised = (0..c.acceptors)
             .filter(|&acceptor| self.column(state, acceptor)[0] >> ballot & 1 == 1)
@@ -131,18 +131,18 @@ impl Steps {
             let votes = members(quorum).fold(0, |votes, acceptor| votes | votes_of(acceptor));
             let highest = u32::BITS - votes.leading_zeros();
             if highest == 0 || self.broken == Broken::FreeChoice {
-                (0..c.values).for_each(|value| show(Action::Phase2a { ballot, value }, next(value)));
+                (0..c.values).for_each(|value| visit(Action::Phase2a { ballot, value }, next(value)));
                 continue;
             }
             let value = self.value(state, highest - 1) - 1;
             // Each member that reports this ballot is a witness.
             for _ in members(quorum).filter(|&acceptor| votes_of(acceptor) >> (highest - 1) & 1 == 1) {
-                show(Action::Phase2a { ballot, value }, next(value));
+                visit(Action::Phase2a { ballot, value }, next(value));
             }
         }
     }
 
-    /// In which ballots an acceptor has answered, and in which it has voted.
+    /// Returns the bit sets of the ballots in which an acceptor has promised and voted.
     #[inline]
     fn column<W: PackedState>(&self, state: W, acceptor: u32) -> [u32; 2] {
         let c = &self.constants;
@@ -150,13 +150,13 @@ impl Steps {
         [low_bits(column, c.ballots), low_bits(column >> c.ballots, c.ballots)]
     }
 
-    /// Which value was proposed in a ballot, from 1; 0 for none.
+    /// Returns the value proposed in a ballot, numbered from 1, or 0 if there is none.
     #[inline]
     fn value<W: PackedState>(&self, state: W, ballot: u32) -> u32 {
         low_bits(state >> self.constants.value(ballot), self.constants.value_bits())
     }
 
-    /// In which ballots a value was proposed.
+    /// Returns the bit set of ballots with a proposed value.
     #[inline]
     fn proposed<W: PackedState>(&self, state: W) -> u32 {
         let is_proposed = |ballot: &u32| self.value(state, *ballot) != 0;
@@ -181,16 +181,16 @@ impl Steps {
         false
     }
 
-    /// The smallest of the states that differ from this one by the names of acceptors and values only.
+    /// Returns the canonical representative of a state under permutations of acceptors and values.
     pub fn canonical<W: PackedState>(&self, state: W) -> W {
         let c = &self.constants;
         let mut columns: Vec<[u32; 2]> = (0..c.acceptors).map(|a| self.column(state, a)).collect();
         columns.sort_unstable();
         let begun = W::from(low_bits(state >> c.begun(), c.ballots)) << c.begun();
-        let columns = columns.into_iter().zip(0..).fold(begun, |word, ([answered, voted], a)| {
-            word | (W::from(answered) | W::from(voted) << c.ballots) << c.column(a)
+        let columns = columns.into_iter().zip(0..).fold(begun, |word, ([promises, voted], a)| {
+            word | (W::from(promises) | W::from(voted) << c.ballots) << c.column(a)
         });
-        // Values get names in the order in which ballots propose them.
+        // Values are renumbered in the order in which ballots propose them.
         let mut names: Vec<u32> = Vec::new();
         members(self.proposed(state)).fold(columns, |word, ballot| {
             let value = self.value(state, ballot);
@@ -203,25 +203,25 @@ impl Steps {
     }
 }
 
-/// A mask of the lowest `bits` bits.
+/// Returns a mask of the lowest `bits` bits.
 #[inline]
 fn mask(bits: u32) -> u32 {
-    !from(bits)
+    !bits_from(bits)
 }
 
-/// All numbers from this one on, as a set.
+/// Returns the bit set of all numbers from `first` upwards.
 #[inline]
-fn from(first: u32) -> u32 {
+fn bits_from(first: u32) -> u32 {
     u32::MAX.checked_shl(first).unwrap_or(0)
 }
 
-/// The lowest bits of a word, at most 32.
+/// Returns the lowest `count` bits of a word, at most 32.
 #[inline]
 fn low_bits<W: PackedState>(word: W, count: u32) -> u32 {
     word.low() & mask(count)
 }
 
-/// The members of a set, in order.
+/// Returns the members of a set, in order.
 #[inline]
 fn members(mut set: u32) -> impl Iterator<Item = u32> {
     std::iter::from_fn(move || {

@@ -1,4 +1,4 @@
-//! Splits a world into parts and reassembles it, so that the model checker can share parts between states.
+//! Splits a `World` into parts and reassembles it, so that the model checker can share parts between states.
 
 use super::{Packet, PendingTimer, World};
 use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
@@ -7,27 +7,27 @@ use crate::sim::turn::Turn;
 use crate::sim::{Event, Ledger, MsgId, Step};
 use std::rc::Rc;
 
-/// What of a world counts for what can still happen.
+/// The parts of a [`World`] that affect future steps.
 #[derive(Clone, Debug)]
 pub struct Parts {
     /// The nodes, by id.
     pub nodes: Vec<Rc<Node>>,
     /// The nodes that are down.
     pub down: NodeSet,
-    /// The messages in flight, in the order of their numbers.
+    /// The messages in flight, sorted by id.
     pub in_flight: Vec<Rc<Packet>>,
-    /// The timers that run.
+    /// The running timers.
     pub timers: Vec<PendingTimer>,
     /// The links that are cut.
     pub cuts: Set<Link>,
-    /// What has happened so far.
+    /// The observations recorded so far.
     pub ledger: Rc<Ledger>,
-    /// How many events led here.
+    /// The number of events applied so far.
     pub steps: u32,
 }
 
 impl World {
-    /// A world of these parts.
+    /// Assembles a state from its parts.
     pub fn of_parts(setup: Rc<Setup>, parts: Parts) -> Self {
         let Parts { nodes, down, in_flight, timers, cuts, ledger, steps } = parts;
         let messages_sent = in_flight.last().map_or(0, |last| last.id.0 + 1);
@@ -43,7 +43,7 @@ impl World {
         self.apply(&Event::Deliver(id)).expect("the copy is in flight")
     }
 
-    /// What an enabled event at this node would report to the ledger.
+    /// Returns the observations that an enabled event at this node would report to the ledger.
     pub(crate) fn observations(&self, id: NodeId, event: &Event) -> Vec<Observation> {
         let mut input = match event {
             Event::Request(_, value) => Some(Input::Request(value.clone())),
@@ -61,7 +61,7 @@ impl World {
         observations
     }
 
-    /// What of this world counts for what can still happen.
+    /// Returns the parts of this state that affect future steps.
     pub fn into_parts(self) -> Parts {
         let World { nodes, down, in_flight, timers, cuts, ledger, steps, .. } = self;
         Parts { nodes, down, in_flight, timers, cuts, ledger, steps }

@@ -1,25 +1,25 @@
 //! Livelock support for the attempts. A server with no outstanding replies may retry. There are no ballots, so a state
 //! can recur exactly.
 
-use crate::check::search::canonical::{Contention, of, sum};
+use crate::check::search::canonical::{Contention, hash_of, sum};
 use crate::protocol::attempts::Config;
 use crate::protocol::{Act, NodeId};
 use crate::sim::{Event, Packet, World, packet_fingerprint};
 
 impl Contention for Config {
     fn fingerprint(&self, world: &World) -> u64 {
-        let nodes = world.setup().nodes().map(|id| of(&(id, world.node(id), world.is_down(id))));
+        let nodes = world.setup().nodes().map(|id| hash_of(&(id, world.node(id), world.is_down(id))));
         let messages = world.in_flight().iter().map(|packet| packet_fingerprint(packet));
-        // An acceptance counts for ever, even if something else was accepted after it.
-        let rest = of(&(&world.ledger().acceptances, world.cuts()));
+        // An acceptance counts forever, even if the acceptor later accepts another value.
+        let rest = hash_of(&(&world.ledger().acceptances, world.cuts()));
         sum(&mut nodes.chain(messages).chain([rest]))
     }
 
-    fn free(&self, _: &World) -> Option<Event> {
+    fn independent_event(&self, _: &World) -> Option<Event> {
         None
     }
 
-    fn bidder(&self, _: &World, event: &Event) -> Option<NodeId> {
+    fn preparing_node(&self, _: &World, event: &Event) -> Option<NodeId> {
         match event {
             Event::Act(node, Act::SendCheck | Act::SendAccept) => Some(*node),
             _ => None,
@@ -27,10 +27,10 @@ impl Contention for Config {
     }
 
     fn is_busy(&self, world: &World, node: NodeId) -> bool {
-        let is_its = |packet: &Packet| {
+        let is_own = |packet: &Packet| {
             if packet.message.kind().is_answer() { packet.to == node } else { packet.from == node }
         };
-        world.in_flight().iter().any(|packet| is_its(packet))
+        world.in_flight().iter().any(|packet| is_own(packet))
     }
 
     fn is_over(&self, world: &World) -> bool {

@@ -1,14 +1,14 @@
 //! The properties of atomic commitment (Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in
 //! Database Systems*, chapter 7).
 //!
-//! The ledger records votes and decisions. Each node's `Standing` tells whether it can decide alone, which determines
-//! who is waiting for whom.
+//! The ledger records votes and decisions. Each node's `Standing` indicates whether it can decide alone, which
+//! determines the nodes that it waits for.
 
 use crate::check::Verdict;
 use crate::protocol::{Link, NodeId, NodeSet, Outcome, Role, Standing};
 use crate::sim::{Ledger, World};
 
-/// Everybody who decides decides the same, once and for all.
+/// Checks that all decisions have the same outcome and that none is reversed.
 pub(crate) fn same_decision(ledger: &Ledger) -> Verdict {
     let Some(first) = ledger.decisions.first() else {
         return Verdict::Holds;
@@ -17,7 +17,7 @@ pub(crate) fn same_decision(ledger: &Ledger) -> Verdict {
     other.map_or(Verdict::Holds, |other| Verdict::Split(*first, *other))
 }
 
-/// Nobody commits before every participant has voted yes.
+/// Checks that no node commits before every participant has voted yes.
 pub(crate) fn unanimous_commit(world: &World) -> Verdict {
     let ledger = world.ledger();
     for decision in ledger.decisions.iter().filter(|decision| decision.outcome == Outcome::Commit) {
@@ -32,8 +32,8 @@ pub(crate) fn unanimous_commit(world: &World) -> Verdict {
     Verdict::Holds
 }
 
-/// No running node is blocked. A node is blocked if it has asked every reachable node without result, neither it nor
-/// any connected node can decide alone, and no message to them carries a decision.
+/// Checks that no running node is blocked. A node is blocked if it has queried every reachable node without result,
+/// neither it nor any connected node can decide alone, and no message to them carries a decision.
 pub(crate) fn non_blocking(world: &World) -> Verdict {
     let mut seen = NodeSet::default();
     for node in world.setup().nodes().filter(|&node| !world.is_down(node)) {
@@ -43,20 +43,21 @@ pub(crate) fn non_blocking(world: &World) -> Verdict {
         let connected = connected(world, node);
         seen = NodeSet(seen.0 | connected.0);
         let waiting = waiting(world, connected);
-        let away: NodeSet = world.setup().nodes().filter(|&other| !connected.contains(other)).collect();
+        let unreachable: NodeSet = world.setup().nodes().filter(|&other| !connected.contains(other)).collect();
         if !waiting.is_empty() {
-            let are_down = away.iter().all(|other| world.is_down(other));
+            let are_down = unreachable.iter().all(|other| world.is_down(other));
             return if are_down {
-                Verdict::WaitForDown(waiting, away)
+                Verdict::WaitForDown(waiting, unreachable)
             } else {
-                Verdict::WaitForCutOff(waiting, away)
+                Verdict::WaitForCutOff(waiting, unreachable)
             };
         }
     }
     Verdict::Holds
 }
 
-/// The nodes of a connected group that have asked all others without result. Empty if any member can still decide.
+/// Returns the nodes of a connected group that have asked all others without result. Empty if any member can still
+/// decide.
 fn waiting(world: &World, group: NodeSet) -> NodeSet {
     let standing = |node: NodeId| world.node(node).standing(world.setup(), node);
     let is_in_doubt = |node: NodeId| matches!(standing(node), Some(Standing::MayAsk | Standing::MustHear(_)));
@@ -76,7 +77,7 @@ fn waiting(world: &World, group: NodeSet) -> NodeSet {
     group.iter().filter(has_asked_all).collect()
 }
 
-/// The running nodes transitively connected to this one, including itself.
+/// Returns the running nodes transitively connected to this one, including itself.
 fn connected(world: &World, node: NodeId) -> NodeSet {
     let mut group: NodeSet = [node].into_iter().collect();
     loop {

@@ -30,7 +30,7 @@ impl Workload for Config {
         self.has_termination()
     }
 
-    /// The termination protocol assumes that a silent node has crashed, and that only a crash loses messages.
+    /// Applies the assumptions of the termination protocol: a silent node has crashed, and only a crash loses messages.
     fn admits(&self, world: &World, event: &Event) -> bool {
         match event {
             _ if !self.has_termination() => true,
@@ -66,7 +66,7 @@ fn node(world: &World, id: NodeId) -> Option<&Node> {
     if let protocol::Node::Commit(node) = world.node(id) { Some(node) } else { None }
 }
 
-/// The node's state, unless it is down or has restarted without a decision.
+/// Returns the node's state, unless it is down or has restarted without a decision.
 fn operational(world: &World, id: NodeId) -> Option<&Site> {
     node(world, id).map(Node::site).filter(|site| !world.is_down(id) && !site.is_recovering)
 }

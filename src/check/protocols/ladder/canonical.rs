@@ -2,7 +2,7 @@
 //!
 //! A server takes over when its failure detector fires, and a detector may always be wrong.
 
-use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
+use crate::check::search::canonical::{CanonicalBallots, Contention, hash_of, sum};
 use crate::protocol::ladder::{Accepted, Config, Leaders, Learned, Message, Node, Request, Server};
 use crate::protocol::{self, Ballot, NodeId, NodeSet, NodeState, Role, Slots, Timer};
 use crate::sim::{Event, Packet, World};
@@ -12,22 +12,22 @@ impl Contention for Config {
         true
     }
 
-    /// Omits timers, the arrival order of requests (a leader may pick any), promises to an established leader, and
-    /// learns that can never reach a quorum.
+    /// Fingerprints a state, omitting timers, the arrival order of requests (a leader may pick any), promises to an
+    /// established leader, and learns that can never reach a quorum.
     fn fingerprint(&self, world: &World) -> u64 {
         let canonical = canonical(world, self);
-        let of_node = |id: NodeId| match node(world, id)? {
-            Node::Server(server) => Some(of(&(id, world.is_down(id), canonical.server(world, self, server)))),
-            Node::Client(client) => Some(of(&(id, world.is_down(id), client.sent, &client.waits_for))),
+        let hash_node = |id: NodeId| match node(world, id)? {
+            Node::Server(server) => Some(hash_of(&(id, world.is_down(id), canonical.server(world, self, server)))),
+            Node::Client(client) => Some(hash_of(&(id, world.is_down(id), client.sent, &client.waits_for))),
         };
-        let nodes = sum(&mut world.setup().nodes().filter_map(of_node));
+        let nodes = sum(&mut world.setup().nodes().filter_map(hash_node));
         let message = |(packet, message): (&Packet, &Message)| {
-            of(&(packet.from, packet.to, canonical.told(message), voters(world, message)))
+            hash_of(&(packet.from, packet.to, canonical.ladder_message(message), voters(world, message)))
         };
-        of(&(nodes, sum(&mut messages(world).map(message)), world.cuts()))
+        hash_of(&(nodes, sum(&mut messages(world).map(message)), world.cuts()))
     }
 
-    fn free(&self, world: &World) -> Option<Event> {
+    fn independent_event(&self, world: &World) -> Option<Event> {
         let is_free = |packet: &Packet, message: &Message| {
             let Some(Node::Server(server)) = node(world, packet.to) else { return true };
             match message {
@@ -35,7 +35,7 @@ impl Contention for Config {
                 Message::Promise(round, _) => {
                     *round < server.round || (world.node(packet.to).leads() && server.reported_done == 0)
                 }
-                // Each is only counted, or kept.
+                // These messages are only counted or stored.
                 Message::Request(_) | Message::Learn(..) | Message::Commit(..) | Message::Reply(..) => true,
             }
         };
@@ -46,7 +46,7 @@ impl Contention for Config {
         free.or_else(|| self.client_ids().find_map(ask))
     }
 
-    fn bidder(&self, world: &World, event: &Event) -> Option<NodeId> {
+    fn preparing_node(&self, world: &World, event: &Event) -> Option<NodeId> {
         match event {
             // A leader has no reason to take over.
             Event::Fire(node, Timer::Detector) if !world.node(*node).leads() => Some(*node),
@@ -54,7 +54,7 @@ impl Contention for Config {
         }
     }
 
-    fn begins(&self, world: &World, _: &[Event]) -> bool {
+    fn can_start_cycle(&self, world: &World, _: &[Event]) -> bool {
         let is_pending =
             |id: NodeId| matches!(node(world, id), Some(Node::Server(it)) if !it.pending.is_empty());
         world.in_flight().is_empty() && self.server_ids().any(is_pending)
@@ -68,7 +68,7 @@ fn node(world: &World, id: NodeId) -> Option<&Node> {
     }
 }
 
-/// The messages in flight.
+/// Returns the messages in flight.
 fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
     world.in_flight().iter().filter_map(|packet| match &packet.message {
         protocol::Message::Ladder(message) => Some((&**packet, message)),
@@ -76,7 +76,7 @@ fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
     })
 }
 
-/// The servers that have ever accepted this message's proposal.
+/// Returns the servers that have ever accepted this message's proposal.
 fn voters(world: &World, message: &Message) -> NodeSet {
     let Message::Accept(round, request, slot) = message else { return NodeSet::default() };
     let page = world.ledger().slots.page(*slot);
@@ -85,28 +85,28 @@ fn voters(world: &World, message: &Message) -> NodeSet {
     own.map(|(_, nodes)| *nodes).unwrap_or_default()
 }
 
-/// The ballot renaming for a state. A server advances from its current round in strides of the cluster size. Named
-/// ballots are finite and need no renaming.
+/// Returns the ballot renaming for a state. A server advances from its current round in strides of the cluster size.
+/// Named ballots are finite and need no renaming.
 fn canonical(world: &World, config: &Config) -> CanonicalBallots {
     if config.leaders != Leaders::Rounds {
         return CanonicalBallots::new(Vec::new(), 0, 0, 0, 1);
     }
     let (mut low, mut floors) = (Vec::new(), Vec::new());
-    let mut note = |ballot: Ballot| low.push(ballot.round);
-    let entries = |entries: &Slots<Accepted>, note: &mut dyn FnMut(Ballot)| {
-        entries.iter().for_each(|(_, entry)| note(entry.round));
+    let mut visit = |ballot: Ballot| low.push(ballot.round);
+    let entries = |entries: &Slots<Accepted>, visit: &mut dyn FnMut(Ballot)| {
+        entries.iter().for_each(|(_, entry)| visit(entry.round));
     };
     for id in world.setup().with_role(Role::Server) {
         let Some(Node::Server(server)) = node(world, id) else { continue };
         if !world.is_down(id) {
             floors.push(server.round.round);
         }
-        note(server.round);
+        visit(server.round);
         for all in [&server.accepted, &server.reports, &server.commits] {
-            entries(all, &mut note);
+            entries(all, &mut visit);
         }
-        for (_, learned) in counting(world, config, server) {
-            note(learned.round);
+        for (_, learned) in relevant_learns(world, config, server) {
+            visit(learned.round);
         }
     }
     for (_, message) in messages(world) {
@@ -115,19 +115,19 @@ fn canonical(world: &World, config: &Config) -> CanonicalBallots {
             | Message::Learn(round, ..)
             | Message::Commit(round, ..)
             | Message::Prepare(round)
-            | Message::Promise(round, _) => note(*round),
+            | Message::Promise(round, _) => visit(*round),
             Message::Request(_) | Message::Reply(..) => {}
         }
         if let Message::Promise(_, Some((accepted, _))) = message {
-            entries(accepted, &mut note);
+            entries(accepted, &mut visit);
         }
     }
     CanonicalBallots::new(low, 0, floors.into_iter().min().unwrap_or(0), u32::MAX, config.servers.into())
 }
 
-/// The received learns that still matter: those that suffice to execute, concern the last accepted proposal, or concern
-/// one that may still be accepted or learned.
-fn counting<'a>(world: &World, config: &Config, server: &'a Server) -> Vec<(u32, &'a Learned)> {
+/// Returns the received learns that still matter: those that suffice to execute, concern the last accepted proposal, or
+/// concern one that may still be accepted or learned.
+fn relevant_learns<'a>(world: &World, config: &Config, server: &'a Server) -> Vec<(u32, &'a Learned)> {
     let is_under_way = |slot: u32, round: Ballot| {
         messages(world).any(|(_, message)| match message {
             Message::Accept(r, _, s) | Message::Learn(r, _, s) => (*r, *s) == (round, slot),
@@ -147,42 +147,42 @@ fn counting<'a>(world: &World, config: &Config, server: &'a Server) -> Vec<(u32,
 impl CanonicalBallots {
     fn entries(&self, entries: &Slots<Accepted>) -> u64 {
         let entry =
-            |(slot, entry): (u32, &Accepted)| of(&(slot, self.ballot(entry.round), entry.by, &entry.request));
+            |(slot, entry): (u32, &Accepted)| hash_of(&(slot, self.ballot(entry.round), entry.by, &entry.request));
         sum(&mut entries.iter().map(entry))
     }
 
     fn server(&self, world: &World, config: &Config, server: &Server) -> u64 {
         let mut pending: Vec<&Request> = server.pending.iter().collect();
         pending.sort_unstable();
-        let learns = counting(world, config, server).into_iter();
+        let learns = relevant_learns(world, config, server).into_iter();
         let learns =
-            sum(&mut learns.map(|(slot, it)| of(&(slot, self.ballot(it.round), &it.request, it.by))));
+            sum(&mut learns.map(|(slot, it)| hash_of(&(slot, self.ballot(it.round), &it.request, it.by))));
         // Once promises are no longer counted, only the execution progress they reported matters.
         let is_open = !server.promises.is_empty();
         let is_counting = is_open && server.duty != NodeState::Leader;
         let promised = is_counting.then(|| (server.promises, self.entries(&server.reports)));
-        let office =
+        let leadership =
             (server.duty, self.ballot(server.round), promised, is_open.then_some(server.reported_done));
         let entries =
             (self.entries(&server.accepted), self.entries(&server.commits), learns, server.learned_to);
-        let past = (server.done, &server.executed, &server.owed, server.told_until);
-        of(&(office, &server.resend, pending, entries, past))
+        let execution = (server.done, &server.executed, &server.owed, server.told_until);
+        hash_of(&(leadership, &server.resend, pending, entries, execution))
     }
 
-    fn told(&self, message: &Message) -> u64 {
-        let order = |kind: u8, round: &Ballot, request: &Request, slot: u32| {
-            of(&(kind, self.ballot(*round), request, slot))
+    fn ladder_message(&self, message: &Message) -> u64 {
+        let hash_slot_message = |kind: u8, round: &Ballot, request: &Request, slot: u32| {
+            hash_of(&(kind, self.ballot(*round), request, slot))
         };
         match message {
-            Message::Accept(round, request, slot) => order(1, round, request, *slot),
-            Message::Learn(round, request, slot) => order(2, round, request, *slot),
-            Message::Commit(round, request, slot) => order(3, round, request, *slot),
-            Message::Prepare(round) => of(&(4, self.ballot(*round))),
+            Message::Accept(round, request, slot) => hash_slot_message(1, round, request, *slot),
+            Message::Learn(round, request, slot) => hash_slot_message(2, round, request, *slot),
+            Message::Commit(round, request, slot) => hash_slot_message(3, round, request, *slot),
+            Message::Prepare(round) => hash_of(&(4, self.ballot(*round))),
             Message::Promise(round, reports) => {
                 let reports = reports.as_ref().map(|(accepted, done)| (self.entries(accepted), done));
-                of(&(5, self.ballot(*round), reports))
+                hash_of(&(5, self.ballot(*round), reports))
             }
-            other => of(other),
+            other => hash_of(other),
         }
     }
 }

@@ -19,8 +19,8 @@ pub(crate) const EXPERIMENTS: [Experiment; 1] = [Experiment {
 pub(crate) const OPENINGS: [Opening; 1] =
     [Opening { experiment: OVERWRITTEN_SLOT, timers: 1, play: execute_y }];
 
-/// S1 proposes x, and S2 takes over and gets y chosen. S2, S3 and S4 execute y, although S3 has not heard from S2. The only
-/// message left in flight is S1's accept to S3.
+/// Plays the opening: S1 proposes x, then S2 takes over and gets y chosen. S2, S3 and S4 execute y, although S3 has
+/// received nothing from S2. The only message left in flight is S1's accept to S3.
 fn execute_y(history: &mut History) {
     use MessageKind::{Accept, Accepted, Prepare, Promise};
     let [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4].map(NodeId);

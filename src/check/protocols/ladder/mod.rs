@@ -59,7 +59,7 @@ impl HasPreset for Config {
         };
         let timers = |timers| Bounds { timers, ..Bounds::default() };
         let (crash, loss) = (Bounds { crashes: 1, ..timers(0) }, Bounds { drops: 1, ..timers(0) });
-        let (in_turn, competing) = (&[(0, "m1"), (0, "m2")], &[(0, "m1"), (1, "m2")]);
+        let (sequential, competing) = (&[(0, "m1"), (0, "m2")], &[(0, "m1"), (1, "m2")]);
         let clients_disagree = Goal::Breaks(Property::ClientsAgree);
         // Without an initial leader, the first timeout is spent on electing one.
         let takeover = timers(2 - u8::from(self.begins_led));
@@ -70,8 +70,8 @@ impl HasPreset for Config {
             Rung::TwoServers | Rung::SendAccept | Rung::SequenceNumbers => {
                 cluster(2, 2).seeking(clients_disagree)
             }
-            Rung::Discard => cluster(2, 0).requesting(in_turn).seeking(Goal::Stuck),
-            Rung::Buffer => cluster(2, 0).requesting(in_turn).within(loss).seeking(Goal::Stuck),
+            Rung::Discard => cluster(2, 0).requesting(sequential).seeking(Goal::Stuck),
+            Rung::Buffer => cluster(2, 0).requesting(sequential).within(loss).seeking(Goal::Stuck),
             Rung::Retransmit | Rung::RetransAccept => cluster(2, 2).within(Bounds { timers: 1, ..loss }),
             Rung::SingleServerRule => cluster(2, 2).within(timers(1)).seeking(clients_disagree),
             Rung::WaitForLearn => cluster(2, 2).within(timers(2)).seeking(clients_disagree),
@@ -92,7 +92,7 @@ impl HasPreset for Config {
             Rung::LeaderNames | Rung::RoundNumbers => {
                 cluster(3, 2).within(timers(1)).seeking(clients_disagree)
             }
-            // From four servers on, the leader and one follower are not a majority.
+            // With four or more servers, the leader and one follower are not a majority.
             Rung::FiveServers | Rung::AllToAll | Rung::AwaitCommit => {
                 // A second command would exhaust the memory, unless it soon leads to a violation.
                 cluster(4, 0).requesting(&competing[..=usize::from(is_flawed)]).within(takeover)

@@ -29,7 +29,7 @@ impl Workload for Config {
         VALUES.into()
     }
 
-    /// The log must still hold the commands that the server has executed.
+    /// Checks that the log still holds the commands that the server has executed.
     fn broken_invariant(&self, world: &World, step: &Step) -> Option<Invariant> {
         let server = world.node(step.place()?).server().filter(|_| self.keeps_slots())?;
         let logged = (1..=server.done).filter_map(|slot| Some(&server.accepted.get(slot)?.request.value));

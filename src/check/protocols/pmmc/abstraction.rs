@@ -12,7 +12,7 @@
 //! - A promise whose arrival order is irrelevant can be delivered immediately or never. Its leader is elected no later.
 //! - Acceptors are symmetric, because leaders only count them.
 
-use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
+use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
 use crate::check::{Bounds, Goal, Property, Spent};
 use crate::protocol::pmmc::{Acceptor, Config, ElectionPolicy, Guard, Leader, Message, Node, Pvalues};
 use crate::protocol::synod::Adoption;
@@ -20,10 +20,10 @@ use crate::protocol::{self, NodeId, NodeSet};
 use crate::sim::{Event, Packet, World};
 use std::rc::Rc;
 
-/// Whether the abstraction is sound to look for these goals from a state.
-fn is_enough(config: &Config, root: &World, bounds: &Bounds, goals: &[Goal]) -> bool {
-    let is_asked = |goal: &Goal| *goal == Goal::Breaks(Property::SlotAgreement);
-    let fails = [bounds.crashes, bounds.duplicates, bounds.timers].iter().any(|&count| count > 0);
+/// Whether the abstraction is sound for a search from this state with these bounds and goals.
+fn is_sound(config: &Config, root: &World, bounds: &Bounds, goals: &[Goal]) -> bool {
+    let is_supported = |goal: &Goal| *goal == Goal::Breaks(Property::SlotAgreement);
+    let has_faults = [bounds.crashes, bounds.duplicates, bounds.timers].iter().any(|&count| count > 0);
     let is_plain = config.clients == 0
         && config.configurations == 1
         && config.office == ElectionPolicy::ByHand
@@ -31,16 +31,16 @@ fn is_enough(config: &Config, root: &World, bounds: &Bounds, goals: &[Goal]) -> 
         && !config.adopts_every
         && !config.collects;
     is_plain
-        && !fails
+        && !has_faults
         && bounds.proposals <= 1
         && root.steps() == 0
         && !goals.is_empty()
-        && goals.iter().all(is_asked)
+        && goals.iter().all(is_supported)
 }
 
 impl Reducible for Config {
     fn reduction(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Rc<dyn Reduction>> {
-        is_enough(self, root, bounds, goals).then(|| Rc::new(Reducer(self.clone())) as _)
+        is_sound(self, root, bounds, goals).then(|| Rc::new(Reducer(self.clone())) as _)
     }
 }
 
@@ -52,7 +52,7 @@ impl Reduction for Reducer {
     }
 }
 
-/// A state, as the reduced search sees it.
+/// The abstract view of a state.
 struct State<'a> {
     world: &'a World,
     config: &'a Config,
@@ -60,9 +60,9 @@ struct State<'a> {
 }
 
 impl Abstraction for State<'_> {
-    fn has_part(&self, event: &Event) -> bool {
+    fn is_relevant(&self, event: &Event) -> bool {
         match event {
-            Event::Request(..) | Event::Act(..) => self.is_begin(),
+            Event::Request(..) | Event::Act(..) => self.is_before_adoption(),
             Event::Deliver(id) => {
                 self.world.packet(*id).is_some_and(|packet| self.is_live(packet) && !self.is_early(packet))
             }
@@ -73,39 +73,39 @@ impl Abstraction for State<'_> {
     fn fingerprint(&self) -> u64 {
         let live: Vec<&Packet> =
             self.world.in_flight().iter().map(|packet| &**packet).filter(|it| self.is_live(it)).collect();
-        let acceptors = sum(self.config.acceptor_ids(0).map(|id| of(&self.acceptor(id, &live))));
+        let acceptors = sum(self.config.acceptor_ids(0).map(|id| hash_of(&self.acceptor(id, &live))));
         let scouts: Vec<_> = self.config.leader_ids(0).map(|id| self.scout(id)).collect();
-        let chosen = sum(self.world.ledger().slots.pages().flat_map(|page| &page.chosen).map(of));
-        let begin = self.is_begin().then(|| {
-            let told = |id| self.leader(id).map(|leader| &leader.proposals);
-            let told: Vec<_> = self.config.leader_ids(0).map(told).collect();
+        let chosen = sum(self.world.ledger().slots.pages().flat_map(|page| &page.chosen).map(hash_of));
+        let opening = self.is_before_adoption().then(|| {
+            let proposals_of = |id| self.leader(id).map(|leader| &leader.proposals);
+            let known: Vec<_> = self.config.leader_ids(0).map(proposals_of).collect();
             let proposed = live.iter().filter(|packet| matches!(message(packet), Some(Message::Propose(..))));
-            of(&(self.spent, told, sum(proposed.map(|packet| of(&(packet.to, &packet.message))))))
+            hash_of(&(self.spent, known, sum(proposed.map(|packet| hash_of(&(packet.to, &packet.message))))))
         });
-        of(&(acceptors, scouts, chosen, begin))
+        hash_of(&(acceptors, scouts, chosen, opening))
     }
 }
 
 impl State<'_> {
-    /// Whether no acceptor has heard anything yet.
-    fn is_begin(&self) -> bool {
+    /// Whether no acceptor has adopted a ballot yet.
+    fn is_before_adoption(&self) -> bool {
         let mut acceptors = self.config.acceptor_ids(0).filter_map(|id| self.acceptor_of(id));
         acceptors.all(|acceptor| acceptor.ballot.is_none())
     }
 
-    /// Whether a message in flight can still change anything that counts.
+    /// Whether a message in flight can still affect the goal.
     fn is_live(&self, packet: &Packet) -> bool {
         let adopted = self.acceptor_of(packet.to).and_then(|acceptor| acceptor.ballot);
         match message(packet) {
             Some(Message::Propose(slot, _)) => {
                 let is_free = |leader: &Leader| leader.proposals.get(*slot).is_none();
-                self.is_begin() && self.leader(packet.to).is_some_and(is_free)
+                self.is_before_adoption() && self.leader(packet.to).is_some_and(is_free)
             }
             Some(Message::P1a(ballot)) => adopted < Some(*ballot),
             Some(Message::P1b(ballot, accepted, _)) => {
                 let waits = |leader: &Leader| leader.scout.is_some() && leader.ballot == *ballot;
                 let is_new = packet.sent_at == self.world.steps();
-                self.leader(packet.to).is_some_and(waits) && (is_new || self.has_place(accepted))
+                self.leader(packet.to).is_some_and(waits) && (is_new || self.is_order_sensitive(accepted))
             }
             Some(Message::P2a(ballot, ..)) => self.config.guard == Guard::Any || adopted <= Some(*ballot),
             _ => false,
@@ -113,11 +113,11 @@ impl State<'_> {
     }
 
     /// Whether the order in which a scout receives this report matters.
-    fn has_place(&self, accepted: &Pvalues) -> bool {
+    fn is_order_sensitive(&self, accepted: &Pvalues) -> bool {
         matches!(self.config.adoption, Adoption::First | Adoption::MostFrequent) && !accepted.is_empty()
     }
 
-    /// Whether a pvalue would be refused now, and accepted once its ballot is adopted.
+    /// Whether a pvalue would be rejected now but accepted once its ballot is adopted.
     fn is_early(&self, packet: &Packet) -> bool {
         let adopted = self.acceptor_of(packet.to).and_then(|acceptor| acceptor.ballot);
         self.config.guard == Guard::Equal
@@ -135,22 +135,22 @@ impl State<'_> {
         let votes = self.world.ledger().slots.pages().map(|page| {
             let votes =
                 page.votes.iter().filter(|(it, nodes)| nodes.contains(id) && !page.chosen.contains(it));
-            sum(votes.map(|(proposal, _)| of(proposal)))
+            sum(votes.map(|(proposal, _)| hash_of(proposal)))
         });
         let messages = live.iter().filter_map(|packet| match message(packet)? {
-            Message::P1b(ballot, accepted, _) if packet.from == id => Some(of(&(ballot, reports(accepted)))),
-            other if packet.to == id => Some(of(other)),
+            Message::P1b(ballot, accepted, _) if packet.from == id => Some(hash_of(&(ballot, reports(accepted)))),
+            other if packet.to == id => Some(hash_of(other)),
             _ => None,
         });
-        of(&(own, counted, votes.collect::<Vec<_>>(), sum(messages)))
+        hash_of(&(own, counted, votes.collect::<Vec<_>>(), sum(messages)))
     }
 
     /// Fingerprints a leader whose scout is waiting. After election, its messages capture everything relevant.
     fn scout(&self, id: NodeId) -> Option<u64> {
         let leader = self.leader(id)?;
         let scout = leader.scout.as_ref()?;
-        let told = sum(scout.told.iter().map(of));
-        Some(of(&(&leader.proposals, &scout.pvalues, told)))
+        let received = sum(scout.told.iter().map(hash_of));
+        Some(hash_of(&(&leader.proposals, &scout.pvalues, received)))
     }
 
     fn leader(&self, id: NodeId) -> Option<&Leader> {
@@ -177,7 +177,7 @@ fn message(packet: &Packet) -> Option<&Message> {
 
 /// Fingerprints the part of a report that a scout uses.
 fn reports(accepted: &Pvalues) -> u64 {
-    of(&accepted.highest().collect::<Vec<_>>())
+    hash_of(&accepted.highest().collect::<Vec<_>>())
 }
 
 #[cfg(test)]
@@ -186,15 +186,15 @@ mod tests {
     use crate::protocol::{Cluster, Setup};
 
     fn applies((key, value): (&str, &str), bounds: &str, property: Property) -> bool {
-        let mut config = Config::usual("pmmc").expect("a protocol");
+        let mut config = Config::usual("pmmc").expect("the protocol exists");
         config.clients = 0;
-        config.set(key, value).expect("a setting");
+        config.set(key, value).expect("the setting is valid");
         let root = World::new(Setup::Pmmc(config.clone()).into());
-        is_enough(&config, &root, &Bounds::parse(bounds).expect("bounds"), &[Goal::Breaks(property)])
+        is_sound(&config, &root, &Bounds::parse(bounds).expect("the bounds are valid"), &[Goal::Breaks(property)])
     }
 
     #[test]
-    fn it_applies_only_under_its_conditions() {
+    fn abstraction_applies_only_when_its_conditions_hold() {
         let (plain, goal) = (("clients", "0"), Property::SlotAgreement);
         assert!(applies(plain, "drops=1 partitions=1", goal));
         assert!(!applies(plain, "", Property::LogsAgree));

@@ -1,14 +1,14 @@
 //! Livelock support for Paxos Made Moderately Complex: ballot canonicalization, and when a leader may retry.
 
-use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
+use crate::check::search::canonical::{CanonicalBallots, Contention, hash_of, sum};
 use crate::protocol::pmmc::{Answers, Command, Config, ElectionPolicy, Leader, Message, Node, Pvalues, Vote};
 use crate::protocol::{self, Act, Ballot, NodeId, NodeSet, Role};
 use crate::sim::{Event, Packet, World};
 
 impl Contention for Config {
-    /// Acceptors of one configuration are symmetric, together with their messages and others' records of them. Only the
-    /// highest pvalue per slot matters, as in a promise. Pvalues for a sole command are omitted because every leader
-    /// proposes it regardless. Backoff is omitted because it only affects timers.
+    /// Fingerprints a state. Acceptors of one configuration are symmetric, together with their messages and other
+    /// nodes' records of them. Only the highest pvalue per slot matters, as in a promise. Pvalues for a sole command
+    /// are omitted because every leader proposes it regardless. Backoff is omitted because it only affects timers.
     fn fingerprint(&self, world: &World) -> u64 {
         let only = self.only_command(world);
         let canonical = canonical(world, only);
@@ -17,14 +17,14 @@ impl Contention for Config {
             .map(|(packet, message)| (packet.from, packet.to, canonical.pmmc_message(message, only)));
         let (voting, other): (Vec<_>, Vec<_>) =
             messages.partition(|(from, to, _)| is_acceptor(*from) || is_acceptor(*to));
-        let of_node = |id: NodeId| match node(world, id)? {
-            Node::Replica(replica) => Some(of(&(id, replica))),
-            Node::Client(client) => Some(of(&(id, client))),
-            Node::Leader(leader) => Some(of(&(id, canonical.leader(leader, next(world, id), only)))),
+        let hash_node = |id: NodeId| match node(world, id)? {
+            Node::Replica(replica) => Some(hash_of(&(id, replica))),
+            Node::Client(client) => Some(hash_of(&(id, client))),
+            Node::Leader(leader) => Some(hash_of(&(id, canonical.leader(leader, next(world, id), only)))),
             Node::Acceptor(acceptor) => {
                 let own = voting.iter().filter(|(from, to, _)| *from == id || *to == id);
                 let messages = sum(&mut own.map(|(from, to, fingerprint)| {
-                    of(&((*from != id).then_some(*from), (*to != id).then_some(*to), fingerprint))
+                    hash_of(&((*from != id).then_some(*from), (*to != id).then_some(*to), fingerprint))
                 }));
                 let configuration =
                     (0..self.configurations).find(|&c| self.acceptor_ids(c).any(|it| it == id));
@@ -35,21 +35,21 @@ impl Contention for Config {
                     acceptor.collected,
                     world.is_down(id),
                 );
-                Some(of(&(configuration, own, messages, heard_by(world, id), voted(world, &canonical, id))))
+                Some(hash_of(&(configuration, own, messages, counted_by(world, id), voted(world, &canonical, id))))
             }
         };
-        let nodes = sum(&mut world.setup().nodes().filter_map(of_node));
-        of(&(nodes, sum(&mut other.iter().map(of)), world.cuts()))
+        let nodes = sum(&mut world.setup().nodes().filter_map(hash_node));
+        hash_of(&(nodes, sum(&mut other.iter().map(hash_of)), world.cuts()))
     }
 
-    fn free(&self, world: &World) -> Option<Event> {
-        let is_alone = self.clients == 1 && is_one_command(world);
+    fn independent_event(&self, world: &World) -> Option<Event> {
+        let is_single_command = self.clients == 1 && is_one_command(world);
         let only = self.only_command(world);
         let ask = |client: NodeId| Some(Event::Act(client, *world.acts(client).first()?));
         let is_free = |packet: &Packet, message: &Message| match message {
-            // With one command all replicas propose the same, whenever they do.
-            Message::Request(_) => is_alone,
-            Message::Propose(..) => is_alone && !self.elects_per_slot,
+            // With a single command, all replicas make the same proposal regardless of timing.
+            Message::Request(_) => is_single_command,
+            Message::Propose(..) => is_single_command && !self.elects_per_slot,
             Message::Ping | Message::Pong => true,
             _ => match node(world, packet.to) {
                 Some(Node::Leader(leader)) => changes_nothing(self, leader, message, only),
@@ -59,11 +59,11 @@ impl Contention for Config {
         let mut messages = messages(world).filter(|(packet, _)| !world.is_down(packet.to));
         let free = messages.find(|(packet, message)| is_free(packet, message));
         let free = free.map(|(packet, _)| Event::Deliver(packet.id));
-        free.or_else(|| self.client_ids().filter(|_| is_alone).find_map(ask))
+        free.or_else(|| self.client_ids().filter(|_| is_single_command).find_map(ask))
     }
 
     /// If leaders retry immediately on preemption, delivering the preempting reply starts a new ballot.
-    fn bidder(&self, world: &World, event: &Event) -> Option<NodeId> {
+    fn preparing_node(&self, world: &World, event: &Event) -> Option<NodeId> {
         match event {
             Event::Act(node, Act::Prepare { .. }) => Some(*node),
             Event::Deliver(id) if self.office == ElectionPolicy::AtOnce => {
@@ -76,40 +76,41 @@ impl Contention for Config {
         }
     }
 
-    /// A leader waits for all replies to its scout and commanders. If it retries immediately, the first rejection makes
-    /// the remaining ones stale.
+    /// Whether a leader has outstanding replies. A leader waits for all replies to its scout and commanders. If it
+    /// retries immediately, the first rejection makes the remaining ones stale.
     fn is_busy(&self, world: &World, leader: NodeId) -> bool {
         messages(world).any(|(packet, message)| {
-            is_about(leader, packet, message)
+            involves(leader, packet, message)
                 && !(self.office == ElectionPolicy::AtOnce && preempts(world, packet, message))
         })
     }
 
-    /// An elected leader starts phase 2 immediately, so the network is never empty while leaders compete. A cycle
-    /// starts at a retry instead. Other messages must have arrived by then, since they are never resent.
-    fn begins(&self, world: &World, moves: &[Event]) -> bool {
+    /// Whether a cycle may start here. An elected leader starts phase 2 immediately, so the network is never empty
+    /// while leaders compete. A cycle starts at a retry instead. Other messages must have arrived by then, since they
+    /// are never resent.
+    fn can_start_cycle(&self, world: &World, moves: &[Event]) -> bool {
         commands(world).next().is_some()
             && messages(world).all(|(_, message)| is_voting(message))
-            && moves.iter().any(|event| self.bidder(world, event).is_some())
+            && moves.iter().any(|event| self.preparing_node(world, event).is_some())
     }
 
-    fn open(&self, world: &World) -> NodeSet {
-        let has_letters = |&leader: &NodeId| messages(world).any(|(packet, it)| is_about(leader, packet, it));
-        world.setup().with_role(Role::Leader).filter(has_letters).collect()
+    fn must_retry(&self, world: &World) -> NodeSet {
+        let has_messages = |&leader: &NodeId| messages(world).any(|(packet, it)| involves(leader, packet, it));
+        world.setup().with_role(Role::Leader).filter(has_messages).collect()
     }
 }
 
-/// Whether a message goes between a scout or a commander and an acceptor.
+/// Whether a message is between an acceptor and a scout or commander.
 fn is_voting(message: &Message) -> bool {
     matches!(message, Message::P1a(_) | Message::P1b(..) | Message::P2a(..) | Message::P2b(..))
 }
 
 /// Whether a message is to or from this leader's scout or commanders.
-fn is_about(leader: NodeId, packet: &Packet, message: &Message) -> bool {
+fn involves(leader: NodeId, packet: &Packet, message: &Message) -> bool {
     is_voting(message) && (packet.from == leader || packet.to == leader)
 }
 
-/// Whether an answer tells a leader that still waits for it of a higher ballot.
+/// Whether a reply reports a higher ballot to a leader that is still waiting for that reply.
 fn preempts(world: &World, packet: &Packet, message: &Message) -> bool {
     let Some(Node::Leader(leader)) = node(world, packet.to) else { return false };
     match message {
@@ -123,12 +124,12 @@ fn preempts(world: &World, packet: &Packet, message: &Message) -> bool {
 
 /// Whether a reply is merely counted, or is stale for a leader that receives all replies before retrying.
 fn changes_nothing(config: &Config, leader: &Leader, message: &Message, only: Option<&Command>) -> bool {
-    let is_enough = |heard: NodeSet| heard.len() + 1 >= config.quorum();
+    let is_enough = |replied: NodeSet| replied.len() + 1 >= config.quorum();
     match message {
         Message::P1b(ballot, accepted, _) => leader.scout.as_ref().is_none_or(|scout| {
-            let tells = || reported(accepted, only).next().is_some();
+            let has_report = || reported(accepted, only).next().is_some();
             let is_counted = config.waits && !is_enough(scout.heard);
-            *ballot < leader.ballot || (*ballot == leader.ballot && is_counted && !tells())
+            *ballot < leader.ballot || (*ballot == leader.ballot && is_counted && !has_report())
         }),
         Message::P2b(ballot, slot, asked) => {
             let commander = leader.commanders.get(slot).filter(|_| *asked == leader.ballot);
@@ -138,7 +139,7 @@ fn changes_nothing(config: &Config, leader: &Leader, message: &Message, only: Op
     }
 }
 
-/// The relevant pvalues in a promise.
+/// Returns the relevant pvalues in a promise.
 fn reported<'a>(accepted: &'a Pvalues, only: Option<&'a Command>) -> impl Iterator<Item = (u32, &'a Vote)> {
     accepted.highest().filter(move |(_, vote)| Some(&vote.command) != only)
 }
@@ -150,7 +151,7 @@ fn node(world: &World, id: NodeId) -> Option<&Node> {
     }
 }
 
-/// The messages in flight.
+/// Returns the messages in flight.
 fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
     world.in_flight().iter().filter_map(|packet| match &packet.message {
         protocol::Message::Pmmc(message) => Some((&**packet, message)),
@@ -158,7 +159,7 @@ fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
     })
 }
 
-/// The commands that replicas want to have decided.
+/// Returns the replicas' undecided commands.
 fn commands(world: &World) -> impl Iterator<Item = &Command> {
     let replicas = world.setup().nodes().filter_map(|id| match node(world, id)? {
         Node::Replica(replica) => Some(replica),
@@ -167,7 +168,7 @@ fn commands(world: &World) -> impl Iterator<Item = &Command> {
     replicas.flat_map(|replica| replica.requests.iter().chain(replica.proposals.values()))
 }
 
-/// Whether there is at most one command that is not decided.
+/// Whether at most one command is undecided.
 fn is_one_command(world: &World) -> bool {
     let asked = messages(world).filter_map(|(_, message)| match message {
         Message::Request(command) | Message::Propose(_, command) => Some(command),
@@ -179,14 +180,15 @@ fn is_one_command(world: &World) -> bool {
 }
 
 impl Config {
-    /// The only command that is not decided, if no other can come before it is, and if nobody counts who has accepted it before.
+    /// Returns the only undecided command, provided that no other can be submitted before it is decided and that
+    /// commanders do not count earlier acceptances of it.
     fn only_command<'a>(&self, world: &'a World) -> Option<&'a Command> {
-        let is_alike = self.clients == 1 && self.answers != Answers::Command;
-        commands(world).next().filter(|_| is_alike && is_one_command(world))
+        let is_single_client = self.clients == 1 && self.answers != Answers::Command;
+        commands(world).next().filter(|_| is_single_client && is_one_command(world))
     }
 }
 
-/// The ballot with which a leader would run now; `None` if it would not.
+/// Returns the ballot that a leader would prepare now, or `None` if it cannot prepare.
 fn next(world: &World, leader: NodeId) -> Option<Ballot> {
     world.acts(leader).into_iter().find_map(|act| match act {
         Act::Prepare { round } => Some(Ballot { round, proposer: leader }),
@@ -194,8 +196,8 @@ fn next(world: &World, leader: NodeId) -> Option<Ballot> {
     })
 }
 
-/// Which scouts and commanders have heard from an acceptor.
-fn heard_by(world: &World, acceptor: NodeId) -> Vec<(NodeId, Option<u32>)> {
+/// Returns the scouts and commanders that have counted a reply from this acceptor.
+fn counted_by(world: &World, acceptor: NodeId) -> Vec<(NodeId, Option<u32>)> {
     let mut all = Vec::new();
     for id in world.setup().with_role(Role::Leader) {
         let Some(Node::Leader(leader)) = node(world, id) else { continue };
@@ -207,23 +209,24 @@ fn heard_by(world: &World, acceptor: NodeId) -> Vec<(NodeId, Option<u32>)> {
     all
 }
 
-/// An acceptor's past votes for proposals that are still in flight.
+/// Fingerprints an acceptor's past votes for proposals that are still in flight.
 fn voted(world: &World, canonical: &CanonicalBallots, acceptor: NodeId) -> u64 {
-    let is_asked = |slot: u32, ballot: Ballot| {
+    let is_in_flight = |slot: u32, ballot: Ballot| {
         messages(world)
             .any(|(_, message)| matches!(message, Message::P2a(b, s, _) if (*b, *s) == (ballot, slot)))
     };
     let pages = (0..).zip(world.ledger().slots.pages());
     let votes =
         pages.flat_map(|(slot, page)| page.votes.iter().map(move |(proposal, by)| (slot, proposal, by)));
-    let own = votes.filter(|(slot, proposal, by)| by.contains(acceptor) && is_asked(*slot, proposal.ballot));
-    sum(&mut own.map(|(slot, proposal, _)| of(&(slot, canonical.ballot(proposal.ballot), &proposal.value))))
+    let own = votes.filter(|(slot, proposal, by)| by.contains(acceptor) && is_in_flight(*slot, proposal.ballot));
+    sum(&mut own.map(|(slot, proposal, _)| hash_of(&(slot, canonical.ballot(proposal.ballot), &proposal.value))))
 }
 
-/// The ballot renaming for a state. A leader advances from its ballot, or from the next if it is about to retry.
+/// Returns the ballot renaming for a state. A leader advances from its ballot, or from the next if it is about to
+/// retry.
 fn canonical(world: &World, only: Option<&Command>) -> CanonicalBallots {
     let (mut low, mut floors) = (Vec::new(), Vec::new());
-    let mut note = |ballot: Ballot| low.push(ballot.round);
+    let mut visit = |ballot: Ballot| low.push(ballot.round);
     for id in world.setup().nodes() {
         match node(world, id) {
             Some(Node::Leader(leader)) => {
@@ -232,33 +235,33 @@ fn canonical(world: &World, only: Option<&Command>) -> CanonicalBallots {
                 }
                 let reports = leader.scout.iter().flat_map(|scout| scout.pvalues.iter());
                 let reports = reports.filter(|(_, vote)| Some(&vote.command) != only);
-                reports.for_each(|(_, vote)| note(vote.ballot));
+                reports.for_each(|(_, vote)| visit(vote.ballot));
             }
             Some(Node::Acceptor(acceptor)) => {
-                acceptor.ballot.into_iter().for_each(&mut note);
-                reported(&acceptor.accepted, only).for_each(|(_, vote)| note(vote.ballot));
+                acceptor.ballot.into_iter().for_each(&mut visit);
+                reported(&acceptor.accepted, only).for_each(|(_, vote)| visit(vote.ballot));
             }
             _ => {}
         }
     }
     for (_, message) in messages(world) {
         match message {
-            Message::P1a(ballot) | Message::P2a(ballot, ..) => note(*ballot),
+            Message::P1a(ballot) | Message::P2a(ballot, ..) => visit(*ballot),
             Message::P1b(ballot, accepted, _) => {
-                note(*ballot);
-                reported(accepted, only).for_each(|(_, vote)| note(vote.ballot));
+                visit(*ballot);
+                reported(accepted, only).for_each(|(_, vote)| visit(vote.ballot));
             }
-            Message::P2b(ballot, _, asked) => [*ballot, *asked].into_iter().for_each(&mut note),
+            Message::P2b(ballot, _, asked) => [*ballot, *asked].into_iter().for_each(&mut visit),
             _ => {}
         }
     }
-    // Ballots count from 0, and those of one round are in the order of their leaders.
+    // Rounds start at 0, and ballots of the same round are ordered by leader.
     CanonicalBallots::new(low, 0, floors.into_iter().min().unwrap_or(0), u32::MAX, 1)
 }
 
 impl CanonicalBallots {
     fn vote(&self, (slot, vote): (u32, &Vote)) -> u64 {
-        of(&(slot, self.ballot(vote.ballot), &vote.command))
+        hash_of(&(slot, self.ballot(vote.ballot), &vote.command))
     }
 
     /// Fingerprints the accepted pvalues that matter in a promise.
@@ -266,16 +269,16 @@ impl CanonicalBallots {
         sum(&mut reported(accepted, only).map(|entry| self.vote(entry)))
     }
 
-    /// A leader that would run now goes on from the next ballot, whatever it had before.
+    /// Fingerprints a leader. If it is about to retry, its next ballot replaces its current one.
     fn leader(&self, leader: &Leader, next: Option<Ballot>, only: Option<&Command>) -> u64 {
         let ballot = self.ballot(next.unwrap_or(leader.ballot));
         let scout = leader.scout.as_ref().map(|scout| {
-            let told = scout.pvalues.iter().filter(|(_, vote)| Some(&vote.command) != only);
-            (sum(&mut told.map(|entry| self.vote(entry))), scout.collected, &scout.told)
+            let reports = scout.pvalues.iter().filter(|(_, vote)| Some(&vote.command) != only);
+            (sum(&mut reports.map(|entry| self.vote(entry))), scout.collected, &scout.told)
         });
         let is_preempted = leader.seen.is_some();
         let commanders: Vec<&u32> = leader.commanders.keys().collect();
-        of(&(
+        hash_of(&(
             next.is_some(),
             leader.is_active,
             ballot,
@@ -289,13 +292,13 @@ impl CanonicalBallots {
 
     fn pmmc_message(&self, message: &Message, only: Option<&Command>) -> u64 {
         match message {
-            Message::P1a(ballot) => of(&(1, self.ballot(*ballot))),
+            Message::P1a(ballot) => hash_of(&(1, self.ballot(*ballot))),
             Message::P1b(ballot, accepted, collected) => {
-                of(&(2, self.ballot(*ballot), self.highest(accepted, only), collected))
+                hash_of(&(2, self.ballot(*ballot), self.highest(accepted, only), collected))
             }
-            Message::P2a(ballot, slot, command) => of(&(3, self.ballot(*ballot), slot, command)),
-            Message::P2b(ballot, slot, asked) => of(&(4, self.ballot(*ballot), slot, self.ballot(*asked))),
-            other => of(other),
+            Message::P2a(ballot, slot, command) => hash_of(&(3, self.ballot(*ballot), slot, command)),
+            Message::P2b(ballot, slot, asked) => hash_of(&(4, self.ballot(*ballot), slot, self.ballot(*asked))),
+            other => hash_of(other),
         }
     }
 }

@@ -55,7 +55,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
 impl HasPreset for Config {
     fn preset(&self) -> Preset {
         let mut config = self.clone();
-        // Without clients, each replica receives one command of its own.
+        // Without clients, each replica receives one distinct command.
         (config.replicas, config.leaders, config.clients, config.configurations) = (2, 2, 0, 1);
         if self.promise_quorum.or(self.accept_quorum).is_none() {
             // These options multiply the states, and do not concern quorums.
@@ -66,7 +66,8 @@ impl HasPreset for Config {
         Preset::new(self.bounded(Setup::Pmmc(config)))
     }
 
-    /// Leaders that start phase 1 by themselves can preempt each other for ever, and no bound counts those ballots.
+    /// Disables automatic elections, because leaders could then preempt each other forever and no bound counts those
+    /// ballots.
     fn bounded(&self, mut setup: Setup) -> Setup {
         if let Setup::Pmmc(config) = &mut setup {
             config.office = ElectionPolicy::ByHand;

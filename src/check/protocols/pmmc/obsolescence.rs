@@ -16,7 +16,7 @@ impl Obsolescence for Config {
         if root.steps() > 0 {
             return false;
         }
-        // If no leader can try again, being preempted only takes options away, so refusals need not arrive.
+        // If no leader can retry, preemption only removes options, so rejections need not be delivered.
         let is_only_attempt = bounds.proposals <= 1
             && bounds.timers == 0
             && self.office == ElectionPolicy::ByHand
@@ -38,7 +38,7 @@ impl Obsolescence for Config {
             (Message::P2b(ballot, slot, asked), Node::Leader(leader)) => {
                 *ballot.min(asked) < leader.ballot || leader.commanders.get(slot).is_none()
             }
-            // At most, the leader would repeat a decision that is already on its way or has arrived.
+            // At most, the leader would repeat a decision that is already in flight or delivered.
             (Message::Propose(slot, _), Node::Leader(leader)) => {
                 bounds.partitions == 0 && leader.proposals.get(*slot).is_some()
             }

@@ -7,7 +7,7 @@ use crate::protocol::store::Application;
 use crate::protocol::{self, Cluster, Setup};
 use crate::sim::{Event, Step, World};
 
-/// More concurrent calls make the linearizability check slow.
+/// The maximum number of calls in a run. More concurrent calls make the linearizability check slow.
 const CALLS_MAX: usize = 5;
 
 impl Workload for Config {

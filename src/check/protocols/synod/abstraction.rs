@@ -1,8 +1,8 @@
 //! State abstraction for goals about what is chosen, learned, promised or proposed in single-decree Paxos. The search
 //! may start from any state, including the middle of a manual run.
 //!
-//! **Irrelevant messages are omitted**: those that will be refused, are stale or only spread news of a choice.
-//! Relevance depends on the nodes' current state and what they may still forget, never on how the run began. Acceptors
+//! **Irrelevant messages are omitted**: those that will be rejected, are stale or only announce a choice. Relevance
+//! depends on the nodes' current state and what they may still lose in a crash, never on how the run began. Acceptors
 //! are only counted, so they are symmetric, together with their cut links.
 //!
 //! **Steps that enable nothing are skipped**: uncounted promises, crashes that lose nothing relevant, and partitions.
@@ -23,7 +23,7 @@
 //! delayed forever, which lets a proposer form a quorum that is unaware of another acceptor's vote.
 
 use super::canonical::proposer;
-use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, of, sum};
+use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
 use crate::check::{Bounds, Goal, Property, Spent};
 use crate::protocol::synod::{
     Accepting, Adoption, Config, Counting, Layout, Learning, Learns, Message, Node, Promises, Rejections,
@@ -36,22 +36,22 @@ use std::rc::Rc;
 /// The information that the goals depend on, besides the chosen values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Interest {
-    /// What learners learn.
+    /// Whether the goals depend on learned values.
     learners: bool,
-    /// Whether promises are kept.
+    /// Whether the goals depend on the promises made.
     promises: bool,
-    /// All that was ever proposed and accepted.
+    /// Whether the goals depend on all past proposals and votes.
     votes: bool,
-    /// How many steps had been taken when the search began.
-    begun: u32,
+    /// The number of steps taken before the search began.
+    start_step: u32,
 }
 
 impl Interest {
-    /// The information that these goals need, or `None` if the abstraction is unsound for them.
+    /// Returns the information that these goals need, or `None` if the abstraction is unsound for them.
     fn of(config: &Config, root: &World, goals: &[Goal]) -> Option<Self> {
         // With rejections enabled, an uncounted promise can still reveal its ballot to another proposer.
         let promises = config.rejections == Rejections::Answered;
-        let mut interest = Interest { promises, begun: root.steps(), ..Interest::default() };
+        let mut interest = Interest { promises, start_step: root.steps(), ..Interest::default() };
         for goal in goals {
             match goal {
                 Goal::Chosen(_) | Goal::Breaks(Property::Agreement) => {}
@@ -99,7 +99,7 @@ impl Reduction for Reducer {
     }
 }
 
-/// A state, as the reduced search sees it.
+/// The abstract view of a state.
 struct State<'a> {
     world: &'a World,
     config: &'a Config,
@@ -113,10 +113,10 @@ type Report<'a> = Option<(Option<Ballot>, &'a Value)>;
 
 impl Abstraction for State<'_> {
     fn is_free(&self, event: &Event) -> bool {
-        matches!(event, Event::Deliver(id) if self.world.packet(*id).is_some_and(|it| self.may_come_first(it)))
+        matches!(event, Event::Deliver(id) if self.world.packet(*id).is_some_and(|it| self.can_deliver_immediately(it)))
     }
 
-    fn has_part(&self, event: &Event) -> bool {
+    fn is_relevant(&self, event: &Event) -> bool {
         match event {
             Event::Deliver(id) => self.world.packet(*id).is_some_and(|packet| self.is_live(packet)),
             Event::Duplicate(id) => {
@@ -126,7 +126,7 @@ impl Abstraction for State<'_> {
                 Role::Acceptor => {
                     self.config.is_off(Switch::KeepPromise) || self.config.is_off(Switch::KeepAcceptance)
                 }
-                Role::Proposer => self.goes_on(*node) && self.is_other_after_crash(*node),
+                Role::Proposer => self.may_retry(*node) && self.crash_changes_behaviour(*node),
                 _ => false,
             },
             Event::Drop(_) | Event::Partition(_) => false,
@@ -140,52 +140,52 @@ impl Abstraction for State<'_> {
         for packet in self.world.in_flight().iter().filter(|packet| self.is_live(packet)) {
             let protocol::Message::Synod(message) = &packet.message else { continue };
             let (acceptor, fingerprint) = match message {
-                Message::Prepare(_) | Message::Accept(_) => (packet.to, of(message)),
+                Message::Prepare(_) | Message::Accept(_) => (packet.to, hash_of(message)),
                 Message::Promise(n, accepted) => {
-                    (packet.from, of(&(packet.to, n, self.report(accepted.as_ref()), self.is_given(packet))))
+                    (packet.from, hash_of(&(packet.to, n, self.report(accepted.as_ref()), self.is_sent_in_search(packet))))
                 }
-                _ => (packet.from, of(&(packet.to, message))),
+                _ => (packet.from, hash_of(&(packet.to, message))),
             };
             if let Some(sum) = messages_of.get_mut(acceptor.index() - offset) {
                 *sum = sum.wrapping_add(fingerprint);
             }
         }
         let acceptors = self.config.acceptor_ids().zip(messages_of);
-        let acceptors = sum(acceptors.map(|(id, messages)| of(&(self.acceptor(id), messages))));
+        let acceptors = sum(acceptors.map(|(id, messages)| hash_of(&(self.acceptor(id), messages))));
         let proposers: Vec<u64> = self.config.proposer_ids().map(|id| self.proposer(id)).collect();
         let timers = self.world.timers().iter().filter(|_| self.spent.timers < self.bounds.timers);
-        let timers = sum(timers.map(|timer| of(&(timer.node, timer.timer))));
+        let timers = sum(timers.map(|timer| hash_of(&(timer.node, timer.timer))));
         let learners =
             self.config.learner_ids().filter(|&id| self.interest.learners && self.world.is_down(id));
         let silent: NodeSet = learners.collect();
         let ledger = self.world.ledger();
-        let issued = if self.interest.votes { sum(ledger.issued.proposals.iter().map(of)) } else { 0 };
-        of(&(acceptors, proposers, timers, ledger.chosen_values(), issued, silent, self.spent))
+        let issued = if self.interest.votes { sum(ledger.issued.proposals.iter().map(hash_of)) } else { 0 };
+        hash_of(&(acceptors, proposers, timers, ledger.chosen_values(), issued, silent, self.spent))
     }
 }
 
 impl State<'_> {
-    /// Whether a node may still forget in a crash what this switch is about.
+    /// Whether a node may still lose, in a crash, the state that this switch keeps on stable storage.
     fn may_forget(&self, id: NodeId, switch: Switch) -> bool {
         self.config.is_off(switch) && (self.spent.crashes < self.bounds.crashes || self.world.is_down(id))
     }
 
     /// Whether a proposer may start another ballot.
-    fn goes_on(&self, id: NodeId) -> bool {
+    fn may_retry(&self, id: NodeId) -> bool {
         self.spent.proposals(id) < self.bounds.proposals || self.spent.timers < self.bounds.timers
     }
 
-    /// Whether a proposer can do something after a crash that it can't do now.
-    fn is_other_after_crash(&self, id: NodeId) -> bool {
-        let asked = self.config.proposers.get(id.index()).and_then(|own| own.wants.as_ref());
+    /// Whether a crash would enable new behaviour for a proposer.
+    fn crash_changes_behaviour(&self, id: NodeId) -> bool {
+        let configured = self.config.proposers.get(id.index()).and_then(|own| own.wants.as_ref());
         self.config.is_off(Switch::KeepNumber)
             || proposer(self.world, id).is_some_and(|own| {
-                own.wants.as_ref() != asked
+                own.wants.as_ref() != configured
                     || self.next_round(id, 0) != self.config.next_round(id, own.last.unwrap_or(0))
             })
     }
 
-    /// Whether a message in flight can still change anything that counts.
+    /// Whether a message in flight can still affect the goals.
     fn is_live(&self, packet: &Packet) -> bool {
         let protocol::Message::Synod(message) = &packet.message else { return false };
         let (from, to) = (packet.from, packet.to);
@@ -196,23 +196,23 @@ impl State<'_> {
                     || self.config.switches.promises() == Promises::Ignored
                     || self.may_forget(to, Switch::KeepPromise);
                 is_promised && (self.interest.promises || self.is_counted(from, to, *n))
-                    || self.hears_refusal(from, *n)
+                    || self.reacts_to_rejection(from, *n)
             }
             Message::Accept(proposal) => {
                 !self.is_below_promise(to, proposal.ballot)
                     || self.config.is_off(Switch::Promises)
                     || self.may_forget(to, Switch::KeepPromise)
-                    || self.hears_refusal(from, proposal.ballot)
+                    || self.reacts_to_rejection(from, proposal.ballot)
             }
             Message::Promise(n, _) => self.is_counted(to, from, *n),
             Message::Reject(n, promised) => {
-                let next = |heard: u32| self.next_round(to, heard);
-                self.hears_refusal(to, *n) && (self.comes_again(to, *n) || next(promised.round) != next(0))
+                let next = |seen: u32| self.next_round(to, seen);
+                self.reacts_to_rejection(to, *n) && (self.may_reuse_ballot(to, *n) || next(promised.round) != next(0))
             }
-            // Learning what is chosen is always right.
+            // Learning a chosen value never violates a property.
             Message::Accepted(proposal) => {
                 let is_to_learner = self.config.learner_ids().any(|learner| learner == to);
-                self.interest.learners && is_to_learner && self.is_open(&proposal.value)
+                self.interest.learners && is_to_learner && self.is_unchosen(&proposal.value)
             }
             Message::Success(_) => false,
         }
@@ -222,33 +222,33 @@ impl State<'_> {
         self.world.node(id).promised().is_some_and(|promised| self.config.is_above(promised, Some(n)))
     }
 
-    /// Whether a proposer can still learn from a refusal which ballot to take next.
-    fn hears_refusal(&self, id: NodeId, n: Ballot) -> bool {
-        let is_its = || {
+    /// Whether a rejection can still change a proposer's next ballot.
+    fn reacts_to_rejection(&self, id: NodeId, n: Ballot) -> bool {
+        let is_current = || {
             proposer(self.world, id).is_some_and(|own| own.phase != Phase::Idle && own.last == Some(n.round))
         };
         self.config.rejections == Rejections::Answered
-            && self.goes_on(id)
-            && (is_its() || self.comes_again(id, n))
+            && self.may_retry(id)
+            && (is_current() || self.may_reuse_ballot(id, n))
     }
 
-    /// Whether a proposer may come to use a ballot again, since it has forgotten it or may yet do so.
-    fn comes_again(&self, id: NodeId, n: Ballot) -> bool {
+    /// Whether a proposer may reuse a ballot, because it has lost it in a crash or may still do so.
+    fn may_reuse_ballot(&self, id: NodeId, n: Ballot) -> bool {
         let last = proposer(self.world, id).and_then(|proposer| proposer.last);
-        self.goes_on(id) && (self.may_forget(id, Switch::KeepNumber) || last.unwrap_or(0) < n.round)
+        self.may_retry(id) && (self.may_forget(id, Switch::KeepNumber) || last.unwrap_or(0) < n.round)
     }
 
-    /// The proposer's next round after it learns of round `heard`.
-    fn next_round(&self, id: NodeId, heard: u32) -> Option<u32> {
+    /// Returns the proposer's next round after it learns of round `seen`.
+    fn next_round(&self, id: NodeId, seen: u32) -> Option<u32> {
         let proposer = proposer(self.world, id)?;
-        self.config.next_round(id, proposer.last.unwrap_or(0).max(proposer.heard).max(heard))
+        self.config.next_round(id, proposer.last.unwrap_or(0).max(proposer.heard).max(seen))
     }
 
     /// Whether a proposer would count an acceptor's promise, now or once it uses the ballot again.
     fn is_counted(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
         self.is_counted_now(id, acceptor, n)
-            || self.comes_again(id, n)
-            || self.config.switches.counting == Counting::Stale && self.goes_on(id)
+            || self.may_reuse_ballot(id, n)
+            || self.config.switches.counting == Counting::Stale && self.may_retry(id)
     }
 
     fn is_counted_now(&self, id: NodeId, acceptor: NodeId, n: Ballot) -> bool {
@@ -275,19 +275,19 @@ impl State<'_> {
                     || [Switch::Promises, Switch::Accepting, Switch::Repeats]
                         .into_iter()
                         .any(|switch| self.config.is_off(switch))
-                    || self.hears_refusal(packet.from, *n)
+                    || self.reacts_to_rejection(packet.from, *n)
             }
         }
     }
 
-    /// Whether a message was sent in the search, and not just copied there.
-    fn is_given(&self, packet: &Packet) -> bool {
-        packet.sent_at > self.interest.begun && packet.copy_of.is_none()
+    /// Whether a message was first sent during the search, rather than earlier or as a duplicate.
+    fn is_sent_in_search(&self, packet: &Packet) -> bool {
+        packet.sent_at > self.interest.start_step && packet.copy_of.is_none()
     }
 
     /// Whether this is a promise that can be delivered immediately. If the goal concerns promises, one may be made only
     /// to be violated and need not arrive.
-    fn may_come_first(&self, packet: &Packet) -> bool {
+    fn can_deliver_immediately(&self, packet: &Packet) -> bool {
         let protocol::Message::Synod(Message::Promise(n, accepted)) = &packet.message else { return false };
         let has_report = || proposer(self.world, packet.to).is_some_and(|it| it.reported.is_some());
         let changes_nothing = match self.config.adoption {
@@ -301,7 +301,7 @@ impl State<'_> {
         };
         !self.interest.promises
             && self.config.switches.counting == Counting::Senders
-            && self.is_given(packet)
+            && self.is_sent_in_search(packet)
             && (accepted.is_none() || changes_nothing)
             && self.is_counted_now(packet.to, packet.from, *n)
             && !self.world.is_down(packet.to)
@@ -335,32 +335,32 @@ impl State<'_> {
         // The other ends of the links that are cut.
         let cut: NodeSet = ends.map(|link| if link.low == id { link.high } else { link.low }).collect();
         let own = (node.promised(), accepted, ever, self.world.is_down(id), cut);
-        of(&(own, counted, self.voted(id), self.heard_of(id)))
+        hash_of(&(own, counted, self.voted(id), self.learner_votes(id)))
     }
 
     /// Whether a value is not chosen yet.
-    fn is_open(&self, value: &Value) -> bool {
+    fn is_unchosen(&self, value: &Value) -> bool {
         !self.world.ledger().chosen.iter().any(|choice| choice.proposal.value == *value)
     }
 
     /// Fingerprints an acceptor's past votes, only for unchosen values unless the goals need all votes.
     fn voted(&self, id: NodeId) -> u64 {
         let votes = self.world.ledger().acceptances.iter().filter(|(proposal, nodes)| {
-            nodes.contains(id) && (self.interest.votes || self.is_open(&proposal.value))
+            nodes.contains(id) && (self.interest.votes || self.is_unchosen(&proposal.value))
         });
-        sum(votes.map(|(proposal, _)| of(proposal)))
+        sum(votes.map(|(proposal, _)| hash_of(proposal)))
     }
 
     /// Fingerprints this acceptor's votes for unchosen values, as received by learners.
-    fn heard_of(&self, id: NodeId) -> u64 {
+    fn learner_votes(&self, id: NodeId) -> u64 {
         let learners = self.config.learner_ids().filter(|_| self.interest.learners);
         sum(learners.map(|learner| match self.world.node(learner) {
             protocol::Node::Synod(Node::Learner(own)) => {
-                let heard = own
+                let received = own
                     .votes
                     .iter()
-                    .filter(|(proposal, nodes)| nodes.contains(id) && self.is_open(&proposal.value));
-                sum(heard.map(|(proposal, _)| of(&(learner, proposal))))
+                    .filter(|(proposal, nodes)| nodes.contains(id) && self.is_unchosen(&proposal.value));
+                sum(received.map(|(proposal, _)| hash_of(&(learner, proposal))))
             }
             _ => 0,
         }))
@@ -368,15 +368,15 @@ impl State<'_> {
 
     fn proposer(&self, id: NodeId) -> u64 {
         let Some(proposer) = proposer(self.world, id) else { return 0 };
-        let (is_preparing, goes_on) = (proposer.phase == Phase::Preparing, self.goes_on(id));
-        let hears = self.config.rejections == Rejections::Answered && proposer.phase != Phase::Idle;
-        let is_asked = is_preparing || hears || self.config.is_off(Switch::KeepNumber);
-        let last = proposer.last.filter(|_| is_asked);
-        let next = goes_on.then(|| self.next_round(id, 0));
-        let wants = proposer.wants.as_ref().filter(|_| is_preparing || goes_on);
+        let (is_preparing, may_retry) = (proposer.phase == Phase::Preparing, self.may_retry(id));
+        let handles_rejections = self.config.rejections == Rejections::Answered && proposer.phase != Phase::Idle;
+        let needs_last = is_preparing || handles_rejections || self.config.is_off(Switch::KeepNumber);
+        let last = proposer.last.filter(|_| needs_last);
+        let next = may_retry.then(|| self.next_round(id, 0));
+        let wants = proposer.wants.as_ref().filter(|_| is_preparing || may_retry);
         let values: Vec<&Value> = proposer.reports.iter().map(|report| &report.value).collect();
         let reported =
             is_preparing.then(|| (self.report(proposer.reported.as_ref()), values, proposer.promises.len()));
-        of(&(self.world.is_down(id), is_preparing, last, next, wants, reported))
+        hash_of(&(self.world.is_down(id), is_preparing, last, next, wants, reported))
     }
 }

@@ -1,6 +1,6 @@
 //! Livelock support for single-decree Paxos: ballot canonicalization, and when a proposer may retry.
 
-use crate::check::search::canonical::{CanonicalBallots, Contention, of, sum};
+use crate::check::search::canonical::{CanonicalBallots, Contention, hash_of, sum};
 use crate::protocol::synod::{Acceptor, Config, Layout, Message, Node, Proposer};
 use crate::protocol::{self, Ballot, NodeId, NodeSet, Phase, Proposal};
 use crate::sim::{Event, Packet, World};
@@ -10,7 +10,7 @@ impl Contention for Config {
         fingerprint(world, self)
     }
 
-    fn free(&self, world: &World) -> Option<Event> {
+    fn independent_event(&self, world: &World) -> Option<Event> {
         let free = world.in_flight().iter().find(|packet| is_free(world, self, packet));
         free.map(|packet| Event::Deliver(packet.id))
     }
@@ -36,29 +36,29 @@ fn is_free(world: &World, config: &Config, packet: &Packet) -> bool {
     }
 }
 
-/// A state's fingerprint. Acceptors on separate nodes are symmetric.
+/// Returns a state's fingerprint. Acceptors on separate nodes are symmetric.
 ///
 /// It omits everything that cannot affect whether a value is chosen: learners, which send nothing; the replies counted
 /// by a proposer in phase 2; timers, since retrying is also a local action; and history, except votes for proposals
 /// still in flight.
 fn fingerprint(world: &World, config: &Config) -> u64 {
     let canonical = canonical(world, config);
-    let are_alike = config.layout == Layout::Apart;
+    let is_symmetric = config.layout == Layout::Apart;
     let messages: Vec<(NodeId, NodeId, &Message)> = messages(world).collect();
-    let of_proposer = |id: NodeId| Some(of(&(id, canonical.proposer(proposer(world, id)?))));
-    let of_acceptor = |id: NodeId| {
+    let hash_proposer = |id: NodeId| Some(hash_of(&(id, canonical.proposer(proposer(world, id)?))));
+    let hash_acceptor = |id: NodeId| {
         let node = world.node(id);
         let own = (
-            (!are_alike).then_some(id),
+            (!is_symmetric).then_some(id),
             node.promised().map(|promised| canonical.ballot(promised)),
             node.accepted().map(|accepted| canonical.proposal(accepted)),
         );
         let messages = || messages.iter().filter(|(from, to, _)| *from == id || *to == id);
         let in_flight = sum(&mut messages().map(|(from, to, message)| {
-            of(&((*from != id).then_some(*from), (*to != id).then_some(*to), canonical.message(message)))
+            hash_of(&((*from != id).then_some(*from), (*to != id).then_some(*to), canonical.message(message)))
         }));
         let counted = config.proposer_ids().filter(|&proposer| is_counted(world, proposer, id));
-        of(&(
+        hash_of(&(
             own,
             in_flight,
             counted.collect::<NodeSet>(),
@@ -66,11 +66,11 @@ fn fingerprint(world: &World, config: &Config) -> u64 {
             world.is_down(id),
         ))
     };
-    let proposers = sum(&mut config.proposer_ids().filter_map(of_proposer));
-    of(&(proposers, sum(&mut config.acceptor_ids().map(of_acceptor)), world.cuts()))
+    let proposers = sum(&mut config.proposer_ids().filter_map(hash_proposer));
+    hash_of(&(proposers, sum(&mut config.acceptor_ids().map(hash_acceptor)), world.cuts()))
 }
 
-/// The messages in flight.
+/// Returns the messages in flight.
 fn messages(world: &World) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
     world.in_flight().iter().filter_map(|packet| match &packet.message {
         protocol::Message::Synod(message) => Some((packet.from, packet.to, message)),
@@ -84,7 +84,7 @@ fn is_counted(world: &World, id: NodeId, acceptor: NodeId) -> bool {
         .is_some_and(|proposer| proposer.phase == Phase::Preparing && proposer.promises.contains(acceptor))
 }
 
-/// An acceptor's past votes for proposals that are still in flight.
+/// Fingerprints an acceptor's past votes for proposals that are still in flight.
 fn accepted(world: &World, config: &Config, canonical: &CanonicalBallots, id: NodeId) -> u64 {
     let mut known: Vec<&Proposal> = Vec::new();
     for (_, _, message) in messages(world) {
@@ -99,11 +99,11 @@ fn accepted(world: &World, config: &Config, canonical: &CanonicalBallots, id: No
         let canonical = Proposal { ballot, value: proposal.value.clone() };
         world.ledger().acceptances.get(&canonical).is_some_and(|nodes| nodes.contains(id))
     };
-    let parts = known.iter().filter(has_accepted).map(|proposal| of(&canonical.proposal(proposal)));
+    let parts = known.iter().filter(has_accepted).map(|proposal| hash_of(&canonical.proposal(proposal)));
     parts.fold(0, u64::wrapping_add)
 }
 
-/// The ballot renaming for a state.
+/// Returns the ballot renaming for a state.
 fn canonical(world: &World, config: &Config) -> CanonicalBallots {
     // A proposer's first ballot does not depend on the others' ballots.
     let floor = |proposer: &Proposer| proposer.last.map_or(0, |last| last.max(proposer.heard));
@@ -115,15 +115,15 @@ fn canonical(world: &World, config: &Config) -> CanonicalBallots {
         .collect();
     let level = floors.iter().map(|(_, floor)| *floor).min().unwrap_or(0);
     let mut low = Vec::new();
-    let mut note = |ballot: Ballot| low.push(ballot.round);
+    let mut record = |ballot: Ballot| low.push(ballot.round);
     for id in world.setup().nodes() {
         let protocol::Node::Synod(own) = world.node(id) else { continue };
-        each_of_node(own, &mut note);
+        visit_ballots(own, &mut record);
     }
     for packet in world.in_flight() {
         let protocol::Message::Synod(message) = &packet.message else { continue };
         map_message(message, &mut |ballot| {
-            note(ballot);
+            record(ballot);
             ballot
         });
     }
@@ -142,14 +142,14 @@ impl CanonicalBallots {
     }
 
     fn proposer(&self, proposer: &Proposer) -> Proposer {
-        let one = |proposal: &Option<Proposal>| proposal.as_ref().map(|proposal| self.proposal(proposal));
+        let rename = |proposal: &Option<Proposal>| proposal.as_ref().map(|proposal| self.proposal(proposal));
         Proposer {
             last: proposer.last.map(|last| self.round(last)),
             // `heard` matters only if it exceeds the proposer's last round.
             heard: if proposer.heard > proposer.last.unwrap_or(0) { self.round(proposer.heard) } else { 0 },
             reports: proposer.reports.iter().map(|report| self.proposal(report)).collect(),
-            reported: one(&proposer.reported),
-            proposal: one(&proposer.proposal),
+            reported: rename(&proposer.reported),
+            proposal: rename(&proposer.proposal),
             promises: NodeSet::default(),
             acceptances: NodeSet::default(),
             ..proposer.clone()
@@ -157,7 +157,7 @@ impl CanonicalBallots {
     }
 }
 
-/// A node as a proposer, if it is one.
+/// Returns a node's proposer state, if it has one.
 pub fn proposer(world: &World, id: NodeId) -> Option<&Proposer> {
     match world.node(id) {
         protocol::Node::Synod(node) => node.proposer(),
@@ -166,41 +166,41 @@ pub fn proposer(world: &World, id: NodeId) -> Option<&Proposer> {
 }
 
 /// Visits the node's ballots that are only used in comparisons.
-fn each_of_node(node: &Node, see: &mut impl FnMut(Ballot)) {
-    let of_proposer = |proposer: &Proposer, see: &mut dyn FnMut(Ballot)| {
+fn visit_ballots(node: &Node, visit: &mut impl FnMut(Ballot)) {
+    let visit_proposer = |proposer: &Proposer, visit: &mut dyn FnMut(Ballot)| {
         // The last round is comparison-only if a higher one has been seen. The proposer id is a placeholder.
-        proposer.last.into_iter().for_each(|round| see(Ballot { round, ..Ballot::UNNUMBERED }));
+        proposer.last.into_iter().for_each(|round| visit(Ballot { round, ..Ballot::UNNUMBERED }));
         let proposals = proposer.reports.iter().chain(&proposer.reported).chain(&proposer.proposal);
-        proposals.for_each(|proposal| see(proposal.ballot));
+        proposals.for_each(|proposal| visit(proposal.ballot));
     };
-    let of_acceptor = |acceptor: &Acceptor, see: &mut dyn FnMut(Ballot)| {
-        acceptor.promised.into_iter().for_each(&mut *see);
-        acceptor.accepted.iter().for_each(|accepted| see(accepted.ballot));
+    let visit_acceptor = |acceptor: &Acceptor, visit: &mut dyn FnMut(Ballot)| {
+        acceptor.promised.into_iter().for_each(&mut *visit);
+        acceptor.accepted.iter().for_each(|accepted| visit(accepted.ballot));
     };
     match node {
-        Node::Proposer(proposer) => of_proposer(proposer, see),
-        Node::Acceptor(acceptor) => of_acceptor(acceptor, see),
+        Node::Proposer(proposer) => visit_proposer(proposer, visit),
+        Node::Acceptor(acceptor) => visit_acceptor(acceptor, visit),
         Node::Server(server) => {
-            of_proposer(&server.proposer, see);
-            of_acceptor(&server.acceptor, see);
+            visit_proposer(&server.proposer, visit);
+            visit_acceptor(&server.acceptor, visit);
         }
         Node::Learner(_) => {}
     }
 }
 
 /// Maps the ballots in a message.
-fn map_message(message: &Message, to: &mut impl FnMut(Ballot) -> Ballot) -> Message {
-    let mut of =
-        |proposal: &Proposal| Proposal { ballot: to(proposal.ballot), value: proposal.value.clone() };
+fn map_message(message: &Message, map_ballot: &mut impl FnMut(Ballot) -> Ballot) -> Message {
+    let mut map_proposal =
+        |proposal: &Proposal| Proposal { ballot: map_ballot(proposal.ballot), value: proposal.value.clone() };
     match message {
-        Message::Accept(proposal) => Message::Accept(of(proposal)),
-        Message::Accepted(proposal) => Message::Accepted(of(proposal)),
-        Message::Success(proposal) => Message::Success(of(proposal)),
+        Message::Accept(proposal) => Message::Accept(map_proposal(proposal)),
+        Message::Accepted(proposal) => Message::Accepted(map_proposal(proposal)),
+        Message::Success(proposal) => Message::Success(map_proposal(proposal)),
         Message::Promise(n, accepted) => {
-            let accepted = accepted.as_ref().map(of);
-            Message::Promise(to(*n), accepted)
+            let accepted = accepted.as_ref().map(map_proposal);
+            Message::Promise(map_ballot(*n), accepted)
         }
-        Message::Prepare(n) => Message::Prepare(to(*n)),
-        Message::Reject(n, promised) => Message::Reject(to(*n), to(*promised)),
+        Message::Prepare(n) => Message::Prepare(map_ballot(*n)),
+        Message::Reject(n, promised) => Message::Reject(map_ballot(*n), map_ballot(*promised)),
     }
 }

@@ -13,7 +13,7 @@ const fn synod(
     Experiment { key, construction: "synod", settings, shares_numbers: false, trouble, breaks }
 }
 
-/// Two values are chosen, after this many steps at the earliest.
+/// Returns a violation in which two values are chosen, with the length of its shortest run.
 const fn two_chosen(steps: u32) -> Damage {
     Damage { property: Property::Agreement, steps }
 }
@@ -86,7 +86,7 @@ pub const EXPERIMENTS: [Experiment; 21] = [
     synod("forgotten-unrepeated", &[("keep-number", "no")], Trouble::crashing(3), None),
 ];
 
-/// Two proposers and three acceptors, with a learner only if the experiment is about learning.
+/// Returns a cluster of two proposers and three acceptors, with a learner only if the experiment concerns learning.
 pub(crate) fn cluster(experiment: &Experiment) -> Setup {
     let has_learner = experiment.breaks.is_some_and(|damage| damage.property == Property::LearnedIsChosen);
     let mut config = Config::apart(2, 3, has_learner.into());

@@ -26,7 +26,7 @@ const PROPERTIES: [Property; 6] = [
     Property::SafeProposals,
 ];
 
-/// The same for servers in both roles, with agreement under the names that Helwer's deck uses.
+/// The properties for servers that play both roles, with agreement under the names that Helwer's deck uses.
 const WITH_SERVERS: [Property; 8] = [
     Property::Consistency,
     Property::Immutability,

@@ -7,31 +7,31 @@ use crate::sim::World;
 
 /// A pending proposal in an existing ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Bid {
-    /// The ballot.
+pub(crate) struct Candidate {
+    /// The proposal's ballot.
     pub ballot: Ballot,
-    /// The value; none stands for any value, since the proposer may be asked for another one before it sends.
+    /// The value, or `None` for any value, since the proposer may receive a new request before phase 2.
     pub value: Option<Value>,
-    /// Who may still accept it.
-    pub reach: NodeSet,
-    /// Whether the accept is in flight; if not, its proposer has yet to send it.
+    /// The acceptors that may still accept the proposal.
+    pub voters: NodeSet,
+    /// Whether the accept request is in flight. If not, the proposer has yet to send it.
     pub is_sent: bool,
 }
 
-/// What an acceptor may report in a promise: what it accepted last, if anything. The value is none for any.
+/// A promise's report: the acceptor's last accepted proposal, if any. A value of `None` stands for any value.
 type Report = Option<(Ballot, Option<Value>)>;
 
-/// What one acceptor that has not been counted may still promise.
-struct Pledge {
+/// A promise that an uncounted acceptor may still deliver.
+struct PossiblePromise {
     /// The least constraining report.
     least: Option<Ballot>,
-    /// All that it may report.
+    /// All reports that the promise may contain.
     reports: Vec<Report>,
 }
 
-/// All pending proposals, in ballot order.
-pub(crate) fn bids(world: &World, config: &Config) -> Vec<Bid> {
-    let mut bids = sent(world, config);
+/// Returns all pending proposals, in ballot order.
+pub(crate) fn candidates(world: &World, config: &Config) -> Vec<Candidate> {
+    let mut candidates = sent(world, config);
     // Process lower ballots first, because their votes may be reported to higher ones.
     let mut preparing: Vec<(Ballot, &Proposer)> = config
         .proposer_ids()
@@ -43,25 +43,25 @@ pub(crate) fn bids(world: &World, config: &Config) -> Vec<Bid> {
         .collect();
     preparing.sort_by(|(a, _), (b, _)| config.numbering.compare(*a, *b));
     for (ballot, proposer) in preparing {
-        let reach: NodeSet =
+        let voters: NodeSet =
             config.acceptor_ids().filter(|&id| may_accept(world, config, id, ballot)).collect();
-        let pledges = pledges(world, config, ballot, proposer, &bids);
-        for value in outcomes(config, proposer, &pledges) {
-            let bid = Bid { ballot, value, reach, is_sent: false };
-            if !reach.is_empty() && !bids.contains(&bid) {
-                bids.push(bid);
+        let possible_promises = possible_promises(world, config, ballot, proposer, &candidates);
+        for value in outcomes(config, proposer, &possible_promises) {
+            let candidate = Candidate { ballot, value, voters, is_sent: false };
+            if !voters.is_empty() && !candidates.contains(&candidate) {
+                candidates.push(candidate);
             }
         }
     }
-    bids
+    candidates
 }
 
-/// What a proposer was last asked for.
-pub(crate) fn wish(world: &World, id: NodeId) -> Option<&Value> {
+/// Returns the value last requested from a proposer.
+pub(crate) fn wanted_value(world: &World, id: NodeId) -> Option<&Value> {
     proposer(world, id)?.wants.as_ref()
 }
 
-/// A node as a proposer, if it is one.
+/// Returns a node's proposer state, if it has one.
 fn proposer(world: &World, id: NodeId) -> Option<&Proposer> {
     match world.node(id) {
         protocol::Node::Synod(node) => node.proposer(),
@@ -69,13 +69,13 @@ fn proposer(world: &World, id: NodeId) -> Option<&Proposer> {
     }
 }
 
-/// Whether this acceptor has not promised above a ballot.
+/// Whether this acceptor has not promised a higher ballot.
 fn may_accept(world: &World, config: &Config, id: NodeId, ballot: Ballot) -> bool {
     let promised = world.node(id).promised();
     promised.is_none_or(|promised| !config.is_above(promised, Some(ballot)))
 }
 
-/// The messages in flight.
+/// Returns the messages in flight.
 fn messages(world: &World) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
     world.in_flight().iter().filter_map(|packet| match &packet.message {
         protocol::Message::Synod(message) => Some((packet.from, packet.to, message)),
@@ -83,78 +83,78 @@ fn messages(world: &World) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
     })
 }
 
-/// The accepts that are in flight to acceptors that would accept them.
-fn sent(world: &World, config: &Config) -> Vec<Bid> {
-    let mut bids: Vec<Bid> = Vec::new();
+/// Returns the proposals in flight to acceptors that would accept them.
+fn sent(world: &World, config: &Config) -> Vec<Candidate> {
+    let mut candidates: Vec<Candidate> = Vec::new();
     for (_, to, message) in messages(world) {
         let Message::Accept(Proposal { ballot, value }) = message else { continue };
         if !may_accept(world, config, to, *ballot) {
             continue;
         }
-        match bids.iter_mut().find(|bid| bid.ballot == *ballot && bid.value.as_ref() == Some(value)) {
-            Some(bid) => _ = bid.reach.insert(to),
-            None => bids.push(Bid {
+        match candidates.iter_mut().find(|candidate| candidate.ballot == *ballot && candidate.value.as_ref() == Some(value)) {
+            Some(candidate) => _ = candidate.voters.insert(to),
+            None => candidates.push(Candidate {
                 ballot: *ballot,
                 value: Some(value.clone()),
-                reach: [to].into_iter().collect(),
+                voters: [to].into_iter().collect(),
                 is_sent: true,
             }),
         }
     }
-    bids
+    candidates
 }
 
-/// The promises that uncounted acceptors may still deliver. One in flight has a fixed report; a future one reports the
-/// acceptor's current vote or any that it casts before then.
-fn pledges(world: &World, config: &Config, ballot: Ballot, proposer: &Proposer, bids: &[Bid]) -> Vec<Pledge> {
+/// Returns the promises that uncounted acceptors may still deliver. One in flight has a fixed report; a future one
+/// reports the acceptor's current vote or any that it casts before then.
+fn possible_promises(world: &World, config: &Config, ballot: Ballot, proposer: &Proposer, candidates: &[Candidate]) -> Vec<PossiblePromise> {
     let known = |accepted: &Proposal| (accepted.ballot, Some(accepted.value.clone()));
-    let mut pledges = Vec::new();
-    let mut heard = proposer.promises;
+    let mut possible_promises = Vec::new();
+    let mut counted_acceptors = proposer.promises;
     for (from, to, message) in messages(world) {
         match message {
-            Message::Promise(n, accepted) if (to, *n) == (ballot.proposer, ballot) && heard.insert(from) => {
+            Message::Promise(n, accepted) if (to, *n) == (ballot.proposer, ballot) && counted_acceptors.insert(from) => {
                 let least = accepted.as_ref().map(|accepted| accepted.ballot);
-                pledges.push(Pledge { least, reports: vec![accepted.as_ref().map(known)] });
+                possible_promises.push(PossiblePromise { least, reports: vec![accepted.as_ref().map(known)] });
             }
             Message::Prepare(n)
                 if (from, *n) == (ballot.proposer, ballot)
                     && config.is_above(ballot, world.node(to).promised())
-                    && heard.insert(to) =>
+                    && counted_acceptors.insert(to) =>
             {
                 let accepted = world.node(to).accepted();
-                let later = bids
+                let later = candidates
                     .iter()
-                    .filter(|bid| bid.reach.contains(to) && config.is_above(ballot, Some(bid.ballot)));
+                    .filter(|candidate| candidate.voters.contains(to) && config.is_above(ballot, Some(candidate.ballot)));
                 let mut reports = vec![accepted.map(known)];
-                reports.extend(later.map(|bid| Some((bid.ballot, bid.value.clone()))));
-                pledges.push(Pledge { least: accepted.map(|accepted| accepted.ballot), reports });
+                reports.extend(later.map(|candidate| Some((candidate.ballot, candidate.value.clone()))));
+                possible_promises.push(PossiblePromise { least: accepted.map(|accepted| accepted.ballot), reports });
             }
             _ => {}
         }
     }
-    pledges
+    possible_promises
 }
 
-/// The values that a proposer in phase 1 may come to propose: none for any.
-fn outcomes(config: &Config, proposer: &Proposer, pledges: &[Pledge]) -> Vec<Option<Value>> {
+/// Returns the values that a proposer in phase 1 may end up proposing. `None` stands for any value.
+fn outcomes(config: &Config, proposer: &Proposer, possible_promises: &[PossiblePromise]) -> Vec<Option<Value>> {
     let counted = usize::try_from(proposer.promises.len()).unwrap_or(usize::MAX);
     let missing = usize::try_from(config.promise_quorum()).unwrap_or(0).saturating_sub(counted);
     if config.adoption == Adoption::Own {
-        return if pledges.len() >= missing { vec![None] } else { Vec::new() };
+        return if possible_promises.len() >= missing { vec![None] } else { Vec::new() };
     }
     let reported = proposer.reported.as_ref().map(|reported| reported.ballot);
-    // How many could join without outbidding this report.
+    // Counts the promises that could join the quorum without reporting a higher ballot.
     let within = |highest: Option<Ballot>| {
         let fits = |least: Option<Ballot>| {
             least.is_none_or(|least| highest.is_some() && !config.is_above(least, highest))
         };
-        pledges.iter().filter(|pledge| fits(pledge.least)).count()
+        possible_promises.iter().filter(|promise| fits(promise.least)).count()
     };
     let mut values = Vec::new();
     if within(reported) >= missing {
         values.push(proposer.reported.as_ref().map(|reported| reported.value.clone()));
     }
-    for (ballot, value) in pledges.iter().flat_map(|pledge| &pledge.reports).flatten() {
+    for (ballot, value) in possible_promises.iter().flat_map(|promise| &promise.reports).flatten() {
         if config.is_above(*ballot, reported) && within(Some(*ballot)) >= missing && !values.contains(value) {
             values.push(value.clone());
         }

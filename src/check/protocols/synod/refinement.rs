@@ -9,7 +9,7 @@ use crate::protocol::{self, Ballot, Map, NodeId, NodeSet, Numbering, Proposal, S
 use crate::sim::{Event, Packet, Step, World};
 use std::rc::Rc;
 
-/// A ballot of the specification: a natural number, in the order of the run's proposal numbers.
+/// A ballot of the specification: a natural number, ordered like the run's ballots.
 pub type Natural = u64;
 
 /// A vote: the ballot and the value.
@@ -18,11 +18,11 @@ pub type Vote = (Natural, Value);
 /// A state of the specification.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SpecState {
-    /// `maxBal`, by acceptor; none is −1.
+    /// `maxBal`, by acceptor. `None` stands for −1.
     pub max_bal: Vec<Option<Natural>>,
-    /// `maxVBal` and `maxVal`, by acceptor; none is −1 and `None`.
+    /// `maxVBal` and `maxVal`, by acceptor. `None` stands for the specification's −1 and `None`.
     pub max_vote: Vec<Option<Vote>>,
-    /// `msgs`.
+    /// `msgs`: all messages sent so far.
     pub msgs: Set<SpecMessage>,
 }
 
@@ -44,35 +44,35 @@ pub enum SpecMessage {
 pub enum Taken {
     /// No variable of the specification changed.
     Stutter,
-    /// `Phase1a(b)`.
+    /// `Phase1a(b)`: a ballot starts.
     Phase1a(Natural),
-    /// `Phase1b(a)`: a "1a" message above what the acceptor has promised.
+    /// `Phase1b(a)`: an acceptor answers a "1a" message whose ballot is above its promise.
     Phase1b(NodeId, Natural),
-    /// `Phase2a(b)`: with the promises of a quorum.
+    /// `Phase2a(b)`: a value is proposed after a quorum has promised.
     Phase2a {
-        /// The ballot.
+        /// The proposal's ballot.
         ballot: Natural,
-        /// The value.
+        /// The proposed value.
         value: Value,
-        /// Acceptors whose "1b" messages show that the value is safe.
+        /// The acceptors whose "1b" messages show that the value is safe.
         quorum: NodeSet,
-        /// The highest vote that they report; `None` if they report none.
+        /// The highest vote that the quorum reports, if any.
         highest: Option<Vote>,
     },
-    /// `Phase2b(a)`: a "2a" message not below what the acceptor has promised.
+    /// `Phase2b(a)`: an acceptor votes for a "2a" message whose ballot is not below its promise.
     Phase2b(NodeId, Natural, Value),
 }
 
 /// The conjunct of the specification that a step does not satisfy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Breach {
-    /// More than one message was sent at once, or something changed without one.
+    /// More than one message was sent at once, or a variable changed without a message.
     #[error("the step matches no action of the specification")]
     NoAction,
-    /// There is no message of the phase before that the step answers.
+    /// The step answers no message of the previous phase.
     #[error("the step answers no message of the previous phase")]
     NothingToAnswer,
-    /// The acceptor has promised as much already, or more.
+    /// The ballot is too low for the acceptor's promise.
     #[error("the ballot is too low for the acceptor's promise")]
     NotAbovePromise,
     /// The promise does not report the acceptor's last vote.
@@ -84,19 +84,19 @@ pub enum Breach {
     /// No quorum of promises shows that the value is safe.
     #[error("no quorum of promises shows that the value is safe")]
     NotShownSafe,
-    /// A variable changed that the action leaves as it is.
+    /// The step changed a variable that its action must leave unchanged.
     #[error("the step changes a variable that its action leaves unchanged")]
     ElseChanged,
 }
 
 impl SpecState {
-    /// The initial state, or `None` unless the protocol is single-decree Paxos.
+    /// Returns the initial state, or `None` unless the protocol is single-decree Paxos.
     pub fn start(world: &World) -> Option<Self> {
         let config = config(world)?;
         Some(SpecState::of(world, config, Set::default()))
     }
 
-    /// The state after a step that led to this state.
+    /// Returns the specification state after the step that led to `world`.
     #[must_use]
     pub fn after(&self, world: &World, step: &Step) -> Self {
         let mut next = self.clone();
@@ -187,7 +187,7 @@ fn message(config: &Config, packet: &Rc<Packet>) -> Option<SpecMessage> {
     }
 }
 
-/// What a step from one state to the next is in the specification, or which conjunct it breaks.
+/// Returns the specification action between two states, or the conjunct that the step violates.
 pub fn explain(config: &Config, before: &SpecState, after: &SpecState) -> Result<Taken, Breach> {
     let mut new = after.msgs.iter().filter(|message| !before.msgs.contains(*message));
     let (taken, expected) = match (new.next(), new.next()) {
@@ -201,7 +201,7 @@ pub fn explain(config: &Config, before: &SpecState, after: &SpecState) -> Result
     Err(if taken == Taken::Stutter { Breach::NoAction } else { Breach::ElseChanged })
 }
 
-/// The action that sends a message, and what it makes of the acceptors' variables.
+/// Returns the action that sends a message, and a state with that action's changes to the acceptors' variables.
 fn action(config: &Config, before: &SpecState, message: &SpecMessage) -> Result<(Taken, SpecState), Breach> {
     let mut next = before.clone();
     let taken = match message {
@@ -238,8 +238,8 @@ fn require(condition: bool, breach: Breach) -> Result<(), Breach> {
     if condition { Ok(()) } else { Err(breach) }
 }
 
-/// Acceptors whose promises for a ballot show that a value is safe at it, with the highest vote that they report: either
-/// they report none, or the highest is of this value.
+/// Returns acceptors whose promises show that a value is safe at a ballot, and the highest vote that they report.
+/// Either they report no vote, or the highest one is for this value.
 pub(crate) fn shown_safe(
     config: &Config,
     state: &SpecState,
@@ -254,8 +254,8 @@ pub(crate) fn shown_safe(
             _ => None,
         })
         .collect();
-    let of_value = promises.iter().filter_map(|(_, vote)| vote.as_ref()).filter(|vote| vote.1 == *value);
-    let mut limits: Vec<Option<Vote>> = of_value.cloned().map(Some).collect();
+    let matching_votes = promises.iter().filter_map(|(_, vote)| vote.as_ref()).filter(|vote| vote.1 == *value);
+    let mut limits: Vec<Option<Vote>> = matching_votes.cloned().map(Some).collect();
     limits.sort_unstable();
     limits.insert(0, None);
     limits.into_iter().rev().find_map(|highest| {
@@ -266,7 +266,7 @@ pub(crate) fn shown_safe(
     })
 }
 
-/// The actions that some event takes now, each with the events that take it.
+/// Returns the actions that enabled events would perform, each with those events.
 pub fn enabled_actions(world: &World, state: &SpecState) -> Vec<(Taken, Vec<Event>)> {
     let Some(config) = config(world) else { return Vec::new() };
     let mut actions: Vec<(Taken, Vec<Event>)> = Vec::new();

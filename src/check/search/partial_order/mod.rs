@@ -23,7 +23,7 @@ mod tests;
 mod transactions;
 
 use super::bounds::{Bounds, Spent};
-use super::code::{Code, Frontier};
+use super::code::{EncodedState, Frontier};
 use super::coverage::Coverage;
 use super::engine::{Outcome, Progress};
 use super::finder::{Strategy, exhausted};
@@ -38,7 +38,7 @@ use crate::sim::{Event, Packet, World};
 use std::collections::VecDeque;
 use transactions::Transactions;
 
-/// A protocol that can tell when a message no longer matters.
+/// A protocol that can identify obsolete messages.
 pub(crate) trait Obsolescence {
     /// Whether no shortest run delivers this message, now or later, in a search from `root` without restarts.
     fn is_obsolete(&self, packet: &Packet, receiver: &Node, root: &World, bounds: &Bounds) -> bool;
@@ -56,7 +56,7 @@ pub(super) struct PartialOrderSearch {
     /// The states at the current depth, at the next one, and so on.
     queue: VecDeque<Bucket>,
     /// Reused buffers: the current state, its successor and an intermediate one.
-    codes: [Code; 3],
+    codes: [EncodedState; 3],
     progress: Progress,
     coverage: Coverage,
 }
@@ -90,7 +90,7 @@ impl PartialOrderSearch {
         search
     }
 
-    fn enqueue(&mut self, code: &Code, origin: (u32, u32), steps: usize) {
+    fn enqueue(&mut self, code: &EncodedState, origin: (u32, u32), steps: usize) {
         self.progress.generated += 1;
         if self.queue.len() <= steps {
             self.queue.resize_with(steps + 1, Bucket::default);
@@ -102,8 +102,8 @@ impl PartialOrderSearch {
         }
     }
 
-    /// Takes the nearest state that has not been expanded.
-    fn dequeue(&mut self, code: &mut Code) -> Option<u32> {
+    /// Removes the nearest unexpanded state from the queue.
+    fn dequeue(&mut self, code: &mut EncodedState) -> Option<u32> {
         let mut depth = self.progress.depth;
         loop {
             match self.queue.front_mut()?.states.pop(code) {
@@ -120,7 +120,7 @@ impl PartialOrderSearch {
         }
     }
 
-    fn expand(&mut self, index: u32, [code, next, before]: &mut [Code; 3]) {
+    fn expand(&mut self, index: u32, [code, next, before]: &mut [EncodedState; 3]) {
         for id in self.transactions.enabled(&mut self.interner, code) {
             let causes = self.transactions.causes(id);
             let steps = causes.len();
@@ -130,14 +130,14 @@ impl PartialOrderSearch {
             });
             if is_possible {
                 self.discard_obsolete(next);
-                if !is_mere_loss(code, next) {
+                if !is_only_loss(code, next) {
                     self.enqueue(next, (index, id), steps);
                 }
             }
         }
     }
 
-    fn discard_obsolete(&mut self, code: &mut Code) {
+    fn discard_obsolete(&mut self, code: &mut EncodedState) {
         let Interner { setup, bounds, states, messages, .. } = &self.interner;
         if bounds.restarts > 0 {
             return;
@@ -174,7 +174,7 @@ impl PartialOrderSearch {
 }
 
 /// Whether a transition only removed messages or spent budget.
-fn is_mere_loss(before: &Code, after: &Code) -> bool {
+fn is_only_loss(before: &EncodedState, after: &EncodedState) -> bool {
     let mut earlier = before.messages.iter();
     (before.ledger, before.cuts, &before.nodes) == (after.ledger, after.cuts, &after.nodes)
         && after.messages.iter().all(|message| earlier.any(|other| other == message))

@@ -6,7 +6,7 @@ use crate::protocol::{Setup, Value};
 use crate::sim::{RandomSchedule, Schedule};
 use std::collections::BTreeMap;
 
-/// The distance to each combination of ledger and visible node states. A safety goal can ask about nothing else.
+/// The distance to each combination of ledger and visible node states. Safety goals depend on nothing else.
 type Distances = BTreeMap<u64, u32>;
 
 const FAULTS: [&str; 4] = [
@@ -20,7 +20,7 @@ fn unreachable_goal() -> Vec<Goal> {
     vec![Goal::Chosen(Some(Value::new("never proposed")))]
 }
 
-fn visible(interner: &Interner, code: &Code) -> u64 {
+fn visible(interner: &Interner, code: &EncodedState) -> u64 {
     let nodes = code.nodes.iter().map(|&state| interner.states[state as usize].visible);
     nodes.fold(interner.ledgers[code.ledger as usize].fingerprint, u64::wrapping_add)
 }
@@ -30,7 +30,7 @@ fn unreduced(root: &World, bounds: Bounds, states: usize) -> (Distances, u32) {
     let (mut interner, code) = Interner::new(root, bounds, Spent::default(), unreachable_goal());
     let mut distances = Distances::from([(visible(&interner, &code), 0)]);
     let (mut level, mut seen, mut depth) = (vec![code], VisitedSet::default(), 0);
-    let (mut causes, mut next) = (Vec::new(), Code::default());
+    let (mut causes, mut next) = (Vec::new(), EncodedState::default());
     while seen.len() < states && depth < bounds.depth {
         depth += 1;
         for code in std::mem::take(&mut level) {
@@ -69,13 +69,13 @@ fn assert_same_distances(name: &str, root: &World, bounds: Bounds, states: usize
 }
 
 fn preset(key: &str) -> (Preset, World) {
-    let preset = Preset::of(&Setup::usual(key).expect("a protocol"));
-    let root = World::clone(preset.start().expect("an opening").world());
+    let preset = Preset::of(&Setup::usual(key).expect("the protocol exists"));
+    let root = World::clone(preset.start().expect("the opening is valid").world());
     (preset, root)
 }
 
 #[test]
-fn every_preset_keeps_its_distances() {
+fn reduction_preserves_distances_for_every_preset() {
     for key in Setup::KEYS {
         let (preset, root) = preset(key);
         assert_same_distances(key, &root, preset.bounds, 100_000);
@@ -83,41 +83,41 @@ fn every_preset_keeps_its_distances() {
 }
 
 #[test]
-fn distances_are_kept_under_faults_and_in_the_middle_of_a_run() {
+fn reduction_preserves_distances_with_faults_and_mid_run() {
     for (key, seed) in Setup::KEYS.into_iter().zip(0..) {
         let (mut root, schedule) = (preset(key).1, Schedule::Random(RandomSchedule::calm(seed)));
         for _ in 0..2 {
             for faults in FAULTS {
-                assert_same_distances(key, &root, Bounds::parse(faults).expect("bounds"), 2_000);
+                assert_same_distances(key, &root, Bounds::parse(faults).expect("the bounds are valid"), 2_000);
             }
             for _ in 0..7 {
                 let Some(event) = schedule.next(&root) else { break };
-                root.apply(&event).expect("it is enabled");
+                root.apply(&event).expect("the event is enabled");
             }
         }
     }
 }
 
 #[test]
-fn changed_rules_keep_their_distances() {
+fn reduction_preserves_distances_with_changed_rules() {
     for experiment in Experiment::all() {
-        let root = World::clone(experiment.start().expect("a cluster").world());
+        let root = World::clone(experiment.start().expect("the cluster is valid").world());
         assert_same_distances(experiment.key, &root, experiment.bounds(), 50_000);
     }
     let (preset, _) = preset("multi-paxos");
     for (name, setup) in variants(&preset.setup) {
-        let start = Preset { setup, ..preset.clone() }.start().expect("an opening");
+        let start = Preset { setup, ..preset.clone() }.start().expect("the opening is valid");
         assert_same_distances(&name, start.world(), preset.bounds, 30_000);
     }
 }
 
-/// The valid clusters that differ in one option.
+/// Returns the valid clusters that differ in one option.
 fn variants(setup: &Setup) -> Vec<(String, Setup)> {
     let mut variants = Vec::new();
     for (key, current) in setup.cluster().settings() {
         for option in setup.cluster().options(key).iter().filter(|option| **option != current) {
             let mut changed = setup.clone();
-            changed.cluster_mut().set(key, option).expect("an option");
+            changed.cluster_mut().set(key, option).expect("the option is valid");
             variants
                 .extend(changed.cluster().validate().is_ok().then(|| (format!("{key}={option}"), changed)));
         }
@@ -127,18 +127,18 @@ fn variants(setup: &Setup) -> Vec<(String, Setup)> {
 
 /// One acceptor keeps the runs short enough to reach decisions and second ballots.
 #[test]
-fn pmmc_keeps_its_distances_under_every_option() {
+fn reduction_preserves_distances_for_every_pmmc_option() {
     let mut small = preset("pmmc").0.setup;
-    small.cluster_mut().set("acceptors", "1").expect("a setting");
+    small.cluster_mut().set("acceptors", "1").expect("the setting is valid");
     for (name, setup) in variants(&small) {
         assert_same_distances(&name, &World::new(setup.into()), Bounds::default(), 50_000);
     }
-    small.cluster_mut().set("replicas", "1").expect("a setting");
+    small.cluster_mut().set("replicas", "1").expect("the setting is valid");
     for faults in ["proposals=2", "timers=1", "duplicates=1", "partitions=1", "crashes=1 drops=1"] {
         assert_same_distances(
             faults,
             &World::new(small.clone().into()),
-            Bounds::parse(faults).expect("bounds"),
+            Bounds::parse(faults).expect("the bounds are valid"),
             200_000,
         );
     }
@@ -146,13 +146,13 @@ fn pmmc_keeps_its_distances_under_every_option() {
 
 /// Some variants need their protocol's abstraction to fit in memory, so this searches for the last 12 steps.
 #[test]
-fn every_broken_variant_is_caught_in_the_fewest_steps() {
+fn unsafe_experiments_yield_shortest_counterexamples() {
     let play = |root: World, events: &[Event]| {
-        events.iter().fold(root, |world, event| world.step(event).expect("it is enabled").0)
+        events.iter().fold(root, |world, event| world.step(event).expect("the event is enabled").0)
     };
     for experiment in Experiment::all() {
         let Some(damage) = experiment.breaks else { continue };
-        let root = World::clone(experiment.start().expect("a cluster").world());
+        let root = World::clone(experiment.start().expect("the cluster is valid").world());
         let (prepared, goal) = (root.steps(), Goal::Breaks(damage.property));
         let run = |finder: Finder| match finder.run().0 {
             Outcome::Found(_, events) => events,
@@ -178,7 +178,7 @@ fn every_broken_variant_is_caught_in_the_fewest_steps() {
 }
 
 #[test]
-fn an_election_is_visible_to_a_goal_about_leaders() {
+fn reduced_search_finds_shortest_one_leader_violation() {
     for key in ["election", "multi-paxos", "pmmc"] {
         let ((preset, root), goals) = (preset(key), vec![Goal::Breaks(Property::OneLeader)]);
         let (reduced, _) = Finder::new(root.clone(), preset.bounds, goals.clone()).run();

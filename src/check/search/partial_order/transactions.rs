@@ -1,7 +1,7 @@
-//! Enumerates the transactions of a node. They depend only on its state, its inbox and the budget, so each
-//! combination is worked out once.
+//! Enumerates the transactions of a node. They depend only on its state, its inbox and the budget, so each combination
+//! is computed once.
 
-use crate::check::search::code::Code;
+use crate::check::search::code::EncodedState;
 use crate::check::search::interner::{Cause, Interner, Kind};
 use crate::check::search::memo::Memo;
 use crate::protocol::NodeId;
@@ -16,7 +16,7 @@ const CLOSURE_MAX: usize = 256;
 pub(super) struct Transactions {
     causes: Vec<Vec<Cause>>,
     groups: Vec<Range<u32>>,
-    /// The index in `groups` for each situation.
+    /// The index in `groups` for each combination of state, inbox and budget.
     known: Memo,
 }
 
@@ -24,10 +24,10 @@ pub(super) struct Transactions {
 #[derive(Clone)]
 struct Path {
     causes: Vec<Cause>,
-    end: Code,
-    /// The messages that are left of the node's inbox, sorted.
+    end: EncodedState,
+    /// The messages remaining in the node's inbox, sorted.
     inbox: Vec<u32>,
-    /// The output of its visible step, if it has one, and the budget spent after it.
+    /// The output of the path's visible step, if it has one, and the budget spent after that step.
     output: Option<(Option<u64>, u32)>,
 }
 
@@ -37,12 +37,12 @@ impl Transactions {
     }
 
     pub(super) fn bytes(&self) -> usize {
-        const OF_TRANSACTION: usize = 64;
-        self.causes.len() * OF_TRANSACTION + self.known.bytes()
+        const BYTES_PER_TRANSACTION: usize = 64;
+        self.causes.len() * BYTES_PER_TRANSACTION + self.known.bytes()
     }
 
-    /// The transactions of all nodes, then the network's faults.
-    pub(super) fn enabled(&mut self, interner: &mut Interner, code: &Code) -> Vec<u32> {
+    /// Returns the transactions of all nodes, then the network's faults.
+    pub(super) fn enabled(&mut self, interner: &mut Interner, code: &EncodedState) -> Vec<u32> {
         let mut inboxes = [interner.spent[code.spent as usize].fingerprint; u32::BITS as usize];
         for message in code.messages.iter().map(|&id| &interner.messages[id as usize]) {
             let inbox = &mut inboxes[message.packet.to.index()];
@@ -87,7 +87,7 @@ struct Local<'a> {
 }
 
 impl Local<'_> {
-    fn transactions(&mut self, code: &Code) -> Vec<Vec<Cause>> {
+    fn transactions(&mut self, code: &EncodedState) -> Vec<Vec<Cause>> {
         let mut inbox = code.messages.clone();
         inbox.retain(|&id| self.interner.messages[id as usize].packet.to == self.node);
         inbox.sort_unstable();
@@ -106,7 +106,8 @@ impl Local<'_> {
         kept
     }
 
-    /// The extensions of a path by silent steps, and by silent steps and a visible one. Both are sorted by length.
+    /// Returns the extensions of a path by silent steps, and by silent steps and a visible one. Both are sorted by
+    /// length.
     fn closure(&mut self, start: Path) -> (Vec<Path>, Vec<Path>) {
         let (mut silent, mut visible, mut next) = (vec![start], Vec::new(), 0);
         while next < silent.len() && silent.len() <= CLOSURE_MAX {
@@ -133,7 +134,7 @@ impl Local<'_> {
 
     /// Appends a step, unless it is impossible or would be the path's second visible one.
     fn extend(&mut self, path: &Path, cause: Cause) -> Option<Path> {
-        let mut end = Code::default();
+        let mut end = EncodedState::default();
         let after = self.interner.take(&path.end, cause, &mut end)?;
         let output = (self.interner.reactions[after.reaction? as usize].output, after.spent);
         let output = match path.output {
@@ -148,7 +149,7 @@ impl Local<'_> {
         Some(Path { causes: [&path.causes[..], &[cause]].concat(), end, inbox, output })
     }
 
-    /// Whether `better` does what `worse` does, in no more steps and with no other messages.
+    /// Whether `better` has the same result as `worse`, in no more steps and with no other messages.
     fn dominates(&self, better: &Path, worse: &Path) -> bool {
         let result = |path: &Path| (path.output, path.end.nodes[self.node.index()]);
         let mut left = better.inbox.iter();

@@ -10,10 +10,10 @@ pub use table::{LastVote, ReachError, VoteTable};
 
 use crate::sim::History;
 
-/// The answer for a [`VoteTable`].
+/// Whether a [`VoteTable`] is reachable, with a witness or an obstacle.
 #[non_exhaustive]
 pub enum Reachability {
-    /// This run leads to the table. It has been played on the simulator, and its last proposer has not acted yet.
+    /// This run reaches the table. It has been replayed on the simulator, and its last proposer has not acted yet.
     Reachable(Box<History>),
     /// No run leads to the table.
     Unreachable(Obstacle),
@@ -25,11 +25,11 @@ pub enum Reachability {
 pub struct Obstacle {
     /// The index of the acceptor.
     pub acceptor: usize,
-    /// Why the vote is impossible.
+    /// The reason why the vote is impossible.
     pub cause: Impossibility,
 }
 
-/// Why a vote is impossible.
+/// The reason why a vote is impossible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Impossibility {
@@ -37,15 +37,15 @@ pub enum Impossibility {
     SameBallot(usize),
     /// A majority shows this lower vote for another value.
     AlreadyChosen(LastVote),
-    /// However the lower ballots ran, no majority's promises allow the value.
+    /// In every run of the lower ballots, no majority's promises allow the value.
     NoQuorum,
 }
 
-/// Decides whether a table can happen. Quorums are majorities, and any ballot from 1 up may have been used.
+/// Decides whether a table is reachable. Quorums are majorities, and any ballot from 1 up may have been used.
 pub fn reach(table: &VoteTable) -> Result<Reachability, ReachError> {
     let target = search::Target { votes: table.votes().to_vec(), promises: vec![None; table.votes().len()] };
     Ok(match search::plan(&target)? {
-        Ok(plan) => Reachability::Reachable(Box::new(witness::of_table(table, &target, &plan))),
+        Ok(plan) => Reachability::Reachable(Box::new(witness::run_for_table(table, &target, &plan))),
         Err(obstacle) => Reachability::Unreachable(obstacle),
     })
 }

@@ -13,17 +13,17 @@ enum Kind {
     NoQuorum,
 }
 
-/// Eight tables: one of each kind of problem with three acceptors, then with five, in random order.
+/// Generates eight tables: one of each kind of problem with three acceptors, in random order, then likewise with five.
 pub fn problem_sheet(seed: u32) -> Vec<VoteTable> {
-    let mut chance = Chance::for_exercise(seed);
+    let mut rng = Chance::for_exercise(seed);
     let mut tables = Vec::new();
     for acceptors in [3, 5] {
         let mut kinds =
             vec![Kind::Direct, Kind::NeedsHiddenBallot, Kind::EvidentlyUnreachable, Kind::NoQuorum];
         while !kinds.is_empty() {
-            let wanted = kinds.remove(chance.within(0..=kinds.len() - 1));
+            let wanted = kinds.remove(rng.within(0..=kinds.len() - 1));
             tables.extend(
-                std::iter::repeat_with(|| random_table(acceptors, &mut chance))
+                std::iter::repeat_with(|| random_table(acceptors, &mut rng))
                     .find(|it| kind(it) == Some(wanted)),
             );
         }
@@ -31,17 +31,17 @@ pub fn problem_sheet(seed: u32) -> Vec<VoteTable> {
     tables
 }
 
-fn random_table(acceptors: usize, chance: &mut Chance) -> VoteTable {
-    let values: Vec<_> = (0..7).map(|_| Value::new(["x", "y", "z"][chance.within(0..=4) / 2])).collect();
+fn random_table(acceptors: usize, rng: &mut Chance) -> VoteTable {
+    let values: Vec<_> = (0..7).map(|_| Value::new(["x", "y", "z"][rng.within(0..=4) / 2])).collect();
     let vote = |_| {
-        Some(chance.up_to(6))
+        Some(rng.up_to(6))
             .filter(|&ballot| ballot > 0)
             .map(|ballot| LastVote { ballot, value: values[ballot as usize].clone() })
     };
     VoteTable((0..acceptors).map(vote).collect())
 }
 
-/// `None` for a table with fewer than two values, which is trivial.
+/// Classifies a table. Returns `None` if it has fewer than two values, which makes it trivial.
 fn kind(table: &VoteTable) -> Option<Kind> {
     let votes: Set<_> = table.0.iter().flatten().collect();
     let values: Set<_> = votes.iter().map(|vote| &vote.value).collect();

@@ -35,7 +35,7 @@ pub(crate) struct PlannedBallot {
     pub voters: Vec<usize>,
 }
 
-/// The ballots that lead to the target, or the obstacle. Plans with few hidden ballots are tried first.
+/// Returns the ballots that lead to the target, or the obstacle. Plans with few hidden ballots are tried first.
 pub(crate) fn plan(target: &Target) -> Result<Result<Vec<PlannedBallot>, Obstacle>, ReachError> {
     let visible: Set<&LastVote> = target.votes.iter().flatten().collect();
     let visible: Vec<&LastVote> = visible.iter().copied().collect();
@@ -111,7 +111,7 @@ impl Target {
         votes
     }
 
-    /// The next visible ballot, and the hidden ones that could come before it.
+    /// Returns the next visible ballot, and the hidden ones that could come before it.
     fn successors(&self, votes: &Votes, unused: u32, remaining: &[&LastVote]) -> Vec<PlannedBallot> {
         let next = remaining[0];
         let voting_later = |ballot| {
@@ -146,7 +146,7 @@ impl Target {
         ballots
     }
 
-    /// A majority whose promises allow the proposal: it reports nothing, or its highest report has that value.
+    /// Returns a majority whose promises allow the proposal: it reports nothing, or its highest report has that value.
     fn quorum(&self, votes: &Votes, proposal: &LastVote) -> Option<Vec<usize>> {
         let mut ascending: Vec<_> =
             (0..votes.len()).filter(|&it| self.may_promise(it, proposal.ballot)).collect();
@@ -159,7 +159,7 @@ impl Target {
     }
 }
 
-/// The rank and value of each vote that is highest in some majority.
+/// Returns the rank and value of each vote that is highest in some majority.
 fn canonical(votes: &Votes) -> Vec<Option<(usize, Value)>> {
     let ranked = |vote: &Option<LastVote>| {
         let rank = votes.iter().filter(|other| *other <= vote).count();
@@ -179,7 +179,7 @@ mod tests {
     /// An acceptor's last ballot, its value and its promise. 0 means none.
     type Cell = (u8, u8, u8);
 
-    /// Every sorted table that the ballots can produce, with any promisers, quorum and voters.
+    /// Returns every sorted table that the ballots can produce, with any promisers, quorum and voters.
     fn all_reachable(count: usize, ballots: u8, values: u8, has_promises: bool) -> BTreeSet<Vec<Cell>> {
         let subsets: Vec<Vec<usize>> =
             (0..1 << count).map(|bits| (0..count).filter(|it| bits >> it & 1 == 1).collect()).collect();
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn the_search_agrees_with_unpruned_enumeration() {
+    fn search_agrees_with_unpruned_enumeration() {
         for (count, ballots, values, has_promises) in
             [(3, 7, 3, false), (4, 5, 3, false), (5, 6, 3, false), (3, 5, 2, true), (4, 4, 2, true)]
         {

@@ -11,7 +11,7 @@ use std::str::FromStr;
 pub struct LastVote {
     /// The ballot, from 1.
     pub ballot: u32,
-    /// The value.
+    /// The accepted value.
     pub value: Value,
 }
 
@@ -19,11 +19,11 @@ pub struct LastVote {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VoteTable(pub(super) Vec<Option<LastVote>>);
 
-/// Why a table gets no answer.
+/// An error in parsing or searching a table.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ReachError {
-    /// A cell cannot be read.
+    /// A cell cannot be parsed.
     #[error("invalid cell {0:?}: write BALLOT:VALUE or -")]
     Cell(String),
     /// There are too few or too many cells.
@@ -35,7 +35,7 @@ pub enum ReachError {
 }
 
 impl VoteTable {
-    /// The highest ballot.
+    /// The highest ballot allowed in a table.
     pub const BALLOT_MAX: u32 = 100_000;
     /// The most intermediate tables that a search may visit.
     pub const STATES_MAX: u32 = 100_000;

@@ -6,8 +6,9 @@ use crate::protocol::synod::{Config, ProposerConfig};
 use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, Numbering, Proposal, Set, Setup, Value};
 use crate::sim::{Event, History};
 
-/// The run for a table, with a proposer for each value and a new one to continue with.
-pub(super) fn of_table(table: &VoteTable, target: &Target, plan: &[PlannedBallot]) -> History {
+/// Returns the run for a table. Its cluster has a proposer for each value, and one more with a new value for continuing
+/// the run.
+pub(super) fn run_for_table(table: &VoteTable, target: &Target, plan: &[PlannedBallot]) -> History {
     let used: Set<&Value> = table.votes().iter().flatten().map(|vote| &vote.value).collect();
     let names = ["z", "w", "v", "u", "t", "s", "r", "q", "p", "o"].map(Value::new);
     let fresh = names.iter().find(|value| !used.contains(value));
@@ -32,8 +33,9 @@ pub(super) fn of_table(table: &VoteTable, target: &Target, plan: &[PlannedBallot
     witness(&config, target, plan, ballot).expect("the simulator confirms every plan")
 }
 
-/// The run of a plan, in which all other messages are lost. `ballot` maps the plan's numbers to the cluster's ballots.
-/// Afterwards proposers want their configured values again. Returns `None` unless the run ends in the target.
+/// Returns the run of a plan, in which all other messages are lost. `ballot` maps the plan's ballot numbers to the
+/// cluster's ballots. Afterwards, each proposer has its configured value again. Returns `None` unless the run ends in
+/// the target.
 pub(crate) fn witness(
     config: &Config,
     target: &Target,
@@ -73,7 +75,7 @@ struct Player {
 }
 
 impl Player {
-    /// Plays one ballot. The promises of `promisers` are given but not counted.
+    /// Plays one ballot. The acceptors in `promisers` promise, but the proposer does not count their promises.
     fn play(
         &mut self,
         Ballot { round, proposer }: Ballot,
