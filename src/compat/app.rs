@@ -1,4 +1,4 @@
-//! Loading parts of the page on demand. The page is one module, so nothing is ever missing.
+//! Deprecated API for loading parts of the page on demand. The page is one module, so nothing is ever missing.
 
 use super::text::Chapter;
 use crate::app::{AppState, LessonCache};
@@ -16,35 +16,35 @@ pub enum Later {
     Extras,
 }
 
-/// The missing parts of the program: none.
+/// The missing parts of the program. Always empty.
 #[deprecated(note = "nothing is loaded on demand")]
 #[derive(Clone, Debug, Default)]
 pub struct Rest(());
 
 impl Rest {
-    /// The same as the default.
+    /// Equivalent to [`Default::default`].
     pub fn away() -> Self {
         Rest(())
     }
 
-    /// Always false.
+    /// Always returns `false`.
     pub fn lacks(&self, _part: Later) -> bool {
         false
     }
 
-    /// Always false.
+    /// Always returns `false`.
     pub fn is_awaited(&self) -> bool {
         false
     }
 }
 
-/// The loaded chapters: all.
+/// The loaded chapters. Every chapter is always loaded.
 #[deprecated(note = "nothing is loaded on demand")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RulesTexts(());
 
 impl RulesTexts {
-    /// Always true.
+    /// Always returns `true`.
     pub fn has(&self, _chapter: Chapter) -> bool {
         true
     }
@@ -55,37 +55,37 @@ impl AppState {
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn lack_rest(&mut self) {}
 
-    /// Always `None`.
+    /// Always returns `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn wanted_part(&self) -> Option<Later> {
         None
     }
 
-    /// Always false.
+    /// Always returns `false`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn lacks_rules(&self) -> bool {
         false
     }
 
-    /// Always `None`.
+    /// Always returns `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn wanted_rules(&self) -> Option<Chapter> {
         None
     }
 
-    /// Always `None`.
+    /// Always returns `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn missing_language(&self) -> Option<Language> {
         None
     }
 
-    /// Always `None`.
+    /// Always returns `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn missing_text(&self) -> Option<Entry> {
         None
     }
 
-    /// Always false.
+    /// Always returns `false`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn wants_contents(&self) -> bool {
         false
@@ -93,13 +93,13 @@ impl AppState {
 }
 
 impl LessonCache {
-    /// Always `None`.
+    /// Always returns `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn awaited(&self) -> Option<&Route> {
         None
     }
 
-    /// Always `None`.
+    /// Always returns `None`.
     #[deprecated(note = "nothing is loaded on demand")]
     pub fn missing(&self) -> Option<Entry> {
         None

@@ -4,7 +4,7 @@ use crate::lesson::{Block, Entry, Lesson, Part, Run, Stop, Verdict, decks};
 use crate::share::{OWN, linear_run, link_consequences, parse_packed, write_packed};
 use serde::{Deserialize, Serialize};
 
-/// The version of packed lessons.
+/// The version of the packed lesson format.
 #[deprecated(note = "lessons are embedded as Markdown; use `lesson::parse`")]
 pub const PACKED_VERSION: u32 = 4;
 
@@ -61,7 +61,7 @@ pub fn pack_own_lesson(lesson: &Lesson, run: &Run) -> String {
     pack_lesson(lesson, run, OWN)
 }
 
-/// Reverses [`pack_lesson`] for the lesson of an entry.
+/// Reverses [`pack_lesson`] for a built-in lesson.
 #[deprecated(note = "lessons are embedded as Markdown; use `lesson::parse`")]
 pub fn unpack_lesson(entry: &Entry, text: &str) -> Option<(Lesson, Run)> {
     let (lesson, run) = unpack(entry.slug.to_owned(), &entry.fingerprint(), text)?;

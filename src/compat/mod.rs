@@ -7,7 +7,7 @@ pub mod quiz;
 pub mod renamed;
 pub mod text;
 
-/// Sorts a list, keeping the order of equal items.
+/// Sorts a list with a stable sort.
 #[deprecated(note = "use `slice::sort_by`")]
 #[expect(clippy::ptr_arg, reason = "the released signature")]
 pub fn sort_by<T>(items: &mut Vec<T>, compare: impl Fn(&T, &T) -> std::cmp::Ordering) {

@@ -2,13 +2,13 @@
 
 use crate::text::Arg;
 
-/// An answer by its number, as its key counts it.
+/// Returns the message argument `number`: the answer's position, counted from 1.
 #[deprecated(note = "feedback quotes the answer; see `AppState::aloud`")]
 pub fn numbered(choice: usize) -> (&'static str, Arg) {
     ("number", u32::try_from(choice + 1).unwrap_or(u32::MAX).into())
 }
 
-/// Whether the answer was right, and which one is if it was not.
+/// Returns feedback on the given answer, naming the correct answer if they differ.
 #[deprecated(note = "feedback quotes the answer; see `AppState::aloud`")]
 pub fn outcome(given: Option<usize>, right: Option<usize>) -> String {
     crate::app::feedback(given, right, |choice| format!("#{}", choice + 1))

@@ -72,8 +72,8 @@ pub use crate::protocol::Actor as Replica;
 pub use crate::protocol::pmmc::ElectionPolicy as Office;
 
 #[deprecated(note = "renamed to `fingerprint_of`")]
-pub fn print_of(what: &impl std::hash::Hash) -> u64 {
-    crate::sim::fingerprint_of(what)
+pub fn print_of(value: &impl std::hash::Hash) -> u64 {
+    crate::sim::fingerprint_of(value)
 }
 
 #[deprecated(note = "renamed to `world_fingerprint`")]

@@ -1,4 +1,4 @@
-//! Loading messages on demand. All messages are embedded, so loading only checks its argument.
+//! Deprecated API for loading messages on demand. All messages are embedded, so loading only checks its argument.
 
 use crate::text::{Language, SOURCES, has, spoken};
 
@@ -23,7 +23,7 @@ impl Chapter {
         ["text/rules/runs.txt", "text/rules/code.txt", "text/rules/experiments.txt"][self as usize]
     }
 
-    /// The same as [`Chapter::path`].
+    /// Returns [`Chapter::path`] as a `String`.
     pub fn address(self) -> String {
         self.path().to_owned()
     }
@@ -63,7 +63,7 @@ pub const LANGUAGE_TEXTS: &[(&str, &str)] = &{
 #[deprecated(note = "all messages are embedded")]
 pub fn know_all() {}
 
-/// The same as [`has`].
+/// Equivalent to [`has`].
 #[deprecated(note = "all messages are embedded")]
 pub fn is_in_page(key: &str) -> bool {
     has(key)

@@ -7,7 +7,7 @@ use super::{Act, Ballot, Field, NodeId, NodeSet, Outcome, Phase, Proposal, Seque
 pub struct Context<'a, C> {
     /// The cluster and its options.
     pub config: &'a C,
-    /// The node itself.
+    /// The node's own id.
     pub me: NodeId,
 }
 
@@ -27,16 +27,16 @@ pub trait Actor {
     type Config;
     /// The protocol's messages.
     type Message;
-    /// The rules of this protocol, named by a handler when it applies one.
+    /// The protocol's rules. A handler reports each rule that it applies.
     type Rule;
 
     /// The local actions that are enabled, in a fixed order.
     fn acts(&self, context: Context<'_, Self::Config>) -> Vec<Act>;
-    /// Whether the node's state allows this local action. At least every step of [`Actor::acts`] is allowed.
+    /// Whether the node's state allows this local action. Every action in [`Actor::acts`] must be allowed.
     fn allows(&self, context: Context<'_, Self::Config>, act: Act) -> bool {
         self.acts(context).contains(&act)
     }
-    /// The step that eager mode takes at once after a handler, if there is one.
+    /// The action that eager mode takes immediately after a handler, if any.
     fn eager_act(&self, _context: Context<'_, Self::Config>) -> Option<Act> {
         None
     }
@@ -47,7 +47,7 @@ pub trait Actor {
         act: Act,
         out: &mut Out<Self::Message, Self::Rule>,
     );
-    /// Whether a person or a client may ask this node to propose a value now.
+    /// Whether the node currently accepts requests to propose a value.
     fn takes_requests(&self) -> bool {
         false
     }
@@ -63,7 +63,7 @@ pub trait Actor {
         _out: &mut Out<Self::Message, Self::Rule>,
     ) {
     }
-    /// Receives a message.
+    /// Handles a message from another node or from the node itself.
     fn on_message(
         &mut self,
         context: Context<'_, Self::Config>,
@@ -79,14 +79,14 @@ pub trait Actor {
         _out: &mut Out<Self::Message, Self::Rule>,
     ) {
     }
-    /// Starts, at the beginning of a run or after a crash.
+    /// Starts the node, at the beginning of a run or after a crash.
     fn on_start(&mut self, _context: Context<'_, Self::Config>, _out: &mut Out<Self::Message, Self::Rule>) {}
-    /// Crashes: forgets everything that is not on stable storage.
+    /// Handles a crash by discarding all state that is not on stable storage.
     fn on_crash(&mut self, context: Context<'_, Self::Config>);
-    /// Its state as named fields, in the order in which a card shows them.
+    /// The node's state as named fields, in the order shown on its card.
     fn fields(&self, context: Context<'_, Self::Config>) -> Vec<Field>;
 
-    /// How the node can reach a commit decision; `None` if it has decided or the protocol has no such decision.
+    /// The node's options for reaching a commit decision; `None` if it has decided or the protocol has no commit.
     fn standing(&self, _context: Context<'_, Self::Config>) -> Option<Standing> {
         None
     }
@@ -94,37 +94,37 @@ pub trait Actor {
     fn phase(&self) -> Phase {
         Phase::Idle
     }
-    /// The last round that it prepared with, if any.
+    /// The round of the node's last prepare, if any.
     fn last_round(&self) -> Option<u32> {
         None
     }
-    /// The highest ballot that it promised, if any.
+    /// The highest ballot that the node has promised, if any.
     fn promised(&self) -> Option<Ballot> {
         None
     }
-    /// The proposal that it accepted last, if any.
+    /// The most recently accepted proposal, if any.
     fn accepted(&self) -> Option<&Proposal> {
         None
     }
-    /// The proposal that it accepted last for a slot of a log, if it is still stored.
+    /// The most recently accepted proposal for a log slot, if it is still stored.
     fn accepted_in(&self, _slot: u32) -> Option<Proposal> {
         None
     }
     /// Whether the node's failure detector would be right to fire, given the reachable nodes and the current leaders.
-    fn suspects(&self, _context: Context<'_, Self::Config>, _hears: NodeSet, _leaders: NodeSet) -> bool {
+    fn suspects(&self, _context: Context<'_, Self::Config>, _reachable: NodeSet, _leaders: NodeSet) -> bool {
         true
     }
-    /// Whether it considers itself leader.
+    /// Whether the node considers itself leader.
     fn leads(&self) -> bool {
         false
     }
-    /// The commands that it has executed, in order; `None` if it runs no state machine.
+    /// The executed commands, in order; `None` if the node runs no state machine.
     fn executed(&self) -> Option<&Sequence> {
         None
     }
 }
 
-/// What a handler did besides changing its own node.
+/// The effects of a handler, other than changes to its own node.
 #[derive(Debug)]
 pub struct Out<M, R> {
     /// Messages to send, one entry per receiver, in order.
@@ -189,7 +189,7 @@ impl<M, R> Out<M, R> {
         self.timers.push(TimerChange::Cancel(timer));
     }
 
-    /// Names the rule that the handler applies.
+    /// Records the rule that the handler applies.
     pub fn rule(&mut self, rule: R) {
         self.rules.push(rule);
     }
@@ -208,20 +208,20 @@ impl<M, R> Out<M, R> {
 /// A change to a node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TimerChange {
-    /// The timer runs from now.
+    /// Starts or restarts the timer.
     Set(Timer),
-    /// The timer no longer runs.
+    /// Stops the timer.
     Cancel(Timer),
 }
 
 /// A protocol-independent fact about a step, used to check properties.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Observation {
-    /// A proposer set out to have this value chosen.
+    /// A proposer started trying to get this value chosen.
     Proposed(Value),
-    /// A proposer holds promises for this ballot from these nodes and goes on to phase 2.
+    /// A proposer has promises for this ballot from these nodes and starts phase 2.
     Led(Ballot, NodeSet),
-    /// A proposer asks acceptors to accept this proposal, for this slot where there is a log.
+    /// A proposer asked acceptors to accept this proposal, with its slot if the protocol has a log.
     Issued(Option<u32>, Proposal),
     /// The node promised to accept nothing below this ballot.
     Promised(Ballot),
@@ -231,9 +231,9 @@ pub enum Observation {
     Learned(Value),
     /// The node voted on a transaction; `true` means yes.
     Voted(bool),
-    /// The node decided how a transaction ends, by itself or because it heard so.
+    /// The node decided the transaction's outcome, or learned it from another node.
     Decided(Outcome),
-    /// A client was told the state of a server.
+    /// A client received a server's state.
     Saw(Sequence),
     /// An acceptor accepted this proposal for this slot of a log.
     AcceptedIn(u32, Proposal),
@@ -241,19 +241,19 @@ pub enum Observation {
     LearnedIn(u32, Value),
     /// This command was requested, and its result is not checked.
     Asked(Value),
-    /// A client asked for a command.
+    /// A client invoked a command.
     Called(Value),
-    /// A client was told the result of the command that it waits for.
+    /// A client received the result of its pending command.
     Answered(Value, Value),
 }
 
-/// How an undecided node can reach a decision.
+/// An undecided node's options for reaching a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Standing {
-    /// It can eventually decide on its own, possibly after a timeout.
+    /// The node can eventually decide on its own, possibly after a timeout.
     MayDecide,
-    /// It must learn the decision from another node and has not asked yet.
+    /// The node must learn the decision from another node and has not asked yet.
     MayAsk,
-    /// It must learn the decision from another node, and these nodes have replied that they do not know it.
+    /// The node must learn the decision from another node, and these nodes have replied that they are undecided.
     MustHear(NodeSet),
 }

@@ -1,6 +1,6 @@
 //! Persistent lists. A clone takes constant time, and a modification copies only a path of the underlying tree.
 
-/// A list whose copies share what they have in common, in a tree with about `N` children per node.
+/// A persistent list whose clones share structure, stored as a tree with about `N` children per node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chunks<T, const N: usize>(rpds::Vector<T>);
 
@@ -22,13 +22,13 @@ impl<T: Clone, const N: usize> Chunks<T, N> {
     }
 
     /// The entry at an index.
-    pub fn get(&self, place: usize) -> Option<&T> {
-        self.0.get(place)
+    pub fn get(&self, index: usize) -> Option<&T> {
+        self.0.get(index)
     }
 
     /// The entry at an index, copied first if it is shared.
-    pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        self.0.get_mut(place)
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+        self.0.get_mut(index)
     }
 
     /// Appends an entry.
@@ -42,7 +42,7 @@ impl<T: Clone, const N: usize> Chunks<T, N> {
     }
 }
 
-/// Entries of a log by their sequence numbers, counted from 1; any may be missing.
+/// A sparse log, indexed by slot. Slots are counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slots<T> {
     entries: Chunks<Option<T>, 16>,
@@ -57,18 +57,18 @@ impl<T> Default for Slots<T> {
 }
 
 impl<T: Clone> Slots<T> {
-    /// What stands under a sequence number.
+    /// Returns the entry in a slot.
     pub fn get(&self, slot: u32) -> Option<&T> {
         self.entries.get((slot as usize).checked_sub(1)?)?.as_ref()
     }
 
-    /// Puts something under a sequence number, in place of what stood there.
+    /// Stores an entry in a slot, replacing any previous entry.
     pub fn set(&mut self, slot: u32, entry: T) {
-        let place = slot as usize - 1;
-        while self.entries.len() <= place {
+        let index = slot as usize - 1;
+        while self.entries.len() <= index {
             self.entries.push(None);
         }
-        if let Some(old) = self.entries.get_mut(place) {
+        if let Some(old) = self.entries.get_mut(index) {
             *old = Some(entry);
         }
         self.skip_vacant(self.vacant.min(slot - 1));
@@ -79,7 +79,7 @@ impl<T: Clone> Slots<T> {
             (from..self.highest()).find(|before| self.get(before + 1).is_some()).unwrap_or(self.highest());
     }
 
-    /// Empties a sequence number, and says what stood there.
+    /// Removes and returns the entry in a slot.
     pub fn take(&mut self, slot: u32) -> Option<T> {
         self.get(slot)?;
         let entry = self.entries.get_mut(slot as usize - 1)?.take();
@@ -87,22 +87,22 @@ impl<T: Clone> Slots<T> {
         entry
     }
 
-    /// The highest sequence number that was ever taken, or 0.
+    /// The highest slot that was ever set, or 0.
     pub fn highest(&self) -> u32 {
         u32::try_from(self.entries.len()).unwrap_or(u32::MAX)
     }
 
-    /// Whether nothing stands anywhere.
+    /// Whether no slot has ever been set.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// The lowest sequence number from this one on under which nothing stands.
+    /// Returns the first empty slot at or after `slot`.
     pub fn free_from(&self, slot: u32) -> u32 {
         (slot..=self.highest()).find(|&slot| self.get(slot).is_none()).unwrap_or(slot.max(self.highest() + 1))
     }
 
-    /// Sequence numbers with what stands there, in order.
+    /// Iterates over the occupied slots and their entries, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (u32, &T)> {
         let numbered = (self.vacant + 1..=self.highest()).map(|slot| (slot, self.get(slot)));
         numbered.filter_map(|(slot, entry)| Some((slot, entry?)))
@@ -114,11 +114,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn copies_keep_what_they_had() {
+    fn clone_is_unaffected_by_later_changes() {
         let mut list: Chunks<u32, 4> = Chunks::default();
         (0..10).for_each(|number| list.push(number));
         let before = list.clone();
-        *list.get_mut(5).expect("it is there") = 50;
+        *list.get_mut(5).expect("the index is in bounds") = 50;
         list.push(10);
         assert_eq!(before.iter().copied().collect::<Vec<_>>(), (0..10).collect::<Vec<_>>());
         assert_eq!((list.get(5), list.get(10), list.get(11), list.len()), (Some(&50), Some(&10), None, 11));
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn slots_are_counted_from_one_and_may_be_missing() {
+    fn slots_start_at_one_and_allow_gaps() {
         let mut slots = Slots::default();
         slots.set(3, 'c');
         slots.set(1, 'a');

@@ -3,9 +3,9 @@
 use super::settings::{self, SettingError};
 use super::{MessageKind, NodeId, NodeSet, Numbering, Role, Value};
 
-/// A cluster of one protocol: its nodes, who talks to whom, what counts as a quorum, and its settings.
+/// A cluster of one protocol: its nodes, topology, quorums and settings.
 pub trait Cluster {
-    /// The protocol's key, as lessons and addresses name it.
+    /// The protocol's key, as used in lessons and URLs.
     fn key(&self) -> &'static str;
     /// The number of nodes.
     fn size(&self) -> usize;
@@ -23,7 +23,7 @@ pub trait Cluster {
     fn talk(&self, a: NodeId, b: NodeId) -> bool;
     /// The kinds of messages that its nodes send.
     fn kinds(&self) -> Vec<MessageKind>;
-    /// How proposal numbers are compared.
+    /// The ballot numbering scheme, which defines how ballots are compared.
     fn numbering(&self) -> Numbering;
     /// The quorum sizes, or `None` if the protocol has no quorums.
     fn quorums(&self) -> Option<Quorums>;
@@ -31,7 +31,7 @@ pub trait Cluster {
     fn is_eager(&self) -> bool {
         false
     }
-    /// Whether an acceptor keeps for ever what it accepted first.
+    /// Whether an acceptor keeps its first accepted value forever.
     fn votes_once(&self) -> bool {
         false
     }
@@ -66,7 +66,7 @@ pub trait Cluster {
     }
     /// Changes a setting without validating the resulting cluster.
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError>;
-    /// The values that a setting can have, if they are few.
+    /// The allowed values of an enumerated setting; empty for other settings.
     fn options(&self, key: &str) -> &'static [&'static str] {
         if key == "eager" { &settings::NO_YES } else { &[] }
     }
@@ -84,7 +84,7 @@ pub struct Quorums {
 }
 
 impl Quorums {
-    /// Majorities of these voters.
+    /// Returns majority quorums of these voters.
     pub fn majority(voters: NodeSet) -> Self {
         let need = voters.len() / 2 + 1;
         Quorums { promise: need, accept: need, voters }
@@ -106,25 +106,25 @@ pub struct Link {
 }
 
 impl Link {
-    /// The link between two nodes, whichever comes first.
+    /// Returns the link between two nodes, given in either order.
     pub fn new(a: NodeId, b: NodeId) -> Self {
         Link { low: a.min(b), high: a.max(b) }
     }
 }
 
-/// Why a cluster can't be built.
+/// The reason why a cluster configuration is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum ConfigError {
-    /// Not 1 to 5 proposers.
+    /// The number of proposers is not between 1 and 5.
     #[error("a cluster has 1 to 5 proposers, not {0}")]
     Proposers(usize),
-    /// Not 1 to 9 acceptors.
+    /// The number of acceptors is not between 1 and 9.
     #[error("a cluster has 1 to 9 acceptors, not {0}")]
     Acceptors(usize),
-    /// More than 3 learners.
+    /// There are more than 3 learners.
     #[error("a cluster has at most 3 learners, not {0}")]
     Learners(usize),
-    /// Not 2 to 9 servers, or whatever the protocol calls its nodes.
+    /// The number of nodes is outside the protocol's range, usually 2 to 9.
     #[error("this protocol cannot run with {0} nodes")]
     Members(usize),
     /// A quorum size of 0, or above the number of acceptors.
@@ -133,10 +133,10 @@ pub enum ConfigError {
     /// A node name is duplicated, empty or not displayable.
     #[error("node names must be distinct and printable")]
     Names,
-    /// A first proposal number that is 0 or too high.
+    /// A first ballot is 0 or too high.
     #[error("a first ballot is 0 or too high")]
     FirstNumber,
-    /// A value that is not sound ([`Value::is_sound`]).
+    /// A value fails [`Value::is_sound`].
     #[error("a value is too long or not printable")]
     Value,
     /// This setting conflicts with the others.
@@ -147,12 +147,12 @@ pub enum ConfigError {
 /// A configuration that is allowed but unsafe or surprising. The cluster settings display these warnings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConfigWarning {
-    /// A promise quorum and an accept quorum may have no acceptor in common.
+    /// A phase 1 quorum and a phase 2 quorum may be disjoint.
     QuorumsDoNotMeet,
     /// Ballots are plain integers, and two proposers may use the same one.
     NumbersNotUnique,
-    /// Proposers don't adopt what was accepted.
+    /// Proposers do not adopt previously accepted values.
     NoAdoption,
-    /// The rule with this key is switched off, and Paxos needs it.
+    /// The rule with this key is disabled, although Paxos needs it.
     RuleOff(&'static str),
 }

@@ -1,27 +1,27 @@
-//! Rules that released versions had by mistake. Each remains available as a deliberate bug, because a stored run may
-//! depend on it.
+//! Incorrect rules that shipped in released versions. Each remains available as a deliberate bug, because a stored run
+//! may depend on it.
 
 use super::synod::Layout;
 use super::{Numbering, Setup, synod};
 use strum::VariantArray;
 
-/// A mistaken rule.
+/// An incorrect rule from a released version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub(crate) enum Erratum {
     /// The ladder: an accept or a resend replaces the command of an executed slot.
     OverwrittenSlots,
-    /// Three-phase commit: the backup coordinator decides on reports that may be out of date.
+    /// Three-phase commit: the backup coordinator decides on reports that may be stale.
     StaleReports,
     /// Paxos Made Moderately Complex: a replica mistakes one command for another.
     MergedCommands,
-    /// Servers in both roles draw their plain ballots from the same sequence.
+    /// Servers with combined roles draw their plain ballots from the same sequence.
     SharedBallots,
-    /// Ties between ballots follow the order in which the proposers are listed, against their names.
+    /// Ties between ballots are broken by the order in which the proposers are listed, not by their names.
     ListedRanks,
 }
 
 impl Erratum {
-    /// The key of its description in the text catalogue, after `erratum-`.
+    /// The key of the erratum's description in the text catalogue, without the `erratum-` prefix.
     pub fn key(self) -> &'static str {
         match self {
             Erratum::OverwrittenSlots => "overwritten-slots",
@@ -32,7 +32,7 @@ impl Erratum {
         }
     }
 
-    /// The setting that selects it.
+    /// The key and value of the setting that enables the erratum.
     pub fn setting(self) -> (&'static str, &'static str) {
         match self {
             Erratum::OverwrittenSlots => ("executed", "overwritten"),
@@ -45,7 +45,7 @@ impl Erratum {
 }
 
 impl Setup {
-    /// The mistaken rules that this cluster follows.
+    /// Returns the errata enabled in this cluster.
     pub(crate) fn errata(&self) -> Vec<Erratum> {
         let rules = self.cluster().rules();
         let is_on =
@@ -53,16 +53,16 @@ impl Setup {
         Erratum::VARIANTS.iter().copied().filter(is_on).collect()
     }
 
-    /// The keys of the mistaken rules that this protocol has, whether or not they matter in this cluster.
+    /// Returns the setting keys of this protocol's errata, whether or not they affect this cluster.
     pub(crate) fn errata_keys(&self) -> impl Iterator<Item = &'static str> {
         let settings = Erratum::VARIANTS.iter().map(|erratum| erratum.setting());
         settings.filter(|(key, value)| self.clone().cluster_mut().set(key, value).is_ok()).map(|(key, _)| key)
     }
 
-    /// The cluster as released versions ran it; `None` if they ran it as it runs now. The proposers must still be in the
-    /// order in which they were listed.
+    /// Returns the cluster with the behaviour of released versions, or `None` if that behaviour is the same. The
+    /// proposers must still be in the order in which they were listed.
     pub(crate) fn as_released(&self) -> Option<Setup> {
-        let of_synod = |config: &synod::Config| match config.numbering {
+        let synod_erratum = |config: &synod::Config| match config.numbering {
             Numbering::Plain => (config.layout == Layout::Together).then_some(Erratum::SharedBallots),
             _ => (self.clone().ranked() != *self).then_some(Erratum::ListedRanks),
         };
@@ -70,8 +70,8 @@ impl Setup {
             Setup::Ladder(config) => config.keeps_executed().then_some(Erratum::OverwrittenSlots),
             Setup::Commit(config) => config.has_termination().then_some(Erratum::StaleReports),
             Setup::Pmmc(_) => Some(Erratum::MergedCommands),
-            Setup::Synod(config) => of_synod(config),
-            Setup::Election(config) => of_synod(&config.paxos),
+            Setup::Synod(config) => synod_erratum(config),
+            Setup::Election(config) => synod_erratum(&config.paxos),
             Setup::Attempt(_) | Setup::Bank(_) => None,
         };
         let (key, value) = erratum?.setting();
@@ -79,8 +79,8 @@ impl Setup {
         (released.cluster_mut().set(key, value).is_ok() && released != *self).then_some(released)
     }
 
-    /// The cluster with its proposers in the order that their names imply. Node ids break ties between ballots, so this
-    /// makes ballot 3.5 outrank 3.1.
+    /// Returns the cluster with its proposers in the order that their names imply. Node ids break ties between ballots,
+    /// so this makes ballot 3.5 outrank 3.1.
     #[must_use]
     pub(crate) fn ranked(mut self) -> Setup {
         match &mut self {

@@ -5,106 +5,106 @@ use super::{Ballot, NodeId, NodeSet, NodeState, Phase, Proposal, Sequence, Value
 /// One named piece of a node's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Field {
-    /// Which piece it is.
+    /// The field's name.
     pub key: FieldKey,
-    /// What it holds.
+    /// The field's current value.
     pub value: FieldValue,
-    /// Whether it is on stable storage and survives a crash.
+    /// Whether the field is on stable storage and survives a crash.
     pub stable: bool,
 }
 
-/// The names of the pieces of state. A lesson shows each by its deck's own name.
+/// The name of a field. A lesson displays it in its deck's terminology.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FieldKey {
-    /// The value that a proposer wants chosen.
+    /// The value that a proposer wants to have chosen.
     Wants,
-    /// The last proposal number that a proposer used.
+    /// The last ballot that a proposer used.
     Number,
-    /// How far a proposer is.
+    /// The phase of a proposer's current proposal.
     Phase,
     /// The promises that a proposer holds.
     Promises,
-    /// The highest-numbered accepted proposal among those promises.
+    /// The accepted proposal with the highest ballot that a proposer's promises report.
     Reported,
     /// The value that a proposer asked acceptors to accept.
     Proposing,
-    /// The acceptances that a proposer has heard of.
+    /// The acceptances that a proposer has received.
     Acceptances,
     /// The highest ballot that an acceptor promised.
     Promised,
     /// The last proposal that an acceptor accepted.
     Accepted,
-    /// What a learner heard so far.
+    /// The acceptances that a learner has received.
     Votes,
     /// The value that a learner learned.
     Learned,
-    /// The answers to a check that a proposer holds.
+    /// The answers to a proposer's check.
     Answers,
     /// The value that a check found.
     Found,
-    /// The state that a node of an atomic commitment is in.
+    /// A node's state in two-phase or three-phase commit, or its role on the ladder.
     State,
-    /// A log: what its last record says, or its entries.
+    /// A log's last record, or its entries.
     Log,
-    /// How it votes.
+    /// A participant's vote.
     Vote,
     /// The yes votes that a coordinator holds.
     YesVotes,
-    /// The acknowledgements of its pre-commit that it holds.
+    /// The pre-commit acknowledgements that a coordinator holds.
     Acks,
-    /// Who has answered its question for the decision, without knowing it either.
+    /// The nodes that answered an inquiry without knowing the decision.
     Undecided,
     /// Whether a process considers itself leader.
     Leads,
-    /// For how many ticks a process has heard nothing from any higher one.
+    /// The number of ticks since the last heartbeat from a higher process.
     Silence,
-    /// What is on an account.
+    /// An account's balance.
     Balance,
     /// The commands that a replica has executed, in order.
     Executed,
-    /// The round that a server obeys, or the name of the leader.
+    /// A server's current round, or the name of its leader.
     Round,
-    /// The state of a server: what it has executed.
+    /// A server's state: the sequence of requests that it has executed.
     Sigma,
-    /// The requests that a server has heard and not executed.
+    /// The requests that a server has received but not executed.
     Pending,
-    /// What a server has accepted and not executed.
+    /// The requests that a server has accepted but not executed.
     Queue,
-    /// What a server has accepted, by sequence numbers.
+    /// The requests that a server has accepted, by slot.
     Slots,
-    /// The learns that a server has heard.
+    /// The learns that a server has received.
     Learns,
-    /// The commits that a server has heard.
+    /// The commits that a server has received.
     Commits,
-    /// What a new leader has to send again.
+    /// The requests that a new leader must resend.
     Resend,
-    /// The request that a client waits for.
+    /// A client's pending request.
     WaitsFor,
-    /// The states that a client was told.
+    /// The server states that a client has received.
     Seen,
-    /// What an acceptor has accepted, by slots: pvalues.
+    /// The pvalues that an acceptor has accepted, by slot.
     Pvalues,
-    /// What is proposed for which slots.
+    /// The proposed commands, by slot.
     Proposals,
-    /// Whom a scout waits for.
+    /// The acceptors that a scout is waiting for.
     Scout,
-    /// Whom the commanders of which slots wait for.
+    /// The acceptors that each slot's commander is waiting for.
     Commanders,
     /// The next slot that a replica proposes for.
     SlotIn,
     /// The next slot that a replica executes.
     SlotOut,
-    /// The commands that a replica has still to propose.
+    /// The commands that a replica has yet to propose.
     Requests,
-    /// What is decided for which slots.
+    /// The decided commands, by slot.
     Decisions,
-    /// The keys of a store with their values.
+    /// The contents of a key-value store.
     Store,
-    /// Which configuration counts for the next slot.
+    /// The configuration in effect for the next slot.
     Configuration,
-    /// Below which slot everything is executed and forgotten.
+    /// The garbage collection boundary: all lower slots are executed and discarded.
     Collected,
-    /// What a client was told, by commands.
+    /// The results that a client has received, by command.
     Results,
 }
 
@@ -210,82 +210,82 @@ impl FieldKey {
     }
 }
 
-/// What a field holds.
+/// The value of a field.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum FieldValue {
-    /// A proposal number, if any.
+    /// A ballot, if any.
     Ballot(Option<Ballot>),
     /// A proposal, if any.
     Proposal(Option<Proposal>),
     /// A value, if any.
     Value(Option<Value>),
-    /// How many of how many, and how many are needed.
+    /// Progress towards a quorum.
     Count(Count),
-    /// How far a proposer is.
+    /// A proposer's phase.
     Phase(Phase),
-    /// Counted proposals: who said so for each.
+    /// Proposals, each with its vote count.
     Tally(Vec<(Proposal, Count)>),
-    /// The state that the node is in.
+    /// A node's protocol state.
     State(NodeState),
-    /// The state that a record tells of, if there is a record.
+    /// The state in the last log record, if any.
     Record(Option<NodeState>),
-    /// A number of whatever the field counts.
+    /// A count or a slot, depending on the field.
     Number(u32),
-    /// Whether something is so.
+    /// A boolean.
     Flag(bool),
-    /// Entries in order; what has not come yet is left open.
+    /// Log entries in order, with `None` for each gap.
     Log(Vec<Option<Value>>),
     /// An amount of money, in dollars.
     Money(u32),
-    /// What was executed.
+    /// A sequence of executed commands.
     Sequence(Sequence),
-    /// States that somebody was told, by whom.
+    /// Server states that a client received, each with its sender.
     Seen(Vec<(Sequence, NodeId)>),
     /// Values, in order.
     Values(Vec<Value>),
-    /// Entries by sequence numbers.
+    /// Log entries, by slot.
     Slots(Vec<SlotEntry>),
-    /// Learns by sequence numbers and rounds.
+    /// Learns, by slot and round.
     Learns(Vec<LearnEntry>),
     /// Pvalues: ballots, slots and commands, or only slots and commands.
     Pvalues(Vec<SlotEntry>),
-    /// Nodes, if any are meant.
+    /// A set of nodes, or `None` if the field does not currently apply.
     Nodes(Option<NodeSet>),
-    /// Values in a list, which may be empty.
+    /// A possibly empty list of values.
     List(Vec<Value>),
-    /// Names with what they have or gave.
+    /// Keys with their values, or commands with their results.
     Pairs(Vec<(Value, Value)>),
 }
 
-/// What stands under a sequence number.
+/// The entry in one slot of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SlotEntry {
-    /// The sequence number, counted from 1.
+    /// The slot, counted from 1.
     pub slot: u32,
-    /// In which round; [`Ballot::UNNUMBERED`] where there are none.
+    /// The entry's round; [`Ballot::UNNUMBERED`] if the protocol has no rounds.
     pub round: Ballot,
-    /// What.
+    /// The command in the slot.
     pub value: Value,
 }
 
-/// Who is known to have accepted what stands under a sequence number.
+/// The servers known to have accepted a slot's entry in one round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LearnEntry {
-    /// The sequence number, counted from 1.
+    /// The slot, counted from 1.
     pub slot: u32,
-    /// In which round; [`Ballot::UNNUMBERED`] where there are none.
+    /// The entry's round; [`Ballot::UNNUMBERED`] if the protocol has no rounds.
     pub round: Ballot,
-    /// Who.
+    /// The servers that accepted the entry.
     pub by: NodeSet,
 }
 
 /// Answers counted towards a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Count {
-    /// Answers so far.
+    /// The number of answers so far.
     pub have: u32,
-    /// The quorum.
+    /// The quorum size.
     pub need: u32,
-    /// How many could answer.
+    /// The number of nodes that can answer.
     pub of: u32,
 }

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::rc::Rc;
 
-/// A node's index in its cluster. Where roles are apart, proposers come first, then acceptors, then learners.
+/// A node's index in its cluster. If roles are separate, proposers come first, then acceptors, then learners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
@@ -23,19 +23,19 @@ pub enum Role {
     Proposer,
     /// Promises and accepts (§2.2).
     Acceptor,
-    /// Finds out which value was chosen (§2.3).
+    /// Learns which value was chosen (§2.3).
     Learner,
-    /// A server that plays every part: proposer and acceptor at once.
+    /// Acts as both proposer and acceptor.
     Server,
-    /// Asks everybody to vote, and decides (Gray).
+    /// Collects the participants' votes and decides (Gray).
     Coordinator,
-    /// Votes, and does what is decided.
+    /// Votes and follows the coordinator's decision.
     Participant,
-    /// A copy of a state machine: executes commands in the order of a log.
+    /// Runs a copy of a state machine, executing commands in log order.
     Replica,
     /// Gets elected and proposes commands for the slots of a log.
     Leader,
-    /// Asks servers for something and is told their state. Networks are cut between servers, never from clients.
+    /// Sends requests to servers and receives replies. Partitions separate servers, but never cut off clients.
     Client,
 }
 
@@ -53,7 +53,7 @@ impl Role {
         Role::Client,
     ];
 
-    /// The role's key in the text catalogue, behind `role-`, and in styles.
+    /// The role's key in style sheets and, after `role-`, in the text catalogue.
     pub fn key(self) -> &'static str {
         match self {
             Role::Proposer => "proposer",
@@ -68,7 +68,7 @@ impl Role {
         }
     }
 
-    /// The nodes of this role together, as variables of traces are called.
+    /// The plural of the role's key, used as a variable name in traces.
     pub fn plural(self) -> &'static str {
         match self {
             Role::Proposer => "proposers",
@@ -83,18 +83,18 @@ impl Role {
         }
     }
 
-    /// Whether a node of this role proposes something, and so has a colour of its own.
+    /// Whether nodes of this role make proposals, and so have their own colours.
     pub fn proposes(self) -> bool {
         matches!(self, Role::Proposer | Role::Server | Role::Coordinator | Role::Replica | Role::Leader)
     }
 }
 
-/// A set of nodes, at most 32.
+/// A set of at most 32 nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet(pub u32);
 
 impl NodeSet {
-    /// Adds a node; true if it was not in the set before.
+    /// Adds a node. Returns `true` if it was not already in the set.
     pub fn insert(&mut self, node: NodeId) -> bool {
         let before = self.0;
         self.0 |= 1 << node.0;
@@ -111,12 +111,12 @@ impl NodeSet {
         self.0 & (1 << node.0) != 0
     }
 
-    /// How many nodes are in the set.
+    /// The number of nodes in the set.
     pub fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether no node is in the set.
+    /// Whether the set is empty.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
@@ -151,7 +151,7 @@ impl FromIterator<NodeId> for NodeSet {
 pub struct Ballot {
     /// The round: the 8 in `(8,A)`.
     pub round: u32,
-    /// The proposer that issued it: the A of `(8,A)`.
+    /// The proposer that issued the ballot: the A in `(8,A)`.
     pub proposer: NodeId,
 }
 
@@ -160,7 +160,7 @@ impl Ballot {
     pub const UNNUMBERED: Ballot = Ballot { round: 0, proposer: NodeId(0) };
 }
 
-/// How proposal numbers are compared and printed.
+/// A scheme for comparing and printing ballots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Numbering {
     /// Plain integers `n` (Marshall, Example 1). They are unique only if proposers draw from disjoint sets.
@@ -169,12 +169,12 @@ pub enum Numbering {
     Pairs,
     /// Ranked proposer names, so each proposer has exactly one ballot (Meling, slides 55 to 60).
     Named,
-    /// Proposals have no ballots at all (Helwer's first three attempts): two are the same if their values are.
+    /// No ballots (Helwer's first three attempts). Two proposals are equal if their values are.
     Unnumbered,
 }
 
 impl Numbering {
-    /// The order of two proposal numbers.
+    /// Compares two ballots.
     pub fn compare(self, a: Ballot, b: Ballot) -> Ordering {
         match self {
             Numbering::Plain => a.round.cmp(&b.round),
@@ -183,7 +183,7 @@ impl Numbering {
         }
     }
 
-    /// The ballot with everything removed that this numbering does not tell apart.
+    /// Returns the ballot without the parts that this numbering ignores.
     #[must_use]
     pub fn canonical(self, ballot: Ballot) -> Ballot {
         match self {
@@ -199,15 +199,15 @@ impl Numbering {
 pub struct Value(Rc<str>);
 
 impl Value {
-    /// The longest value, in characters: a label must still fit on the stage.
+    /// The maximum length of a value, in characters, so that its label fits on the stage.
     pub const LENGTH_MAX: usize = 24;
 
-    /// A value with this text.
+    /// Creates a value from its text.
     pub fn new(text: &str) -> Self {
         Value(Rc::from(text))
     }
 
-    /// Whether it is short enough, and shown as it is.
+    /// Whether the value is within [`Value::LENGTH_MAX`] and is plain, visible text.
     pub fn is_sound(&self) -> bool {
         self.0.chars().count() <= Self::LENGTH_MAX && is_plain(&self.0)
     }
@@ -224,7 +224,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// A numbered value: what is accepted, and what is chosen.
+/// A value paired with a ballot. Acceptors accept proposals, and a quorum chooses one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
     /// The proposal's ballot.

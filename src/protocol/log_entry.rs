@@ -1,8 +1,8 @@
-//! A node's log, slot by slot, in one form for every protocol that has one.
+//! A protocol-independent view of a node's log, slot by slot.
 
 use super::{Ballot, Context, Node, NodeId, Sequence, Setup, Value, bank, ladder, pmmc};
 
-/// How far a command has come at one node.
+/// A command's progress at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Status {
     Proposed,
@@ -39,7 +39,7 @@ impl Setup {
         }
     }
 
-    /// Whether nodes ignore slot numbers, so that a log is just the order in which one node executes.
+    /// Whether nodes ignore slots, so that a node's log is simply its execution order.
     pub(crate) fn executes_on_arrival(&self) -> bool {
         match self {
             Setup::Ladder(config) => !config.keeps_slots(),
@@ -74,7 +74,7 @@ impl Node {
         }
     }
 
-    /// Whether the node is done with a slot and may have discarded it.
+    /// Whether the node has finished with a slot and may have discarded it.
     pub(crate) fn has_passed(&self, slot: u32) -> bool {
         match self {
             Node::Pmmc(pmmc::Node::Replica(replica)) => slot < replica.slot_out,

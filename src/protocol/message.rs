@@ -15,9 +15,9 @@ pub trait ProtocolMessage {
 /// The payload of a message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Content<'a> {
-    /// Nothing.
+    /// No payload.
     Nothing,
-    /// A proposal number.
+    /// A ballot.
     Number(Ballot),
     /// A proposal.
     Proposal(&'a Proposal),
@@ -27,11 +27,11 @@ pub enum Content<'a> {
     Refusal(Ballot, Ballot),
     /// The accepted value, if any.
     Found(Option<&'a Value>),
-    /// A yes or a no.
+    /// A vote; `true` means yes.
     Answer(bool),
     /// A node's state.
     State(NodeState),
-    /// An entry of a log.
+    /// A log entry: the slot and its command.
     Entry(u32, &'a Value),
     /// A command for a log, or for a server.
     Command(&'a Value),
@@ -60,7 +60,7 @@ impl Message {
         self.inner().content()
     }
 
-    /// The proposal number that the message is about, if any.
+    /// The ballot that the message refers to, if any.
     pub fn ballot(&self) -> Option<Ballot> {
         match self.content() {
             Content::Number(ballot)
@@ -93,7 +93,7 @@ impl Message {
         }
     }
 
-    /// The request that the message is about, if any.
+    /// The request that the message refers to, if any.
     pub fn request(&self) -> Option<&Value> {
         match self.content() {
             Content::Order(_, value, _)

@@ -8,17 +8,17 @@ use super::{
 /// An input to a node.
 #[derive(Clone, Debug)]
 pub enum Input<'a> {
-    /// It takes a local action.
+    /// A local action.
     Act(Act),
-    /// It is asked to propose a value.
+    /// A request to propose a value.
     Request(Value),
-    /// A message arrives from this node.
+    /// A message and its sender.
     Message(NodeId, &'a Message),
-    /// One of its timers fires.
+    /// An expired timer.
     Timer(Timer),
-    /// It crashes.
+    /// A crash.
     Crash,
-    /// It starts, or starts again.
+    /// The initial start, or a restart after a crash.
     Start,
 }
 
@@ -46,7 +46,7 @@ impl Node {
         with_context!(self, setup, me, |node, context| node.allows(context, act))
     }
 
-    /// The step that eager mode takes at once, if there is one.
+    /// The action that eager mode takes immediately, if any.
     pub fn eager_act(&self, setup: &Setup, me: NodeId) -> Option<Act> {
         with_context!(self, setup, me, |node, context| node.eager_act(context))
     }
@@ -61,8 +61,8 @@ impl Node {
     }
 
     /// Whether the node's failure detector would be right to fire, given the reachable nodes and the current leaders.
-    pub fn suspects(&self, setup: &Setup, me: NodeId, hears: NodeSet, leaders: NodeSet) -> bool {
-        with_context!(self, setup, me, |node, context| node.suspects(context, hears, leaders))
+    pub fn suspects(&self, setup: &Setup, me: NodeId, reachable: NodeSet, leaders: NodeSet) -> bool {
+        with_context!(self, setup, me, |node, context| node.suspects(context, reachable, leaders))
     }
 
     /// Whether the node may be asked to propose a value.
@@ -85,7 +85,7 @@ impl Node {
         with_node!(self, |node| node.phase())
     }
 
-    /// The last ballot that the node prepared with, if any.
+    /// The ballot of the node's last prepare, if any.
     pub fn last_ballot(&self, me: NodeId) -> Option<Ballot> {
         with_node!(self, |node| node.last_round()).map(|round| Ballot { round, proposer: me })
     }
@@ -115,7 +115,7 @@ impl Node {
         with_node!(self, |node| node.executed())
     }
 
-    /// The request that a local action is about, if it is about one of several.
+    /// The request that a local action applies to, if the action selects one of several.
     pub fn act_value(&self, setup: &Setup, me: NodeId, act: Act) -> Option<Value> {
         match (self, setup) {
             (Node::Ladder(node), Setup::Ladder(config)) => node.act_value(Context { config, me }, act),
@@ -138,7 +138,7 @@ impl Node {
         if let Node::Ladder(node) = self { node.server() } else { None }
     }
 
-    /// How the node can reach a commit decision; `None` if it has decided or the protocol has no such decision.
+    /// The node's options for reaching a commit decision; `None` if it has decided or the protocol has no commit.
     pub fn standing(&self, setup: &Setup, me: NodeId) -> Option<Standing> {
         with_context!(self, setup, me, |node, context| node.standing(context))
     }

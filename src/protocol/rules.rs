@@ -5,17 +5,17 @@
 
 use super::Fact;
 
-/// A rule that a handler applied, as the interface asks about it. Its sentence and its source stand in the text
-/// catalogue, under `rule-<key>` and `source-<key>`.
+/// A rule that a handler applied, as seen by the interface. The text catalogue holds its explanation under `rule-<key>`
+/// and its citation under `source-<key>`.
 pub trait Cited {
     /// The rule's key in the text catalogue.
     fn key(&self) -> &'static str;
-    /// What the rule's sentence mentions, by name.
+    /// The named arguments for the rule's explanation.
     fn facts(&self) -> Vec<(&'static str, Fact)>;
 }
 
-/// Notes what a sentence mentions.
-pub(super) fn note<T: Clone>(
+/// Appends a named argument for a rule's explanation.
+pub(super) fn push_fact<T: Clone>(
     facts: &mut Vec<(&'static str, Fact)>,
     name: &'static str,
     fact: &T,
@@ -24,20 +24,20 @@ pub(super) fn note<T: Clone>(
     facts.push((name, kind(fact.clone())));
 }
 
-/// Declares a protocol's rules with their catalogue keys and the facts their sentences mention, in one place. A rule
-/// that ends in `if "full"` exists only with that feature.
+/// Declares a protocol's rules, each with its catalogue key and the arguments for its explanation. A rule that ends in
+/// `if "full"` exists only with that feature.
 macro_rules! rules {
     ($(
         $(#[$doc:meta])* $name:ident { $($fact:ident: $kind:ident($type:ty)),* } = $key:literal $(if $feature:literal)?;
     )*) => {
-        /// A rule that a handler applied, with what its sentence mentions.
+        /// A rule that a handler applied, with the arguments for its explanation.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "full", non_exhaustive)]
-        #[allow(missing_docs, reason = "the facts are named for what they are")]
+        #[allow(missing_docs, reason = "the field names are self-explanatory")]
         pub enum Rule { $($(#[$doc])* $(#[cfg(feature = $feature)])? $name { $($fact: $type),* },)* }
 
         impl Rule {
-            /// The keys of all rules, for the test that each has its sentence and source.
+            /// The keys of all rules. A test checks that each has an explanation and a citation.
             pub const KEYS: &'static [&'static str] = &[$($(#[cfg(feature = $feature)])? $key),*];
         }
 
@@ -47,11 +47,11 @@ macro_rules! rules {
             }
 
             fn facts(&self) -> Vec<(&'static str, crate::protocol::Fact)> {
-                use crate::protocol::rules::note;
+                use crate::protocol::rules::push_fact;
                 let mut facts = Vec::new();
                 match self {
                     $($(#[cfg(feature = $feature)])? Rule::$name { $($fact),* } => {
-                        $(note(&mut facts, stringify!($fact), $fact, crate::protocol::Fact::$kind);)*
+                        $(push_fact(&mut facts, stringify!($fact), $fact, crate::protocol::Fact::$kind);)*
                     })*
                 }
                 facts

@@ -5,8 +5,8 @@ use super::{NodeId, Value};
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// Values in the order in which they were executed. Copies share their past, so a reply can carry the state of a server
-/// that has served thousands of requests.
+/// A persistent list of values in execution order. Clones share their prefix, so a reply can cheaply carry the state of
+/// a server that has served thousands of requests.
 #[derive(Clone, Debug, Default)]
 pub struct Sequence(Option<Rc<Link>>);
 
@@ -15,23 +15,23 @@ struct Link {
     value: Value,
     before: Sequence,
     length: u32,
-    /// Of all values so far: sequences of equal length and digest are the same.
+    /// A hash of all values so far. Sequences with equal length and digest are considered equal.
     digest: u64,
     /// All commands so far, for fast membership tests.
     members: rpds::RedBlackTreeSet<(Value, Option<RequestId>)>,
 }
 
-/// The node that issued a command, and the number that it gave it. It distinguishes commands with the same text.
+/// The node that issued a command, and its number for the command. Distinguishes commands with the same text.
 pub(crate) type RequestId = (NodeId, u32);
 
 impl Sequence {
-    /// The sequence that goes on with this value.
+    /// Returns the sequence with a value appended.
     #[must_use]
     pub fn then(&self, value: Value) -> Sequence {
         self.then_command(value, None)
     }
 
-    /// Like [`Self::then`], and remembers which request it was. Comparisons of sequences ignore that.
+    /// Like [`Self::then`], but also records the request's id. Comparisons of sequences ignore ids.
     pub(crate) fn then_command(&self, value: Value, id: Option<RequestId>) -> Sequence {
         let (length, digest) = (self.len() + 1, mix(self.digest(), value.as_str()));
         let members = self.0.as_ref().map(|link| link.members.clone()).unwrap_or_default();
@@ -39,12 +39,12 @@ impl Sequence {
         Sequence(Some(Rc::new(Link { value, before: self.clone(), length, digest, members })))
     }
 
-    /// Whether this very request was executed.
+    /// Whether the request with this value and id was executed.
     pub(crate) fn contains_command(&self, value: &Value, id: Option<RequestId>) -> bool {
         self.0.as_ref().is_some_and(|link| link.members.contains(&(value.clone(), id)))
     }
 
-    /// How many values there are.
+    /// The number of values.
     pub fn len(&self) -> u32 {
         self.0.as_ref().map_or(0, |link| link.length)
     }
@@ -54,7 +54,7 @@ impl Sequence {
         self.0.is_none()
     }
 
-    /// The values, the latest first.
+    /// Iterates over the values, latest first.
     pub fn latest_first(&self) -> impl Iterator<Item = &Value> {
         self.links().map(|link| &link.value)
     }
@@ -72,7 +72,7 @@ impl Sequence {
         first.is_some_and(|(member, _)| member == value)
     }
 
-    /// The sequence as it was when this value had just been executed.
+    /// Returns the prefix that ends with the last occurrence of a value.
     pub fn through(&self, value: &Value) -> Option<Sequence> {
         let mut rest = Some(self).filter(|it| it.contains(value))?;
         while let Some(link) = &rest.0 {
@@ -84,7 +84,7 @@ impl Sequence {
         None
     }
 
-    /// The first this many values.
+    /// Returns the prefix of the given length.
     #[must_use]
     pub fn first(&self, length: u32) -> Sequence {
         let mut rest = self;
@@ -94,12 +94,12 @@ impl Sequence {
         rest.clone()
     }
 
-    /// Whether the other one begins with this one.
+    /// Whether `other` starts with this sequence.
     pub fn is_prefix_of(&self, other: &Sequence) -> bool {
         other.first(self.len()) == *self
     }
 
-    /// Whether one of the two begins with the other.
+    /// Whether either sequence is a prefix of the other.
     pub fn fits(&self, other: &Sequence) -> bool {
         self.is_prefix_of(other) || other.is_prefix_of(self)
     }
@@ -113,9 +113,9 @@ impl Sequence {
     }
 }
 
-/// FNV-1a, with the length of each value so that two can't be taken for one.
+/// Adds a value to an FNV-1a digest. The value's length is included, so that boundaries between values matter.
 fn mix(digest: u64, text: &str) -> u64 {
-    let length = u8::try_from(text.len() & 0xff).expect("a byte");
+    let length = u8::try_from(text.len() & 0xff).expect("the length is masked to one byte");
     text.bytes()
         .chain([length])
         .fold(digest, |digest, byte| (digest ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3))
@@ -153,7 +153,7 @@ impl FromIterator<Value> for Sequence {
     }
 }
 
-/// One link after the other: dropped through each other, ten thousand of them would need as many frames on the stack.
+/// Drops the links iteratively. A recursive drop of a long sequence would overflow the stack.
 impl Drop for Sequence {
     fn drop(&mut self) {
         let mut rest = self.0.take();
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sequence_is_its_values_in_order() {
+    fn sequence_keeps_values_in_order() {
         let both = sequence("m2 m1");
         assert_eq!(both.values(), [&Value::new("m2"), &Value::new("m1")]);
         assert_eq!((both.len(), both.is_empty(), Sequence::default().is_empty()), (2, false, true));
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn prefixes_are_told() {
+    fn prefixes_are_recognized() {
         assert!(sequence("m2").is_prefix_of(&sequence("m2 m1")));
         assert!(!sequence("m1").is_prefix_of(&sequence("m2 m1")));
         assert!(sequence("m2 m1").fits(&sequence("m2")));
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_sequence_is_dropped_without_a_deep_stack() {
+    fn dropping_a_long_sequence_does_not_overflow_the_stack() {
         let long: Sequence = (0..200_000).map(|i| Value::new(&i.to_string())).collect();
         let shared = long.clone();
         drop(long);

@@ -3,48 +3,48 @@
 
 use super::{ConfigError, Set, Value, is_plain};
 
-/// Why a setting can't be set.
+/// An error from changing a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum SettingError {
     /// The protocol has no such setting.
     #[error("unknown setting")]
     Unknown,
-    /// It can't be read.
+    /// The value is invalid for this setting.
     #[error("invalid value for this setting")]
     Bad,
 }
 
-/// A node that may want a value, as settings name it: `S1 wants foo`.
+/// A node's name and optional initial value, written in settings as `S1 wants foo`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
-    /// Its name.
+    /// The node's name.
     pub name: String,
-    /// The value that it wants, if somebody asked it for one.
+    /// The value that the node is configured to propose, if any.
     pub wants: Option<Value>,
 }
 
-/// The words of a switch.
+/// The options of a boolean setting.
 pub(super) const NO_YES: [&str; 2] = ["no", "yes"];
 
 impl Member {
-    /// `S1 wants foo` and so on: members numbered from 1, the first ones with these wishes.
-    pub fn numbered(letter: char, count: usize, wishes: &[Option<&str>]) -> Vec<Member> {
-        let wish = |index: usize| wishes.get(index).copied().flatten().map(Value::new);
+    /// Creates members named with `letter` and a number from 1. The first members get the given initial values.
+    pub fn numbered(letter: char, count: usize, initial_values: &[Option<&str>]) -> Vec<Member> {
+        let initial_value = |index: usize| initial_values.get(index).copied().flatten().map(Value::new);
         (0..count)
-            .map(|index| Member { name: format!("{letter}{}", index + 1), wants: wish(index) })
+            .map(|index| Member { name: format!("{letter}{}", index + 1), wants: initial_value(index) })
             .collect()
     }
 
-    /// Reads `S1 wants foo; S2; S3 wants bar`.
+    /// Parses a list such as `S1 wants foo; S2; S3 wants bar`.
     pub fn parse_list(text: &str) -> Result<Vec<Member>, SettingError> {
         text.split(';').map(|entry| Member::parse(entry.trim())).collect()
     }
 
     fn parse(entry: &str) -> Result<Member, SettingError> {
-        let (name, wish) =
-            entry.split_once(" wants ").map_or((entry, None), |(name, wish)| (name, Some(wish)));
+        let (name, value) =
+            entry.split_once(" wants ").map_or((entry, None), |(name, value)| (name, Some(value)));
         let name = name.trim();
-        let wants = wish.map(|wish| Value::new(wish.trim()));
+        let wants = value.map(|value| Value::new(value.trim()));
         if super::is_name(name) {
             Ok(Member { name: name.to_owned(), wants })
         } else {
@@ -52,7 +52,7 @@ impl Member {
         }
     }
 
-    /// Writes what [`Member::parse_list`] reads.
+    /// Formats members in the syntax of [`Member::parse_list`].
     pub fn write_list(members: &[Member]) -> String {
         let entry = |member: &Member| match &member.wants {
             Some(value) => format!("{} wants {value}", member.name),
@@ -61,7 +61,7 @@ impl Member {
         members.iter().map(entry).collect::<Vec<_>>().join("; ")
     }
 
-    /// Whether a cluster can be built of these members.
+    /// Validates the number of members, their names and their values.
     pub fn check(members: &[Member], count: std::ops::RangeInclusive<usize>) -> Result<(), ConfigError> {
         if !count.contains(&members.len()) {
             return Err(ConfigError::Members(members.len()));
@@ -71,7 +71,7 @@ impl Member {
             return Err(ConfigError::Names);
         }
         let is_sound = |value: &Value| {
-            // What separates members can't stand in a value, which would not be read back.
+            // A value that contains the separator could not be parsed back.
             value.is_sound() && !value.as_str().contains(';')
         };
         let values = members.iter().filter_map(|member| member.wants.as_ref());
@@ -79,7 +79,7 @@ impl Member {
     }
 }
 
-/// The place of a word among the options of a setting.
-pub(super) fn option(options: &[&str], word: &str) -> Result<usize, SettingError> {
-    options.iter().position(|option| *option == word).ok_or(SettingError::Bad)
+/// Returns the index of a value among a setting's options.
+pub(super) fn option(options: &[&str], value: &str) -> Result<usize, SettingError> {
+    options.iter().position(|option| *option == value).ok_or(SettingError::Bad)
 }

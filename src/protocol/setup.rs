@@ -35,7 +35,7 @@ impl Setup {
         self.cluster().size()
     }
 
-    /// All nodes by id.
+    /// The ids of all nodes, in order.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..u8::try_from(self.size()).expect("at most 32 nodes")).map(NodeId)
     }
@@ -72,7 +72,7 @@ impl Setup {
         self.nodes().filter(move |&node| self.role(node) == role)
     }
 
-    /// The nodes that may propose something.
+    /// The nodes that issue their own ballots.
     pub fn proposers(&self) -> impl Iterator<Item = NodeId> {
         self.nodes().filter(move |&node| self.cluster().owns_numbers(node))
     }
@@ -85,7 +85,7 @@ impl Setup {
         self.nodes().flat_map(pair).filter(|link| cluster.talk(link.low, link.high)).collect()
     }
 
-    /// How proposal numbers are compared and printed.
+    /// The scheme for comparing and printing ballots.
     pub fn numbering(&self) -> Numbering {
         self.cluster().numbering()
     }

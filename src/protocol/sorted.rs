@@ -2,11 +2,11 @@
 
 use std::borrow::Borrow;
 
-/// A map by key, in the order of its keys.
+/// A map ordered by key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Map<K, V>(Vec<(K, V)>);
 
-/// A set, in the order of its members.
+/// An ordered set.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Set<K>(Map<K, ()>);
 
@@ -24,7 +24,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.binary_search_by(|(other, _)| other.borrow().cmp(key))
     }
 
-    /// What stands under a key.
+    /// Returns the value for a key.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -32,7 +32,7 @@ impl<K: Ord, V> Map<K, V> {
         self.search(key).ok().map(|at| &self.0[at].1)
     }
 
-    /// Puts something under a key; what stood there before, if anything did.
+    /// Inserts a value and returns the key's previous value, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.search(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.0[at].1, value)),
@@ -43,7 +43,7 @@ impl<K: Ord, V> Map<K, V> {
         }
     }
 
-    /// What stands under a key, put there now if nothing did.
+    /// Returns the value for a key, inserting `value` first if the key is absent.
     pub fn get_or_insert(&mut self, key: K, value: V) -> &mut V {
         let at = self.search(&key).unwrap_or_else(|at| {
             self.0.insert(at, (key, value));
@@ -52,7 +52,7 @@ impl<K: Ord, V> Map<K, V> {
         &mut self.0[at].1
     }
 
-    /// Takes out what stands under a key.
+    /// Removes a key and returns its value, if any.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -60,17 +60,17 @@ impl<K: Ord, V> Map<K, V> {
         self.search(key).ok().map(|at| self.0.remove(at).1)
     }
 
-    /// How many keys there are.
+    /// The number of entries.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is no key.
+    /// Whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Keys with their values, in order.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> {
         self.0.iter().map(|(key, value)| (key, value))
     }
@@ -85,7 +85,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.iter().map(|(_, value)| value)
     }
 
-    /// The values in the order of their keys, without the map.
+    /// Consumes the map and returns its values in key order.
     pub fn into_values(self) -> impl Iterator<Item = V> {
         self.0.into_iter().map(|(_, value)| value)
     }
@@ -108,17 +108,17 @@ impl<K> Default for Set<K> {
 }
 
 impl<K: Ord> Set<K> {
-    /// Adds a member; true if it was not in the set before.
+    /// Adds a member. Returns `true` if it was not already in the set.
     pub fn insert(&mut self, member: K) -> bool {
         self.0.insert(member, ()).is_none()
     }
 
-    /// Takes a member out; true if it was in the set.
+    /// Removes a member. Returns `true` if it was in the set.
     pub fn remove(&mut self, member: &K) -> bool {
         self.0.remove(member).is_some()
     }
 
-    /// Whether this is a member.
+    /// Whether the set contains a member.
     pub fn contains<Q: Ord + ?Sized>(&self, member: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -126,12 +126,12 @@ impl<K: Ord> Set<K> {
         self.0.get(member).is_some()
     }
 
-    /// How many members there are.
+    /// The number of members.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is no member.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_map_keeps_its_keys_in_order_and_each_once() {
+    fn map_keeps_keys_sorted_and_unique() {
         let mut map: Map<u8, char> = [(3, 'c'), (1, 'a'), (2, 'b'), (1, 'z')].into_iter().collect();
         assert_eq!(map.iter().collect::<Vec<_>>(), [(&1, &'z'), (&2, &'b'), (&3, &'c')]);
         assert_eq!((map.insert(2, 'y'), map.insert(0, 'o')), (Some('b'), None));
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_has_each_member_once() {
+    fn set_keeps_members_unique() {
         let mut set: Set<&str> = ["b", "a", "b"].into_iter().collect();
         assert_eq!((set.len(), set.insert("a"), set.insert("c")), (2, false, true));
         assert_eq!((set.remove(&"b"), set.remove(&"b"), set.contains(&"c")), (true, false, true));

@@ -1,26 +1,25 @@
 //! Named node states and transaction outcomes.
 
-/// A state of a node that has states with names: those of atomic commitment, as the literature calls them (Gray; Skeen),
-/// and what a server considers itself to be (Meling).
+/// A named node state: a state of atomic commitment (Gray; Skeen), or a ladder server's role (Meling).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NodeState {
-    /// Nothing has happened yet.
+    /// The initial state.
     Init,
     /// The coordinator waits for votes.
     Wait,
     /// A participant has voted yes and may not decide alone.
     Ready,
-    /// Everybody is known to have voted yes, but not everybody knows (three-phase commit).
+    /// The node knows that all participants voted yes, but others may not know yet (three-phase commit).
     PreCommit,
-    /// Committed.
+    /// The transaction has committed.
     Commit,
-    /// Aborted.
+    /// The transaction has aborted.
     Abort,
     /// A server that follows a leader.
     Follower,
     /// A server that considers itself leader.
     Leader,
-    /// A server that goes on alone, since it believes the other one to have failed.
+    /// A server that continues alone, because it suspects that the other one has failed.
     Alone,
 }
 
@@ -38,7 +37,7 @@ impl NodeState {
         NodeState::Alone,
     ];
 
-    /// The state's key in the text catalogue, behind `state-`.
+    /// The state's key in the text catalogue, without the `state-` prefix.
     pub fn key(self) -> &'static str {
         match self {
             NodeState::Init => "init",
@@ -53,7 +52,7 @@ impl NodeState {
         }
     }
 
-    /// The decision, if the state is one.
+    /// The outcome, if this is a final state.
     pub fn outcome(self) -> Option<Outcome> {
         match self {
             NodeState::Commit => Some(Outcome::Commit),
@@ -63,17 +62,17 @@ impl NodeState {
     }
 }
 
-/// How a transaction ends.
+/// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
-    /// All of it takes place, everywhere.
+    /// The transaction takes effect at every node.
     Commit,
-    /// None of it does, anywhere.
+    /// The transaction takes effect at no node.
     Abort,
 }
 
 impl Outcome {
-    /// The state of who knows it.
+    /// The state of a node that has decided on this outcome.
     pub fn state(self) -> NodeState {
         match self {
             Outcome::Commit => NodeState::Commit,

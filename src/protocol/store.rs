@@ -2,10 +2,10 @@
 
 use super::{Value, bank};
 
-/// What the replicas of a cluster run.
+/// The application that a cluster's replicas run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Application {
-    /// Nothing: commands are only executed in order.
+    /// No application: commands are ordered but have no effect.
     Nothing = 0,
     /// A key–value store.
     Store = 1,
@@ -14,39 +14,39 @@ pub enum Application {
 }
 
 impl Application {
-    /// What the first commands stand for, in turn, if nobody says otherwise; commands are called A, B, C and so on.
-    fn usual(self) -> &'static str {
+    /// The default operations, assigned in turn to the commands A, B, C and so on.
+    fn default_operations(self) -> &'static str {
         match self {
             Application::Nothing => "",
-            // A is the deck's: A = "Put k1 v1".
+            // The first operation is the deck's: A = "Put k1 v1".
             Application::Store => "Put k1 v1; Append k1 x; Get k1; Put k2 v2; Swap k1 v1x v3; Get k2",
             Application::Bank => "Deposit $50; Withdraw $20; Withdraw $90; Deposit $30",
         }
     }
 }
 
-/// What a command means to the state machine.
+/// An operation of the replicated state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Operation {
-    /// Nothing but its place in the log.
+    /// A command that occupies a slot but has no effect.
     Plain,
     /// Sets a key to a value.
     Put(String, String),
-    /// Asks for the value of a key.
+    /// Reads a key's value.
     Get(String),
-    /// Adds to the end of the value of a key.
+    /// Appends to a key's value.
     Append(String, String),
-    /// Compare-and-swap: sets a key to the last value if it has the first one.
+    /// Compare-and-swap, with the key, the expected value and the new value.
     Swap(String, String, String),
-    /// A command of the bank.
+    /// A deposit or a withdrawal.
     Bank(bank::Command),
-    /// Another configuration shall serve, counted from 1.
+    /// Switches to another configuration, counted from 1.
     Reconfigure(u8),
 }
 
 impl Operation {
-    /// Reads `Put k v`, `Get k`, `Append k v`, `Swap k old new`, `Deposit $50`, `Withdraw $20`, `Reconfigure 2`. Whatever
-    /// else somebody asks for has its place in the log, and no effect.
+    /// Parses `Put k v`, `Get k`, `Append k v`, `Swap k old new`, `Deposit $50`, `Withdraw $20` or `Reconfigure 2`. Any
+    /// other text is [`Operation::Plain`].
     pub fn parse(text: &str) -> Operation {
         let own = str::to_owned;
         let words: Vec<&str> = text.split_whitespace().collect();
@@ -61,11 +61,11 @@ impl Operation {
     }
 }
 
-/// The state of the application. A replica applies operations to it in the order of the log.
+/// The application state. A replica applies operations to it in log order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Store {
     values: Vec<(String, String)>,
-    /// What is on the account, in dollars.
+    /// The account balance, in dollars.
     pub balance: u32,
 }
 
@@ -76,9 +76,9 @@ impl Default for Store {
 }
 
 impl Store {
-    /// What is on the account at the start, in dollars: as in the deck with the bank.
+    /// The initial balance in dollars, as in Helwer's deck.
     pub const BALANCE: u32 = 100;
-    /// The longest value that a key can have, in characters; more would not fit on a card. What is longer loses its end.
+    /// The maximum length of a stored value, in characters. Longer values are truncated to fit on a card.
     const LENGTH_MAX: usize = Value::LENGTH_MAX;
 
     fn get(&self, key: &str) -> Option<&str> {
@@ -93,12 +93,12 @@ impl Store {
         }
     }
 
-    /// The keys with their values, in order.
+    /// The key–value pairs, in key order.
     pub fn pairs(&self) -> Vec<(Value, Value)> {
         self.values.iter().map(|(key, value)| (Value::new(key), Value::new(value))).collect()
     }
 
-    /// Applies an operation and says its result: `ok` or `no`, a value, or an amount.
+    /// Applies an operation and returns its result: `ok`, `no`, a value, a balance or `refused`.
     pub fn apply(&mut self, operation: &Operation) -> Value {
         match operation {
             Operation::Plain | Operation::Reconfigure(_) => Value::new("ok"),
@@ -108,16 +108,16 @@ impl Store {
             }
             Operation::Get(key) => Value::new(self.get(key).unwrap_or("none")),
             Operation::Append(key, value) => {
-                let both = format!("{}{value}", self.get(key).unwrap_or_default());
-                self.set(key, &both);
+                let appended = format!("{}{value}", self.get(key).unwrap_or_default());
+                self.set(key, &appended);
                 Value::new("ok")
             }
             Operation::Swap(key, old, new) => {
-                let fits = self.get(key) == Some(old);
-                if fits {
+                let is_match = self.get(key) == Some(old);
+                if is_match {
                     self.set(key, new);
                 }
-                Value::new(if fits { "ok" } else { "no" })
+                Value::new(if is_match { "ok" } else { "no" })
             }
             Operation::Bank(command) => match command.apply(self.balance) {
                 Some(balance) => {
@@ -130,17 +130,17 @@ impl Store {
     }
 }
 
-/// The name of a command by its place among all clients' commands, counted from 0: A, B, …, Z, A2, B2, ….
-pub fn command_name(place: u32) -> Value {
-    let letter = char::from(b'A' + u8::try_from(place % 26).expect("below 26"));
-    match place / 26 {
+/// Returns the name for a command's index among all clients' commands, counted from 0: A, B, …, Z, A2, B2, ….
+pub fn command_name(index: u32) -> Value {
+    let letter = char::from(b'A' + u8::try_from(index % 26).expect("below 26"));
+    match index / 26 {
         0 => Value::new(&letter.to_string()),
         round => Value::new(&format!("{letter}{}", round + 1)),
     }
 }
 
-/// The place of a command's name, if it is one.
-fn place_of(name: &str) -> Option<u32> {
+/// Returns the index for a command name, or `None` if `name` is not one.
+fn index_of(name: &str) -> Option<u32> {
     let mut letters = name.chars();
     let letter = letters.next().filter(char::is_ascii_uppercase)?;
     let rest = letters.as_str();
@@ -149,16 +149,16 @@ fn place_of(name: &str) -> Option<u32> {
     Some((round - 1) * 26 + (u32::from(letter) - u32::from('A')))
 }
 
-/// The operation that a command's name stands for, one of the list in turn; `None` for what is no name, or if there is
-/// no list.
+/// Returns the text of the operation that a command name denotes, cycling through the list. Returns `None` if the
+/// command is not a name or there are no operations.
 pub fn written<'a>(application: Application, list: &'a str, command: &Value) -> Option<&'a str> {
-    let list = if list.is_empty() { application.usual() } else { list };
-    let place = place_of(command.as_str()).filter(|_| !list.is_empty())?;
+    let list = if list.is_empty() { application.default_operations() } else { list };
+    let index = index_of(command.as_str()).filter(|_| !list.is_empty())?;
     let operations: Vec<&str> = list.split(';').collect();
-    Some(operations[place as usize % operations.len()].trim())
+    Some(operations[index as usize % operations.len()].trim())
 }
 
-/// What a command means: what is no name is an operation written out.
+/// Returns a command's operation. A command that is not a name is parsed as an operation.
 pub fn operation(application: Application, list: &str, command: &Value) -> Operation {
     Operation::parse(written(application, list, command).unwrap_or(command.as_str()))
 }

@@ -2,54 +2,54 @@
 
 use super::{Ballot, NodeId, NodeState, Proposal, Sequence, Value};
 
-/// The kind of a message. The interface knows kinds, never one protocol's message types.
+/// The kind of a message. The interface uses only kinds, never a protocol's own message type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MessageKind {
     /// Phase 1a: asks for a promise.
     Prepare,
-    /// Phase 1b: gives it. Marshall's deck says "ready".
+    /// Phase 1b: grants a promise. Marshall's deck calls it "ready".
     Promise,
-    /// Phase 2a: asks to accept a proposal.
+    /// Phase 2a: asks an acceptor to accept a proposal.
     Accept,
-    /// Phase 2b: says that it was accepted.
+    /// Phase 2b: confirms that a proposal was accepted.
     Accepted,
-    /// Tells a learner what was chosen.
+    /// Announces the chosen value to a learner.
     Success,
-    /// Says that a prepare or an accept came too late.
+    /// Rejects a prepare or an accept whose ballot is too low.
     Reject,
     /// Asks whether a value has been accepted (Helwer, attempt #3).
     Check,
-    /// Answers that.
+    /// Answers a check.
     Found,
-    /// Asks whether everybody can commit (three-phase commit). In two-phase commit that is `Prepare`.
+    /// Requests a vote in three-phase commit. Two-phase commit uses `Prepare`.
     CanCommit,
-    /// A vote on that, yes or no.
+    /// A participant's yes or no vote.
     Vote,
-    /// Tells that everybody has voted yes (three-phase commit).
+    /// Announces that all participants voted yes (three-phase commit).
     PreCommit,
-    /// Acknowledges that.
+    /// Acknowledges a pre-commit, or answers a ping.
     Ack,
-    /// Tells that the decision is to commit.
+    /// Announces a decision to commit.
     Commit,
-    /// Tells that the decision is to abort.
+    /// Announces a decision to abort.
     Abort,
-    /// Asks for the state that somebody is in, who may know the decision.
+    /// Asks for the state of a node that may know the decision.
     Inquire,
-    /// Answers that.
+    /// Answers an inquiry with the sender's state.
     State,
-    /// Says that the sender is alive.
+    /// Signals that the sender is alive.
     Heartbeat,
-    /// Passes a client's command on to the node that numbers it.
+    /// Forwards a client's command to the sequencer.
     Forward,
-    /// Tells an entry of the log.
+    /// Announces a log entry, or a replica's execution progress.
     Learn,
-    /// A client asks for something.
+    /// A client's request.
     Request,
-    /// A server tells a client its state.
+    /// A server's reply to a client.
     Reply,
     /// A replica proposes a command for a slot of the log.
     Propose,
-    /// Says what is needed no more.
+    /// Announces which slots can be garbage-collected.
     Collect,
 }
 
@@ -110,7 +110,7 @@ impl MessageKind {
         }
     }
 
-    /// Whether it answers a proposer, whose message it then is about.
+    /// Whether the message is a reply, and so concerns its receiver's request.
     pub fn is_answer(self) -> bool {
         matches!(
             self,
@@ -125,46 +125,46 @@ impl MessageKind {
     }
 }
 
-/// A step that a node takes by itself, when its state allows it.
+/// A local action, which a node may take whenever its state allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Act {
-    /// A proposer opens phase 1 with this ballot.
+    /// A proposer starts phase 1 with this ballot.
     Prepare {
         /// The round, higher than any that the proposer has used.
         round: u32,
     },
-    /// A proposer with a quorum of promises opens phase 2.
+    /// A proposer with a quorum of promises starts phase 2.
     SendAccept,
-    /// A proposer that knows its proposal is chosen tells the learners.
+    /// A proposer announces its chosen proposal to the learners.
     SendSuccess,
     /// A proposer asks whether a value has been accepted.
     SendCheck,
-    /// A coordinator asks everybody to vote.
+    /// A coordinator asks all participants to vote.
     Begin,
-    /// A coordinator tells everybody that it has decided to commit.
+    /// A coordinator announces its decision to commit.
     SendCommit,
-    /// A coordinator tells everybody that it has decided to abort.
+    /// A coordinator announces its decision to abort.
     SendAbort,
     /// A client sends its next request.
     Ask,
-    /// A leader orders one of the requests that it may order now, by its place among them.
+    /// A leader orders a pending request.
     Propose {
-        /// The place, counted from 0.
+        /// The index among the requests that may be ordered.
         place: u32,
     },
-    /// A new leader sends again what was reported to it, by the place in what it has to.
+    /// A new leader resends a reported request.
     Resend {
-        /// The place, counted from 0.
+        /// The index among the requests to resend.
         place: u32,
     },
-    /// A server executes one of the requests that it may execute now, by its place among them.
+    /// A server executes a request.
     Execute {
-        /// The place, counted from 0.
+        /// The index among the requests that may be executed.
         place: u32,
     },
-    /// A server sends one of the replies that it owes, by its place among them.
+    /// A server sends a pending reply.
     Reply {
-        /// The place, counted from 0.
+        /// The index among the pending replies.
         place: u32,
     },
 }
@@ -174,13 +174,13 @@ pub enum Act {
 pub enum Timer {
     /// A proposer times out and prepares a higher ballot.
     Retry,
-    /// A node has waited too long for what it needs next. Whether it has really failed to come, nobody can tell.
+    /// A node times out waiting for a message, which may be lost or merely slow.
     Timeout,
-    /// A process's clock has gone on by T: it sends its heartbeat.
+    /// The heartbeat interval T elapses, and the process sends a heartbeat.
     Heartbeat,
-    /// A leader has waited too long for a learn.
+    /// A node times out waiting for a reply, and retransmits.
     Retransmit,
-    /// A failure detector says that somebody has failed. It may be wrong.
+    /// A failure detector suspects a node. The suspicion may be wrong.
     Detector,
 }
 
@@ -206,17 +206,17 @@ impl Timer {
     }
 }
 
-/// How far a proposer is with its proposal.
+/// The phase of a proposer's current proposal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// It has no proposal under way.
+    /// No proposal is in progress.
     #[default]
     Idle,
-    /// Phase 1: it collects promises, or answers to its check.
+    /// Phase 1: the proposer collects promises, or answers to its check.
     Preparing,
-    /// Phase 2: it collects acceptances.
+    /// Phase 2: the proposer collects acceptances.
     Accepting,
-    /// It knows that its proposal is chosen.
+    /// The proposer has learned that its proposal is chosen.
     Chosen,
 }
 
@@ -232,21 +232,21 @@ impl Phase {
     }
 }
 
-/// Something that a rule's sentence mentions.
+/// An argument of a rule's explanation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Fact {
-    /// A proposal number.
+    /// A ballot.
     Ballot(Ballot),
     /// A proposal.
     Proposal(Proposal),
     /// A value.
     Value(Value),
-    /// A number of answers.
+    /// A number, such as a count of answers or a slot.
     Count(u32),
     /// A node.
     Node(NodeId),
-    /// A state that somebody is in.
+    /// A node's protocol state.
     State(NodeState),
-    /// What a server has executed, and which server.
+    /// A sequence of executed requests, and the server that executed them.
     Told((Sequence, NodeId)),
 }

@@ -4,10 +4,10 @@ use super::language::{SOURCES, grouped, with_catalogues};
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use fluent_syntax::ast::{Entry, Expression, PatternElement};
 
-/// A word or number that a sentence mentions.
+/// An argument of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Arg {
-    /// Text, taken as it is.
+    /// Text, inserted verbatim.
     Text(String),
     /// A number, for plural forms.
     Number(u32),
@@ -43,7 +43,7 @@ pub fn say_as(key: &str, deck: &str, args: &[(&str, Arg)]) -> String {
 }
 
 /// A deck's own term for a key, if it has one.
-pub(super) fn own_word(key: &str, deck: &str) -> Option<String> {
+pub(super) fn deck_term(key: &str, deck: &str) -> Option<String> {
     with_catalogues(|catalogue| catalogue.format(key, Some(deck), &[]))
 }
 
@@ -99,7 +99,7 @@ impl Catalogue {
         for (name, arg) in args {
             match arg {
                 // Fluent isolates every argument or none. Left-to-right text needs it only around right-to-left values.
-                Arg::Text(text) if !self.is_rtl && !is_bare && text.chars().any(is_from_right) => {
+                Arg::Text(text) if !self.is_rtl && !is_bare && text.chars().any(is_rtl_char) => {
                     values.set(*name, format!("\u{2068}{text}\u{2069}"));
                 }
                 Arg::Text(text) => values.set(*name, text.as_str()),
@@ -118,9 +118,10 @@ fn parse(messages: &str) -> FluentResource {
     })
 }
 
-/// Whether this belongs to a script that runs from right to left, or says so, and would turn what stands beside it.
-fn is_from_right(sign: char) -> bool {
-    matches!(sign, '\u{590}'..='\u{8ff}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}')
+/// Whether a character is from a right-to-left script or is a bidirectional control, and so could reorder adjacent
+/// text.
+fn is_rtl_char(ch: char) -> bool {
+    matches!(ch, '\u{590}'..='\u{8ff}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}')
 }
 
 #[cfg(test)]
@@ -143,7 +144,7 @@ mod tests {
     #[test]
     fn numbers_select_a_plural_form_and_are_grouped() {
         let catalogue = Catalogue::new("en", "key = { $n ->\n [one] one step\n *[other] { $n } steps\n }");
-        let steps = |count: u32| catalogue.format("key", None, &[("n", count.into())]).expect("a message");
+        let steps = |count: u32| catalogue.format("key", None, &[("n", count.into())]).expect("the message exists");
         assert_eq!([steps(1), steps(12_345)], ["one step", "12,345 steps"]);
     }
 }

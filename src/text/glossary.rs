@@ -1,73 +1,73 @@
 //! The glossary from `static/text/<language>/glossary.ftl`: each term's definition, its name in each deck, and its
 //! inflected forms. This module splits a text at those forms so that the page can link them.
 
-use super::catalogue::{has, own_word, say};
+use super::catalogue::{has, deck_term, say};
 use super::language::{in_english, spoken};
 use crate::protocol::is_letter_or_digit;
 use std::cell::{Cell, RefCell};
 
-/// A notion that has a name.
+/// A glossary term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Term {
-    /// Its key, which stands in the glossary's address.
+    /// The term's key, used in the glossary's URL.
     pub key: &'static str,
-    /// Its place in the glossary.
+    /// The term's position in the glossary.
     index: u32,
 }
 
-/// A piece of a text.
+/// A segment of a text, split at mentions of terms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {
-    /// Plain words.
+    /// Text without a marked mention.
     Plain(&'a str),
-    /// Words that mention a term.
+    /// Text that mentions a term.
     Mention(&'a str, Term),
 }
 
-/// Which terms somebody has met already in what he reads. Only the first mention of each is marked.
+/// The set of terms that the reader has already seen. Only the first mention of each is marked.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Met(Cell<u64>);
 
-/// The terms, and the forms by which texts mention them.
+/// The terms and their inflected forms.
 struct Glossary {
     terms: Vec<Term>,
     forms: Vec<(&'static str, Term)>,
 }
 
 thread_local! {
-    /// The glossary of each language in which somebody has asked for it, once in a visit and for all of it.
-    static KNOWN: RefCell<Vec<(&'static str, &'static Glossary)>> = const { RefCell::new(Vec::new()) };
+    /// The glossary of each language, built on first use and never freed.
+    static CACHE: RefCell<Vec<(&'static str, &'static Glossary)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The glossary of the language that is spoken.
+/// Returns the glossary of the current language.
 fn glossary() -> &'static Glossary {
-    KNOWN.with_borrow_mut(|known| {
-        if let Some((_, glossary)) = known.iter().find(|(language, _)| *language == spoken()) {
+    CACHE.with_borrow_mut(|cache| {
+        if let Some((_, glossary)) = cache.iter().find(|(language, _)| *language == spoken()) {
             return *glossary;
         }
         let glossary: &'static Glossary = Box::leak(Box::new(Glossary::read()));
-        known.push((spoken(), glossary));
+        cache.push((spoken(), glossary));
         glossary
     })
 }
 
 impl Glossary {
-    /// That of the language that is spoken.
+    /// Builds the glossary of the current language.
     fn read() -> Self {
         let (mut terms, mut forms) = (Vec::new(), Vec::new());
-        let words = |key: &str| -> &'static str { say(key, &[]).leak() };
-        for (index, key) in (0..).zip(words("glossary-terms").split(' ')) {
+        let message = |key: &str| -> &'static str { say(key, &[]).leak() };
+        for (index, key) in (0..).zip(message("glossary-terms").split(' ')) {
             let term = Term { key, index };
             terms.push(term);
-            forms.extend(words(&["forms-", key].concat()).split(", ").map(|form| (form, term)));
+            forms.extend(message(&["forms-", key].concat()).split(", ").map(|form| (form, term)));
         }
-        // The longest first, since some begin with others.
+        // Longest first, because some forms are prefixes of others.
         forms.sort_by_key(|(form, _)| std::cmp::Reverse(form.len()));
         Glossary { terms, forms }
     }
 }
 
-/// All terms in their order.
+/// All terms, in glossary order.
 pub fn terms() -> &'static [Term] {
     &glossary().terms
 }
@@ -75,9 +75,9 @@ pub fn terms() -> &'static [Term] {
 impl Term {
     /// The term's name, its forms in prose and the decks' words for it, without symbols such as "n".
     pub(crate) fn synonyms(self) -> Vec<String> {
-        let of_decks = super::Terms::ALL.into_iter().filter_map(|(deck, _)| self.word_of(deck));
+        let deck_names = super::Terms::ALL.into_iter().filter_map(|(deck, _)| self.word_of(deck));
         let lists: Vec<_> =
-            [self.name(), say(&["forms-", self.key].concat(), &[])].into_iter().chain(of_decks).collect();
+            [self.name(), say(&["forms-", self.key].concat(), &[])].into_iter().chain(deck_names).collect();
         let words = lists.iter().flat_map(|list| list.split(", ")).filter(|word| word.chars().count() > 2);
         words.collect::<std::collections::BTreeSet<_>>().into_iter().map(str::to_owned).collect()
     }
@@ -87,33 +87,33 @@ impl Term {
         terms().iter().copied().find(|term| term.key == key)
     }
 
-    /// The common word.
+    /// The term's standard name.
     pub fn name(self) -> String {
         say(&format!("term-{}", self.key), &[])
     }
 
-    /// What it means, in a sentence or two.
+    /// The term's definition, in a sentence or two.
     pub fn meaning(self) -> String {
         say(&format!("meaning-{}", self.key), &[])
     }
 
-    /// What a deck calls it; nothing where the deck has no word for it. Messages have their names where all messages do. A
-    /// deck that has the common word has the English one: all decks are English.
+    /// Returns a deck's name for the term, or `None` if the deck has none. Message kinds take their names from the
+    /// `kind-` entries. A deck that uses the standard name gets the English one, because all decks are in English.
     pub fn word_of(self, deck: &str) -> Option<String> {
         let kind = format!("kind-{}", self.key);
-        let word = own_word(&format!("term-{}", self.key), deck);
+        let word = deck_term(&format!("term-{}", self.key), deck);
         let word = word.or_else(|| has(&kind).then(|| super::say_as(&kind, deck, &[])));
         Some(word.unwrap_or_else(|| in_english(|| self.name()))).filter(|word| word != "–")
     }
 }
 
 impl Met {
-    /// For a text in which nothing is to be marked.
+    /// Returns the set of all terms, so that no mention is marked.
     pub fn all() -> Self {
         Met(Cell::new(u64::MAX))
     }
 
-    /// Whether this is the first mention; from now on it is not.
+    /// Records a mention and returns whether it is the term's first.
     fn is_first(&self, term: Term) -> bool {
         let bit = 1 << (term.index % u64::BITS);
         let before = self.0.replace(self.0.get() | bit);
@@ -121,7 +121,7 @@ impl Met {
     }
 }
 
-/// A text in pieces, of which some mention terms for the first time.
+/// Splits a text into pieces, marking the first mention of each term.
 pub fn mentions<'a>(text: &'a str, met: &Met) -> Vec<Piece<'a>> {
     let glossary = glossary();
     let mut pieces = Vec::new();
@@ -146,18 +146,18 @@ pub fn mentions<'a>(text: &'a str, met: &Met) -> Vec<Piece<'a>> {
     pieces
 }
 
-/// Whether a text begins with these words, whole and in whichever case.
+/// Whether `text` starts with `words`, ignoring ASCII case and ending at a word boundary.
 fn begins_with(text: &str, words: &str) -> bool {
     text.as_bytes()[0].eq_ignore_ascii_case(&words.as_bytes()[0])
         && text.get(..words.len()).is_some_and(|start| start.eq_ignore_ascii_case(words))
-        && !text[words.len()..].starts_with(is_of_word)
+        && !text[words.len()..].starts_with(is_word_char)
 }
 
 fn word_length(text: &str) -> usize {
-    text.find(|c: char| !is_of_word(c)).unwrap_or(text.len())
+    text.find(|c: char| !is_word_char(c)).unwrap_or(text.len())
 }
 
-fn is_of_word(c: char) -> bool {
+fn is_word_char(c: char) -> bool {
     is_letter_or_digit(c) || c == '_' || c == '-'
 }
 
@@ -177,34 +177,34 @@ mod tests {
     }
 
     #[test]
-    fn the_first_mention_of_a_term_is_marked_and_no_other() {
+    fn only_first_mention_is_marked() {
         let text = "Promises: A₁ promises (9,B). A ballot is a proposal number.";
         assert_eq!(marked(text), [("Promises", "promise"), ("ballot", "number")]);
     }
 
     #[test]
-    fn pieces_make_up_the_text() {
+    fn pieces_concatenate_to_the_input() {
         for text in
             ["", "…", "quorum", "A₂ ignores ACCEPT(4, 5): ‘promised’ 9", "über acceptors-to-be, acceptors"]
         {
-            let together: String = mentions(text, &Met::default())
+            let joined: String = mentions(text, &Met::default())
                 .into_iter()
                 .map(|piece| match piece {
                     Piece::Plain(words) | Piece::Mention(words, _) => words,
                 })
                 .collect();
-            assert_eq!(together, text);
+            assert_eq!(joined, text);
         }
     }
 
     #[test]
-    fn parts_of_words_are_none() {
+    fn partial_words_are_not_marked() {
         assert_eq!(marked("unaccepted promiser ballot_of acceptors-to-be"), []);
     }
 
     #[test]
-    fn decks_have_words_of_their_own_those_of_messages_or_the_common_one() {
-        let word = |key: &str, deck: &str| Term::find(key).expect("a term").word_of(deck);
+    fn deck_term_falls_back_to_message_kind_then_standard_name() {
+        let word = |key: &str, deck: &str| Term::find(key).expect("the term exists").word_of(deck);
         assert_eq!(word("number", "krishnamurthy").as_deref(), Some("ballot"));
         assert_eq!(word("accepted", "meling").as_deref(), Some("Lrn"));
         assert_eq!(word("chosen", "helwer").as_deref(), Some("chosen"));

@@ -6,9 +6,9 @@ use std::cell::{Cell, OnceCell};
 /// A language of the interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Language {
-    /// Its tag in URLs and HTML, such as `de`.
+    /// The language's tag in URLs and HTML, such as `de`.
     pub tag: &'static str,
-    /// Its native name.
+    /// The language's native name.
     pub name: &'static str,
     /// Always empty.
     #[deprecated(note = "languages are embedded")]
@@ -62,12 +62,12 @@ pub fn direction() -> String {
 /// Runs `act` in English. Lesson scripts and typed conditions use the same keywords in every language.
 pub fn in_english<T>(act: impl FnOnce() -> T) -> T {
     let current = CURRENT.replace(0);
-    let done = act();
+    let result = act();
     CURRENT.set(current);
-    done
+    result
 }
 
-/// Looks something up in the current language, then in English.
+/// Runs a lookup in the current language, falling back to English.
 pub(super) fn with_catalogues<T>(find: impl Fn(&Catalogue) -> Option<T>) -> Option<T> {
     CATALOGUES.with(|catalogues| {
         [CURRENT.get(), 0].into_iter().find_map(|at| {
@@ -83,7 +83,7 @@ pub fn words_of(name: &str) -> Option<&'static str> {
     phrases.binary_search_by_key(&name, |(key, _)| key).ok().map(|at| phrases[at].1)
 }
 
-/// A count with its digits in groups, as the language writes it. (What numbers a place, such as a step, is written without.)
+/// Formats a count with the language's digit grouping. Ordinals, such as step numbers, are not grouped.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     if digits.len() < 4 {
@@ -100,7 +100,7 @@ pub fn grouped(number: u64) -> String {
     text
 }
 
-/// A number of tenths as the language writes it: 34 is 3.4.
+/// Formats a number of tenths with the language's decimal separator: 34 becomes 3.4.
 pub fn tenths(number: u64) -> String {
     [&grouped(number / 10), &*say("number-point", &[]), &(number % 10).to_string()].concat()
 }

@@ -7,18 +7,19 @@ use crate::protocol::{
     Proposal, Rule, Setup, Value,
 };
 
-/// Whose words and signs are used for kinds of messages, fields and numbers. A deck's own words are the attributes with
-/// its name in the catalogue; where it has none, the field's standard word is used.
+/// A terminology for message kinds, fields and ballots. A deck's own terms are the catalogue attributes named after it.
+/// Where it has none, the standard term is used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Terms {
-    /// The field's standard terms.
+    /// The standard terms of the literature.
     #[default]
     Standard,
     /// Thomas Marshall's talk: a promise is "ready", fields are "highest proposed" and so on.
     Marshall,
-    /// Umar Javed's "Paxos by Example": messages read `ACCEPT(4, 5)`, and nothing is `null`, or 0 for a number.
+    /// Umar Javed's "Paxos by Example": messages read `ACCEPT(4, 5)`, a missing value is `null` and a missing ballot is
+    /// 0.
     Javed,
-    /// Andrew Helwer's Dr. TLA+ lecture: numbers read `server.round`.
+    /// Andrew Helwer's Dr. TLA+ lecture: ballots read `server.round`.
     Helwer,
     /// Hein Meling and Leander Jehl's "Paxos Explained from Scratch": messages read `⟨Acc, 1, m1, 1⟩`, and states σ²¹.
     Meling,
@@ -27,8 +28,8 @@ pub enum Terms {
 }
 
 impl Terms {
-    /// Everybody's terms, each with its name in the front matter of lessons and in the catalogue. For the standard ones
-    /// the catalogue has no attributes, so it answers with the common words.
+    /// Every terminology, with its name in lesson front matter and in the catalogue. The standard one has no attributes
+    /// in the catalogue, so its lookups return the messages themselves.
     pub const ALL: [(&'static str, Terms); 6] = [
         ("standard", Terms::Standard),
         ("marshall", Terms::Marshall),
@@ -55,12 +56,12 @@ impl Terms {
         Terms::ALL.into_iter().find(|(other, _)| *other == name).map(|(_, terms)| terms)
     }
 
-    /// The name of these terms in lessons' front matter, and of their words in the catalogue.
+    /// The name of these terms in lesson front matter and in catalogue attributes.
     pub fn key(self) -> &'static str {
         Terms::ALL.into_iter().find(|(_, terms)| *terms == self).map_or("", |(key, _)| key)
     }
 
-    /// These terms' word or sentence for something that the catalogue has an entry for.
+    /// Formats a catalogue message in these terms.
     pub fn say(self, key: &str, args: &[(&str, Arg)]) -> String {
         say_as(key, self.key(), args)
     }
@@ -69,28 +70,27 @@ impl Terms {
         self.say(key, &[])
     }
 
-    /// Whether numbers that belong to a proposer are written with a dot: its server's number and the round, or the round and
-    /// its number.
-    fn has_dotted_numbers(self) -> bool {
+    /// Whether ballots are written with a dot, as `server.round` or `round.server`.
+    fn has_dotted_ballots(self) -> bool {
         matches!(self, Terms::Helwer | Terms::Krishnamurthy)
     }
 
-    /// Whether the round stands before that dot.
+    /// Whether the round comes before the dot in a ballot.
     pub fn has_round_first(self) -> bool {
         self == Terms::Krishnamurthy
     }
 
-    /// Whether what is accepted for slots is written as pvalues.
+    /// Whether accepted log entries are written as pvalues.
     pub(super) fn has_pvalues(self) -> bool {
         self == Terms::Krishnamurthy
     }
 
-    /// What a field holds that holds nothing.
+    /// The text for an empty field.
     pub fn nothing(self) -> String {
         self.word("value-none")
     }
 
-    /// What a field holds that holds no number yet.
+    /// The text for a ballot field that is not yet set.
     pub fn no_number(self) -> String {
         self.word("number-none")
     }
@@ -105,13 +105,12 @@ impl Terms {
         self.word(&format!("field-{}", key.key()))
     }
 
-    /// The kind that these terms, or the standard ones, call by this name.
+    /// Finds a message kind by its name in these terms, or by its key.
     pub fn kind_named(self, name: &str) -> Option<MessageKind> {
         MessageKind::ALL.into_iter().find(|&kind| self.kind(kind) == name || kind.key() == name)
     }
 
-    /// The field, of those that a node has, that these terms or the standard ones call by this name, or that has it as
-    /// its key.
+    /// Finds a field among `of` by its name in these terms, its standard name or its key.
     pub fn field_named(self, name: &str, of: &[FieldKey]) -> Option<FieldKey> {
         let by = |terms: Terms| of.iter().copied().find(|&key| terms.field(key) == name);
         let by_key = || of.iter().copied().find(|key| key.key() == name);
@@ -119,7 +118,7 @@ impl Terms {
     }
 }
 
-/// A cluster's names and a deck's terms, which together say how things are written.
+/// A formatter that combines a cluster's node names with a deck's terms.
 #[derive(Clone, Copy, Debug)]
 pub struct Notation<'a> {
     /// The cluster.
@@ -135,7 +134,7 @@ impl Notation<'_> {
             || matches!(self.setup, Setup::Synod(it) if it.switches.notation == BallotNotation::RoundServer)
     }
 
-    /// A node's name as it is shown: digits at its end become an index, `A2` is A₂.
+    /// Formats a node's name, with trailing digits as a subscript: `A2` becomes A₂.
     pub fn node(&self, node: NodeId) -> String {
         node_label(self.setup.name(node))
     }
@@ -145,14 +144,14 @@ impl Notation<'_> {
         nodes.map(|node| self.node(node)).collect::<Vec<_>>().join(", ")
     }
 
-    /// A proposal number: `8`, `(8,A)`, or `5.4` for round 4 of server S5.
+    /// Formats a ballot: `8`, `(8,A)`, or `5.4` for round 4 of server S5.
     pub fn ballot(&self, ballot: Ballot) -> String {
         match self.setup.numbering() {
             Numbering::Plain => ballot.round.to_string(),
             Numbering::Pairs if self.has_round_first() => {
                 format!("{}.{}", ballot.round, self.server(ballot.proposer))
             }
-            Numbering::Pairs if self.terms.has_dotted_numbers() => {
+            Numbering::Pairs if self.terms.has_dotted_ballots() => {
                 format!("{}.{}", self.server(ballot.proposer), ballot.round)
             }
             Numbering::Pairs => format!("({},{})", ballot.round, self.node(ballot.proposer)),
@@ -161,12 +160,12 @@ impl Notation<'_> {
         }
     }
 
-    /// The proposer that numbers with a dot call this; none where numbers are written otherwise.
+    /// Finds the proposer that `server` denotes in a dotted ballot.
     pub fn server_named(&self, server: &str) -> Option<NodeId> {
         self.setup.proposers().find(|&node| self.server(node) == server)
     }
 
-    /// What numbers call a proposer by: the number of its server, the 5 of S5, or else its name.
+    /// A proposer's label in a dotted ballot: its number, such as the 5 of S5, or otherwise its name.
     fn server(&self, node: NodeId) -> &str {
         let name = self.setup.name(node);
         let number = name.trim_start_matches(|c: char| !c.is_ascii_digit());
@@ -177,10 +176,10 @@ impl Notation<'_> {
                     && self.setup.name(other).trim_start_matches(|c: char| !c.is_ascii_digit()) == number
             })
         };
-        if number.is_empty() || !self.terms.has_dotted_numbers() && is_shared() { name } else { number }
+        if number.is_empty() || !self.terms.has_dotted_ballots() && is_shared() { name } else { number }
     }
 
-    /// A proposal: `(8, foo)` or `((8,A), foo)`; without numbers, the value.
+    /// Formats a proposal: `(8, foo)` or `((8,A), foo)`, or only the value if it has no ballot.
     pub fn proposal(&self, proposal: &Proposal) -> String {
         if proposal.ballot == Ballot::UNNUMBERED {
             return proposal.value.to_string();
@@ -188,16 +187,16 @@ impl Notation<'_> {
         format!("({}, {})", self.ballot(proposal.ballot), proposal.value)
     }
 
-    /// What a message says, without its kind: `(8,A) foo`.
+    /// Formats a message's payload, without its kind: `(8,A) foo`.
     pub fn content(&self, message: &Message) -> String {
         match message.content() {
             Content::Nothing => String::new(),
-            Content::Number(number) => self.ballot(number),
-            Content::Report(number, None) => {
-                self.terms.say("content-no-report", &[("n", self.ballot(number).into())])
+            Content::Number(ballot) => self.ballot(ballot),
+            Content::Report(ballot, None) => {
+                self.terms.say("content-no-report", &[("n", self.ballot(ballot).into())])
             }
-            Content::Report(number, Some(reported)) => {
-                format!("{}, {}", self.ballot(number), self.proposal(reported))
+            Content::Report(ballot, Some(reported)) => {
+                format!("{}, {}", self.ballot(ballot), self.proposal(reported))
             }
             Content::Proposal(proposal) if proposal.ballot == Ballot::UNNUMBERED => {
                 proposal.value.to_string()
@@ -207,8 +206,8 @@ impl Notation<'_> {
                 let args = [("n", n.into()), ("value", proposal.value.as_str().into())];
                 self.terms.say("content-proposal", &args)
             }
-            Content::Refusal(number, promised) => {
-                format!("{} ≤ {}", self.ballot(number), self.ballot(promised))
+            Content::Refusal(ballot, promised) => {
+                format!("{} ≤ {}", self.ballot(ballot), self.ballot(promised))
             }
             Content::Found(value) => value.map_or_else(|| say("value-no", &[]), ToString::to_string),
             Content::Answer(is_yes) => say(if is_yes { "value-yes" } else { "value-no" }, &[]),
@@ -229,14 +228,14 @@ impl Notation<'_> {
         }
     }
 
-    /// A request that is ordered: its round, what it is, its sequence number, as far as there are any: `1, m1, 2`.
+    /// Formats an ordered request as round, request and slot, omitting absent parts: `1, m1, 2`.
     fn order(&self, round: Ballot, value: &Value, slot: Option<u32>) -> String {
         let round = Some(round).filter(|round| *round != Ballot::UNNUMBERED).map(|round| self.ballot(round));
         let parts = round.into_iter().chain([value.to_string()]).chain(slot.map(|slot| slot.to_string()));
         parts.collect::<Vec<_>>().join(", ")
     }
 
-    /// What a promise reports: `2, (1,m1)`, or with the sequence numbers if there is more than the first.
+    /// Formats a promise's reports: `2, (1,m1)`. Slots are shown unless the only report is for slot 1.
     fn reports(&self, round: Ballot, reports: &[(u32, Ballot, &Value)]) -> String {
         const SHOWN_MAX: usize = 4;
         let entry = |&(slot, round, value): &(u32, Ballot, &Value)| {
@@ -252,7 +251,7 @@ impl Notation<'_> {
         format!("{}, {reported}", self.ballot(round))
     }
 
-    /// The compact form.
+    /// Formats a message's payload in compact form.
     pub fn short_content(&self, message: &Message) -> String {
         match (message.ballot(), message.content()) {
             (_, Content::Order(_, value, _) | Content::Entry(_, value)) if self.terms.has_pvalues() => {
@@ -265,19 +264,19 @@ impl Notation<'_> {
         }
     }
 
-    /// A message: `accept (8,A) foo`, or `ACCEPT(4, 5)`.
+    /// Formats a message: `accept (8,A) foo`, or `ACCEPT(4, 5)`.
     pub fn message(&self, message: &Message) -> String {
         let kind = self.terms.kind(message.kind());
         let key = match message.content() {
             Content::Nothing => return kind,
-            // What clients send and hear, the deck writes without a name.
+            // The deck omits the kind of client requests and replies.
             _ if matches!(message.kind(), MessageKind::Request | MessageKind::Reply) => "message-plain",
             _ => "message-label",
         };
         self.terms.say(key, &[("kind", kind.into()), ("content", self.content(message).into())])
     }
 
-    /// What a field holds; `none` for nothing.
+    /// Formats a field's value, or `none` if it is empty.
     pub fn value(&self, value: &FieldValue) -> String {
         let none = || self.terms.nothing();
         match value {
@@ -319,19 +318,19 @@ impl Notation<'_> {
         }
     }
 
-    /// A field's name and what it holds: `highest proposed = (8,A)`.
+    /// Formats a field's name and value: `highest proposed = (8,A)`.
     pub fn field(&self, field: &Field) -> String {
         format!("{} = {}", self.terms.field(field.key), self.value(&field.value))
     }
 
-    /// The sentence of a rule that a node applied.
+    /// Formats the explanation of a rule that a node applied.
     pub fn rule(&self, node: NodeId, rule: &Rule) -> String {
         let mut args = vec![("node", Arg::Text(self.node(node)))];
         args.extend(rule.facts().into_iter().map(|(name, fact)| (name, self.fact(&fact))));
         self.terms.say(&format!("rule-{}", rule.key()), &args)
     }
 
-    /// Where a rule comes from.
+    /// Returns a rule's citation.
     pub fn source(&self, rule: &Rule) -> String {
         say(&format!("source-{}", rule.key()), &[])
     }
@@ -354,13 +353,13 @@ pub fn state_word(state: NodeState) -> String {
     say(&format!("state-{}", state.key()), &[])
 }
 
-/// A node's name as it is shown: digits after letters become an index, so `A2` reads A₂.
+/// Formats a node's name, with digits after letters as a subscript: `A2` becomes A₂.
 pub fn node_label(name: &str) -> String {
     let letters = name.trim_end_matches(|c: char| c.is_ascii_digit());
     if letters.is_empty() || letters.ends_with(['-', '_']) {
         return name.to_owned();
     }
-    let index =
+    let subscript =
         |digit: char| digit.to_digit(10).and_then(|value| char::from_u32(0x2080 + value)).unwrap_or(digit);
-    letters.chars().chain(name[letters.len()..].chars().map(index)).collect()
+    letters.chars().chain(name[letters.len()..].chars().map(subscript)).collect()
 }

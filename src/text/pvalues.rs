@@ -5,7 +5,7 @@ use super::states::braces;
 use crate::protocol::{Ballot, Proposal, SlotEntry, Value};
 
 impl Notation<'_> {
-    /// A pvalue: `<0.1, 1, A>`; without a ballot, a proposal: `<1, A>`.
+    /// Formats a pvalue, `<0.1, 1, A>`, or a proposal without a ballot, `<1, A>`.
     pub(super) fn pvalue(&self, slot: u32, ballot: Ballot, value: &Value) -> String {
         if ballot == Ballot::UNNUMBERED {
             return format!("<{slot}, {value}>");
@@ -13,7 +13,7 @@ impl Notation<'_> {
         format!("<{}, {slot}, {value}>", self.ballot(ballot))
     }
 
-    /// What was proposed, chosen or accepted for a slot: a pvalue, or as the entry of a log, `1:(4,m1)`.
+    /// Formats a slot's proposal as a pvalue or as a log entry, `1:(4,m1)`, depending on the terms.
     pub fn pvalue_of(&self, slot: u32, proposal: &Proposal) -> String {
         if self.terms.has_pvalues() {
             self.pvalue(slot, proposal.ballot, &proposal.value)
@@ -22,12 +22,12 @@ impl Notation<'_> {
         }
     }
 
-    /// Pvalues in a list: `[<0.1, 1, A>]`.
+    /// Formats a list of pvalues: `[<0.1, 1, A>]`.
     pub(super) fn pvalues(&self, entries: &[SlotEntry]) -> String {
         list(entries.iter().map(|entry| self.pvalue(entry.slot, entry.round, &entry.value)))
     }
 
-    /// What a p1b says: `0.1, [<0.0, 1, A>]`; of many pvalues the last ones.
+    /// Formats the payload of a p1b: `0.1, [<0.0, 1, A>]`. Only the last few pvalues are shown.
     pub(super) fn adoption(&self, ballot: Ballot, reports: &[(u32, Ballot, &Value)]) -> String {
         const SHOWN_MAX: usize = 3;
         let skipped = reports.len().saturating_sub(SHOWN_MAX);
@@ -37,12 +37,12 @@ impl Notation<'_> {
     }
 }
 
-/// A list: `[A, B]`.
+/// Formats a list: `[A, B]`.
 pub(super) fn list(entries: impl Iterator<Item = String>) -> String {
     format!("[{}]", entries.collect::<Vec<_>>().join(", "))
 }
 
-/// Names with what they have or gave: `{k1: v1}`.
+/// Formats key–value pairs: `{k1: v1}`.
 pub(super) fn pairs(pairs: &[(Value, Value)]) -> String {
     braces(pairs.iter().map(|(name, value)| format!("{name}: {value}")))
 }

@@ -3,19 +3,19 @@
 use super::notation::{Notation, node_label};
 use crate::protocol::{Ballot, LearnEntry, NodeId, Sequence, SlotEntry, Value};
 
-/// How many values of a state are written out; of a longer one, the last ones.
+/// The maximum number of values shown for a state. A longer state shows only its last values.
 const SHOWN_MAX: usize = 9;
 
 impl Notation<'_> {
-    /// A state, and whose: σ²¹₂ is what S2 has executed, m2 and then m1. Values with longer numbers are separated, and
-    /// values that are no numbers are written out.
+    /// Formats a server's state: σ²¹₂ means that S2 has executed m2 and then m1. Multi-digit request numbers are
+    /// separated by dots, and other values are written in full.
     pub fn state(&self, state: &Sequence, server: Option<NodeId>) -> String {
         let latest: Vec<&Value> = state.latest_first().take(SHOWN_MAX).collect();
         let more = if (state.len() as usize) > latest.len() { "…" } else { "" };
         let numbers: Option<Vec<&str>> = latest.iter().rev().map(|value| number(value)).collect();
         let executed = if let Some(numbers) = numbers {
             let dot = if numbers.iter().all(|number| number.len() == 1) { "" } else { "·" };
-            raised(&numbers.join(dot))
+            superscript(&numbers.join(dot))
         } else {
             let values: Vec<&str> = latest.iter().rev().map(|value| value.as_str()).collect();
             format!("({})", values.join(", "))
@@ -26,18 +26,18 @@ impl Notation<'_> {
         format!("σ{more}{executed}{index}")
     }
 
-    /// States with the servers that told them.
+    /// Formats states, each with the server that sent it.
     pub(super) fn states(&self, seen: &[(Sequence, NodeId)]) -> String {
         seen.iter().map(|(state, server)| self.state(state, Some(*server))).collect::<Vec<_>>().join(" ")
     }
 
-    /// Entries by their sequence numbers: `{1:(4,m1), 2:m2}`.
+    /// Formats log entries by slot: `{1:(4,m1), 2:m2}`.
     pub(super) fn slots(&self, entries: &[SlotEntry]) -> String {
         let entry = |entry: &SlotEntry| format!("{}:{}", entry.slot, self.vote(entry.round, &entry.value));
         braces(entries.iter().map(entry))
     }
 
-    /// What was accepted, with its round if there are rounds: `(4,m1)`.
+    /// Formats an accepted value with its round, if it has one: `(4,m1)`.
     pub(super) fn vote(&self, round: Ballot, value: &Value) -> String {
         if round == Ballot::UNNUMBERED {
             value.to_string()
@@ -46,7 +46,7 @@ impl Notation<'_> {
         }
     }
 
-    /// Learns by sequence numbers and rounds: `{1@4:S₁+S₂}`.
+    /// Formats learns by slot and round: `{1@4:S₁+S₂}`.
     pub(super) fn learns(&self, entries: &[LearnEntry]) -> String {
         let entry = |entry: &LearnEntry| {
             let by: Vec<String> = entry.by.iter().map(|node| self.node(node)).collect();
@@ -60,7 +60,7 @@ impl Notation<'_> {
     }
 }
 
-/// Requests in the order in which they came: `{m2, m1}`.
+/// Formats requests in arrival order: `{m2, m1}`.
 pub(super) fn requests(values: &[Value]) -> String {
     braces(values.iter().map(ToString::to_string))
 }
@@ -69,14 +69,14 @@ pub(super) fn braces(entries: impl Iterator<Item = String>) -> String {
     format!("{{{}}}", entries.collect::<Vec<_>>().join(", "))
 }
 
-/// The number of a request that is called by one: the 12 of m12.
+/// Returns the number in a request name, such as the 12 of m12.
 fn number(value: &Value) -> Option<&str> {
     let digits = value.as_str().strip_prefix('m')?;
     (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(digits)
 }
 
-/// Digits as superscripts.
-fn raised(text: &str) -> String {
-    const RAISED: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
-    text.chars().map(|c| c.to_digit(10).map_or(c, |digit| RAISED[digit as usize])).collect()
+/// Converts digits to superscripts.
+fn superscript(text: &str) -> String {
+    const SUPERSCRIPTS: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
+    text.chars().map(|c| c.to_digit(10).map_or(c, |digit| SUPERSCRIPTS[digit as usize])).collect()
 }

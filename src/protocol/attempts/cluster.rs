@@ -6,24 +6,24 @@ use crate::protocol::{
     Value,
 };
 
-/// The attempts by their keys.
+/// The protocol key of each attempt.
 const ATTEMPTS: [(&str, Attempt); 3] =
     [("attempt-1", Attempt::First), ("attempt-2", Attempt::Every), ("attempt-3", Attempt::Check)];
 
 impl Config {
-    /// The attempt under this key as it is first opened, if it is one.
+    /// Returns the default cluster, if `key` names an attempt.
     pub fn usual(key: &str) -> Option<Self> {
         let (_, attempt) = ATTEMPTS.into_iter().find(|(other, _)| *other == key)?;
-        let wishes = [Some("Withdraw $20"), None, Some("Deposit $10")];
-        Some(Config { attempt, servers: Member::numbered('S', 3, &wishes) })
+        let initial_values = [Some("Withdraw $20"), None, Some("Deposit $10")];
+        Some(Config { attempt, servers: Member::numbered('S', 3, &initial_values) })
     }
 
-    /// How many servers there are.
+    /// The number of servers.
     pub(super) fn count(&self) -> u32 {
         u32::try_from(self.servers.len()).expect("at most 9 servers")
     }
 
-    /// More than half of the servers.
+    /// The size of a majority.
     pub(super) fn majority(&self) -> u32 {
         self.count() / 2 + 1
     }
@@ -37,7 +37,7 @@ impl Config {
 impl Cluster for Config {
     fn key(&self) -> &'static str {
         let (key, _) =
-            ATTEMPTS.into_iter().find(|(_, attempt)| *attempt == self.attempt).expect("it has a key");
+            ATTEMPTS.into_iter().find(|(_, attempt)| *attempt == self.attempt).expect("every attempt has a key");
         key
     }
 
@@ -62,9 +62,9 @@ impl Cluster for Config {
     }
 
     fn kinds(&self) -> Vec<MessageKind> {
-        let asks = [MessageKind::Check, MessageKind::Found];
-        let asks = asks.into_iter().filter(|_| self.attempt == Attempt::Check);
-        asks.chain([MessageKind::Accept, MessageKind::Accepted]).collect()
+        let checks = [MessageKind::Check, MessageKind::Found];
+        let checks = checks.into_iter().filter(|_| self.attempt == Attempt::Check);
+        checks.chain([MessageKind::Accept, MessageKind::Accepted]).collect()
     }
 
     fn numbering(&self) -> Numbering {

@@ -19,36 +19,36 @@ pub use server::Server;
 
 use super::{Content, Member, MessageKind, Proposal, ProtocolMessage, Value};
 
-/// A cluster of an attempt.
+/// The cluster configuration for an attempt.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// Which attempt it is.
+    /// The attempt that the servers run.
     pub attempt: Attempt,
     /// The servers, 2 to 9.
     pub servers: Vec<Member>,
 }
 
-/// Which attempt it is.
+/// One of the three failed attempts at consensus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Attempt {
     /// One round; acceptors keep the first value (#1).
     First,
-    /// One round; acceptors take every value (#2).
+    /// One round; acceptors accept every value (#2).
     Every,
-    /// Two rounds; proposers look first (#3).
+    /// Two rounds; proposers first check for accepted values (#3).
     Check,
 }
 
 /// The messages between servers. Proposals have no ballots.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Have you accepted a value?
+    /// Asks whether the acceptor has accepted a value.
     Check,
-    /// The answer to that.
+    /// The reply to a check, with the accepted value if there is one.
     Found(Option<Value>),
-    /// Accept this.
+    /// Asks the acceptor to accept a proposal.
     Accept(Proposal),
-    /// Accepted.
+    /// Confirms that the proposal was accepted.
     Accepted(Proposal),
 }
 

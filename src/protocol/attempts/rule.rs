@@ -3,36 +3,36 @@
 use crate::protocol::{NodeId, Value};
 
 rules! {
-    /// A proposer was asked for a value.
+    /// A proposer receives a request to propose a value.
     Want { value: Value(Value) } = "want";
-    /// A proposer sends its value to everybody (#1, #2).
+    /// A proposer sends its value to all servers (#1, #2).
     SendValue { value: Value(Value) } = "send-value";
-    /// A proposer asks everybody whether a value has been accepted (#3).
+    /// A proposer asks all servers whether they have accepted a value (#3).
     SendCheck {} = "send-check";
-    /// An acceptor takes the first value that it receives.
+    /// An acceptor accepts the first value that it receives.
     TakeFirst { value: Value(Value) } = "take-first";
-    /// An acceptor keeps the value that it has (#1).
+    /// An acceptor keeps its first value (#1).
     KeepFirst { value: Value(Value), kept: Value(Value) } = "keep-first";
-    /// An acceptor takes a value in place of the one that it had (#2, #3).
+    /// An acceptor replaces its accepted value with a new one (#2, #3).
     TakeOver { value: Value(Value), old: Value(Value) } = "take-over";
-    /// An acceptor has accepted nothing (#3).
+    /// An acceptor reports that it has not accepted a value (#3).
     FoundNothing {} = "found-nothing";
-    /// An acceptor has accepted something (#3).
+    /// An acceptor reports its accepted value (#3).
     FoundValue { value: Value(Value) } = "found-value";
     /// A proposer counts an answer; there is no majority yet.
     CountAnswer { have: Count(u32), need: Count(u32) } = "count-answer";
     /// A proposer has a majority of answers.
     AnswersSuffice { have: Count(u32), need: Count(u32) } = "answers-suffice";
-    /// An answer that the proposer no longer waits for.
+    /// A proposer ignores a late or duplicate answer.
     LateAnswer {} = "late-answer";
-    /// Nobody reported a value, so the proposer sends its own.
+    /// No acceptor reported a value, so the proposer sends its own.
     ProposeUnopposed { value: Value(Value) } = "propose-unopposed";
-    /// Somebody reported a value, which the proposer takes up.
+    /// An acceptor reported a value, and the proposer adopts it.
     ProposeFound { value: Value(Value) } = "propose-found";
     /// A proposer counts an acceptance; there is no majority yet.
     CountAcceptance { value: Value(Value), have: Count(u32), need: Count(u32) } = "count-acceptance";
-    /// A proposer knows that a majority has accepted its value.
+    /// A proposer learns that a majority has accepted its value.
     KnowMajority { value: Value(Value), have: Count(u32), need: Count(u32) } = "know-majority";
-    /// An acceptance that was counted already, or is of a value that the proposer does not propose.
+    /// A proposer ignores an acceptance that is a duplicate or is for another value.
     IdleAcceptance { from: Node(NodeId) } = "idle-acceptance";
 }

@@ -9,27 +9,27 @@ use crate::protocol::{
 type Context<'a> = crate::protocol::Context<'a, Config>;
 type Out = crate::protocol::Out<Message, Rule>;
 
-/// A server.
+/// A server that is both proposer and acceptor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// As an acceptor: the value that it accepted last. On stable storage.
+    /// The acceptor's most recently accepted proposal, kept on stable storage.
     pub accepted: Option<Proposal>,
-    /// As a proposer: the value that it was asked for.
+    /// The value that the proposer was asked to propose.
     pub wants: Option<Value>,
-    /// How far it is with that.
+    /// The phase of the current proposal.
     pub phase: Phase,
-    /// Who answered its check (#3).
+    /// The servers that have answered the check (#3).
     pub answers: NodeSet,
     /// The first value that an answer reported (#3).
     pub found: Option<Value>,
-    /// What it asked everybody to accept.
+    /// The proposal sent to the acceptors.
     pub proposal: Option<Proposal>,
-    /// Who told it that they accepted that.
+    /// The servers that have accepted `proposal`.
     pub acceptances: NodeSet,
 }
 
 impl Server {
-    /// The servers of a cluster at the start.
+    /// Returns the initial state of each server.
     pub fn start(config: &Config) -> Vec<Server> {
         config
             .servers
@@ -53,7 +53,7 @@ impl Server {
     }
 
     fn send_value(&mut self, ctx: Context<'_>, out: &mut Out) {
-        let own = self.wants.clone().expect("only who wants a value sends one");
+        let own = self.wants.clone().expect("a server sends only if it has a value to propose");
         let value = self.found.clone().unwrap_or_else(|| own.clone());
         out.rule(match (ctx.config.attempt, &self.found) {
             (Attempt::First | Attempt::Every, _) => Rule::SendValue { value: value.clone() },
@@ -68,7 +68,7 @@ impl Server {
         self.phase = Phase::Accepting;
     }
 
-    /// Where the attempts part: what an acceptor does with a value when it has one already.
+    /// Handles an accept request. The attempts differ in whether a new value replaces an accepted one.
     fn on_value(&mut self, attempt: Attempt, from: NodeId, proposal: &Proposal, out: &mut Out) {
         let value = proposal.value.clone();
         match (attempt, &self.accepted) {
@@ -162,7 +162,7 @@ impl Actor for Server {
         }
     }
 
-    /// Forgets what it was about as a proposer; what it was first asked for stands in the cluster's settings.
+    /// Discards the proposer's state and restores its initial value from the cluster's settings.
     fn on_crash(&mut self, ctx: Context<'_>) {
         let wants = ctx.config.servers[ctx.me.index()].wants.clone();
         *self = Server { accepted: self.accepted.take(), wants, ..Server::default() };

@@ -7,10 +7,10 @@ use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
 };
 
-/// In which order replicas execute commands.
+/// The options of the `order` setting.
 const ORDERS: [&str; 2] = ["log", "arrival"];
 
-/// What the replicas are called.
+/// The replicas' names, by id.
 const NAMES: [&str; 9] = ["R1", "R2", "R3", "R4", "R5", "R6", "R7", "R8", "R9"];
 
 impl Config {
@@ -19,7 +19,7 @@ impl Config {
         (key == "bank").then_some(Config { replicas: 5, balance: 100, order: Order::Log })
     }
 
-    /// The replica that numbers the commands.
+    /// The sequencer, which assigns slots to commands.
     pub(super) const FIRST: NodeId = NodeId(0);
 
     /// The ids of the replicas.
@@ -85,7 +85,7 @@ impl Cluster for Config {
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
         match key {
             "replicas" => {
-                // More would not fit into the names; what is too few is for `validate` to say.
+                // A larger count would exceed `NAMES`. `validate` rejects counts that are too small.
                 let count = value.parse().ok().filter(|count| *count <= NAMES.len());
                 self.replicas = count.ok_or(SettingError::Bad)?;
             }

@@ -2,20 +2,20 @@
 
 use super::Value;
 
-/// What a client can ask of the bank.
+/// A client's command to the bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Take this many dollars from the account, if they are there.
+    /// Withdraws this many dollars, if the balance covers them.
     Withdraw(u32),
-    /// Put this many dollars on it.
+    /// Deposits this many dollars.
     Deposit(u32),
 }
 
 impl Command {
-    /// More dollars than this at once would not fit on a card.
+    /// The largest amount in one command. A larger one would not fit on a node's card.
     pub const AMOUNT_MAX: u32 = 9_999;
 
-    /// Reads `Withdraw $20` or `Deposit $50`; nothing else is a command.
+    /// Parses a command such as `Withdraw $20` or `Deposit $50`. Returns `None` for any other value.
     pub fn parse(value: &Value) -> Option<Command> {
         let (verb, amount) = value.as_str().split_once(" $")?;
         let amount = dollars(amount)?;
@@ -26,7 +26,7 @@ impl Command {
         }
     }
 
-    /// The balance after the command; `None` if it is refused, because there is not that much on the account.
+    /// Returns the balance after the command, or `None` if funds are insufficient.
     pub fn apply(self, balance: u32) -> Option<u32> {
         match self {
             Command::Withdraw(amount) => balance.checked_sub(amount),
@@ -35,7 +35,7 @@ impl Command {
     }
 }
 
-/// Reads a number of dollars, at most [`Command::AMOUNT_MAX`], without a sign.
+/// Parses an unsigned dollar amount of at most [`Command::AMOUNT_MAX`].
 pub(super) fn dollars(text: &str) -> Option<u32> {
     let is_number = text.chars().all(|c| c.is_ascii_digit());
     text.parse().ok().filter(|amount| is_number && *amount <= Command::AMOUNT_MAX)

@@ -22,32 +22,32 @@ pub use rule::Rule;
 
 use super::{Content, MessageKind, ProtocolMessage, Value};
 
-/// A cluster of replicas of an account.
+/// The cluster configuration for the replicated account.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// How many replicas there are, 2 to 9. They are called R1, R2 and so on; the first one numbers the commands.
+    /// The number of replicas, 2 to 9. They are named R1, R2 and so on, and R1 is the sequencer.
     pub replicas: usize,
-    /// What is on the account at the start, in dollars.
+    /// The initial balance, in dollars.
     pub balance: u32,
-    /// In which order replicas execute commands.
+    /// The order in which replicas execute commands.
     pub order: Order,
 }
 
-/// In which order replicas execute commands.
+/// The order in which replicas execute commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Order {
     /// In slot order, waiting at any gap.
     Log,
-    /// As they arrive. Not the deck's rule: replicas diverge.
+    /// In arrival order. This breaks the deck's rule, and replicas diverge.
     Arrival,
 }
 
-/// What the replicas tell each other.
+/// The messages between replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// Asks the sequencer to assign a slot to a client's command.
     Forward(Value),
-    /// The log has this command at this place, counted from 0.
+    /// Announces the command in a slot, counted from 0.
     Learn(u32, Value),
 }
 

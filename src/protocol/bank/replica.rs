@@ -6,28 +6,28 @@ use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Sequence, Value}
 type Context<'a> = crate::protocol::Context<'a, Config>;
 type Out = crate::protocol::Out<Message, Rule>;
 
-/// A replica of the account. A bank keeps all of it on stable storage.
+/// A replica of the account. All of its state is on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// The log by places, as far as the replica has heard of it.
+    /// The log entries received so far, indexed by slot.
     pub entries: Vec<Option<Value>>,
-    /// The commands that it has executed, in the order in which it did; refused withdrawals are among them.
+    /// The executed commands in execution order, including refused withdrawals.
     pub executed: Sequence,
-    /// What is on the account, in dollars.
+    /// The account balance, in dollars.
     pub balance: u32,
-    /// The next free place in the log; only the sequencer counts.
+    /// The next free slot. Only the sequencer uses it.
     pub next: u32,
 }
 
 impl Replica {
-    /// The replicas of a cluster at the start.
+    /// Returns the initial state of each replica.
     pub fn start(config: &Config) -> Vec<Replica> {
         let fresh =
             Replica { entries: Vec::new(), executed: Sequence::default(), balance: config.balance, next: 0 };
         vec![fresh; config.replicas]
     }
 
-    fn number(&mut self, ctx: Context<'_>, command: &Value, out: &mut Out) {
+    fn assign_slot(&mut self, ctx: Context<'_>, command: &Value, out: &mut Out) {
         let index = self.next;
         self.next += 1;
         out.rule(Rule::NumberCommand { command: command.clone(), index });
@@ -35,14 +35,14 @@ impl Replica {
     }
 
     fn learn(&mut self, ctx: Context<'_>, index: u32, command: &Value, out: &mut Out) {
-        let place = index as usize;
-        if self.entries.len() <= place {
-            self.entries.resize(place + 1, None);
+        let slot = index as usize;
+        if self.entries.len() <= slot {
+            self.entries.resize(slot + 1, None);
         }
-        if self.entries[place].is_some() {
+        if self.entries[slot].is_some() {
             return out.rule(Rule::KnowEntry { index });
         }
-        self.entries[place] = Some(command.clone());
+        self.entries[slot] = Some(command.clone());
         out.rule(Rule::LogEntry { command: command.clone(), index });
         match ctx.config.order {
             Order::Arrival => self.execute(command.clone(), out),
@@ -50,7 +50,7 @@ impl Replica {
         }
     }
 
-    /// Executes what the log has without a gap.
+    /// Executes log entries up to the first gap.
     fn execute_in_order(&mut self, out: &mut Out) {
         while let Some(Some(command)) = self.entries.get(self.executed.len() as usize).cloned() {
             self.execute(command, out);
@@ -62,7 +62,7 @@ impl Replica {
     }
 
     fn execute(&mut self, command: Value, out: &mut Out) {
-        let parsed = Command::parse(&command).expect("only commands are numbered");
+        let parsed = Command::parse(&command).expect("only valid commands are assigned slots");
         match parsed.apply(self.balance) {
             Some(balance) => {
                 self.balance = balance;
@@ -91,13 +91,13 @@ impl crate::protocol::Actor for Replica {
         true
     }
 
-    /// A client's command goes to the sequencer.
+    /// Passes a client's command to the sequencer.
     fn on_request(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         let to = Config::FIRST;
         if Command::parse(&value).is_none() {
             out.rule(Rule::NotACommand { value });
         } else if ctx.me == to {
-            self.number(ctx, &value, out);
+            self.assign_slot(ctx, &value, out);
         } else {
             out.rule(Rule::ForwardCommand { command: value.clone(), to });
             out.send(to, Message::Forward(value));
@@ -107,12 +107,12 @@ impl crate::protocol::Actor for Replica {
     /// A duplicated forward gets two slots: the deck does not deduplicate client requests.
     fn on_message(&mut self, ctx: Context<'_>, _: NodeId, message: &Message, out: &mut Out) {
         match message {
-            Message::Forward(command) => self.number(ctx, command, out),
+            Message::Forward(command) => self.assign_slot(ctx, command, out),
             Message::Learn(index, command) => self.learn(ctx, *index, command, out),
         }
     }
 
-    /// Forgets nothing: the account is on stable storage.
+    /// Does nothing, because all state is on stable storage.
     fn on_crash(&mut self, _: Context<'_>) {}
 
     fn fields(&self, _: Context<'_>) -> Vec<Field> {

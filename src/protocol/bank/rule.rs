@@ -3,20 +3,20 @@
 use crate::protocol::{NodeId, Value};
 
 rules! {
-    /// A replica is asked for something that is no command.
+    /// A replica rejects a request that is not a valid command.
     NotACommand { value: Value(Value) } = "not-a-command";
-    /// A replica passes a client's command on to the sequencer.
+    /// A replica forwards a client's command to the sequencer.
     ForwardCommand { command: Value(Value), to: Node(NodeId) } = "forward-command";
-    /// The sequencer gives a command the next place in the log.
+    /// The sequencer assigns the next slot to a command.
     NumberCommand { command: Value(Value), index: Count(u32) } = "number-command";
-    /// A replica notes an entry of the log.
+    /// A replica records a log entry.
     LogEntry { command: Value(Value), index: Count(u32) } = "log-entry";
-    /// An entry that the replica has already.
+    /// A replica ignores a duplicate entry.
     KnowEntry { index: Count(u32) } = "know-entry";
-    /// The replica executes nothing: an earlier entry is missing.
+    /// A replica waits for a missing entry before it executes later ones.
     AwaitEntry { missing: Count(u32) } = "await-entry";
     /// A replica executes a command.
     ExecuteCommand { command: Value(Value), balance: Count(u32) } = "execute-command";
-    /// A replica executes a withdrawal that goes beyond the balance: nothing changes.
+    /// A replica refuses a withdrawal that exceeds the balance.
     RefuseWithdrawal { command: Value(Value), balance: Count(u32) } = "refuse-withdrawal";
 }

@@ -7,7 +7,7 @@ use crate::protocol::{
     Value,
 };
 
-/// The protocols by their keys.
+/// The key of each protocol.
 const PROTOCOLS: [(&str, Phases); 2] =
     [("two-phase-commit", Phases::Two), ("three-phase-commit", Phases::Three)];
 
@@ -21,19 +21,19 @@ const VARIANTS: &[Phases] = &[
 const TERMINATION: &[&str] = ["no", "yes", "stale-reports"].split_at(VARIANTS.len()).0;
 
 impl Config {
-    /// The coordinator.
+    /// The coordinator's id.
     pub const COORDINATOR: NodeId = NodeId(0);
 
-    /// The protocol under this key as it is first opened, if it is one.
+    /// Returns the default cluster, if `key` names two-phase or three-phase commit.
     pub fn usual(key: &str) -> Option<Self> {
         let (_, phases) = PROTOCOLS.into_iter().find(|(other, _)| *other == key)?;
         let participants = Member::numbered('P', 2, &[]);
         Some(Config { phases, coordinator: "C".to_owned(), participants })
     }
 
-    /// What a participant's wish means: yes if it has none, nothing if it is neither yes nor no.
-    pub(super) fn vote(wish: Option<&Value>) -> Option<bool> {
-        match wish.map_or("yes", Value::as_str) {
+    /// Parses a participant's configured vote, which defaults to yes. Returns `None` if it is neither yes nor no.
+    pub(super) fn vote(configured: Option<&Value>) -> Option<bool> {
+        match configured.map_or("yes", Value::as_str) {
             "yes" => Some(true),
             "no" => Some(false),
             _ => None,
@@ -50,7 +50,7 @@ impl Config {
         self.has_termination() && self.phases != Phases::ThreeWithTermination
     }
 
-    /// How many participants there are.
+    /// The number of participants.
     pub(super) fn count(&self) -> u32 {
         u32::try_from(self.participants.len()).expect("at most 9 participants")
     }
@@ -60,12 +60,12 @@ impl Config {
         (1..=u8::try_from(self.participants.len()).expect("at most 9 participants")).map(NodeId)
     }
 
-    /// Everybody but this node.
+    /// The ids of all nodes except `me`.
     pub(super) fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         [Config::COORDINATOR].into_iter().chain(self.participant_ids()).filter(move |&node| node != me)
     }
 
-    /// How a participant is set up.
+    /// A participant's configuration.
     pub(super) fn member(&self, node: NodeId) -> &Member {
         &self.participants[node.index() - 1]
     }
@@ -110,7 +110,7 @@ impl Cluster for Config {
         Numbering::Unnumbered
     }
 
-    /// Everybody must agree here, and one is enough to refuse: no quorum decides anything.
+    /// Returns `None`: a commit must be unanimous, so the protocol has no quorums.
     fn quorums(&self) -> Option<Quorums> {
         None
     }

@@ -3,21 +3,21 @@
 use super::{Config, Context, Message, Out, Phases, Rule, Site};
 use crate::protocol::{Act, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, NodeState, Outcome};
 
-/// A coordinator.
+/// The coordinator of a transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {
-    /// What participants have too.
+    /// The state common to both roles.
     pub site: Site,
-    /// Who voted yes.
+    /// The participants that voted yes.
     pub yes: NodeSet,
-    /// Who acknowledged the pre-commit (three-phase commit).
+    /// The participants that acknowledged the pre-commit (three-phase commit).
     pub acks: NodeSet,
-    /// Whether it has told its decision since it started last.
+    /// Whether the coordinator has announced its decision since it last started.
     pub has_told: bool,
 }
 
 impl Coordinator {
-    /// Its next local action.
+    /// The next local action, if any.
     pub(super) fn act(&self) -> Option<Act> {
         match self.site.outcome() {
             None => (self.site.state == NodeState::Init).then_some(Act::Begin),
@@ -30,13 +30,13 @@ impl Coordinator {
     pub(super) fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
         match act {
             Act::Begin => self.begin(ctx.config, out),
-            Act::SendCommit => self.tell(ctx.config, Outcome::Commit, out),
-            Act::SendAbort => self.tell(ctx.config, Outcome::Abort, out),
+            Act::SendCommit => self.announce(ctx.config, Outcome::Commit, out),
+            Act::SendAbort => self.announce(ctx.config, Outcome::Abort, out),
             _ => {}
         }
     }
 
-    fn tell(&mut self, config: &Config, outcome: Outcome, out: &mut Out) {
+    fn announce(&mut self, config: &Config, outcome: Outcome, out: &mut Out) {
         out.rule(Rule::TellDecision { state: outcome.state() });
         out.broadcast(config.participant_ids(), &Message::Decision(outcome));
         self.has_told = true;
@@ -55,7 +55,7 @@ impl Coordinator {
             Message::Ack => self.on_ack(ctx.config, from, out),
             Message::Inquire => self.site.answer(from, out),
             Message::State(state) | Message::Recovering(state) => self.site.on_state(ctx, from, state, out),
-            // What only a coordinator sends can't reach it.
+            // Only the coordinator sends these messages, so it never receives them.
             Message::Prepare | Message::CanCommit | Message::PreCommit | Message::Decision(_) => {}
         }
     }
@@ -100,7 +100,7 @@ impl Coordinator {
         }
     }
 
-    /// What it waited for has not come.
+    /// Handles a timeout while waiting for votes, acknowledgements or the decision.
     pub(super) fn on_timeout(&mut self, ctx: Context<'_>, out: &mut Out) {
         let need = ctx.config.count();
         match self.site.state {
@@ -120,8 +120,8 @@ impl Coordinator {
         }
     }
 
-    /// Goes by its log. Without a record nobody can have been told to commit or to pre-commit, so it aborts; after a
-    /// pre-commit the others may have decided without it.
+    /// Recovers from the log. Without a record, no commit or pre-commit can have been sent, so the coordinator aborts.
+    /// After a pre-commit it must ask, because the participants may have decided without it.
     pub(super) fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
         match self.site.record {
             Some(NodeState::PreCommit) => {

@@ -30,52 +30,53 @@ use super::{
 type Context<'a> = super::Context<'a, Config>;
 type Out = super::Out<Message, Rule>;
 
-/// A cluster of an atomic commitment. The coordinator has the first id.
+/// The cluster configuration for atomic commitment. The coordinator has the first id.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// In how many phases it commits.
+    /// The variant of the protocol.
     pub phases: Phases,
     /// The coordinator's name.
     pub coordinator: String,
-    /// The participants, 2 to 9; one that wants `no` votes so, all others vote yes.
+    /// The participants, 2 to 9. A participant votes yes unless its `wants` is `no`.
     pub participants: Vec<Member>,
 }
 
-/// In how many phases a transaction commits.
+/// The variant of the commit protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Phases {
-    /// Vote, decision (Gray).
+    /// Two-phase commit (Gray): vote, then decision.
     Two,
-    /// Vote, pre-commit, decision (Skeen).
+    /// Three-phase commit (Skeen): vote, pre-commit, then decision.
     Three,
-    /// The same, with the termination and recovery protocols.
+    /// Three-phase commit with the termination and recovery protocols.
     ThreeWithTermination,
-    /// Deliberate bug: as before, but the backup coordinator decides on reports that may be out of date.
+    /// Deliberate bug: like [`Phases::ThreeWithTermination`], but the backup coordinator decides on reports that may be
+    /// stale.
     #[cfg(feature = "full")]
     ThreeWithStaleReports,
 }
 
-/// What the nodes of an atomic commitment tell each other.
+/// The messages of two-phase and three-phase commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Can you commit? In two-phase commit.
+    /// Requests a vote in two-phase commit.
     Prepare,
-    /// The same in three-phase commit.
+    /// Requests a vote in three-phase commit.
     CanCommit,
-    /// The answer to that: whether it is yes.
+    /// A participant's vote; `true` means yes.
     Vote(bool),
-    /// Everybody has voted yes (three-phase commit).
+    /// Announces that every participant voted yes (three-phase commit).
     PreCommit,
-    /// That is noted.
+    /// Acknowledges a pre-commit.
     Ack,
-    /// The transaction ends like this.
+    /// Announces the transaction's outcome.
     Decision(Outcome),
-    /// Which state are you in?
+    /// Asks for the receiver's state.
     Inquire,
-    /// The answer to that.
+    /// The reply to an inquiry.
     State(NodeState),
-    /// The same answer from a node that has restarted without a decision (termination protocol).
+    /// The reply to an inquiry from a node that has restarted without a decision (termination protocol).
     Recovering(NodeState),
 }
 
@@ -103,19 +104,19 @@ impl ProtocolMessage for Message {
     }
 }
 
-/// A node of an atomic commitment.
+/// A node of two-phase or three-phase commit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// Asks for votes, and decides.
+    /// The coordinator, which collects votes and decides.
     Coordinator(Coordinator),
-    /// Votes, and does what is decided.
+    /// A participant, which votes and follows the decision.
     Participant(Participant),
-    /// Either of them, with the termination protocol.
+    /// A coordinator or participant that also runs the termination protocol.
     Terminating(Box<Terminating>),
 }
 
 impl Node {
-    /// The nodes of a cluster at the start, by id.
+    /// Returns the initial state of each node, by id.
     pub fn start(config: &Config) -> Vec<Node> {
         let participants =
             config.participants.iter().map(|member| Node::Participant(Participant::new(member)));
@@ -123,7 +124,7 @@ impl Node {
         if config.has_termination() { nodes.map(Terminating::wrap).collect() } else { nodes.collect() }
     }
 
-    /// What both roles have.
+    /// The state common to both roles.
     pub fn site(&self) -> &Site {
         match self {
             Node::Coordinator(coordinator) => &coordinator.site,
@@ -132,7 +133,7 @@ impl Node {
         }
     }
 
-    /// The nodes that a timeout would take to have crashed. Only the termination protocol relies on this.
+    /// The nodes that would be presumed crashed on a timeout. Only the termination protocol relies on this.
     pub(crate) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
         if let Node::Terminating(inner) = self { inner.awaited(config, me) } else { NodeSet::default() }
     }
@@ -168,7 +169,7 @@ impl Actor for Node {
         }
     }
 
-    /// A participant can be made to vote otherwise until it has voted.
+    /// A participant's vote can be changed until it has voted.
     fn takes_requests(&self) -> bool {
         match self {
             Node::Coordinator(_) => false,
@@ -239,7 +240,7 @@ impl Actor for Node {
         match self {
             Node::Coordinator(coordinator) => coordinator.site.standing(coordinator.site.is_recovering),
             Node::Participant(participant) => {
-                participant.site.standing(participant.must_hear(context.config.phases))
+                participant.site.standing(participant.must_wait(context.config.phases))
             }
             Node::Terminating(inner) => inner.node.standing(context),
         }

@@ -5,25 +5,25 @@ use crate::protocol::{
     Field, FieldKey, FieldValue, Member, NodeId, NodeState, Observation, Outcome, Timer, Value,
 };
 
-/// A participant.
+/// A participant in a transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Participant {
-    /// What the coordinator has too.
+    /// The state common to both roles.
     pub site: Site,
-    /// Whether it votes yes.
+    /// Whether the participant will vote yes.
     pub votes_yes: bool,
 }
 
 impl Participant {
-    /// A participant at the start.
+    /// Creates a participant with its configured vote.
     pub fn new(member: &Member) -> Self {
         let votes_yes = Config::vote(member.wants.as_ref()).unwrap_or(true);
         Participant { site: Site::default(), votes_yes }
     }
 
-    /// Whether it may not decide by its own rules: in two-phase commit after its yes, in three-phase commit after a crash
-    /// that followed its yes.
-    pub(super) fn must_hear(&self, phases: Phases) -> bool {
+    /// Whether the participant must learn the decision from another node. This holds after a yes vote in two-phase
+    /// commit, and after a yes vote followed by a crash in three-phase commit.
+    pub(super) fn must_wait(&self, phases: Phases) -> bool {
         let has_voted = matches!(self.site.state, NodeState::Ready | NodeState::PreCommit);
         has_voted && (phases == Phases::Two || self.site.is_recovering)
     }
@@ -37,15 +37,15 @@ impl Participant {
         match message {
             Message::Prepare | Message::CanCommit => self.vote(from, out),
             Message::PreCommit => self.on_pre_commit(from, out),
-            Message::Decision(outcome) => self.site.hear(outcome, from, out),
+            Message::Decision(outcome) => self.site.on_decision(outcome, from, out),
             Message::Inquire => self.on_inquire(from, out),
             Message::State(state) | Message::Recovering(state) => self.site.on_state(ctx, from, state, out),
-            // What only participants send to the coordinator can't reach them.
+            // Only the coordinator receives these messages.
             Message::Vote(_) | Message::Ack => {}
         }
     }
 
-    /// Votes. A yes is in the log before it is said: from then on the participant must be able to commit.
+    /// Casts the vote. A yes is logged before it is sent, because the participant must then remain able to commit.
     fn vote(&mut self, from: NodeId, out: &mut Out) {
         let is_yes = match self.site.state {
             NodeState::Init if self.votes_yes => {
@@ -78,7 +78,7 @@ impl Participant {
         out.send(from, Message::Ack);
     }
 
-    /// Answers who asks for the decision. Who has not voted can still make it: without its yes nobody commits.
+    /// Answers an inquiry. A participant that has not voted aborts, which is safe because a commit needs its yes vote.
     fn on_inquire(&mut self, from: NodeId, out: &mut Out) {
         if self.site.state == NodeState::Init {
             out.rule(Rule::AbortWhenAsked { from });
@@ -88,10 +88,11 @@ impl Participant {
         self.site.answer(from, out);
     }
 
-    /// What it waited for has not come. Here the two protocols part.
+    /// Handles a timeout. After a yes vote, two-phase commit must ask for the decision, while three-phase commit
+    /// decides alone.
     pub(super) fn on_timeout(&mut self, ctx: Context<'_>, out: &mut Out) {
         match self.site.state {
-            _ if self.must_hear(ctx.config.phases) => {
+            _ if self.must_wait(ctx.config.phases) => {
                 out.rule(Rule::AskAround {});
                 self.site.ask(ctx, out);
             }
@@ -111,7 +112,8 @@ impl Participant {
         }
     }
 
-    /// Goes by its log. Whoever has no yes there can't have been counted on, and aborts.
+    /// Recovers from the log. A participant with no logged yes vote aborts, because the transaction cannot have
+    /// committed.
     pub(super) fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
         match self.site.record {
             None if self.site.is_recovering => {

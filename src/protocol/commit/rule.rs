@@ -3,67 +3,67 @@
 use crate::protocol::{NodeId, NodeState, Value};
 
 rules! {
-    /// A participant was told how to vote.
+    /// A participant's intended vote is changed.
     ChangeVote { value: Value(Value) } = "change-vote";
-    /// The coordinator asks everybody to vote.
+    /// The coordinator asks all participants to vote.
     AskForVotes {} = "ask-for-votes";
     /// A participant votes yes, and so gives up the right to abort.
     VoteYes {} = "vote-yes";
     /// A participant votes no, and aborts.
     VoteNo {} = "vote-no";
-    /// A participant that has aborted already votes no.
+    /// A participant that has already aborted votes no.
     VoteAborted {} = "vote-aborted";
-    /// A participant has voted already.
+    /// A participant ignores a vote request because it has already voted.
     VoteOnce {} = "vote-once";
-    /// The coordinator counts a yes; others are missing.
+    /// The coordinator counts a yes vote and waits for the rest.
     CountYes { have: Count(u32), need: Count(u32) } = "count-yes";
-    /// Everybody has voted yes: the coordinator decides to commit (two-phase commit).
+    /// All participants voted yes, so the coordinator decides to commit (two-phase commit).
     DecideCommit { need: Count(u32) } = "decide-commit";
-    /// Somebody has voted no: the coordinator decides to abort.
+    /// A participant voted no, so the coordinator decides to abort.
     DecideAbort { from: Node(NodeId) } = "decide-abort";
-    /// A vote for which the coordinator no longer waits.
+    /// The coordinator ignores a late vote.
     LateVote { from: Node(NodeId) } = "late-vote";
-    /// Everybody has voted yes: the coordinator says so before it decides (three-phase commit).
+    /// All participants voted yes, so the coordinator sends a pre-commit (three-phase commit).
     SendPreCommit { need: Count(u32) } = "send-pre-commit";
-    /// A participant notes that everybody has voted yes.
+    /// A participant logs and acknowledges a pre-commit.
     TakePreCommit {} = "take-pre-commit";
-    /// A pre-commit that comes too late or twice.
+    /// A participant ignores a late or duplicate pre-commit.
     IgnorePreCommit { state: State(NodeState) } = "ignore-pre-commit";
-    /// The coordinator counts an acknowledgement; others are missing.
+    /// The coordinator counts an acknowledgement and waits for the rest.
     CountAck { have: Count(u32), need: Count(u32) } = "count-ack";
-    /// Everybody has acknowledged the pre-commit: the coordinator decides to commit.
+    /// All participants acknowledged the pre-commit, so the coordinator decides to commit.
     AcksSuffice { need: Count(u32) } = "acks-suffice";
-    /// An acknowledgement for which the coordinator no longer waits.
+    /// A node ignores a late acknowledgement.
     LateAck { from: Node(NodeId) } = "late-ack";
-    /// The coordinator tells everybody its decision.
+    /// The coordinator announces its decision.
     TellDecision { state: State(NodeState) } = "tell-decision";
-    /// A node does as was decided.
+    /// A node adopts the decision that it receives.
     ObeyDecision { state: State(NodeState), from: Node(NodeId) } = "obey-decision";
-    /// A node knows the decision already.
+    /// A node receives a decision that it already has.
     KnowDecision { state: State(NodeState) } = "know-decision";
-    /// A node hears of another decision than its own, which it can't take back.
+    /// A node receives a conflicting decision and keeps its own, which is irrevocable.
     KeepDecision { state: State(NodeState), kept: State(NodeState) } = "keep-decision";
-    /// A participant was never asked to vote, and aborts.
+    /// A participant times out waiting for the vote request, and aborts.
     AbortUnasked {} = "abort-unasked";
-    /// A vote has not come, and the coordinator aborts.
+    /// The coordinator times out waiting for votes, and aborts.
     AbortUnanswered { have: Count(u32), need: Count(u32) } = "abort-unanswered";
-    /// A participant that has voted yes asks everybody for the decision (two-phase commit).
+    /// A node in doubt times out and asks all other nodes for the decision.
     AskAround {} = "ask-around";
-    /// A participant that waits for pre-commit aborts (three-phase commit).
+    /// A participant times out waiting for the pre-commit, and aborts (three-phase commit).
     AbortReady {} = "abort-ready";
-    /// A participant that waits for commit commits (three-phase commit).
+    /// A participant times out waiting for the commit, and commits (three-phase commit).
     CommitPreCommitted {} = "commit-pre-committed";
     /// The coordinator commits without the missing acknowledgements (three-phase commit).
     CommitUnacknowledged { have: Count(u32), need: Count(u32) } = "commit-unacknowledged";
-    /// A participant that is asked before it has voted aborts.
+    /// A participant that receives an inquiry before voting aborts.
     AbortWhenAsked { from: Node(NodeId) } = "abort-when-asked";
-    /// A node tells the decision to who asks.
+    /// A node answers an inquiry with the decision.
     TellState { state: State(NodeState), from: Node(NodeId) } = "tell-state";
-    /// A node tells who asks that it does not know the decision either.
+    /// A node answers an inquiry with its undecided state.
     TellDoubt { state: State(NodeState), from: Node(NodeId) } = "tell-doubt";
-    /// A node hears that somebody does not know the decision either.
+    /// A node records that another node is also undecided.
     NoteDoubt { state: State(NodeState), from: Node(NodeId), have: Count(u32), need: Count(u32) } = "note-doubt";
-    /// An answer for which a node no longer waits.
+    /// A node ignores a stale answer.
     StaleAnswer { from: Node(NodeId) } = "stale-answer";
     /// A coordinator restarts without a decision in its log, and aborts.
     PresumeAbort {} = "presume-abort";
@@ -71,23 +71,23 @@ rules! {
     RecoverUnvoted {} = "recover-unvoted";
     /// A node restarts with a decision in its log.
     RecoverDecision { state: State(NodeState) } = "recover-decision";
-    /// A node restarts in doubt, and asks everybody for the decision.
+    /// A node restarts in doubt, and asks all other nodes for the decision.
     RecoverInDoubt { state: State(NodeState) } = "recover-in-doubt";
     /// A participant in doubt starts the termination protocol.
     PollStates {} = "poll-states";
     /// A node leaves the decision to an operational one.
     AwaitBackup { from: Node(NodeId) } = "await-backup";
-    /// The backup coordinator finds nobody in PRECOMMIT.
+    /// The backup coordinator aborts because no node is in PRECOMMIT.
     BackupAborts {} = "backup-aborts";
-    /// The backup coordinator brings everybody to PRECOMMIT.
+    /// The backup coordinator moves all operational nodes to PRECOMMIT.
     BackupPreCommits {} = "backup-pre-commits";
     /// The backup coordinator receives an acknowledgement.
     BackupCountsAck { from: Node(NodeId) } = "backup-counts-ack";
     /// The backup coordinator commits.
     BackupCommits {} = "backup-commits";
-    /// A restarted node says that it has restarted.
+    /// A restarted node answers an inquiry by reporting that it is recovering.
     TellRecovering { state: State(NodeState), from: Node(NodeId) } = "tell-recovering";
-    /// Every node has restarted without a decision.
+    /// Every node has restarted without a decision, so the transaction commits.
     CommitAfterTotalFailure {} = "commit-after-total-failure";
     /// The newly elected backup coordinator asks for the current states.
     PollAfresh {} = "poll-afresh" if "full";

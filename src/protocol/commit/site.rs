@@ -8,14 +8,14 @@ use crate::protocol::{
 /// The part of a node that does not depend on its role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Site {
-    /// The state that the node is in.
+    /// The node's protocol state.
     pub state: NodeState,
-    /// The last record of its log, which is on stable storage.
+    /// The last log record, kept on stable storage.
     pub record: Option<NodeState>,
-    /// Who has answered that it does not know the decision either; none as long as nobody was asked.
+    /// The nodes that have replied that they are undecided; `None` before the first inquiry.
     pub undecided: Option<NodeSet>,
-    /// Whether the node has crashed since and has no decision. What time-outs tell those that have always been up
-    /// (Skeen) does not hold for it.
+    /// Whether the node has crashed and is still undecided. Skeen's timeout rules assume a node that has always been
+    /// up, so they do not apply to it.
     pub is_recovering: bool,
 }
 
@@ -26,24 +26,24 @@ impl Default for Site {
 }
 
 impl Site {
-    /// The decision, if it knows it.
+    /// The decision, if known.
     pub fn outcome(&self) -> Option<Outcome> {
         self.state.outcome()
     }
 
-    /// Enters a state in which it waits for what comes next.
+    /// Enters a waiting state and sets the timeout.
     pub(super) fn wait_in(&mut self, state: NodeState, out: &mut Out) {
         self.state = state;
         out.set_timer(Timer::Timeout);
     }
 
-    /// The same, with a record in the log.
+    /// Logs a waiting state, then enters it.
     pub(super) fn wait_logged(&mut self, state: NodeState, out: &mut Out) {
         self.record = Some(state);
         self.wait_in(state, out);
     }
 
-    /// Decides, for good.
+    /// Logs an irrevocable decision.
     pub(super) fn decide(&mut self, outcome: Outcome, out: &mut Out) {
         let state = outcome.state();
         *self = Site { state, record: Some(state), undecided: None, is_recovering: false };
@@ -51,8 +51,8 @@ impl Site {
         out.observe(Observation::Decided(outcome));
     }
 
-    /// Hears how the transaction ends.
-    pub(super) fn hear(&mut self, outcome: Outcome, from: NodeId, out: &mut Out) {
+    /// Handles a decision received from another node.
+    pub(super) fn on_decision(&mut self, outcome: Outcome, from: NodeId, out: &mut Out) {
         let state = outcome.state();
         match self.outcome() {
             Some(own) if own == outcome => out.rule(Rule::KnowDecision { state }),
@@ -64,7 +64,7 @@ impl Site {
         }
     }
 
-    /// Asks everybody for the decision, and will ask again.
+    /// Asks all other nodes for the decision, and sets a timer to retry.
     pub(super) fn ask(&mut self, ctx: Context<'_>, out: &mut Out) {
         self.ask_only(ctx.config.others(ctx.me), out);
     }
@@ -76,7 +76,7 @@ impl Site {
         out.set_timer(Timer::Timeout);
     }
 
-    /// Tells who asks what state it is in.
+    /// Answers an inquiry with the node's state.
     pub(super) fn answer(&self, from: NodeId, out: &mut Out) {
         let state = self.state;
         out.rule(match self.outcome() {
@@ -86,10 +86,10 @@ impl Site {
         out.send(from, Message::State(state));
     }
 
-    /// Takes up the answer to its question.
+    /// Handles the reply to an inquiry.
     pub(super) fn on_state(&mut self, ctx: Context<'_>, from: NodeId, state: NodeState, out: &mut Out) {
         match (state.outcome(), &mut self.undecided) {
-            (Some(outcome), _) => self.hear(outcome, from, out),
+            (Some(outcome), _) => self.on_decision(outcome, from, out),
             (None, Some(undecided)) => {
                 undecided.insert(from);
                 let (have, need) = (undecided.len(), ctx.config.count());
@@ -99,17 +99,17 @@ impl Site {
         }
     }
 
-    /// What a crash leaves: the log.
+    /// Returns the state after a crash, which only the log survives.
     pub(super) fn after_crash(&self) -> Site {
         let state = self.record.unwrap_or(NodeState::Init);
         Site { state, record: self.record, undecided: None, is_recovering: state.outcome().is_none() }
     }
 
-    /// How it stands to the decision, given whether its rules make it wait for others.
-    pub(super) fn standing(&self, must_hear: bool) -> Option<Standing> {
+    /// Returns how the node can reach a decision, given whether it must wait for another node.
+    pub(super) fn standing(&self, must_wait: bool) -> Option<Standing> {
         match (self.outcome(), self.undecided) {
             (Some(_), _) => None,
-            (None, _) if !must_hear => Some(Standing::MayDecide),
+            (None, _) if !must_wait => Some(Standing::MayDecide),
             (None, None) => Some(Standing::MayAsk),
             (None, Some(undecided)) => Some(Standing::MustHear(undecided)),
         }
@@ -123,7 +123,7 @@ impl Site {
         Field { key: FieldKey::Log, value: FieldValue::Record(self.record), stable: true }
     }
 
-    /// Who does not know the decision either, of all others.
+    /// The field that counts how many of the other nodes are undecided.
     pub(super) fn undecided_field(&self, others: u32) -> Field {
         let have = self.undecided.unwrap_or_default().len();
         let value = FieldValue::Count(Count { have, need: others, of: others });

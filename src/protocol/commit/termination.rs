@@ -1,13 +1,14 @@
 //! Skeen's termination and recovery protocols for three-phase commit.
 //!
-//! A participant that has voted yes and times out polls everybody. The poll elects the first node that is operational
-//! (up, and not restarted) as backup coordinator. The answers may predate the previous coordinator's last messages, so
-//! the backup polls again, unless its own state settles the outcome. If no operational node is in PRECOMMIT, it aborts.
-//! Otherwise it brings them all to PRECOMMIT and then commits. A restarted node takes no part and waits for the decision,
-//! unless every node has restarted.
+//! A participant that has voted yes and times out polls all other nodes. The poll elects the first node that is
+//! operational (up, and not restarted) as backup coordinator. The answers may predate the previous coordinator's last
+//! messages, so the backup polls again, unless its own state settles the outcome. If no operational node is in
+//! PRECOMMIT, it aborts. Otherwise it moves them all to PRECOMMIT and then commits. A restarted node takes no part and
+//! waits for the decision, unless every node has restarted.
 //!
-//! Skeen assumes that a crashed node's messages arrive before anybody times out. Here they may arrive at any time, so a
-//! node that has reported READY does not obey a pre-commit from an earlier coordinator until that coordinator repeats it.
+//! Skeen assumes that a crashed node's messages arrive before any node times out. Here they may arrive at any time, so
+//! a node that has reported READY does not obey a pre-commit from an earlier coordinator until that coordinator repeats
+//! it.
 //!
 //! This is safe if only crashed nodes are silent and no message is duplicated. Under a partition, each side elects its own
 //! backup.
@@ -27,7 +28,7 @@ pub struct Terminating {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Stage {
     Idle,
-    /// The first poll, which finds out who is operational.
+    /// The first poll, which finds the operational nodes.
     Electing(Poll),
     /// The backup coordinator's poll, which collects the current states.
     Collecting(Poll),
@@ -48,7 +49,7 @@ impl Terminating {
         Node::Terminating(Box::new(Terminating { node, stage: Stage::Idle, doubted: NodeSet::default() }))
     }
 
-    /// The nodes that a timeout would take to have crashed.
+    /// The nodes that would be presumed crashed on a timeout.
     pub(super) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
         let site = self.node.site();
         match (self.stage, &self.node) {
@@ -57,7 +58,7 @@ impl Terminating {
             _ if site.is_recovering || matches!(site.state, NodeState::Init | NodeState::Wait) => {
                 NodeSet::default()
             }
-            (_, Node::Coordinator(it)) => config.others(me).filter(|&node| !it.acks.contains(node)).collect(),
+            (_, Node::Coordinator(coordinator)) => config.others(me).filter(|&node| !coordinator.acks.contains(node)).collect(),
             _ => [Config::COORDINATOR].into_iter().collect(),
         }
     }
@@ -126,7 +127,7 @@ impl Terminating {
         (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
     }
 
-    /// Whether this node has sent a pre-commit that the other one has not acknowledged.
+    /// Whether this node has sent a pre-commit that `from` has not acknowledged.
     fn awaits_ack(&self, ctx: Context<'_>, from: NodeId) -> bool {
         let is_coordinating = ctx.me == Config::COORDINATOR || matches!(self.stage, Stage::PreCommitting(_));
         is_coordinating
@@ -143,7 +144,7 @@ impl Terminating {
                 out.rule(Rule::doubt_pre_commit(from));
                 out.send(from, Message::State(NodeState::Ready));
             }
-            // The backup must not take this node for crashed if its report was out of date.
+            // If this node's report was stale, the backup still needs an acknowledgement, or it would presume a crash.
             NodeState::PreCommit if from != Config::COORDINATOR => {
                 out.rule(Rule::TakePreCommit {});
                 out.send(from, Message::Ack);
@@ -157,8 +158,8 @@ impl Terminating {
         let site = self.node.site_mut();
         site.on_state(ctx, from, state, out);
         if site.is_recovering && site.undecided.is_some_and(|nodes| nodes.len() == ctx.config.count()) {
-            // Nobody has decided, and only operational nodes abort. The coordinator is in doubt only in PRECOMMIT, so all
-            // have voted yes.
+            // No node has decided, and only operational nodes abort. The coordinator is in doubt only in PRECOMMIT, so
+            // all participants have voted yes.
             self.decide(ctx, Outcome::Commit, Rule::CommitAfterTotalFailure {}, out);
         } else {
             self.count(ctx, from, None, out);
@@ -183,7 +184,7 @@ impl Terminating {
         }
     }
 
-    /// Ends the first poll. Nodes that have not answered are taken to have crashed.
+    /// Ends the first poll. Nodes that have not answered are presumed crashed.
     fn elect(&mut self, ctx: Context<'_>, poll: Poll, out: &mut Out) {
         let site = self.node.site_mut();
         let needs_reports = site.state == NodeState::Ready && !poll.operational.is_empty();
@@ -200,7 +201,7 @@ impl Terminating {
         }
     }
 
-    /// The backup coordinator's decision rule.
+    /// Applies the backup coordinator's decision rule.
     fn terminate(&mut self, ctx: Context<'_>, poll: Poll, out: &mut Out) {
         let site = self.node.site_mut();
         if site.state == NodeState::Ready && poll.pre_committed.is_empty() {
@@ -221,7 +222,7 @@ impl Terminating {
         }
     }
 
-    /// Decides and tells the other participants. A restarted coordinator finds out by asking.
+    /// Decides and notifies the other participants. A restarted coordinator learns the decision by asking.
     fn decide(&mut self, ctx: Context<'_>, outcome: Outcome, rule: Rule, out: &mut Out) {
         out.rule(rule);
         self.node.site_mut().decide(outcome, out);

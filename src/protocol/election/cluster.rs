@@ -7,14 +7,14 @@ use crate::protocol::{
     Value, synod,
 };
 
-/// What the leader is for.
+/// The options of the `drives` setting.
 const DRIVES: [&str; 2] = ["nothing", "paxos"];
 
 impl Config {
     /// The default cluster, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
-        let wishes = [None, None, Some("Withdraw $20"), None, Some("Deposit $50")];
-        let servers = Member::numbered('S', 5, &wishes);
+        let initial_values = [None, None, Some("Withdraw $20"), None, Some("Deposit $50")];
+        let servers = Member::numbered('S', 5, &initial_values);
         let paxos = || synod::Config::servers(&servers, synod::Adoption::Highest);
         (key == "election").then(|| Config { drives: Drives::Nothing, paxos: paxos() })
     }
@@ -46,8 +46,8 @@ impl Cluster for Config {
     }
 
     fn kinds(&self) -> Vec<MessageKind> {
-        let of_paxos = if self.drives == Drives::Paxos { self.paxos.kinds() } else { Vec::new() };
-        [MessageKind::Heartbeat].into_iter().chain(of_paxos).collect()
+        let paxos_kinds = if self.drives == Drives::Paxos { self.paxos.kinds() } else { Vec::new() };
+        [MessageKind::Heartbeat].into_iter().chain(paxos_kinds).collect()
     }
 
     fn numbering(&self) -> Numbering {

@@ -4,8 +4,8 @@
 //! itself leader after 2T without a heartbeat from a higher-numbered process. T is modelled by [`Timer::Heartbeat`], so
 //! the schedule controls the clocks and nothing synchronises them.
 //!
-//! The deck does not say when leadership ends. Here a leader steps down when it hears from a higher process or crashes.
-//! There is no leader for the first 2T.
+//! The deck does not say when leadership ends. Here a leader steps down when it receives a heartbeat from a higher
+//! process, or crashes. There is no leader for the first 2T.
 //!
 //! Two processes may lead at once, so any protocol built on the election must tolerate that. Single-decree Paxos does:
 //! with [`Drives::Paxos`], the processes are Paxos servers and leaders propose.
@@ -24,30 +24,30 @@ use super::{Content, MessageKind, ProtocolMessage, synod};
 /// A cluster of processes that elect a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// What the leader is for.
+    /// The protocol that the leader runs.
     pub drives: Drives,
-    /// The processes, 2 to 9, as servers of single-decree Paxos; a process is higher than all before it.
+    /// The processes, 2 to 9, as servers of single-decree Paxos, from lowest to highest.
     pub paxos: synod::Config,
 }
 
-/// What the leader is for.
+/// The protocol that the elected leader runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Drives {
-    /// Nothing: only the election is looked at.
+    /// No protocol: only the election runs.
     Nothing,
     /// The leader is the proposer of single-decree Paxos.
     Paxos,
 }
 
-/// After this many ticks, 2T, without a word from any higher process, a process considers itself leader.
+/// The number of ticks (2T) without a heartbeat from a higher process after which a process considers itself leader.
 pub const SILENCE_MAX: u32 = 2;
 
-/// What the processes tell each other.
+/// The messages between processes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// The sender is alive.
     Heartbeat,
-    /// What servers of single-decree Paxos say.
+    /// A message of single-decree Paxos.
     Paxos(synod::Message),
 }
 

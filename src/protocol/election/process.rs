@@ -8,19 +8,19 @@ use crate::protocol::{
 type Context<'a> = crate::protocol::Context<'a, Config>;
 type Out = crate::protocol::Out<Message, Rule>;
 
-/// A process.
+/// A process that takes part in the election.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Process {
-    /// Whether it considers itself leader.
+    /// Whether the process considers itself leader.
     pub leads: bool,
-    /// For how many of its ticks, at most [`SILENCE_MAX`], it has heard nothing from any higher process.
+    /// The number of ticks since the last heartbeat from a higher process, at most [`SILENCE_MAX`].
     pub silence: u32,
-    /// Its part as a server of single-decree Paxos, if that is what the leader drives.
+    /// The process's single-decree Paxos server, if the cluster uses [`Drives::Paxos`].
     pub server: Option<synod::Node>,
 }
 
 impl Process {
-    /// The processes of a cluster at the start.
+    /// Returns the initial state of each process.
     pub fn start(config: &Config) -> Vec<Process> {
         let process = |server| {
             let server = Some(server).filter(|_| config.drives == Drives::Paxos);
@@ -29,31 +29,31 @@ impl Process {
         synod::Node::start(&config.paxos).into_iter().map(process).collect()
     }
 
-    /// Lets the server of Paxos, if there is one, do something, and takes over what it did.
-    fn serve(
+    /// Runs a handler on the Paxos server, if there is one, and collects its effects.
+    fn with_server(
         &mut self,
         ctx: Context<'_>,
         out: &mut Out,
-        what: impl FnOnce(&mut synod::Node, synod::Context<'_>, &mut synod::Out),
+        handler: impl FnOnce(&mut synod::Node, synod::Context<'_>, &mut synod::Out),
     ) {
         if let Some(server) = &mut self.server {
-            let mut served = synod::Out::default();
-            what(server, paxos(ctx), &mut served);
-            out.absorb(served);
+            let mut effects = synod::Out::default();
+            handler(server, paxos(ctx), &mut effects);
+            out.absorb(effects);
         }
     }
 
-    /// "... and begins to service client requests": with its own value, unless it knows that one is chosen. A value
-    /// that others accepted it finds out by phase 1, as any proposer does.
+    /// Proposes the process's own value, unless it has learned that one is chosen ("... and begins to service client
+    /// requests"). Like any proposer, it discovers previously accepted values in phase 1.
     fn lead(&mut self, ctx: Context<'_>, out: &mut Out) {
         let is_prepare = |act: &Act| matches!(act, Act::Prepare { .. });
         let open = self.server.iter().filter(|server| server.phase() != Phase::Chosen);
         if let Some(act) = open.flat_map(|server| server.acts(paxos(ctx))).find(is_prepare) {
-            self.serve(ctx, out, |server, context, served| server.on_act(context, act, served));
+            self.with_server(ctx, out, |server, context, effects| server.on_act(context, act, effects));
         }
     }
 
-    /// Its server, as long as it leads: only a leader serves requests, and so takes steps of Paxos by itself.
+    /// The Paxos server, if this process is leader. Only a leader serves requests and takes local Paxos actions.
     fn leader(&self) -> Option<&synod::Node> {
         self.server.as_ref().filter(|_| self.leads)
     }
@@ -87,7 +87,7 @@ impl Process {
         if self.leads {
             self.leads = false;
             out.rule(ElectionRule::StepDown { from }.into());
-            // It serves no more requests, so it does not try again; what it sent is still in flight.
+            // A former leader does not retry. Messages that it has already sent stay in flight.
             out.cancel_timer(Timer::Retry);
         } else {
             out.rule(ElectionRule::HearHigher { from }.into());
@@ -113,16 +113,16 @@ impl Actor for Process {
     }
 
     fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
-        self.serve(ctx, out, |server, context, served| server.on_act(context, act, served));
+        self.with_server(ctx, out, |server, context, effects| server.on_act(context, act, effects));
     }
 
     fn takes_requests(&self) -> bool {
         self.server.is_some()
     }
 
-    /// A leader serves the request at once, unless it is at work on another.
+    /// Handles a request. A leader proposes it immediately, unless a proposal is in progress.
     fn on_request(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
-        self.serve(ctx, out, |server, context, served| server.on_request(context, value, served));
+        self.with_server(ctx, out, |server, context, effects| server.on_request(context, value, effects));
         if self.leads && self.phase() == Phase::Idle {
             self.lead(ctx, out);
         }
@@ -132,8 +132,8 @@ impl Actor for Process {
         match message {
             Message::Heartbeat => self.on_heartbeat(ctx, from, out),
             Message::Paxos(message) => {
-                self.serve(ctx, out, |server, context, served| {
-                    server.on_message(context, from, message, served);
+                self.with_server(ctx, out, |server, context, effects| {
+                    server.on_message(context, from, message, effects);
                 });
             }
         }
@@ -143,19 +143,19 @@ impl Actor for Process {
         match timer {
             Timer::Heartbeat => self.tick(ctx, out),
             Timer::Retry => {
-                self.serve(ctx, out, |server, context, served| server.on_timer(context, timer, served));
+                self.with_server(ctx, out, |server, context, effects| server.on_timer(context, timer, effects));
             }
             Timer::Timeout | Timer::Retransmit | Timer::Detector => {}
         }
     }
 
-    /// Sends its first heartbeat and begins to wait, at the beginning as after a crash.
+    /// Sends the first heartbeat and starts the timer, both initially and after a crash.
     fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
         out.rule(ElectionRule::FirstBeat {}.into());
         Self::send_heartbeat(ctx, out);
     }
 
-    /// Forgets that it led and what it heard; its server keeps what is on stable storage.
+    /// Resets the election state. The Paxos server keeps its stable storage.
     fn on_crash(&mut self, ctx: Context<'_>) {
         (self.leads, self.silence) = (false, 0);
         if let Some(server) = &mut self.server {
@@ -195,7 +195,7 @@ impl Actor for Process {
     }
 }
 
-/// What the process knows as a server of single-decree Paxos.
+/// Returns the context for the process's Paxos server.
 fn paxos(ctx: Context<'_>) -> synod::Context<'_> {
     synod::Context { config: &ctx.config.paxos, me: ctx.me }
 }

@@ -44,7 +44,7 @@ impl Cited for Rule {
     }
 }
 
-/// The rules by themselves.
+/// The election's own rules, without those of Paxos.
 pub use own::Rule as ElectionRule;
 
 mod own {
@@ -53,17 +53,17 @@ mod own {
     rules! {
         /// A process starts, for the first time or after a crash, and sends its first heartbeat.
         FirstBeat {} = "first-beat";
-        /// A tick of a process that does not lead: it has heard no higher one for this many ticks.
+        /// A non-leader sends a heartbeat and counts another tick without one from a higher process.
         Beat { silence: Count(u32), need: Count(u32) } = "beat";
-        /// A tick of a leader.
+        /// A leader sends a heartbeat.
         BeatAsLeader {} = "beat-as-leader";
-        /// After 2T of silence from above, a process considers itself leader.
+        /// After 2T without a heartbeat from a higher process, a process considers itself leader.
         Elect { silence: Count(u32) } = "elect";
-        /// A process hears a higher one, and begins to count anew.
+        /// A heartbeat from a higher process resets the count of silent ticks.
         HearHigher { from: Node(NodeId) } = "hear-higher";
-        /// A leader hears a higher process.
+        /// A leader steps down on a heartbeat from a higher process.
         StepDown { from: Node(NodeId) } = "step-down";
-        /// A heartbeat from a lower process.
+        /// A process ignores a heartbeat from a lower process.
         HearLower { from: Node(NodeId) } = "hear-lower";
     }
 }

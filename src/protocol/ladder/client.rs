@@ -1,19 +1,19 @@
-//! A client: it sends a request to every server, and takes any reply.
+//! A client sends each request to every server and accepts a reply from any of them.
 
 use super::{Config, Context, Message, Out, Request, Rule};
 use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Sequence, Timer, Value};
 
-/// How many of the states that it saw a client shows.
+/// The maximum number of received states that a client displays.
 const SHOWN_MAX: usize = 8;
 
-/// A client.
+/// A client with at most one pending request.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// How many requests of its own it has sent.
+    /// The number of generated requests sent so far.
     pub sent: u32,
-    /// The request that it waits for.
+    /// The pending request.
     pub waits_for: Option<Value>,
-    /// The states that it was told last, each with the server that told it.
+    /// The most recently received states, each with the server that sent it.
     pub seen: Vec<(Sequence, NodeId)>,
 }
 
@@ -23,7 +23,7 @@ impl Client {
         is_free.then_some(Act::Ask).into_iter().collect()
     }
 
-    /// Sends its next request.
+    /// Sends the next generated request.
     pub(super) fn ask_next(&mut self, ctx: Context<'_>, out: &mut Out) {
         let value = ctx.config.request(ctx.me, self.sent);
         self.sent += 1;
@@ -33,13 +33,13 @@ impl Client {
     /// Sends this request to every server.
     pub(super) fn ask(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         out.rule(Rule::Ask { value: value.clone() });
-        ctx.config.note_asked(&value, out);
+        ctx.config.observe_request(&value, out);
         send(ctx, &value, out);
         self.waits_for = Some(value);
         out.set_timer(Timer::Retry);
     }
 
-    /// Loses patience, and sends the request that it waits for once more.
+    /// Resends the pending request after a timeout.
     pub(super) fn ask_again(&mut self, ctx: Context<'_>, out: &mut Out) {
         if let Some(value) = &self.waits_for {
             out.rule(Rule::AskAgain { value: value.clone() });
@@ -64,8 +64,8 @@ impl Client {
         }
     }
 
-    /// What it has seen, nobody can take from it; what it waits for, it forgets.
-    pub(super) fn forget(&mut self) {
+    /// Discards the pending request. The states already seen survive a crash.
+    pub(super) fn on_crash(&mut self) {
         self.waits_for = None;
     }
 

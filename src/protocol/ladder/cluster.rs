@@ -8,7 +8,7 @@ use crate::protocol::{
 
 const SERVERS: [&str; 9] = ["S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"];
 const CLIENTS: [&str; 6] = ["C1", "C2", "C3", "C4", "C5", "C6"];
-/// More requests of one client would make numbers that don't fit into a message's label.
+/// The maximum number of requests per client. Larger request numbers would not fit in a message's label.
 const REQUESTS_MAX: u32 = 9_999;
 
 const ORDER: [&str; 2] = ["arrival", "leader"];
@@ -27,7 +27,7 @@ const TAKEOVER_OF: [Takeover; 4] = [Takeover::Never, Takeover::Alone, Takeover::
 const LEADERS_OF: [Leaders; 3] = [Leaders::Alike, Leaders::Named, Leaders::Rounds];
 const EXECUTES_OF: [Executes; 3] = [Executes::OnAccept, Executes::OnLearns, Executes::OnCommit];
 
-/// The settings with few values.
+/// The enumerated settings and their options.
 const OPTIONS: [(&str, &[&str]); 13] = [
     ("order", &ORDER),
     ("begins", &BEGINS),
@@ -45,7 +45,7 @@ const OPTIONS: [(&str, &[&str]); 13] = [
 ];
 
 impl Config {
-    /// The rung under this key as it is first opened, if it is one.
+    /// Returns the default cluster, if `key` names a rung.
     pub fn usual(key: &str) -> Option<Self> {
         Rung::named(key).map(Config::of_rung)
     }
@@ -55,8 +55,8 @@ impl Config {
         self.firsts = self.client_ids().map(|client| self.request(client, 0)).collect();
     }
 
-    /// The place of what is set among a setting's options.
-    fn place(&self, key: &str) -> usize {
+    /// Returns the index of a setting's current value among its options.
+    fn selected_index(&self, key: &str) -> usize {
         match key {
             "order" => usize::from(self.has_leader),
             "begins" => usize::from(self.begins_led),
@@ -74,27 +74,27 @@ impl Config {
         }
     }
 
-    fn choose(&mut self, key: &str, place: usize) {
-        let is_on = place == 1;
+    fn choose(&mut self, key: &str, index: usize) {
+        let is_on = index == 1;
         match key {
             "order" => self.has_leader = is_on,
             "begins" => self.begins_led = is_on,
             "sequence-numbers" => self.has_numbers = is_on,
-            "gaps" => self.gaps = GAPS_OF[place],
+            "gaps" => self.gaps = GAPS_OF[index],
             "learns" => self.has_learns = is_on,
             "one-at-a-time" => self.stops_and_waits = is_on,
             "wait" => self.waits_for_learn = is_on,
-            "takeover" => self.takeover = TAKEOVER_OF[place],
-            "leaders" => self.leaders = LEADERS_OF[place],
+            "takeover" => self.takeover = TAKEOVER_OF[index],
+            "leaders" => self.leaders = LEADERS_OF[index],
             "promises" => self.promise_carries = is_on,
-            "execute" => self.executes = EXECUTES_OF[place],
+            "execute" => self.executes = EXECUTES_OF[index],
             "conflict" => self.last_wins = is_on,
             _ => self.is_single_decree = is_on,
         }
     }
 
-    /// What a switch needs of another one: the setting that is wrong without it.
-    fn missing(&self) -> Option<&'static str> {
+    /// Returns the key of the first setting whose prerequisite is not met.
+    fn unmet_prerequisite(&self) -> Option<&'static str> {
         let slots = self.keeps_slots();
         [
             (self.gaps != Gaps::Ignored && !self.has_numbers, "gaps"),
@@ -138,7 +138,7 @@ impl Cluster for Config {
         if self.clients == 0 { vec![Role::Server] } else { vec![Role::Client, Role::Server] }
     }
 
-    /// Servers without a leader don't talk to each other, and clients never do.
+    /// Servers exchange messages only if there is a leader. Clients never talk to each other.
     fn talk(&self, a: NodeId, b: NodeId) -> bool {
         match (self.role(a), self.role(b)) {
             (Role::Server, Role::Server) => self.has_leader,
@@ -147,17 +147,17 @@ impl Cluster for Config {
     }
 
     fn kinds(&self) -> Vec<MessageKind> {
-        let leads_by_promise = self.takeover == Takeover::Prepare;
+        let has_phase_one = self.takeover == Takeover::Prepare;
         let kinds = [
-            (leads_by_promise, MessageKind::Prepare),
-            (leads_by_promise, MessageKind::Promise),
+            (has_phase_one, MessageKind::Prepare),
+            (has_phase_one, MessageKind::Promise),
             (self.has_leader, MessageKind::Accept),
             (self.has_learns, MessageKind::Accepted),
             (self.executes == Executes::OnCommit, MessageKind::Commit),
             (true, MessageKind::Request),
             (true, MessageKind::Reply),
         ];
-        kinds.into_iter().filter_map(|(has_it, kind)| has_it.then_some(kind)).collect()
+        kinds.into_iter().filter_map(|(is_used, kind)| is_used.then_some(kind)).collect()
     }
 
     fn numbering(&self) -> Numbering {
@@ -172,7 +172,7 @@ impl Cluster for Config {
         self.has_quorums().then(|| Quorums::majority(self.server_ids().collect()))
     }
 
-    /// The deck speaks of what is executed.
+    /// Returns `false`, because the deck describes execution instead of choice.
     fn speaks_of_choices(&self) -> bool {
         false
     }
@@ -186,7 +186,7 @@ impl Cluster for Config {
     }
 
     fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError> {
-        match self.missing() {
+        match self.unmet_prerequisite() {
             _ if self.servers == 0 => Err(ConfigError::Members(0)),
             Some(key) => Err(ConfigError::Switches(key)),
             None => Ok(Vec::new()),
@@ -199,8 +199,8 @@ impl Cluster for Config {
             ("clients", self.clients.to_string()),
             ("requests", self.requests.to_string()),
         ];
-        let word = |(key, words): (&'static str, &[&str])| (key, words[self.place(key)].to_owned());
-        settings.extend(OPTIONS.into_iter().map(word));
+        let setting = |(key, options): (&'static str, &[&str])| (key, options[self.selected_index(key)].to_owned());
+        settings.extend(OPTIONS.into_iter().map(setting));
         settings.extend(self.rules().into_iter().filter(|_| self.overwrites_executed));
         settings
     }
@@ -219,18 +219,18 @@ impl Cluster for Config {
             "requests" => self.requests = count(REQUESTS_MAX)?,
             "executed" => self.overwrites_executed = option(&EXECUTED, value)? == 1,
             _ => {
-                let (key, words) =
+                let (key, options) =
                     OPTIONS.into_iter().find(|(other, _)| *other == key).ok_or(SettingError::Unknown)?;
-                self.choose(key, option(words, value)?);
+                self.choose(key, option(options, value)?);
             }
         }
-        // A client's id, and with it the name of its request, follows the servers'.
+        // Client ids follow server ids and determine the request names, so recompute those.
         self.set_clients(self.clients);
         Ok(())
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
         let mut all = OPTIONS.into_iter().chain([("executed", &EXECUTED[..])]);
-        all.find(|(other, _)| *other == key).map_or(&[], |(_, words)| words)
+        all.find(|(other, _)| *other == key).map_or(&[], |(_, options)| options)
     }
 }

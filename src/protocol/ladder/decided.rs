@@ -10,18 +10,18 @@ impl Server {
         self.accepted.get(slot).filter(|_| is_final).map(|entry| &entry.request)
     }
 
-    /// The decided command of a slot, if it differs from this one.
+    /// The decided command of a slot, if it differs from `request`.
     pub(super) fn conflict(&self, ctx: Context<'_>, slot: u32, request: &Request) -> Option<&Request> {
         self.decided(ctx, slot).filter(|decided| decided.value != request.value)
     }
 
-    /// The executed command that this one would replace under the deliberate bug.
+    /// The executed command that `request` would replace under the deliberate bug.
     pub(super) fn overwritten(&self, ctx: Context<'_>, slot: u32, request: &Request) -> Option<&Request> {
         let held = self.accepted.get(slot).filter(|_| ctx.config.overwrites_executed && slot <= self.done);
         held.map(|entry| &entry.request).filter(|held| held.value != request.value)
     }
 
-    /// The only way to write to the log. A decided slot keeps its command.
+    /// Writes an entry, unless the slot is decided with another command. All writes to the log go through here.
     pub(super) fn write(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted) {
         if self.conflict(ctx, slot, &entry.request).is_none() {
             self.accepted.set(slot, entry);

@@ -4,7 +4,7 @@ use super::{Accepted, Context, Gaps, Leaders, Message, Out, Request, Rule, Serve
 use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal};
 
 impl Server {
-    /// Hears that a request is ordered.
+    /// Handles an accept (phase 2a).
     pub(super) fn on_accept(
         &mut self,
         ctx: Context<'_>,
@@ -18,31 +18,32 @@ impl Server {
             return out.rule(Rule::IgnoreOld { round, promised: self.round });
         }
         if round > self.round {
-            self.obey(round);
+            self.adopt_round(round);
         }
         if !ctx.config.keeps_slots() {
             out.rule(Rule::FollowOrder { value: request.value.clone() });
             return self.queue.push(request.clone());
         }
         let entry = Accepted { round, by: from, request: request.clone() };
-        if self.take(ctx, slot, entry, out) && ctx.config.has_learns {
-            self.answer(ctx, from, round, request, slot, out);
+        if self.try_accept(ctx, slot, entry, out) && ctx.config.has_learns {
+            self.send_learn(ctx, from, round, request, slot, out);
         }
     }
 
-    /// Obeys a round, and leads no more.
-    pub(super) fn obey(&mut self, round: Ballot) {
+    /// Adopts a round and becomes a follower.
+    pub(super) fn adopt_round(&mut self, round: Ballot) {
         self.round = round;
         self.duty = NodeState::Follower;
         self.promises = crate::protocol::NodeSet::default();
         self.resend = crate::protocol::Map::default();
     }
 
-    /// Accepts what is ordered under a sequence number, if its rung lets it. Whether it answers.
-    fn take(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted, out: &mut Out) -> bool {
+    /// Stores an accepted entry, if the configuration allows it. Returns whether to answer with a learn.
+    fn try_accept(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted, out: &mut Out) -> bool {
         let value = entry.request.value.clone();
         let expected = self.accepted.free_from(self.done + 1);
-        // A server can learn a decision without hearing from its leader, so an older leader's accept may get this far.
+        // A server can learn a decision without a message from its leader, so an older leader's accept may get this
+        // far.
         if let Some(decided) = self.conflict(ctx, slot, &entry.request) {
             out.rule(Rule::RefuseOrder { value, slot, holds: decided.value.clone() });
             return false;
@@ -59,7 +60,7 @@ impl Server {
                     return false;
                 }
                 out.rule(Rule::ReplaceOrder { value, slot, holds });
-                self.give_up(ctx, &held);
+                self.abandon_proposal(ctx, &held);
                 self.learns.set(slot, Vec::new());
                 self.accept(ctx, slot, entry, out);
             }
@@ -82,7 +83,7 @@ impl Server {
         true
     }
 
-    /// Accepts what is ordered under a sequence number. Whoever orders accepts it first, and so proposes it.
+    /// Accepts an entry for a slot. A leader proposes an entry by accepting it first.
     pub(super) fn accept(&mut self, ctx: Context<'_>, slot: u32, entry: Accepted, out: &mut Out) {
         let proposal = Proposal { ballot: entry.round, value: entry.request.value.clone() };
         if let Some(executed) = self.overwritten(ctx, slot, &entry.request) {
@@ -96,27 +97,27 @@ impl Server {
     }
 
     /// The last accept wins: the server abandons its own proposal for this slot and stops leading.
-    fn give_up(&mut self, ctx: Context<'_>, held: &Accepted) {
+    fn abandon_proposal(&mut self, ctx: Context<'_>, held: &Accepted) {
         if held.by == ctx.me {
             self.duty = NodeState::Follower;
         }
     }
 
-    /// It has forgotten who told it of what they accepted, but from its own log it knows of itself and of who ordered it.
-    pub(super) fn remember(&mut self, ctx: Context<'_>) {
+    /// Rebuilds the learns lost in a crash. Each log entry shows that this server and the entry's leader accepted it.
+    pub(super) fn restore_learns(&mut self, ctx: Context<'_>) {
         if !ctx.config.learns_from_all() {
             return;
         }
         let (accepted, done) = (self.accepted.clone(), self.done);
         for (slot, entry) in accepted.iter().filter(|(slot, _)| *slot > done) {
-            self.note_learn(slot, entry.round, &entry.request, ctx.me);
-            self.note_learn(slot, entry.round, &entry.request, entry.by);
+            self.record_learn(slot, entry.round, &entry.request, ctx.me);
+            self.record_learn(slot, entry.round, &entry.request, entry.by);
         }
     }
 
-    /// Answers with a learn: to the leader, or, where everybody learns from everybody, to all. An accept that it had
-    /// before is answered as well, since the first answer may be lost.
-    fn answer(
+    /// Sends a learn to the leader, or to all servers with all-to-all learning. A duplicate accept is also answered,
+    /// since the first answer may have been lost.
+    fn send_learn(
         &mut self,
         ctx: Context<'_>,
         from: NodeId,
@@ -127,9 +128,9 @@ impl Server {
     ) {
         let learn = Message::Learn(round, request.clone(), slot);
         if ctx.config.learns_from_all() {
-            // Its own acceptance counts, and the accept counts as the leader's learn (slide 86).
-            self.note_learn(slot, round, request, ctx.me);
-            self.note_learn(slot, round, request, from);
+            // The server's own acceptance counts, and the accept counts as the leader's learn (slide 86).
+            self.record_learn(slot, round, request, ctx.me);
+            self.record_learn(slot, round, request, from);
             out.broadcast(ctx.config.others(ctx.me), &learn);
         } else {
             out.send(from, learn);

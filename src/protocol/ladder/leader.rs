@@ -4,7 +4,7 @@ use super::{Accepted, Context, Executes, Learned, Message, Out, Request, Rule, S
 use crate::protocol::{Ballot, NodeId, NodeSet};
 
 impl Server {
-    /// The requests that it may order now: what it has heard and nobody has ordered yet, as far as it knows.
+    /// Returns the requests that the leader may order: those pending and not known to be ordered already.
     pub(super) fn proposable(&self, ctx: Context<'_>) -> Vec<Request> {
         let must_wait = !self.resend.is_empty() || (ctx.config.stops_and_waits && self.awaits_learn(ctx));
         let is_full = ctx.config.is_single_decree && self.next_slot(ctx) > 1;
@@ -18,24 +18,23 @@ impl Server {
         self.pending.iter().filter(|request| !is_ordered(request)).cloned().collect()
     }
 
-    /// What it has accepted from this sequence number on.
+    /// Iterates over the accepted entries from `slot` onwards.
     fn accepted_from(&self, slot: u32) -> impl Iterator<Item = &Accepted> {
         (slot..=self.accepted.highest()).filter_map(|slot| self.accepted.get(slot))
     }
 
-    /// The next free sequence number.
+    /// The next free slot.
     fn next_slot(&self, ctx: Context<'_>) -> u32 {
         if ctx.config.keeps_slots() { self.accepted.free_from(self.done + 1) } else { self.ordered + 1 }
     }
 
-    /// Whether something that it ordered in this round has not been learned by enough.
+    /// Whether an entry that this server ordered in the current round still lacks enough learns.
     fn awaits_learn(&self, ctx: Context<'_>) -> bool {
         ctx.config.has_learns && self.learned_to < self.accepted.highest()
     }
 
-    /// Notes up to where enough others, and all others, have learned what it ordered in this round. What it did not order
-    /// in this round is passed over.
-    pub(super) fn mind_learns(&mut self, ctx: Context<'_>) {
+    /// Advances `learned_to` and `settled_to`, skipping slots that this server did not order in the current round.
+    pub(super) fn update_learn_progress(&mut self, ctx: Context<'_>) {
         let all = u32::from(ctx.config.servers) - 1;
         let enough = if ctx.config.waits_for_learn { ctx.config.majority() - 1 } else { 1 };
         self.learned_to = self.learned_from(ctx, self.learned_to, enough.min(all));
@@ -54,23 +53,23 @@ impl Server {
         slot
     }
 
-    /// How many other servers are known to have accepted this.
+    /// The number of other servers known to have accepted a slot in a round.
     pub(super) fn learned(&self, ctx: Context<'_>, slot: u32, round: Ballot) -> u32 {
         let mut by = self.learned_by(slot, round);
         by.remove(ctx.me);
         by.len()
     }
 
-    /// Which servers are known to have accepted this.
+    /// The servers known to have accepted a slot in a round.
     fn learned_by(&self, slot: u32, round: Ballot) -> NodeSet {
         let learns = self.learns.get(slot).into_iter().flatten();
-        let mut of_round = learns.filter(|learned| learned.round == round);
-        of_round.next().map(|learned| learned.by).unwrap_or_default()
+        let mut in_round = learns.filter(|learned| learned.round == round);
+        in_round.next().map(|learned| learned.by).unwrap_or_default()
     }
 
-    /// Orders a request: gives it the next sequence number and tells everybody.
-    pub(super) fn propose(&mut self, ctx: Context<'_>, place: usize, out: &mut Out) {
-        let Some(request) = self.proposable(ctx).into_iter().nth(place) else { return };
+    /// Orders a request by assigning it the next slot and broadcasting an accept.
+    pub(super) fn propose(&mut self, ctx: Context<'_>, index: usize, out: &mut Out) {
+        let Some(request) = self.proposable(ctx).into_iter().nth(index) else { return };
         let slot = self.next_slot(ctx);
         let value = request.value.clone();
         out.rule(if ctx.config.has_numbers {
@@ -81,16 +80,16 @@ impl Server {
         self.order(ctx, slot, request, out);
     }
 
-    /// The slots that it must resend, each with its decided command if it has one, and otherwise with the reported one.
+    /// The slots to resend, each with its decided command if it has one, and otherwise with the reported command.
     pub(super) fn resends(&self, ctx: Context<'_>) -> impl Iterator<Item = (u32, &Request)> {
         self.resend
             .iter()
             .map(move |(&slot, reported)| (slot, self.conflict(ctx, slot, reported).unwrap_or(reported)))
     }
 
-    /// Sends an accept of an earlier round again in its own, as a promise told it to (slide 76).
-    pub(super) fn resend(&mut self, ctx: Context<'_>, place: usize, out: &mut Out) {
-        let Some((slot, request)) = self.resends(ctx).nth(place).map(|(slot, r)| (slot, r.clone())) else {
+    /// Resends, in the current round, an accept from an earlier round that a promise reported (slide 76).
+    pub(super) fn resend(&mut self, ctx: Context<'_>, index: usize, out: &mut Out) {
+        let Some((slot, request)) = self.resends(ctx).nth(index).map(|(slot, r)| (slot, r.clone())) else {
             return;
         };
         self.resend.remove(&slot);
@@ -107,7 +106,7 @@ impl Server {
         self.told_until = self.told_until.min(slot - 1);
         if ctx.config.keeps_slots() {
             if ctx.config.learns_from_all() {
-                self.note_learn(slot, self.round, &request, ctx.me);
+                self.record_learn(slot, self.round, &request, ctx.me);
             }
             self.accept(ctx, slot, Accepted { round: self.round, by: ctx.me, request }, out);
         } else {
@@ -115,7 +114,8 @@ impl Server {
         }
     }
 
-    /// What it has to send again, and to whom: first what too few have learned, then what anybody has not.
+    /// Returns the next slot to retransmit and its recipients. Slots with too few learns come first, then slots that
+    /// any server has not learned.
     pub(super) fn unlearned(&self, ctx: Context<'_>) -> Option<(u32, Vec<NodeId>)> {
         if !ctx.config.has_learns || !self.leads() {
             return None;
@@ -124,14 +124,15 @@ impl Server {
         let open = [self.learned_to, self.settled_to].into_iter().find(|slot| *slot < highest)?;
         let entry = self.accepted.get(open + 1)?;
         let by = self.learned_by(open + 1, entry.round);
-        // Who learns from everybody, and for whom the leader and it are no majority, needs the learns of the others again.
+        // With all-to-all learning and a majority above two, a lagging server also needs the other servers' learns
+        // again.
         let is_late = open < self.learned_to && ctx.config.learns_from_all() && ctx.config.majority() > 2;
         let is_asked = |node: &NodeId| is_late || !by.contains(*node);
         Some((open + 1, ctx.config.others(ctx.me).filter(is_asked).collect()))
     }
 
-    /// Its retransmission timer fires: the accept that learns are missing for is sent again (slide 19), and so is the
-    /// prepare that a promise is missing for.
+    /// Handles the retransmission timer. Resends the accept that lacks learns (slide 19) and the prepare that lacks
+    /// promises.
     pub(super) fn retransmit(&mut self, ctx: Context<'_>, out: &mut Out) {
         let unpromised = self.unpromised(ctx);
         if !unpromised.is_empty() {
@@ -143,14 +144,15 @@ impl Server {
         out.rule(Rule::Retransmit { value: entry.request.value.clone(), slot });
         let again = Message::Accept(entry.round, entry.request.clone(), slot);
         out.broadcast(to.iter().copied(), &again);
-        // Who was not there for the accept was not there for the commit.
+        // A follower that missed the accept also missed the commit.
         if ctx.config.executes == Executes::OnCommit && slot <= self.told_until {
             let commit = Message::Commit(entry.round, entry.request.clone(), slot);
             out.broadcast(to.into_iter(), &commit);
         }
     }
 
-    /// Hears a learn. It counts for what it ordered itself, or, where everybody learns from everybody, always.
+    /// Handles a learn (phase 2b). It counts only for entries that this server ordered, except with all-to-all
+    /// learning.
     pub(super) fn on_learn(
         &mut self,
         ctx: Context<'_>,
@@ -167,14 +169,14 @@ impl Server {
         if !is_own && !ctx.config.learns_from_all() {
             return out.rule(Rule::IgnoreLearn { value, from });
         }
-        self.note_learn(slot, round, request, from);
-        // Where everybody learns from everybody, a server's own acceptance is among the learns.
+        self.record_learn(slot, round, request, from);
+        // With all-to-all learning, the learns already include the server's own acceptance.
         let have = self.learned_by(slot, round).len() + u32::from(!ctx.config.learns_from_all());
         out.rule(Rule::NoteLearn { value, from, have, need: ctx.config.majority() });
     }
 
-    /// Notes that a server has accepted this.
-    pub(super) fn note_learn(&mut self, slot: u32, round: Ballot, request: &Request, by: NodeId) {
+    /// Records that the server `by` has accepted a request for a slot in a round.
+    pub(super) fn record_learn(&mut self, slot: u32, round: Ballot, request: &Request, by: NodeId) {
         let mut learns = self.learns.get(slot).cloned().unwrap_or_default();
         match learns.iter_mut().find(|learned| learned.round == round) {
             Some(learned) => {
@@ -185,8 +187,8 @@ impl Server {
         self.learns.set(slot, learns);
     }
 
-    /// The next sequence number that it has executed, that enough have learned by its own order, and that it has told nobody.
-    /// What it ordered, and what was then executed, may be two things: another leader may have been faster.
+    /// Returns the next slot to commit: executed, ordered by this server, learned by a majority and not yet announced.
+    /// The executed request may differ from the one that this server ordered, if another leader was faster.
     pub(super) fn commit_due(&self, ctx: Context<'_>) -> Option<(u32, &Accepted)> {
         if ctx.config.executes != Executes::OnCommit {
             return None;
@@ -202,7 +204,7 @@ impl Server {
             .filter(|(slot, entry)| is_learned(*slot, entry))
     }
 
-    /// Tells everybody that it has executed what it ordered (slide 87).
+    /// Broadcasts a commit for a request that this server ordered and executed (slide 87).
     pub(super) fn send_commit(&mut self, ctx: Context<'_>, out: &mut Out) {
         let Some((slot, entry)) = self.commit_due(ctx) else { return };
         out.rule(Rule::SendCommit { value: entry.request.value.clone() });
@@ -211,7 +213,7 @@ impl Server {
         self.told_until = slot;
     }
 
-    /// Hears that the leader has executed something.
+    /// Handles a commit from the leader.
     pub(super) fn on_commit(
         &mut self,
         from: NodeId,

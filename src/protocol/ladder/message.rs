@@ -3,37 +3,38 @@
 use super::Accepted;
 use crate::protocol::{Ballot, Content, MessageKind, NodeId, ProtocolMessage, Sequence, Slots, Value};
 
-/// What a client asked for.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
-    /// The request itself, which no other request equals.
+    /// The request's text, which identifies it uniquely.
     pub value: Value,
-    /// Who waits for the reply; nobody if it was given to a server by hand.
+    /// The client to reply to; `None` if the user gave the request directly to a server.
     pub client: Option<NodeId>,
 }
 
-/// What clients and servers tell each other. The round is [`Ballot::UNNUMBERED`] where leaders are not told apart.
+/// The messages of clients and servers. The round is [`Ballot::UNNUMBERED`] on rungs that do not distinguish leaders.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// A client asks for something.
+    /// A client's request to a server.
     Request(Request),
-    /// The state of a server after it has executed what the client asked for.
+    /// A server's state after executing the client's request.
     Reply(Sequence, NodeId),
     /// ⟨Acc, rnd, m, seqno⟩: the leader of a round orders a request.
     Accept(Ballot, Request, u32),
-    /// ⟨Lrn, rnd, m⟩: a server has accepted that. (Phase 2b, not the act of a learner.)
+    /// ⟨Lrn, rnd, m⟩: a server has accepted the request. This is phase 2b, not an action of a learner.
     Learn(Ballot, Request, u32),
-    /// ⟨Cmt, rnd, m⟩: the leader has executed that.
+    /// ⟨Cmt, rnd, m⟩: the leader has executed the request.
     Commit(Ballot, Request, u32),
-    /// ⟨Prep, rnd⟩: a server takes over.
+    /// ⟨Prep, rnd⟩: a server starts phase 1 to take over as leader.
     Prepare(Ballot),
-    /// ⟨Prom, rnd, (vrnd, vval)⟩: another one promises to obey it, and tells what it has accepted and how far it has
-    /// executed, if promises do.
+    /// ⟨Prom, rnd, (vrnd, vval)⟩: a server promises to ignore lower rounds. With
+    /// [`Config::promise_carries`](super::Config::promise_carries), it also reports its accepted entries and its last
+    /// executed slot.
     Promise(Ballot, Option<(Slots<Accepted>, u32)>),
 }
 
 impl Message {
-    /// What a promise tells by sequence number: in which round, and which request.
+    /// Returns the slot, round and request of each entry that a promise reports.
     fn reported(&self) -> Vec<(u32, Ballot, &Value)> {
         match self {
             Message::Promise(_, Some((accepted, _))) => {
@@ -61,7 +62,7 @@ impl ProtocolMessage for Message {
         match self {
             Message::Request(request) => Content::Command(&request.value),
             Message::Reply(state, server) => Content::Sequence(state, *server),
-            // Where accepts have no sequence numbers it is 0.
+            // The slot is 0 if accepts have no sequence numbers.
             Message::Accept(round, request, slot) => {
                 Content::Order(*round, &request.value, Some(*slot).filter(|slot| *slot > 0))
             }

@@ -45,48 +45,48 @@ pub use server::{Accepted, Learned, Server};
 
 use super::{Act, Ballot, Field, NodeId, NodeSet, Observation, Proposal, Sequence, Timer, Value};
 
-/// What a node on the ladder knows.
+/// The context of a ladder node.
 pub type Context<'a> = super::Context<'a, Config>;
 type Out = super::Out<Message, Rule>;
 
-/// A cluster on a rung of the ladder, with its switches.
-#[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
+/// The cluster configuration for a rung of the ladder.
+#[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// The rung that it was set up as. Switches may have been changed since.
+    /// The rung that the cluster was created from. Its options may have been changed since.
     pub rung: Rung,
-    /// How many servers there are, 1 to 9. They have the lowest ids.
+    /// The number of servers, 1 to 9. They have the lowest ids.
     pub servers: u8,
-    /// How many clients there are, at most 6. Without any, requests are given to servers by hand, and nobody replies.
+    /// The number of clients, at most 6. With none, the user gives requests directly to servers, which send no replies.
     pub clients: u8,
-    /// How many requests each client has.
+    /// The number of requests per client.
     pub requests: u32,
-    /// Whether a leader orders the requests. Without one every server executes what it hears, as it hears it.
+    /// Whether a leader orders the requests. Without one, each server executes requests in arrival order.
     pub has_leader: bool,
-    /// Whether the first server leads from the beginning.
+    /// Whether the first server starts as leader.
     pub begins_led: bool,
     /// Whether accepts carry sequence numbers.
     pub has_numbers: bool,
-    /// What a follower does with an accept that is out of order.
+    /// A follower's handling of out-of-order accepts.
     pub gaps: Gaps,
-    /// Whether accepts are answered by learns, and retransmitted until they are.
+    /// Whether followers answer accepts with learns, and the leader retransmits unanswered accepts.
     pub has_learns: bool,
-    /// Whether the leader sends the next accept only after the learns for the last one.
+    /// Whether the leader waits for the learns of one accept before it sends the next.
     pub stops_and_waits: bool,
     /// Whether the leader executes only after learns.
     pub waits_for_learn: bool,
-    /// What a server does that believes the others to have failed.
+    /// A server's response to a suspected failure.
     pub takeover: Takeover,
-    /// How the messages of different leaders are told apart.
+    /// The way that messages of different leaders are distinguished.
     pub leaders: Leaders,
-    /// Whether a promise tells what was accepted.
+    /// Whether a promise reports the accepted entries.
     pub promise_carries: bool,
-    /// When a server that does not lead executes.
+    /// The condition on which a follower executes a request.
     pub executes: Executes,
-    /// Where leaders can't be told apart: whether a second accept for a sequence number replaces the first one, as long as
-    /// that has not been executed. The deck leaves it open.
+    /// Whether a second accept for an unexecuted slot replaces the first, on rungs that do not distinguish leaders. The
+    /// deck leaves this unspecified.
     pub last_wins: bool,
-    /// Whether there is but one sequence number: a single instance of consensus.
+    /// Whether there is only one slot, and so a single instance of consensus.
     pub is_single_decree: bool,
     /// The first request of each client, for the palette.
     firsts: Vec<Value>,
@@ -94,49 +94,49 @@ pub struct Config {
     overwrites_executed: bool,
 }
 
-/// What a follower does with an accept that is out of order.
+/// A follower's handling of out-of-order accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Gaps {
-    /// It does not look at sequence numbers and executes in the order of arrival.
+    /// The follower ignores sequence numbers and executes in arrival order.
     Ignored,
-    /// It discards what is not next.
+    /// The follower discards out-of-order accepts.
     Discarded,
-    /// It keeps what is not next.
+    /// The follower buffers out-of-order accepts.
     Buffered,
 }
 
-/// What a server does that believes the others to have failed.
+/// A server's response to a suspected failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Takeover {
-    /// Nothing: it has no failure detector.
+    /// No response: servers have no failure detector.
     Never,
-    /// It goes on alone, as a single server (the single-server rule).
+    /// The server continues alone (the single-server rule).
     Alone,
-    /// It starts to lead.
+    /// The server becomes leader immediately.
     Lead,
-    /// It sends prepare, and leads once a majority has promised.
+    /// The server sends a prepare, and becomes leader once a majority has promised.
     Prepare,
 }
 
-/// How the messages of different leaders are told apart.
+/// The way that messages of different leaders are distinguished.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Leaders {
-    /// Not at all.
+    /// Messages do not identify their leader.
     Alike,
-    /// By the leader's own name, and servers are ranked.
+    /// Messages carry the leader's name, and names are ranked.
     Named,
-    /// By round numbers, of which every server has its own: S1 has 1, n + 1, 2n + 1 and so on.
+    /// Messages carry a round. Each server has its own rounds: S1 has 1, n + 1, 2n + 1 and so on.
     Rounds,
 }
 
-/// When a server that does not lead executes.
+/// The condition on which a follower executes a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Executes {
-    /// Once it has accepted.
+    /// As soon as it accepts the request.
     OnAccept,
-    /// Once it has learns from a majority, which everybody sends to everybody.
+    /// Once it has learns from a majority. Every server sends its learns to all others.
     OnLearns,
-    /// Once the leader says that it has executed.
+    /// Once it receives the leader's commit.
     OnCommit,
 }
 
@@ -151,29 +151,29 @@ impl Config {
         (self.servers..self.servers + self.clients).map(NodeId)
     }
 
-    /// The servers but one.
+    /// The ids of all servers except `me`.
     fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.server_ids().filter(move |&node| node != me)
     }
 
-    /// More than half of the servers.
+    /// The size of a majority of the servers.
     pub fn majority(&self) -> u32 {
         u32::from(self.servers) / 2 + 1
     }
 
-    /// Whether a majority decides: it must promise before anybody leads.
+    /// Whether the protocol uses quorums: a server leads only after a majority has promised.
     fn has_quorums(&self) -> bool {
         self.takeover == Takeover::Prepare
     }
 
-    /// Tells the ledger what somebody asked for, where what a majority accepts is judged.
-    fn note_asked(&self, value: &Value, out: &mut Out) {
+    /// Reports a request to the ledger, on rungs where the checker verifies the chosen values.
+    fn observe_request(&self, value: &Value, out: &mut Out) {
         if self.has_quorums() {
             out.observe(Observation::Asked(value.clone()));
         }
     }
 
-    /// Whether servers keep accepts by their sequence numbers. Otherwise they keep them in a queue.
+    /// Whether servers store accepts by slot. Otherwise they store them in a queue.
     pub(crate) fn keeps_slots(&self) -> bool {
         self.has_numbers && self.gaps != Gaps::Ignored
     }
@@ -184,12 +184,12 @@ impl Config {
         self.executes != Executes::OnAccept && !self.overwrites_executed
     }
 
-    /// Whether everybody tells everybody of what it has accepted.
+    /// Whether every server sends its learns to all others (all-to-all learning).
     fn learns_from_all(&self) -> bool {
         self.executes == Executes::OnLearns
     }
 
-    /// The number of the first leader's messages.
+    /// The round that every server starts in.
     fn first_round(&self) -> Ballot {
         match self.leaders {
             Leaders::Alike => Ballot::UNNUMBERED,
@@ -197,14 +197,15 @@ impl Config {
         }
     }
 
-    /// A round with the server whose round it is: of three, S1 has 1, 4, 7, S2 has 2, 5, 8, and S3 has 3, 6, 9.
+    /// Returns a round's ballot, including its owner. With three servers, S1 owns 1, 4, 7, S2 owns 2, 5, 8, and S3 owns
+    /// 3, 6, 9.
     fn round(&self, round: u32) -> Ballot {
         let owner = round.checked_sub(1).map_or(0, |before| before % u32::from(self.servers));
         Ballot { round, proposer: NodeId(u8::try_from(owner).expect("at most 9 servers")) }
     }
 
-    /// The ballot with which a server takes over from `above`: its lowest higher round, or its name unless that is
-    /// outranked.
+    /// Returns the ballot with which a server takes over from `above`: its lowest higher round, or its name unless that
+    /// is outranked.
     fn next_round(&self, me: NodeId, above: Ballot) -> Option<Ballot> {
         match self.leaders {
             Leaders::Alike => None,
@@ -216,7 +217,8 @@ impl Config {
         }
     }
 
-    /// The request that a client sends after this many others: C1 of two has m1, m3, m5, and C2 has m2, m4, m6.
+    /// Returns a client's next request after `sent` earlier ones. With two clients, C1 sends m1, m3, m5, and C2 sends
+    /// m2, m4, m6.
     fn request(&self, client: NodeId, sent: u32) -> Value {
         let number = u32::from(client.0 - self.servers) + 1 + sent * u32::from(self.clients);
         Value::new(&format!("m{number}"))
@@ -227,14 +229,14 @@ impl Config {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[allow(clippy::large_enum_variant, reason = "nodes live behind `Rc`; the size depends on the target")]
 pub enum Node {
-    /// A server.
+    /// A server, which orders and executes requests.
     Server(Server),
-    /// A client.
+    /// A client, which sends requests.
     Client(Client),
 }
 
 impl Node {
-    /// The nodes of a cluster at the start.
+    /// Returns the initial state of each node, by id.
     pub fn start(config: &Config) -> Vec<Node> {
         let servers = config.server_ids().map(|id| Node::Server(Server::start(config, id)));
         servers.chain(config.client_ids().map(|_| Node::Client(Client::default()))).collect()
@@ -250,7 +252,7 @@ impl Node {
 }
 
 impl Node {
-    /// The request that a step is about.
+    /// The request that a local action applies to.
     pub fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
         match self {
             Node::Server(server) => server.act_value(ctx, act),
@@ -285,8 +287,8 @@ impl super::Actor for Node {
     fn on_request(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         match self {
             Node::Server(server) => {
-                ctx.config.note_asked(&value, out);
-                server.hear(ctx, Request { value, client: None }, out);
+                ctx.config.observe_request(&value, out);
+                server.on_request(ctx, Request { value, client: None }, out);
             }
             Node::Client(client) => client.ask(ctx, value, out),
         }
@@ -306,13 +308,13 @@ impl super::Actor for Node {
         }
     }
 
-    fn suspects(&self, ctx: Context<'_>, hears: NodeSet, leaders: NodeSet) -> bool {
-        self.server().is_none_or(|server| server.suspects(ctx, hears, leaders))
+    fn suspects(&self, ctx: Context<'_>, reachable: NodeSet, leaders: NodeSet) -> bool {
+        self.server().is_none_or(|server| server.suspects(ctx, reachable, leaders))
     }
 
     fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
         if let Node::Server(server) = self {
-            server.remember(ctx);
+            server.restore_learns(ctx);
             if ctx.config.takeover != Takeover::Never {
                 out.set_timer(Timer::Detector);
             }
@@ -321,8 +323,8 @@ impl super::Actor for Node {
 
     fn on_crash(&mut self, _: Context<'_>) {
         match self {
-            Node::Server(server) => server.forget(),
-            Node::Client(client) => client.forget(),
+            Node::Server(server) => server.on_crash(),
+            Node::Client(client) => client.on_crash(),
         }
     }
 

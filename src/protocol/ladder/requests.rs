@@ -5,8 +5,8 @@ use super::{Accepted, Context, Executes, Message, Out, Request, Rule, Server};
 use crate::protocol::{NodeState, Observation, Value};
 
 impl Server {
-    /// Hears a request. One that it has executed already it will reply to once more.
-    pub(super) fn hear(&mut self, ctx: Context<'_>, request: Request, out: &mut Out) {
+    /// Handles a request. If it has already been executed, schedules another reply.
+    pub(super) fn on_request(&mut self, ctx: Context<'_>, request: Request, out: &mut Out) {
         let value = request.value.clone();
         if let Some(state) = self.executed.through(&value) {
             out.rule(Rule::KnowExecuted { value });
@@ -27,7 +27,8 @@ impl Server {
         }
     }
 
-    /// What it may execute next: usually one request at most, but who is alone takes any.
+    /// Returns the requests that may be executed next. There is at most one, except that a server running alone may
+    /// pick any.
     pub(super) fn executable(&self, ctx: Context<'_>) -> Vec<Request> {
         let next = self.accepted.get(self.done + 1);
         if !ctx.config.has_leader {
@@ -44,11 +45,12 @@ impl Server {
         chosen.map(|entry| entry.request).into_iter().collect()
     }
 
-    /// Whether it may execute what it has accepted under the next sequence number.
+    /// Whether the entry accepted for the next slot may be executed.
     fn may_execute(&self, ctx: Context<'_>, entry: &Accepted) -> bool {
         let is_own = entry.by == ctx.me;
         match ctx.config.executes {
-            // Its own order it executes after learns in that round, even if it leads no more (slides 31, 44, 79).
+            // A server executes its own entry after learns in that round, even if it is no longer leader (slides 31,
+            // 44, 79).
             Executes::OnAccept | Executes::OnCommit if is_own => {
                 !ctx.config.waits_for_learn
                     || self.learned(ctx, self.done + 1, entry.round) >= ctx.config.majority() - 1
@@ -59,9 +61,10 @@ impl Server {
         }
     }
 
-    /// What it knows to be accepted by a majority under the next sequence number, from learns or from a commit; or from
-    /// those of a later one, in the round in which it has accepted this one. Who orders one at a time has seen to the
-    /// earlier one before, so what was lost, in a crash or on the way, does no harm.
+    /// Returns the entry known to be chosen for the next slot, from learns or a commit.
+    ///
+    /// If the leader orders one request at a time, a later slot chosen in the same round also proves that the accepted
+    /// entry is chosen. Learns and commits lost in a crash or in transit therefore do no harm.
     fn known_chosen(&self, ctx: Context<'_>) -> Option<Accepted> {
         let slot = self.done + 1;
         if let Some(chosen) = self.chosen_at(ctx, slot) {
@@ -85,7 +88,7 @@ impl Server {
         self.chosen_at(ctx, slot).or_else(|| self.accepted.get(slot).filter(is_confirmed).cloned())
     }
 
-    /// What learns or a commit say about a sequence number.
+    /// Returns the entry that learns or a commit show to be chosen for a slot.
     fn chosen_at(&self, ctx: Context<'_>, slot: u32) -> Option<Accepted> {
         match ctx.config.executes {
             Executes::OnAccept => None,
@@ -99,19 +102,19 @@ impl Server {
         }
     }
 
-    /// Executes a request and owes its client a reply.
-    pub(super) fn execute(&mut self, ctx: Context<'_>, place: usize, out: &mut Out) {
-        let Some(request) = self.executable(ctx).into_iter().nth(place) else { return };
+    /// Executes a request and schedules the reply to its client.
+    pub(super) fn execute(&mut self, ctx: Context<'_>, index: usize, out: &mut Out) {
+        let Some(request) = self.executable(ctx).into_iter().nth(index) else { return };
         let value = request.value.clone();
         if ctx.config.has_leader {
-            self.note_done(ctx, &request);
+            self.mark_executed(ctx, &request);
         }
         if ctx.config.has_quorums() {
             out.observe(Observation::LearnedIn(self.done, value.clone()));
         }
         self.pending.retain(|other| other.value != value);
         if self.executed.contains(&value) {
-            // Ordered twice, by two leaders: it counts once.
+            // Two leaders ordered the same request, so execute it only once.
             return out.rule(Rule::SkipExecuted { value });
         }
         self.executed = self.executed.then(value.clone());
@@ -141,8 +144,8 @@ impl Server {
         }
     }
 
-    /// Takes the request off the queue, or counts its sequence number as done.
-    fn note_done(&mut self, ctx: Context<'_>, request: &Request) {
+    /// Marks the request's slot as executed, or removes the request from the queue.
+    fn mark_executed(&mut self, ctx: Context<'_>, request: &Request) {
         if ctx.config.keeps_slots() {
             let chosen = self.known_chosen(ctx).filter(|chosen| chosen.request == *request);
             let slot = self.done + 1;
@@ -150,7 +153,7 @@ impl Server {
             if held.is_none() && self.duty == NodeState::Alone {
                 self.write(ctx, slot, Accepted { round: self.round, by: ctx.me, request: request.clone() });
             } else if let Some(chosen) = chosen.filter(|chosen| held.is_none_or(|held| held < chosen.round)) {
-                // So that its log has no gap when it promises or leads.
+                // Store the chosen entry, so that the log has no gap when the server promises or leads.
                 self.write(ctx, slot, chosen);
             }
             self.done = slot;
@@ -159,12 +162,12 @@ impl Server {
         }
     }
 
-    /// Replies with the state that it was in after it had executed the request.
-    pub(super) fn reply(&mut self, ctx: Context<'_>, place: usize, out: &mut Out) {
-        if place >= self.owed.len() {
+    /// Replies with the server's state as of the request's execution.
+    pub(super) fn reply(&mut self, ctx: Context<'_>, index: usize, out: &mut Out) {
+        if index >= self.owed.len() {
             return;
         }
-        let (request, state) = self.owed.remove(place);
+        let (request, state) = self.owed.remove(index);
         if let Some(client) = request.client {
             out.rule(Rule::Reply { to: client, state: (state.clone(), ctx.me) });
             out.send(client, Message::Reply(state, ctx.me));

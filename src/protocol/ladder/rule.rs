@@ -7,91 +7,91 @@ rules! {
     Ask { value: Value(Value) } = "ask-servers";
     /// A client sends the same request again.
     AskAgain { value: Value(Value) } = "ask-servers-again";
-    /// A client is told a state.
+    /// A client receives a server's state.
     See { state: Told((Sequence, NodeId)) } = "see-state";
-    /// A client is told a state that it knows.
+    /// A client receives a state that it has already seen.
     SeeAgain { state: Told((Sequence, NodeId)) } = "see-state-again";
-    /// A server hears a request, and waits for it to be ordered.
+    /// A server receives a request and waits for it to be ordered.
     HearRequest { value: Value(Value) } = "hear-request";
-    /// A server hears a request, and nobody orders it.
+    /// A server receives a request on a rung with no leader.
     HearRequestAlone { value: Value(Value) } = "hear-request-alone";
-    /// A server hears a request that it knows.
+    /// A server receives a request that is already pending.
     KnowRequest { value: Value(Value) } = "know-request";
-    /// A server hears a request that it has executed.
+    /// A server receives a request that it has already executed.
     KnowExecuted { value: Value(Value) } = "know-executed";
-    /// A server executes the first request that it has heard.
+    /// A server executes its oldest pending request.
     ExecuteFirst { value: Value(Value), state: Told((Sequence, NodeId)) } = "execute-first";
-    /// A server that is alone executes whatever request it likes.
+    /// A server running alone executes any pending request.
     ExecuteAlone { value: Value(Value), state: Told((Sequence, NodeId)) } = "execute-alone";
-    /// A server executes what was ordered.
+    /// A server executes the next ordered request.
     ExecuteOrdered { value: Value(Value), state: Told((Sequence, NodeId)) } = "execute-ordered";
-    /// A leader executes what enough others have learned.
+    /// A leader executes a request after enough learns.
     ExecuteAfterLearn { value: Value(Value), state: Told((Sequence, NodeId)) } = "execute-after-learn";
-    /// A server executes what a majority is known to have accepted.
+    /// A server executes a request that a majority is known to have accepted.
     ExecuteLearned { value: Value(Value), state: Told((Sequence, NodeId)) } = "execute-learned";
-    /// A server executes what the leader has.
+    /// A server executes a request that the leader has committed.
     ExecuteCommitted { value: Value(Value), state: Told((Sequence, NodeId)) } = "execute-committed";
-    /// A request is ordered for the second time, and counts once.
+    /// A server skips a request that was ordered twice.
     SkipExecuted { value: Value(Value) } = "skip-executed";
     /// A server replies to a client.
     Reply { to: Node(NodeId), state: Told((Sequence, NodeId)) } = "reply-state";
     /// The leader orders a request.
     Order { value: Value(Value) } = "order";
-    /// The leader orders a request and numbers it.
+    /// The leader orders a request and assigns it a sequence number.
     OrderNumbered { value: Value(Value), slot: Count(u32) } = "order-numbered";
-    /// A follower will execute in the order of arrival.
+    /// A follower queues a request for execution in arrival order.
     FollowOrder { value: Value(Value) } = "follow-order";
-    /// A follower accepts what is next.
+    /// A follower accepts a request for the next slot.
     AcceptOrder { value: Value(Value), slot: Count(u32) } = "accept-order";
-    /// A follower keeps what is not next.
+    /// A follower buffers an out-of-order accept.
     BufferOrder { value: Value(Value), slot: Count(u32) } = "buffer-order";
-    /// A follower discards what is not next.
+    /// A follower discards an out-of-order accept.
     DiscardOrder { value: Value(Value), slot: Count(u32), expected: Count(u32) } = "discard-order";
-    /// A follower has this accept already.
+    /// A follower receives a duplicate accept.
     KnowOrder { value: Value(Value), slot: Count(u32) } = "know-order";
     /// A follower keeps the different request that it holds for the slot.
     RefuseOrder { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "refuse-order";
     /// A follower replaces the request that it held for the slot.
     ReplaceOrder { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "replace-order";
-    /// A follower accepts in a later round what it has executed.
+    /// A follower accepts an already executed slot in a later round.
     AcceptExecuted { value: Value(Value), slot: Count(u32) } = "accept-executed";
-    /// An accept of an old leader.
+    /// A server ignores an accept from an old leader.
     IgnoreOld { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-old-leader";
-    /// The leader hears a learn.
+    /// A server counts a learn.
     NoteLearn { value: Value(Value), from: Node(NodeId), have: Count(u32), need: Count(u32) } = "note-learn";
-    /// A learn about what it has not ordered, or not like this.
+    /// A server ignores a learn that matches no entry that it ordered.
     IgnoreLearn { value: Value(Value), from: Node(NodeId) } = "ignore-learn";
-    /// The retransmission timer fires.
+    /// The leader retransmits an accept.
     Retransmit { value: Value(Value), slot: Count(u32) } = "retransmit-order";
-    /// The leader tells that it has executed.
+    /// The leader announces that it has executed a request.
     SendCommit { value: Value(Value) } = "send-order-commit";
-    /// A follower hears that.
+    /// A follower records a commit.
     NoteCommit { value: Value(Value), from: Node(NodeId) } = "note-commit";
-    /// The single-server rule.
+    /// A server continues alone (the single-server rule).
     GoOnAlone {} = "go-on-alone";
-    /// A server starts to lead, since it believes that the leader has failed.
+    /// A server suspects the leader and becomes leader itself.
     StartLeading {} = "start-leading";
-    /// A server takes over with a number of its own.
+    /// A server starts phase 1 with one of its own rounds.
     TakeOver { round: Ballot(Ballot) } = "take-over-round";
-    /// A leader asks again those who have not promised.
+    /// A leader resends its prepare to the servers that have not promised.
     PrepareAgain { round: Ballot(Ballot) } = "prepare-round-again";
-    /// A server's name is outranked, so it can't take over.
+    /// A server cannot take over, because its name is outranked.
     Outranked { promised: Ballot(Ballot) } = "outranked";
-    /// A server promises to obey.
+    /// A server promises to ignore lower rounds.
     Promise { round: Ballot(Ballot) } = "promise-round";
-    /// A server promises to obey, and tells what it has accepted.
+    /// A server promises to ignore lower rounds, and reports its accepted entries.
     PromiseWithReport { round: Ballot(Ballot) } = "promise-with-report";
-    /// A server has promised to obey somebody of higher rank.
+    /// A server ignores a prepare, because it has promised an equal or higher round.
     IgnorePrepare { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-takeover";
-    /// A promise is counted.
+    /// A server counts a promise.
     CountPromise { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-round-promise";
-    /// A majority has promised.
+    /// A server becomes leader, because a majority has promised.
     Lead { round: Ballot(Ballot) } = "lead-round";
-    /// The new leader has to send again what was reported.
+    /// The new leader must resend the reported entries.
     MustResend { count: Count(u32) } = "must-resend";
-    /// A promise that is needed no more.
+    /// A server receives a promise that it no longer needs.
     LatePromise { from: Node(NodeId) } = "late-round-promise";
-    /// The new leader sends again what was reported.
+    /// The new leader resends a reported entry.
     ResendReported { value: Value(Value), slot: Count(u32) } = "resend-reported";
     /// The deliberate bug: a server replaces the command of an executed slot.
     OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed" if "full";

@@ -5,23 +5,23 @@ use super::{Config, Executes, Gaps, Leaders, Takeover};
 /// A rung of the ladder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Rung {
-    /// One server executes what it hears (slide 4).
+    /// One server executes requests in arrival order (slide 4).
     SingleServer,
-    /// Two of them (slides 6 to 8).
+    /// Two servers execute requests independently (slides 6 to 8).
     TwoServers,
-    /// A leader decides the order and tells it (slides 10 to 12).
+    /// A leader decides the order and sends accepts (slides 10 to 12).
     SendAccept,
     /// Accepts carry sequence numbers, which receivers ignore (slide 13).
     SequenceNumbers,
-    /// What is out of order is discarded (slides 14, 15, 17).
+    /// Followers discard out-of-order accepts (slides 14, 15, 17).
     Discard,
-    /// What is out of order is kept (slide 16).
+    /// Followers buffer out-of-order accepts (slide 16).
     Buffer,
-    /// Accepts are retransmitted until a learn comes (slides 16, 19).
+    /// Accepts are retransmitted until a learn arrives (slides 16, 19).
     Retransmit,
     /// One accept at a time (slides 20 to 22).
     RetransAccept,
-    /// Who believes the other to have failed goes on alone (slides 24 to 30).
+    /// A server that suspects the other continues alone (slides 24 to 30).
     SingleServerRule,
     /// The leader waits for a learn before it executes (slides 31 to 41).
     WaitForLearn,
@@ -31,22 +31,22 @@ pub enum Rung {
     LeaderNames,
     /// Round numbers instead of names (slides 61 to 73).
     RoundNumbers,
-    /// Promises tell what was accepted, and the new leader sends it again (slides 75 to 80).
+    /// Promises report accepted entries, and the new leader resends them (slides 75 to 80).
     LeaderChange,
     /// Five servers (slides 83 to 85).
     FiveServers,
-    /// Everybody learns from everybody before it executes (slide 86).
+    /// Servers send learns to all others, and execute after a majority (slide 86).
     AllToAll,
-    /// Or else everybody awaits the leader's commit (slide 87).
+    /// Followers wait for the leader's commit, instead of all-to-all learns (slide 87).
     AwaitCommit,
-    /// All of it together, for three servers (slide 89).
+    /// The complete protocol, with three servers (slide 89).
     MultiPaxos,
-    /// A single instance, which begins with a prepare of its own (slides 90 to 92).
+    /// A single instance, which starts with a prepare (slides 90 to 92).
     Paxos,
 }
 
 impl Rung {
-    /// Every rung, from the lowest, with its key.
+    /// Every rung with its key, lowest first.
     pub const ALL: [(&'static str, Rung); 19] = [
         ("single-server", Rung::SingleServer),
         ("two-servers", Rung::TwoServers),
@@ -69,7 +69,7 @@ impl Rung {
         ("paxos", Rung::Paxos),
     ];
 
-    /// The rung's key, as lessons and addresses name it.
+    /// The rung's key, as used in lessons and URLs.
     pub fn key(self) -> &'static str {
         Rung::ALL[self as usize].0
     }
@@ -81,7 +81,7 @@ impl Rung {
 
     /// The rung below.
     pub fn below(self) -> Option<Rung> {
-        (self as usize).checked_sub(1).map(|place| Rung::ALL[place].1)
+        (self as usize).checked_sub(1).map(|index| Rung::ALL[index].1)
     }
 
     /// The rung above.
@@ -89,7 +89,7 @@ impl Rung {
         Rung::ALL.get(self as usize + 1).map(|(_, rung)| *rung)
     }
 
-    /// Climbs from the rung below to this one.
+    /// Applies this rung's change to the configuration of the rung below.
     fn climb(self, config: &mut Config) {
         match self {
             Rung::SingleServer => {}
@@ -98,7 +98,7 @@ impl Rung {
             Rung::SequenceNumbers => config.has_numbers = true,
             Rung::Discard => config.gaps = Gaps::Discarded,
             Rung::Buffer => config.gaps = Gaps::Buffered,
-            // The deck's second answer to what to do, instead of the first.
+            // Retransmission is the deck's alternative to buffering, so it replaces it.
             Rung::Retransmit => (config.gaps, config.has_learns) = (Gaps::Discarded, true),
             Rung::RetransAccept => config.stops_and_waits = true,
             Rung::SingleServerRule => config.takeover = Takeover::Alone,
@@ -117,7 +117,7 @@ impl Rung {
 }
 
 impl Config {
-    /// The cluster of a rung as it is first opened.
+    /// Returns a rung's default cluster.
     pub fn of_rung(rung: Rung) -> Config {
         let mut config = Config {
             rung,
@@ -147,7 +147,7 @@ impl Config {
         config
     }
 
-    /// The cluster of another rung, with as many clients and requests.
+    /// Returns another rung's cluster with the same numbers of clients and requests.
     #[must_use]
     pub fn on_rung(&self, rung: Rung) -> Config {
         let mut config = Config { requests: self.requests, ..Config::of_rung(rung) };

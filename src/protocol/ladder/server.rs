@@ -6,101 +6,101 @@ use crate::protocol::{
     SlotEntry, Slots, Timer, Value,
 };
 
-/// How many entries of its log a server shows.
+/// The maximum number of log entries that a server displays.
 const SHOWN_MAX: usize = 8;
 
-/// A server.
+/// A server, which acts as leader or follower.
 ///
-/// On stable storage are its round, what it has accepted and what it has executed. The deck's servers fail by stopping
-/// and never come back; whoever restarts one on a rung that counts on that sees what comes of it.
+/// Its round, accepted entries and executed requests are on stable storage. The deck assumes crash-stop failures, so
+/// restarting a server can break a rung that relies on that assumption.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// What it considers itself to be.
+    /// The server's current role: leader, follower or alone.
     pub duty: NodeState,
-    /// The round that it obeys.
+    /// The highest round that the server has adopted.
     pub round: Ballot,
-    /// Who has promised to obey its round, since it took over.
+    /// The servers that have promised `round` since this server started phase 1.
     pub promises: NodeSet,
-    /// The accepts of the highest rounds that those promises, and it itself, know of.
+    /// The entry with the highest round for each slot, among the promises and this server's own log.
     pub reports: Slots<Accepted>,
-    /// How far everybody who promised has executed.
+    /// The highest slot that every server in `promises` has executed.
     pub reported_done: u32,
-    /// What it must send again before anything new, by sequence number.
+    /// The requests to resend before any new one, by slot.
     pub resend: Map<u32, Request>,
-    /// The requests that it has heard and not executed, in the order in which it heard them.
+    /// The requests received but not executed, in arrival order.
     pub pending: Vec<Request>,
-    /// What it has accepted and not executed, in the order in which it did, where it does not keep sequence numbers.
+    /// The requests accepted but not executed, in order, on rungs without slots.
     pub queue: Vec<Request>,
-    /// How many accepts it has sent, where it does not keep sequence numbers.
+    /// The number of accepts sent, which serves as the sequence number on rungs without slots.
     pub ordered: u32,
-    /// What it has accepted, by sequence numbers; what it ordered itself is among it.
+    /// The accepted entries by slot, including those that this server ordered.
     pub accepted: Slots<Accepted>,
-    /// The learns that it has heard, by sequence numbers.
+    /// The learns received, by slot.
     pub learns: Slots<Vec<Learned>>,
-    /// The commits that it has heard, by sequence numbers.
+    /// The commits received, by slot.
     pub commits: Slots<Accepted>,
-    /// Up to which sequence number it has sent commits.
+    /// The highest slot for which a commit has been sent.
     pub told_until: u32,
-    /// Up to which sequence number it has executed.
+    /// The highest executed slot.
     pub done: u32,
-    /// What it has executed.
+    /// The executed requests, in order.
     pub executed: Sequence,
-    /// Who waits for its replies: the requests, and its state after each.
+    /// The replies to send: each request with the server's state after executing it.
     pub owed: Vec<(Request, Sequence)>,
-    /// Up to which sequence number enough others have learned what it ordered in its round.
+    /// The slot up to which enough other servers have learned the entries that this server ordered in its round.
     pub learned_to: u32,
-    /// Up to which sequence number all others have.
+    /// Like `learned_to`, but for all other servers.
     pub settled_to: u32,
-    /// Whether its retransmission timer is set.
+    /// Whether the retransmission timer is set.
     pub retransmits: bool,
 }
 
 /// A request that a server has accepted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Accepted {
-    /// In which round.
+    /// The round in which the request was accepted.
     pub round: Ballot,
-    /// Who ordered it.
+    /// The leader that ordered the request.
     pub by: NodeId,
-    /// The request.
+    /// The accepted request.
     pub request: Request,
 }
 
-/// Learns that a server has heard for one sequence number and round.
+/// The learns that a server has received for one slot and round.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Learned {
-    /// The round.
+    /// The round in which the request was accepted.
     pub round: Ballot,
-    /// The request.
+    /// The accepted request.
     pub request: Request,
-    /// Who has accepted it.
+    /// The servers that have accepted the request.
     pub by: NodeSet,
 }
 
 impl Server {
-    /// A server at the start.
+    /// Returns a server's initial state.
     pub(super) fn start(config: &Config, me: NodeId) -> Server {
         let leads = config.has_leader && config.begins_led && me == NodeId(0);
         let duty = if leads { NodeState::Leader } else { NodeState::Follower };
         Server { duty, round: config.first_round(), ..Server::blank() }
     }
 
-    /// Whether it considers itself leader. Who is alone has nobody to lead.
+    /// Whether the server considers itself leader. A server running alone is not a leader.
     pub(super) fn leads(&self) -> bool {
         self.duty == NodeState::Leader
     }
 
     pub(super) fn acts(&self, ctx: Context<'_>) -> Vec<Act> {
-        let places = |count: usize| 0..u32::try_from(count).unwrap_or(u32::MAX);
-        let resends = places(self.resend.len().min(1)).map(|place| Act::Resend { place });
-        let proposals = places(self.proposable(ctx).len()).map(|place| Act::Propose { place });
-        let executions = places(self.executable(ctx).len()).map(|place| Act::Execute { place });
+        let indices = |count: usize| 0..u32::try_from(count).unwrap_or(u32::MAX);
+        let resends = indices(self.resend.len().min(1)).map(|place| Act::Resend { place });
+        let proposals = indices(self.proposable(ctx).len()).map(|place| Act::Propose { place });
+        let executions = indices(self.executable(ctx).len()).map(|place| Act::Execute { place });
         let commit = self.commit_due(ctx).map(|_| Act::SendCommit);
-        let replies = places(self.owed.len()).map(|place| Act::Reply { place });
+        let replies = indices(self.owed.len()).map(|place| Act::Reply { place });
         resends.chain(proposals).chain(executions).chain(commit).chain(replies).collect()
     }
 
-    /// The request that a local action is about.
+    /// The request that a local action applies to.
     pub(super) fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
         let request = match act {
             Act::Propose { place } => self.proposable(ctx).into_iter().nth(place as usize),
@@ -114,7 +114,7 @@ impl Server {
         request.map(|request| request.value)
     }
 
-    /// Takes a local action; [`Server::acts`] has offered it.
+    /// Performs a local action from [`Server::acts`].
     pub(super) fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
         match act {
             Act::Propose { place } => self.propose(ctx, place as usize, out),
@@ -124,12 +124,12 @@ impl Server {
             Act::SendCommit => self.send_commit(ctx, out),
             _ => {}
         }
-        self.mind_timers(ctx, out);
+        self.update_timers(ctx, out);
     }
 
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
         match message {
-            Message::Request(request) => self.hear(ctx, request.clone(), out),
+            Message::Request(request) => self.on_request(ctx, request.clone(), out),
             Message::Accept(round, request, slot) => self.on_accept(ctx, from, *round, request, *slot, out),
             Message::Learn(round, request, slot) => self.on_learn(ctx, from, *round, request, *slot, out),
             Message::Commit(round, request, slot) => self.on_commit(from, *round, request, *slot, out),
@@ -137,8 +137,8 @@ impl Server {
             Message::Promise(round, reports) => self.on_promise(ctx, from, *round, reports.as_ref(), out),
             Message::Reply(..) => {}
         }
-        self.mind_detector(ctx, message, out);
-        self.mind_timers(ctx, out);
+        self.reset_detector(ctx, message, out);
+        self.update_timers(ctx, out);
     }
 
     pub(super) fn on_timer(&mut self, ctx: Context<'_>, timer: Timer, out: &mut Out) {
@@ -150,11 +150,11 @@ impl Server {
             Timer::Detector => self.detect(ctx, out),
             _ => {}
         }
-        self.mind_timers(ctx, out);
+        self.update_timers(ctx, out);
     }
 
-    /// A failure detector starts anew when the leader, or whoever answers it, has been heard.
-    fn mind_detector(&self, ctx: Context<'_>, message: &Message, out: &mut Out) {
+    /// Restarts the failure detector on a message from the leader or, at the leader, on a reply from a follower.
+    fn reset_detector(&self, ctx: Context<'_>, message: &Message, out: &mut Out) {
         let is_alive = match message {
             Message::Accept(round, ..) | Message::Commit(round, ..) | Message::Prepare(round) => {
                 *round == self.round
@@ -167,24 +167,24 @@ impl Server {
         }
     }
 
-    /// Whether its failure detector would be right to speak, if it hears from these nodes and those lead.
-    pub(super) fn suspects(&self, ctx: Context<'_>, hears: NodeSet, leaders: NodeSet) -> bool {
+    /// Whether the failure detector would be right to fire, given the reachable nodes and the current leaders.
+    pub(super) fn suspects(&self, ctx: Context<'_>, reachable: NodeSet, leaders: NodeSet) -> bool {
         match ctx.config.takeover {
             Takeover::Never => false,
-            Takeover::Alone => ctx.config.others(ctx.me).any(|node| !hears.contains(node)),
-            Takeover::Lead | Takeover::Prepare => !self.leads() && hears.intersection(leaders).is_empty(),
+            Takeover::Alone => ctx.config.others(ctx.me).any(|node| !reachable.contains(node)),
+            Takeover::Lead | Takeover::Prepare => !self.leads() && reachable.intersection(leaders).is_empty(),
         }
     }
 
-    /// Sets the retransmission timer as long as a learn or a promise is missing, and cancels it when none is.
-    fn mind_timers(&mut self, ctx: Context<'_>, out: &mut Out) {
-        self.mind_learns(ctx);
+    /// Keeps the retransmission timer set exactly while a learn or a promise is missing.
+    fn update_timers(&mut self, ctx: Context<'_>, out: &mut Out) {
+        self.update_learn_progress(ctx);
         let is_needed = self.unlearned(ctx).is_some() || !self.unpromised(ctx).is_empty();
         out.keep_timer(Timer::Retransmit, &mut self.retransmits, is_needed);
     }
 
-    /// Forgets what is not on stable storage.
-    pub(super) fn forget(&mut self) {
+    /// Discards all state that is not on stable storage.
+    pub(super) fn on_crash(&mut self) {
         let kept = Server {
             round: self.round,
             accepted: self.accepted.clone(),
@@ -244,7 +244,7 @@ impl Server {
     }
 
     fn shown_learns(&self) -> Vec<LearnEntry> {
-        let of_slot = |(slot, learns): (u32, &Vec<Learned>)| {
+        let slot_entries = |(slot, learns): (u32, &Vec<Learned>)| {
             let entry = move |learned: &Learned| LearnEntry { slot, round: learned.round, by: learned.by };
             learns.iter().map(entry).collect::<Vec<_>>()
         };
@@ -252,7 +252,7 @@ impl Server {
             .learns
             .iter()
             .rev()
-            .flat_map(|entry| of_slot(entry).into_iter().rev())
+            .flat_map(|entry| slot_entries(entry).into_iter().rev())
             .take(SHOWN_MAX)
             .collect();
         latest.reverse();
@@ -284,7 +284,7 @@ impl Server {
     }
 }
 
-/// The latest entries of a log.
+/// Returns the latest entries of a log, for display.
 fn shown(entries: &Slots<Accepted>) -> Vec<SlotEntry> {
     let entry = |(slot, entry): (u32, &Accepted)| SlotEntry {
         slot,

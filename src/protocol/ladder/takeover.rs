@@ -4,8 +4,8 @@ use super::{Accepted, Context, Leaders, Message, Out, Request, Rule, Server, Tak
 use crate::protocol::{Ballot, NodeId, NodeState, Slots, Timer};
 
 impl Server {
-    /// Its failure detector says that the leader, or the other server, has failed. It may be wrong: "There is always a
-    /// chance of false detection" (slide 40).
+    /// Handles a suspicion that the leader, or the other server, has failed. The suspicion may be wrong: "There is
+    /// always a chance of false detection" (slide 40).
     pub(super) fn detect(&mut self, ctx: Context<'_>, out: &mut Out) {
         match ctx.config.takeover {
             Takeover::Never => return,
@@ -22,12 +22,12 @@ impl Server {
         out.set_timer(Timer::Detector);
     }
 
-    /// Takes over with a number of its own.
+    /// Starts phase 1 with this server's next round.
     fn prepare(&mut self, ctx: Context<'_>, out: &mut Out) {
         let Some(round) = ctx.config.next_round(ctx.me, self.round) else {
             return out.rule(Rule::Outranked { promised: self.round });
         };
-        self.obey(round);
+        self.adopt_round(round);
         self.promises = [ctx.me].into_iter().collect();
         (self.reports, self.reported_done) = (self.accepted.clone(), self.done);
         out.rule(Rule::TakeOver { round });
@@ -35,14 +35,14 @@ impl Server {
         self.lead_if_promised(ctx, out);
     }
 
-    /// Hears that somebody takes over.
+    /// Handles a prepare (phase 1a).
     pub(super) fn on_prepare(&mut self, ctx: Context<'_>, from: NodeId, round: Ballot, out: &mut Out) {
-        // Where a promise carries something it may be given again: the leader asks until it has it.
-        let is_again = round == self.round && ctx.config.promise_carries && from == round.proposer;
-        if round <= self.round && !is_again {
+        // A promise that reports entries may be repeated, because the leader retransmits until it arrives.
+        let is_repeat = round == self.round && ctx.config.promise_carries && from == round.proposer;
+        if round <= self.round && !is_repeat {
             return out.rule(Rule::IgnorePrepare { round, promised: self.round });
         }
-        self.obey(round);
+        self.adopt_round(round);
         let reports = ctx.config.promise_carries.then(|| (self.accepted.clone(), self.done));
         out.rule(match &reports {
             Some((accepted, _)) if !accepted.is_empty() => Rule::PromiseWithReport { round },
@@ -51,7 +51,7 @@ impl Server {
         out.send(from, Message::Promise(round, reports));
     }
 
-    /// Hears a promise.
+    /// Handles a promise (phase 1b).
     pub(super) fn on_promise(
         &mut self,
         ctx: Context<'_>,
@@ -76,8 +76,8 @@ impl Server {
         self.lead_if_promised(ctx, out);
     }
 
-    /// Hears a promise when it leads already. Who is further behind than all who promised before needs to be sent more: a
-    /// leader resends also after the merge (slide 78).
+    /// Handles a promise that arrives after this server became leader. If the sender lags behind all earlier senders,
+    /// more entries must be resent: a leader also resends after the merge (slide 78).
     fn on_late_promise(&mut self, ctx: Context<'_>, from: NodeId, done: Option<u32>, out: &mut Out) {
         let Some(done) = done.filter(|_| ctx.config.promise_carries) else {
             return out.rule(Rule::LatePromise { from });
@@ -98,8 +98,8 @@ impl Server {
         out.rule(Rule::MustResend { count: u32::try_from(self.resend.len()).unwrap_or(u32::MAX) });
     }
 
-    /// Whose promises it misses as a leader, although it leads without them: they may be further behind than anybody who
-    /// promised, and it would never know.
+    /// Returns the servers whose promises the leader still needs. It leads without them, but only a promise can show
+    /// that one of them lags behind the others.
     pub(super) fn unpromised(&self, ctx: Context<'_>) -> Vec<NodeId> {
         if !ctx.config.promise_carries || !self.leads() || self.promises.is_empty() || self.reported_done == 0
         {
@@ -108,7 +108,7 @@ impl Server {
         ctx.config.others(ctx.me).filter(|&node| !self.promises.contains(node)).collect()
     }
 
-    /// Keeps what has the highest round, by sequence numbers.
+    /// Merges reported entries, keeping the one with the highest round for each slot.
     fn merge(&mut self, accepted: &Slots<Accepted>) {
         for (slot, entry) in accepted.iter() {
             if self.reports.get(slot).is_none_or(|known| known.round < entry.round) {
@@ -117,8 +117,8 @@ impl Server {
         }
     }
 
-    /// Leads once a majority has promised, itself among it. What was reported must be sent again first; what everybody
-    /// who promised has executed needs no more.
+    /// Becomes leader once a majority, including this server, has promised. Reported entries must be resent first,
+    /// except those that the whole majority has executed.
     fn lead_if_promised(&mut self, ctx: Context<'_>, out: &mut Out) {
         if self.promises.len() < ctx.config.majority() {
             return;

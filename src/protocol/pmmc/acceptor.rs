@@ -1,19 +1,19 @@
-//! An acceptor: it adopts ballots and accepts pvalues (paper, figure 4).
+//! An acceptor adopts ballots and accepts pvalues (paper, figure 4).
 
 use super::{Command, Context, Guard, Message, Out, Pvalues, Rule, Vote, field};
 use crate::protocol::{Ballot, Field, FieldKey, FieldValue, NodeId, Observation, Proposal, SlotEntry};
 
-/// How many pvalues, or entries of a log, a card or a list shows.
+/// The maximum number of pvalues or log entries shown on a card or in a list.
 pub(super) const SHOWN_MAX: usize = 8;
 
-/// An acceptor.
+/// An acceptor's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
-    /// `ballot_num`: the highest ballot that it has adopted.
+    /// `ballot_num`: the highest adopted ballot.
     pub ballot: Option<Ballot>,
-    /// `accepted`: the pvalues that it has accepted.
+    /// `accepted`: the accepted pvalues.
     pub accepted: Pvalues,
-    /// Slots below this one are executed by all replicas; it keeps nothing of them.
+    /// The garbage collection boundary. All replicas have executed the lower slots, so their pvalues are discarded.
     pub collected: u32,
 }
 
@@ -69,7 +69,7 @@ impl Acceptor {
                     out.rule(Rule::RefusePvalue { ballot, adopted });
                     out.send(from, Message::P2b(adopted, slot, ballot));
                 }
-                // Who has adopted no ballot has none to answer with; the commander goes on waiting.
+                // Without an adopted ballot the acceptor cannot reply, so the commander keeps waiting.
                 None => out.rule(Rule::RefuseUnadopted { ballot }),
             }
             return;
@@ -78,7 +78,7 @@ impl Acceptor {
             self.adopt(ballot, out);
         }
         self.accept(ctx, ballot, slot, command, out);
-        // Who promises nothing says yes to everybody.
+        // An acceptor that accepts any ballot never preempts a commander.
         let answer = if ctx.config.guard == Guard::Any { ballot } else { self.ballot.unwrap_or(ballot) };
         out.send(from, Message::P2b(answer, slot, ballot));
     }
@@ -107,7 +107,7 @@ impl Acceptor {
         }
     }
 
-    pub(super) fn forget(&mut self, ctx: Context<'_>) {
+    pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         let keeps = ctx.config.keeps;
         if !keeps.ballot_num {
             self.ballot = None;

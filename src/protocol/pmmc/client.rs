@@ -4,16 +4,16 @@ use super::acceptor::SHOWN_MAX;
 use super::{Command, Context, Message, Out, Rule, field};
 use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Observation, Timer, Value};
 
-/// A client.
+/// A client with at most one pending command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// How many of its own commands it has sent.
+    /// The number of generated commands sent so far.
     pub sent: u32,
-    /// How many commands it has sent in all; the last one's number.
+    /// The total number of commands sent, which is also the last command's number.
     pub number: u32,
-    /// The command that it waits for.
+    /// The pending command.
     pub waits_for: Option<Value>,
-    /// What it was told last, by commands.
+    /// The most recent results, each with its command.
     pub results: Vec<(Value, Value)>,
 }
 
@@ -29,7 +29,7 @@ impl Client {
         self.ask(ctx, value, out);
     }
 
-    /// Sends a command. One that it waited for until now, it waits for no longer.
+    /// Sends a command, abandoning any pending one.
     pub(super) fn ask(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         self.number += 1;
         out.rule(Rule::Ask { command: ctx.config.in_full(&value) });
@@ -68,8 +68,8 @@ impl Client {
         self.results.push((value, result.clone()));
     }
 
-    /// What it was told, nobody can take from it; what it waits for, it forgets.
-    pub(super) fn forget(&mut self, _: Context<'_>) {
+    /// Discards the pending command. The results already received survive a crash.
+    pub(super) fn on_crash(&mut self, _: Context<'_>) {
         self.waits_for = None;
     }
 

@@ -15,12 +15,12 @@ const ACCEPTORS: [&str; 27] = [
     "a17", "a18", "a19", "a20", "a21", "a22", "a23", "a24", "a25", "a26", "a27",
 ];
 const CLIENTS: [&str; 6] = ["C1", "C2", "C3", "C4", "C5", "C6"];
-/// A set of nodes has room for this many.
+/// The capacity of a `NodeSet`.
 const NODES_MAX: usize = 32;
 
 impl Config {
-    /// The default cluster, if `key` names this protocol: the deck's two leaders and three acceptors, with a client,
-    /// and two replicas for one failure.
+    /// Returns the default cluster, if `key` names this protocol. It has the deck's two leaders and three acceptors,
+    /// one client, and two replicas to tolerate one failure.
     pub fn usual(key: &str) -> Option<Self> {
         (key == "pmmc").then(|| Config {
             replicas: 2,
@@ -53,22 +53,22 @@ impl Config {
         })
     }
 
-    /// How many answers a scout waits for: a majority of the acceptors of one configuration, if nothing else is set.
+    /// The phase 1 quorum size. Defaults to a majority of one configuration's acceptors.
     pub fn promise_quorum(&self) -> u32 {
-        self.promise_quorum.unwrap_or(self.usual_quorum())
+        self.promise_quorum.unwrap_or(self.default_quorum())
     }
 
-    /// The same of a commander.
+    /// The phase 2 quorum size. Defaults to a majority of one configuration's acceptors.
     pub fn accept_quorum(&self) -> u32 {
-        self.accept_quorum.unwrap_or(self.usual_quorum())
+        self.accept_quorum.unwrap_or(self.default_quorum())
     }
 
-    /// How many answers are needed whoever waits: with fewer neither a scout nor a commander goes on.
+    /// The smaller quorum size. With fewer replies, neither a scout nor a commander makes progress.
     pub fn quorum(&self) -> u32 {
         self.promise_quorum().min(self.accept_quorum())
     }
 
-    fn usual_quorum(&self) -> u32 {
+    fn default_quorum(&self) -> u32 {
         let majority = u32::from(self.acceptors) / 2 + 1;
         majority.saturating_sub(u32::from(self.is_quorum_short)).max(1)
     }
@@ -89,12 +89,12 @@ impl Cluster for Config {
     }
 
     fn name(&self, node: NodeId) -> &str {
-        let of = |first: u8| usize::from(node.0 - first);
+        let offset = |first: u8| usize::from(node.0 - first);
         match self.role(node) {
-            Role::Replica => REPLICAS[of(0)],
-            Role::Leader => LEADERS[of(self.first_leader())],
-            Role::Acceptor => ACCEPTORS[of(self.first_acceptor())],
-            _ => CLIENTS[of(self.first_client())],
+            Role::Replica => REPLICAS[offset(0)],
+            Role::Leader => LEADERS[offset(self.first_leader())],
+            Role::Acceptor => ACCEPTORS[offset(self.first_acceptor())],
+            _ => CLIENTS[offset(self.first_client())],
         }
     }
 
@@ -121,7 +121,8 @@ impl Cluster for Config {
         all.into_iter().filter(|(_, count)| *count > 0).map(|(role, _)| role).collect()
     }
 
-    /// A leader talks to all replicas, to its acceptors, and to those that it may have to ping. Replicas help each other up.
+    /// A leader talks to all replicas, to its acceptors and to the leaders that it may ping. Replicas talk to clients,
+    /// and to each other to catch up.
     fn talk(&self, a: NodeId, b: NodeId) -> bool {
         let (first, second) = (a.min(b), a.max(b));
         match (self.role(first), self.role(second)) {
@@ -159,7 +160,7 @@ impl Cluster for Config {
         command.as_str() == Command::NOTHING
     }
 
-    /// Those of the first configuration. The others are as large, and no acceptor is in two.
+    /// The quorums of the first configuration. All configurations have the same size and share no acceptor.
     fn quorums(&self) -> Option<Quorums> {
         Some(self.quorums_of(0))
     }
@@ -177,7 +178,7 @@ impl Cluster for Config {
     }
 
     fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError> {
-        // A leader does not know which slots belong to its configuration, so it could fill another one's.
+        // A leader does not know which slots belong to its configuration, so it could fill those of another.
         if self.fills_gaps && self.configurations > 1 {
             return Err(ConfigError::Switches("gaps"));
         }
@@ -200,8 +201,8 @@ impl Cluster for Config {
         if self.window == 0 {
             return Err(ConfigError::Switches("window"));
         }
-        let meets = self.quorums_of(0).meet();
-        Ok(if meets { Vec::new() } else { vec![ConfigWarning::QuorumsDoNotMeet] })
+        let intersects = self.quorums_of(0).meet();
+        Ok(if intersects { Vec::new() } else { vec![ConfigWarning::QuorumsDoNotMeet] })
     }
 
     fn settings(&self) -> Vec<(&'static str, String)> {
@@ -217,6 +218,6 @@ impl Cluster for Config {
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
-        key.parse().map_or(&[], Choice::words)
+        key.parse().map_or(&[], Choice::options)
     }
 }

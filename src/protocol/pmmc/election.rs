@@ -3,34 +3,34 @@
 use super::{Context, ElectionPolicy, Leader, Message, Out, Rule};
 use crate::protocol::{Ballot, NodeId, NodeSet, Timer};
 
-/// How a leader gets on with who preempted it.
+/// A preempted leader's backoff state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Rival {
-    /// Who preempted it, and is pinged.
+    /// The leader that preempted this one, and that this one monitors.
     pub watches: Option<NodeId>,
-    /// How many ticks ago it heard from that one, or was preempted.
+    /// The number of ticks since the preemption or the rival's last reply.
     pub silence: u32,
-    /// By how much the ticks that it waits exceed one.
+    /// The timeout in ticks, minus one.
     extra: u32,
 }
 
 impl Rival {
-    /// Longer waits would only try everybody's patience.
-    const PATIENCE_MAX: u32 = 64;
+    /// The maximum timeout, in ticks. Longer waits would be tedious to watch.
+    const TIMEOUT_MAX: u32 = 64;
 
-    /// After how many ticks of silence it runs again.
+    /// The number of silent ticks after which the leader starts phase 1 again.
     pub fn patience(self) -> u32 {
         1 + self.extra
     }
 
-    /// Waits twice as long from now on: multiplicative increase.
-    fn was_preempted(&mut self, by: NodeId) {
-        let patience = (self.patience() * 2).min(Self::PATIENCE_MAX);
+    /// Doubles the timeout (multiplicative increase).
+    fn on_preempted(&mut self, by: NodeId) {
+        let patience = (self.patience() * 2).min(Self::TIMEOUT_MAX);
         *self = Rival { watches: Some(by), silence: 0, extra: patience - 1 };
     }
 
-    /// Waits a little less from now on: additive decrease.
-    pub(super) fn has_decided(&mut self) {
+    /// Shortens the timeout by one tick (additive decrease).
+    pub(super) fn on_decision(&mut self) {
         self.extra = self.extra.saturating_sub(1);
     }
 }
@@ -42,14 +42,14 @@ impl Leader {
         if runs_at_start {
             self.run(ctx, out);
         } else if !ctx.config.elects_per_slot && (!is_first || self.is_ballot_used) {
-            // The first leader is the one that others wait for, until it has failed once.
+            // The other leaders wait for the first one, which waits only after it has failed once.
             self.seen = self.seen.or(Some(self.ballot).filter(|_| self.is_ballot_used));
             self.rival.watches = Some(ctx.me);
             out.set_timer(Timer::Detector);
         }
     }
 
-    /// Whether it waits for somebody else to fail before it runs.
+    /// Whether the leader is waiting for another leader to fail before it starts phase 1.
     pub(super) fn is_waiting(&self) -> bool {
         self.rival.watches.is_some()
     }
@@ -62,7 +62,7 @@ impl Leader {
         self.rival.silence = 0;
     }
 
-    /// What it does when it has been preempted.
+    /// Responds to preemption according to the election policy.
     pub(super) fn wait(&mut self, ctx: Context<'_>, by: Ballot, out: &mut Out) {
         match ctx.config.office {
             ElectionPolicy::AtOnce => self.run(ctx, out),
@@ -71,7 +71,7 @@ impl Leader {
                 out.set_timer(Timer::Detector);
             }
             ElectionPolicy::Ping => {
-                self.rival.was_preempted(by.proposer);
+                self.rival.on_preempted(by.proposer);
                 self.ping(by.proposer, out);
             }
         }
@@ -92,7 +92,7 @@ impl Leader {
         }
     }
 
-    /// Its clock has gone on: it runs if the other one has been silent for too long, or else asks it again.
+    /// Handles a clock tick. Starts phase 1 if the rival has timed out, and otherwise pings it again.
     pub(super) fn on_tick(&mut self, ctx: Context<'_>, out: &mut Out) {
         let Some(rival) = self.rival.watches else { return };
         self.rival.silence += 1;
@@ -104,10 +104,10 @@ impl Leader {
         }
     }
 
-    /// Whether a failure detector would be right to speak: none of the leaders of its configuration that it hears is active.
-    pub(super) fn suspects(&self, ctx: Context<'_>, hears: NodeSet, leaders: NodeSet) -> bool {
+    /// Whether the failure detector would be right to fire: no reachable leader of this configuration is active.
+    pub(super) fn suspects(&self, ctx: Context<'_>, reachable: NodeSet, leaders: NodeSet) -> bool {
         let rivals: NodeSet = ctx.config.rivals_of(ctx.me).collect();
-        !self.is_active && hears.intersection(leaders).intersection(rivals).is_empty()
+        !self.is_active && reachable.intersection(leaders).intersection(rivals).is_empty()
     }
 }
 
@@ -116,17 +116,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn patience_doubles_and_shrinks_within_bounds() {
+    fn backoff_doubles_and_shrinks_within_bounds() {
         let mut rival = Rival::default();
         let mut waits = Vec::new();
         for _ in 0..8 {
-            rival.was_preempted(NodeId(3));
+            rival.on_preempted(NodeId(3));
             waits.push(rival.patience());
         }
         assert_eq!(waits, [2, 4, 8, 16, 32, 64, 64, 64]);
-        rival.has_decided();
+        rival.on_decision();
         assert_eq!(rival.patience(), 63);
-        (0..100).for_each(|_| rival.has_decided());
+        (0..100).for_each(|_| rival.on_decision());
         assert_eq!(rival.patience(), 1);
     }
 }

@@ -4,40 +4,40 @@
 use super::{Context, Leader, Message, Out, Rule};
 use crate::protocol::{Map, NodeId};
 
-/// Who has executed how far.
+/// A leader's record of the replicas' execution progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Progress {
-    /// The next slot of each replica that has said so.
-    said: Map<NodeId, u32>,
-    /// All slots below this one are executed by all replicas.
+    /// The next slot to execute, for each replica that has reported.
+    reported: Map<NodeId, u32>,
+    /// The garbage collection boundary. All replicas have executed the lower slots.
     pub collected: u32,
 }
 
 impl Leader {
     pub(super) fn on_executed(&mut self, ctx: Context<'_>, from: NodeId, slot: u32, out: &mut Out) {
-        let said = self.progress.said.get_or_insert(from, slot);
-        *said = slot.max(*said);
+        let reported = self.progress.reported.get_or_insert(from, slot);
+        *reported = slot.max(*reported);
         out.rule(Rule::NoteExecuted { from, slot });
-        let all = ctx.config.replica_ids().map(|replica| self.progress.said.get(&replica).copied());
-        let Some(everywhere) = all.min().flatten() else { return };
-        if everywhere <= self.progress.collected {
+        let all = ctx.config.replica_ids().map(|replica| self.progress.reported.get(&replica).copied());
+        let Some(boundary) = all.min().flatten() else { return };
+        if boundary <= self.progress.collected {
             return;
         }
-        self.progress.collected = everywhere;
-        self.proposals.forget_below(everywhere);
+        self.progress.collected = boundary;
+        self.proposals.forget_below(boundary);
         self.commanders = self
             .commanders
             .iter()
-            .filter(|(slot, _)| **slot >= everywhere)
+            .filter(|(slot, _)| **slot >= boundary)
             .map(|(slot, c)| (*slot, *c))
             .collect();
         if ctx.config.elects_per_slot && self.is_active && self.commanders.is_empty() {
-            // The slot that it was elected for is executed everywhere already: there is nothing to wait for.
+            // All replicas have already executed the slot that the leader was elected for, so its term is over.
             self.is_active = false;
             self.run_for_slot(ctx, out);
         }
-        out.rule(Rule::Collect { slot: everywhere });
-        let everybody = ctx.config.acceptors_of(ctx.me).chain(ctx.config.replica_ids());
-        out.broadcast(everybody, &Message::Collect(everywhere));
+        out.rule(Rule::Collect { slot: boundary });
+        let recipients = ctx.config.acceptors_of(ctx.me).chain(ctx.config.replica_ids());
+        out.broadcast(recipients, &Message::Collect(boundary));
     }
 }

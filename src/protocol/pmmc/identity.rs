@@ -1,4 +1,4 @@
-//! Command identity. Each request is a command of its own, and a replica executes it exactly once.
+//! Command identity. Each request is a distinct command, and a replica executes it exactly once.
 //!
 //! A client numbers its commands. A replica that is given a request directly numbers it in the same way, with one
 //! exception: a name such as `A` that is new to the replica stands for the same command at every replica. That is how the
@@ -30,7 +30,7 @@ impl Replica {
         }
     }
 
-    /// Whether this very command has been executed. A client's commands can be decided in any order.
+    /// Whether this exact command has been executed. A client's commands can be decided in any order.
     pub(super) fn has_executed(&self, config: &Config, command: &Command) -> bool {
         match command.asked_by {
             _ if command.is_nothing() && command.asked_by.is_none() => false,
@@ -45,17 +45,17 @@ impl Replica {
         self.requests.contains(command) || self.proposals.values().any(|known| known == command)
     }
 
-    /// Whether it has a command that has yet to be executed.
+    /// Whether the replica holds a command that has yet to be executed.
     pub(crate) fn has_backlog(&self, config: &Config) -> bool {
         let mut commands = self.requests.iter().chain(self.proposals.values());
         commands.any(|command| !command.is_nothing() && !self.has_executed(config, command))
     }
 
-    /// Whether it has been given this value before, so that another request would be a further command.
+    /// Whether the replica has already received this value, so that another request would create a second command.
     pub(crate) fn has_been_given(&self, config: &Config, value: &Value) -> bool {
-        let is_it = |command: &Command| command.value == *value;
+        let has_value = |command: &Command| command.value == *value;
         self.executed.contains(value)
-            || self.requests.iter().chain(self.proposals.values()).any(is_it)
+            || self.requests.iter().chain(self.proposals.values()).any(has_value)
             || self.knows(config, &Command::by_hand(value.clone()))
     }
 
@@ -78,9 +78,9 @@ impl Replica {
     }
 }
 
-/// The released `Replica` has no room for a counter, so a number that a crash has erased may be used again.
+/// The released `Replica` has no counter, so a command number may be reused after a crash.
 #[cfg(not(feature = "full"))]
-#[expect(clippy::unused_self, reason = "the signatures with the feature")]
+#[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
 impl Replica {
     pub(super) fn numbered(&self) -> u32 {
         0

@@ -16,34 +16,34 @@ use crate::protocol::{
 /// A leader with its scout and its commanders.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leader {
-    /// `active`: whether it is elected and has not been preempted since.
+    /// `active`: whether the leader is elected and has not been preempted since.
     pub is_active: bool,
-    /// `ballot_num`.
+    /// `ballot_num`: the leader's current ballot.
     pub ballot: Ballot,
-    /// Whether a scout has gone out with that ballot.
+    /// Whether a scout has been started with `ballot`.
     pub is_ballot_used: bool,
-    /// The higher ballot that preempted it, until it starts phase 1 again.
+    /// The higher ballot that preempted the leader. Cleared when phase 1 starts again.
     pub seen: Option<Ballot>,
-    /// `proposals`, by slots.
+    /// `proposals`: the proposed command for each slot.
     pub proposals: Logged<Proposal>,
-    /// The scout, while it waits.
+    /// The running scout, if any.
     pub scout: Option<Scout>,
-    /// The commanders that wait, by slots.
+    /// The running commanders, by slot.
     pub commanders: Map<u32, Commander>,
-    /// How it gets on with who preempted it.
+    /// The backoff state after a preemption.
     pub rival: Rival,
-    /// Who has executed how far, where that is collected.
+    /// The replicas' execution progress, for garbage collection.
     pub progress: Progress,
-    /// Whether its retransmission timer is set.
+    /// Whether the retransmission timer is set.
     pub retransmits: bool,
 }
 
-/// A command that a leader is to have decided.
+/// A command that a leader proposes for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
-    /// The command.
+    /// The proposed command.
     pub command: Command,
-    /// Whether one of its commanders has heard from a majority.
+    /// Whether one of the leader's commanders has reached a quorum for the command.
     pub is_decided: bool,
 }
 
@@ -69,7 +69,7 @@ impl Leader {
         runs.then(|| Act::Prepare { round: self.next_ballot(ctx).round }).into_iter().collect()
     }
 
-    /// The ballot with which it would run: the one it has, if that is neither used nor preempted.
+    /// Returns the ballot for the next phase 1. This is the current ballot, unless it has been used or preempted.
     pub(super) fn next_ballot(&self, ctx: Context<'_>) -> Ballot {
         let is_free = !self.is_ballot_used && self.seen.is_none_or(|seen| seen < self.ballot);
         let above = self.seen.map_or(self.ballot, |seen| seen.max(self.ballot));
@@ -91,7 +91,7 @@ impl Leader {
             Message::P1b(ballot, accepted, collected) => {
                 self.on_p1b(ctx, from, *ballot, accepted, *collected, out);
             }
-            // An answer to a commander of an earlier ballot finds nobody.
+            // This reply is for a commander of an earlier ballot, which has exited.
             Message::P2b(_, slot, asked) if *asked != self.ballot => {
                 out.rule(Rule::CommanderGone { from, slot: *slot });
             }
@@ -104,23 +104,23 @@ impl Leader {
             Message::Executed(slot) => self.on_executed(ctx, from, *slot, out),
             _ => {}
         }
-        self.mind_timer(out);
+        self.update_timer(out);
     }
 
     pub(super) fn on_timer(&mut self, ctx: Context<'_>, timer: Timer, out: &mut Out) {
         match timer {
             Timer::Retransmit => {
                 self.retransmits = false;
-                self.ask_again(ctx, out);
+                self.retransmit(ctx, out);
             }
             Timer::Detector => self.run(ctx, out),
             Timer::Heartbeat => self.on_tick(ctx, out),
             _ => {}
         }
-        self.mind_timer(out);
+        self.update_timer(out);
     }
 
-    /// Sends out a scout with its next ballot.
+    /// Starts phase 1 by spawning a scout with the next ballot.
     pub(super) fn run(&mut self, ctx: Context<'_>, out: &mut Out) {
         if self.is_active || self.scout.is_some() {
             return;
@@ -135,7 +135,7 @@ impl Leader {
         self.scout = Some(Scout::default());
         out.rule(Rule::Run { ballot: self.ballot });
         out.broadcast(ctx.config.acceptors_of(ctx.me), &Message::P1a(self.ballot));
-        self.mind_timer(out);
+        self.update_timer(out);
     }
 
     fn on_propose(&mut self, ctx: Context<'_>, from: NodeId, slot: u32, command: &Command, out: &mut Out) {
@@ -168,7 +168,7 @@ impl Leader {
         }
     }
 
-    /// Where every slot has an election of its own: runs for the next one.
+    /// Starts phase 1 for the next undecided slot, if every slot has its own election.
     pub(super) fn run_for_slot(&mut self, ctx: Context<'_>, out: &mut Out) {
         let is_idle = !self.is_active && self.scout.is_none() && !self.is_waiting() && self.seen.is_none();
         if ctx.config.elects_per_slot && is_idle && self.undecided().next().is_some() {
@@ -176,7 +176,7 @@ impl Leader {
         }
     }
 
-    /// The slots of the proposals that are not decided, as far as it knows.
+    /// The slots of the proposals not known to be decided.
     fn undecided(&self) -> impl Iterator<Item = u32> {
         self.proposals.iter().filter(|(_, proposal)| !proposal.is_decided).map(|(slot, _)| slot)
     }
@@ -211,7 +211,7 @@ impl Leader {
         }
         scout.heard.insert(from);
         scout.collected = scout.collected.max(collected);
-        scout.hear(from, accepted, ctx.config);
+        scout.record_promise(from, accepted, ctx.config);
         let need = if ctx.config.waits { ctx.config.promise_quorum() } else { 1 };
         let have = scout.heard.len();
         out.rule(Rule::CountAdoption { from, have, need });
@@ -220,7 +220,7 @@ impl Leader {
         }
     }
 
-    /// `adopted`: a majority has adopted its ballot.
+    /// Handles `adopted`: a majority has adopted the leader's ballot.
     fn adopted(&mut self, ctx: Context<'_>, out: &mut Out) {
         let Some(scout) = self.scout.take() else { return };
         self.is_active = true;
@@ -245,13 +245,13 @@ impl Leader {
             }
         }
         if ctx.config.elects_per_slot && self.undecided().next().is_none() {
-            // An election for no slot is over as soon as it is won.
+            // With no undecided slot, a per-slot term ends as soon as it is won.
             self.is_active = false;
         }
         let slots = if ctx.config.elects_per_slot { 1 } else { usize::MAX };
         for slot in self.undecided().take(slots).collect::<Vec<_>>() {
             let Some(proposal) = self.proposals.get(slot) else { continue };
-            let heard = scout.tellers(slot, &proposal.command);
+            let heard = scout.reporters_of(slot, &proposal.command);
             out.rule(Rule::Command { slot, command: proposal.command.value.clone() });
             self.send_commander(ctx, slot, out);
             if !heard.is_empty() {
@@ -279,7 +279,7 @@ impl Leader {
         self.count(ctx, slot, commander, out);
     }
 
-    /// Decides for a slot if its commander has heard enough; else it goes on waiting.
+    /// Decides a slot if its commander has a quorum. Otherwise the commander keeps waiting.
     fn count(&mut self, ctx: Context<'_>, slot: u32, commander: Commander, out: &mut Out) {
         if commander.heard.len() < ctx.config.accept_quorum() {
             self.commanders.insert(slot, commander);
@@ -294,15 +294,15 @@ impl Leader {
         self.proposals.set(slot, Proposal { is_decided: true, ..proposal.clone() });
         out.rule(Rule::Decide { slot, command: proposal.command.value.clone() });
         out.broadcast(ctx.config.replica_ids(), &Message::Decision(slot, proposal.command));
-        self.rival.has_decided();
+        self.rival.on_decision();
         if ctx.config.elects_per_slot {
             self.is_active = false;
             self.run_for_slot(ctx, out);
         }
     }
 
-    /// `preempted`: some acceptor has adopted a higher ballot. A scout that comes back with this news brings the next ballot
-    /// along; a leader that hears it from a commander picks one when it runs again (the deck's two scenes).
+    /// Handles `preempted`: an acceptor has adopted a higher ballot. If the scout reports this, the leader picks its
+    /// next ballot immediately. If a commander does, it picks one when it restarts phase 1. The deck shows both cases.
     fn preempt(&mut self, ctx: Context<'_>, by: Ballot, from_scout: bool, out: &mut Out) {
         self.is_active = false;
         self.commanders = Map::default();
@@ -315,14 +315,14 @@ impl Leader {
         self.wait(ctx, by, out);
     }
 
-    /// Asks those again that have not answered.
-    fn ask_again(&mut self, ctx: Context<'_>, out: &mut Out) {
+    /// Retransmits to the acceptors that have not replied.
+    fn retransmit(&mut self, ctx: Context<'_>, out: &mut Out) {
         if let Some(scout) = &self.scout {
             out.rule(Rule::ScoutAgain { ballot: self.ballot });
             let missing = ctx.config.acceptors_of(ctx.me).filter(|&node| !scout.heard.contains(node));
             out.broadcast(missing, &Message::P1a(self.ballot));
         }
-        // An acceptor that has missed the scout can accept only once it has adopted the ballot.
+        // An acceptor that missed the p1a can accept only after it has adopted the ballot.
         if self.scout.is_none() && ctx.config.guard == Guard::Equal {
             let is_missing =
                 |node: &NodeId| self.commanders.values().any(|commander| !commander.heard.contains(*node));
@@ -337,13 +337,13 @@ impl Leader {
         }
     }
 
-    /// Sets the retransmission timer as long as a scout or a commander waits, and cancels it when none does.
-    pub(super) fn mind_timer(&mut self, out: &mut Out) {
+    /// Keeps the retransmission timer set exactly while a scout or a commander is waiting.
+    pub(super) fn update_timer(&mut self, out: &mut Out) {
         let is_needed = self.scout.is_some() || !self.commanders.is_empty();
         out.keep_timer(Timer::Retransmit, &mut self.retransmits, is_needed);
     }
 
-    pub(super) fn forget(&mut self, ctx: Context<'_>) {
+    pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         let keeps = ctx.config.keeps;
         let fresh = Leader::start(ctx.me);
         let kept = std::mem::replace(self, fresh);

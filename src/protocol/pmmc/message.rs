@@ -8,25 +8,25 @@ use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, ProtocolMessage
 /// names to operations.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Command {
-    /// Its name, or an operation written out.
+    /// The command's name, or the text of an operation.
     pub value: Value,
-    /// The client that waits for the result, and which of its commands this is, counted from 1. A replica numbers the
+    /// The client that waits for the result, and its number for this command, counted from 1. A replica numbers the
     /// requests that it is given directly in the same way. `None` for a command that is identified by its name.
     pub asked_by: Option<(NodeId, u32)>,
 }
 
 impl Command {
-    /// A command that nobody waits for.
+    /// Creates a command that has no client.
     pub fn by_hand(value: Value) -> Self {
         Command { value, asked_by: None }
     }
 
-    /// What fills a slot and does nothing.
+    /// Returns a no-op, which fills a slot without changing the state.
     pub(super) fn nothing() -> Self {
         Command::by_hand(Value::new(Self::NOTHING))
     }
 
-    /// Whether it does nothing.
+    /// Whether the command is a no-op.
     pub(super) fn is_nothing(&self) -> bool {
         self.value.as_str() == Self::NOTHING
     }
@@ -34,53 +34,55 @@ impl Command {
     pub(super) const NOTHING: &str = "no-op";
 }
 
-/// What a replica has executed, for another one that has missed it.
+/// A replica's state, sent to another replica that has fallen behind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Snapshot {
     /// The next slot to be executed.
     pub slot_out: u32,
-    /// What was executed.
+    /// The executed commands, in order.
     pub executed: Sequence,
-    /// What that led to.
+    /// The application state after those commands.
     pub store: Store,
     /// The last response to each client: the number of its command, and the result.
     pub answers: Map<NodeId, (u32, Value)>,
-    /// From which slots on which configuration counts.
+    /// Each configuration with the slot at which it takes effect.
     pub configurations: Vec<(u32, u8)>,
 }
 
-/// What the nodes tell each other.
+/// The messages between clients, replicas, leaders and acceptors.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// ⟨request, c⟩: a client asks for a command.
+    /// ⟨request, c⟩: a client requests a command.
     Request(Command),
     /// ⟨propose, s, c⟩: a replica proposes a command for a slot.
     Propose(u32, Command),
-    /// ⟨p1a, b⟩: a scout asks to adopt a ballot.
+    /// ⟨p1a, b⟩: a scout asks an acceptor to adopt a ballot.
     P1a(Ballot),
     /// ⟨p1b, b, accepted⟩: the acceptor's ballot and pvalues. Slots below the last field have been executed everywhere
     /// and discarded.
     P1b(Ballot, Pvalues, u32),
-    /// ⟨p2a, ⟨b, s, c⟩⟩: a commander asks to accept a pvalue.
+    /// ⟨p2a, ⟨b, s, c⟩⟩: a commander asks an acceptor to accept a pvalue.
     P2a(Ballot, u32, Command),
-    /// ⟨p2b, b⟩: the ballot that the acceptor has adopted, to the commander of a slot and of the ballot that comes last. (In the
-    /// paper commanders are processes of their own; here a late answer must not be taken for one to a later commander.)
+    /// ⟨p2b, b⟩: the acceptor's adopted ballot, followed by the slot and ballot of the commander that it answers.
+    ///
+    /// In the paper, commanders are separate processes. Here the extra fields keep a late reply from being mistaken for
+    /// a reply to a later commander.
     P2b(Ballot, u32, Ballot),
-    /// ⟨decision, s, c⟩.
+    /// ⟨decision, s, c⟩: a command is decided for a slot.
     Decision(u32, Command),
-    /// ⟨response, cid, result⟩, and the command.
+    /// ⟨response, cid, result⟩: a command and its result.
     Response(Command, Value),
-    /// A leader asks the one that preempted it whether it is still there.
+    /// A preempted leader checks whether its rival is still alive.
     Ping,
-    /// It is.
+    /// The reply to a ping.
     Pong,
-    /// A replica asks another one for what has been executed from this slot on.
+    /// A replica that needs this slot next asks another replica for its state.
     CatchUp(u32),
-    /// The answer.
+    /// The reply to a catch-up request.
     State(Box<Snapshot>),
     /// A replica has executed all slots below this one.
     Executed(u32),
-    /// All replicas have: nothing below this slot is needed any more.
+    /// All replicas have executed the slots below this one, so they can be discarded.
     Collect(u32),
 }
 

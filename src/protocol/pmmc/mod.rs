@@ -16,7 +16,7 @@
 //! | `options.rs` | textual settings |
 //! | `client.rs` | sending commands and receiving responses |
 //! | `replica.rs` | proposing, executing and responding |
-//! | `identity.rs` | telling commands apart, so that each runs exactly once |
+//! | `identity.rs` | distinguishing commands, so that each runs exactly once |
 //! | `leader.rs` | proposals, scouts, commanders and preemption |
 //! | `scout.rs` | scout and commander state |
 //! | `storage.rs` | stable storage |
@@ -56,61 +56,61 @@ pub use crate::compat::renamed::Office;
 use super::synod::Adoption;
 use super::{Act, Ballot, Field, FieldKey, NodeId, NodeSet, Phase, Role, Sequence, Timer, Value, store};
 
-/// What a node knows.
+/// The context of a PMMC node.
 pub type Context<'a> = super::Context<'a, Config>;
 type Out = super::Out<Message, Rule>;
 
-/// A cluster of replicas, leaders and acceptors, with its switches.
-#[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
+/// The cluster configuration: replicas, leaders, acceptors, clients and options.
+#[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// How many replicas there are, 1 to 5. They have the lowest ids.
+    /// The number of replicas, 1 to 5. They have the lowest ids.
     pub replicas: u8,
-    /// How many leaders each configuration has, 1 to 4.
+    /// The number of leaders per configuration, 1 to 4.
     pub leaders: u8,
-    /// How many acceptors each configuration has, 1 to 9.
+    /// The number of acceptors per configuration, 1 to 9.
     pub acceptors: u8,
-    /// How many clients there are, at most 6.
+    /// The number of clients, at most 6.
     pub clients: u8,
-    /// How many commands each client has.
+    /// The number of commands per client.
     pub requests: u32,
-    /// How many configurations there are, 1 to 3. Each has leaders and acceptors of its own; the first one serves until a
-    /// command in the log says otherwise.
+    /// The number of configurations, 1 to 3. Each has its own leaders and acceptors. The first is in effect until a
+    /// reconfiguration command replaces it.
     pub configurations: u8,
-    /// The first slot of the log: the paper counts from 1, the deck's acceptors have a slot 0.
+    /// The first slot of the log. The paper counts from 1, and the deck from 0.
     pub first_slot: u32,
-    /// How many slots a replica may propose for beyond those that it has executed (paper, section 2).
+    /// The number of slots beyond the executed ones that a replica may propose for (paper, section 2).
     pub window: u32,
-    /// Which pvalues an acceptor accepts.
+    /// The condition on which an acceptor accepts a pvalue.
     pub guard: Guard,
-    /// Whether an acceptor adopts every ballot that it is asked to, lower ones too. Not the deck's rule: it promises nothing.
+    /// Deliberate bug: an acceptor adopts every ballot, even a lower one, so its promises are worthless.
     pub adopts_every: bool,
-    /// Whether leaders are content with one answer less than a majority. Not the deck's rule: quorums may miss each other.
+    /// Deliberate bug: leaders wait for one reply fewer than a majority, so quorums may not intersect.
     pub is_quorum_short: bool,
-    /// How many answers a scout waits for; `None` for what `is_quorum_short` says.
+    /// The phase 1 quorum size; `None` for the default, which depends on `is_quorum_short`.
     pub promise_quorum: Option<u32>,
-    /// How many answers a commander waits for; `None` for the same.
+    /// The phase 2 quorum size; `None` for the default, which depends on `is_quorum_short`.
     pub accept_quorum: Option<u32>,
-    /// What commanders count.
+    /// The replies that a commander counts towards its quorum.
     pub answers: Answers,
-    /// Which pvalue an elected leader takes over for a slot: that of the highest ballot (`pmax`), or, wrongly, another one or
-    /// none if it has a proposal of its own.
+    /// The pvalue that an elected leader adopts for a slot. The correct rule takes the highest ballot (`pmax`). The
+    /// deliberate bugs take another pvalue, or keep the leader's own proposal.
     pub adoption: Adoption,
-    /// Whether a scout waits for a majority. Not the deck's rule: it is content with the first answer.
+    /// Whether a scout waits for a quorum. Otherwise it proceeds after the first reply, which is a deliberate bug.
     pub waits: bool,
-    /// When a leader starts phase 1.
+    /// The policy that decides when a leader starts phase 1.
     pub office: ElectionPolicy,
-    /// Whether a leader starts phase 1 again for every slot: single-decree Paxos, once for each slot.
+    /// Whether a leader repeats phase 1 for every slot, as in separate instances of single-decree Paxos.
     pub elects_per_slot: bool,
-    /// What is on stable storage.
+    /// The state kept on stable storage.
     pub keeps: Keeps,
     /// Whether an acceptor keeps only the latest pvalue of each slot (paper, section 4.1).
     pub keeps_latest: bool,
-    /// Whether pvalues of slots that all replicas have executed are forgotten (paper, section 4.2).
+    /// Whether pvalues are garbage-collected once all replicas have executed their slots (paper, section 4.2).
     pub collects: bool,
-    /// What the replicas run.
+    /// The application that the replicas run.
     pub application: store::Application,
-    /// The operations that commands stand for in turn, written out; empty for the application's usual ones.
+    /// The operations assigned to commands in turn, as text; empty for the application's defaults.
     pub operations: String,
     /// Whether replicas propose as soon as they may.
     pub is_eager: bool,
@@ -122,26 +122,26 @@ pub struct Config {
     merges_commands: bool,
 }
 
-/// Which pvalues an acceptor accepts.
+/// The condition on which an acceptor accepts a pvalue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Guard {
-    /// Those of its current ballot (the deck; the paper of 2015).
+    /// The pvalue's ballot equals the adopted ballot (the deck and the 2015 paper).
     Equal = 0,
-    /// Those of its current ballot, and of higher ones, which it then adopts (the report of 2011; TLA+).
+    /// The pvalue's ballot is at least the adopted ballot, and the acceptor adopts it (the 2011 report and TLA+).
     AtLeast = 1,
-    /// All. Not the deck's rule: it promises nothing.
+    /// Deliberate bug: the acceptor accepts every pvalue, so its promises are worthless.
     Any = 2,
 }
 
-/// When a leader starts phase 1.
+/// The policy that decides when a leader starts phase 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ElectionPolicy {
-    /// When it is told to, or its failure detector speaks.
+    /// On the user's request, or when its failure detector fires.
     ByHand = 0,
-    /// At the start and whenever it is preempted, at once (the paper's figure 7): the deck warns of it.
+    /// At startup, and immediately after every preemption (paper, figure 7). The deck warns against this.
     AtOnce = 1,
-    /// At the start; when preempted it pings the other leader, and runs if that is silent for too long. How long is too
-    /// long doubles with every preemption, and shrinks with every decision (paper, section 3).
+    /// At startup, and when the leader that preempted it stops answering pings. The timeout doubles with every
+    /// preemption and shrinks with every decision (paper, section 3).
     Ping = 2,
 }
 
@@ -187,7 +187,7 @@ impl Config {
         (leader.0 - self.first_leader()) / self.leaders
     }
 
-    /// The acceptors that a leader asks.
+    /// The acceptors of a leader's configuration.
     fn acceptors_of(&self, leader: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.acceptor_ids(self.configuration_of(leader))
     }
@@ -203,14 +203,14 @@ impl Config {
         Ballot { round, proposer: me }
     }
 
-    /// The command that a client sends after this many others, as one letter or a letter and a number: A, B, …, Z, A2,
-    /// B2.
+    /// Returns the name of a client's next command after `sent` earlier ones: A, B, …, Z, A2, B2 and so on.
     fn command(&self, client: NodeId, sent: u32) -> Value {
-        let place = sent * u32::from(self.clients) + u32::from(client.0 - self.first_client());
-        store::command_name(place)
+        let index = sent * u32::from(self.clients) + u32::from(client.0 - self.first_client());
+        store::command_name(index)
     }
 
-    /// A command's name with what it stands for: `A = Put k1 v1`. What stands for itself is its name alone.
+    /// Returns a command's name with its operation, as in `A = Put k1 v1`, or the command alone if it is not such a
+    /// name.
     fn in_full(&self, command: &Value) -> Value {
         match store::written(self.application, &self.operations, command) {
             Some(operation) => Value::new(&format!("{command} = {operation}")),
@@ -223,26 +223,26 @@ impl Config {
         matches!(operation, store::Operation::Reconfigure(number) if !(1..=self.configurations).contains(number))
     }
 
-    /// What a command means to the state machine.
+    /// Returns the state machine operation that a command denotes.
     pub fn operation(&self, command: &Value) -> store::Operation {
         store::operation(self.application, &self.operations, command)
     }
 }
 
-/// A node of whichever role.
+/// A node of any role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// A replica.
+    /// A replica, which proposes and executes commands.
     Replica(Replica),
     /// A leader with its scout and its commanders.
     Leader(Leader),
-    /// An acceptor.
+    /// An acceptor, which adopts ballots and accepts pvalues.
     Acceptor(Acceptor),
-    /// A client.
+    /// A client, which sends commands.
     Client(Client),
 }
 
-/// Does the same with a node of whichever role.
+/// Evaluates an expression on the node's role-specific state.
 macro_rules! each {
     ($node:expr, |$inner:ident| $body:expr) => {
         match $node {
@@ -255,7 +255,7 @@ macro_rules! each {
 }
 
 impl Node {
-    /// The nodes of a cluster at the start.
+    /// Returns the initial state of each node, by id.
     pub fn start(config: &Config) -> Vec<Node> {
         use super::Cluster;
         let node = |id| match config.role(id) {
@@ -274,7 +274,7 @@ impl Node {
         }
     }
 
-    /// The command that a step is about.
+    /// The command that a local action applies to.
     pub fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
         match (self, act) {
             (Node::Client(client), Act::Ask) => Some(ctx.config.command(ctx.me, client.sent)),
@@ -321,10 +321,10 @@ impl super::Actor for Node {
     fn on_request(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         match self {
             Node::Replica(replica) => {
-                // Nobody waits for the result, but what clients are told may depend on it.
+                // No client waits for this result, but the results that clients receive may depend on the command.
                 out.observe(super::Observation::Called(value.clone()));
                 let command = replica.identify(ctx, value);
-                replica.hear(ctx, &command, out);
+                replica.on_request(ctx, &command, out);
             }
             Node::Client(client) => client.ask(ctx, value, out),
             Node::Leader(_) | Node::Acceptor(_) => {}
@@ -344,8 +344,8 @@ impl super::Actor for Node {
         }
     }
 
-    fn suspects(&self, ctx: Context<'_>, hears: NodeSet, leaders: NodeSet) -> bool {
-        self.leader().is_none_or(|leader| leader.suspects(ctx, hears, leaders))
+    fn suspects(&self, ctx: Context<'_>, reachable: NodeSet, leaders: NodeSet) -> bool {
+        self.leader().is_none_or(|leader| leader.suspects(ctx, reachable, leaders))
     }
 
     fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
@@ -357,7 +357,7 @@ impl super::Actor for Node {
     }
 
     fn on_crash(&mut self, ctx: Context<'_>) {
-        each!(self, |node| node.forget(ctx));
+        each!(self, |node| node.on_crash(ctx));
     }
 
     fn fields(&self, ctx: Context<'_>) -> Vec<Field> {
@@ -375,7 +375,7 @@ impl super::Actor for Node {
     fn promised(&self) -> Option<Ballot> {
         match self {
             Node::Acceptor(acceptor) => acceptor.ballot,
-            // Who was preempted obeys the other one for now.
+            // A preempted leader defers to the higher ballot.
             Node::Leader(leader) => Some(leader.seen.unwrap_or(leader.ballot)),
             _ => None,
         }
@@ -400,7 +400,7 @@ impl super::Actor for Node {
     }
 }
 
-/// A field that a crash leaves alone if it is on stable storage.
+/// Creates a field. A `stable` field survives a crash.
 fn field(key: FieldKey, value: super::FieldValue, stable: bool) -> Field {
     Field { key, value, stable }
 }

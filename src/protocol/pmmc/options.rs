@@ -13,9 +13,9 @@ const POLICIES_OF: [ElectionPolicy; 3] =
     [ElectionPolicy::ByHand, ElectionPolicy::AtOnce, ElectionPolicy::Ping];
 const APPLICATIONS_OF: [Application; 3] = [Application::Nothing, Application::Store, Application::Bank];
 
-/// More commands of one client would have longer names than a label holds.
+/// The maximum number of commands per client. More would need names too long for a label.
 const REQUESTS_MAX: u32 = 9_999;
-/// A longer list of operations would not fit into an address.
+/// The maximum length of the list of operations, so that it fits in a URL.
 const OPERATIONS_MAX: usize = 400;
 
 /// A setting with a fixed list of options. Links depend on the order of the settings and of their options.
@@ -49,7 +49,7 @@ pub(super) enum Choice {
 
 impl Choice {
     /// The options, by link code.
-    pub(super) fn words(self) -> &'static [&'static str] {
+    pub(super) fn options(self) -> &'static [&'static str] {
         match self {
             Choice::Application => &["none", "store", "bank"],
             Choice::ElectionPolicy => &["by-hand", "at-once", "ping"],
@@ -77,7 +77,7 @@ impl Choice {
 }
 
 impl Config {
-    /// The place of what is set among a setting's options.
+    /// Returns the index of a setting's current value among its options.
     fn code(&self, choice: Choice) -> usize {
         match choice {
             Choice::Application => self.application as usize,
@@ -132,7 +132,7 @@ impl Config {
     }
 
     pub(super) fn written_choice(&self, choice: Choice) -> (&'static str, String) {
-        (choice.into(), choice.words()[self.code(choice)].to_owned())
+        (choice.into(), choice.options()[self.code(choice)].to_owned())
     }
 
     pub(super) fn written_settings(&self) -> Vec<(&'static str, String)> {
@@ -159,13 +159,13 @@ impl Config {
         let count = |max: u32| value.parse().ok().filter(|count| *count <= max).ok_or(SettingError::Bad);
         // An empty value selects the default size.
         let quorum = || if value.is_empty() { Ok(None) } else { count(9).map(Some) };
-        let few = |max: u8| Ok(u8::try_from(count(u32::from(max))?).expect("at most 9"));
+        let small_count = |max: u8| Ok(u8::try_from(count(u32::from(max))?).expect("at most 9"));
         match key {
-            "replicas" => self.replicas = few(5)?,
-            "leaders" => self.leaders = few(4)?,
-            "acceptors" => self.acceptors = few(9)?,
-            "clients" => self.clients = few(6)?,
-            "configurations" => self.configurations = few(3)?,
+            "replicas" => self.replicas = small_count(5)?,
+            "leaders" => self.leaders = small_count(4)?,
+            "acceptors" => self.acceptors = small_count(9)?,
+            "clients" => self.clients = small_count(6)?,
+            "configurations" => self.configurations = small_count(3)?,
             "requests" => self.requests = count(REQUESTS_MAX)?,
             "window" => self.window = count(99)?,
             "promise-quorum" => self.promise_quorum = quorum()?,
@@ -174,7 +174,7 @@ impl Config {
             "operations" => value.trim().clone_into(&mut self.operations),
             _ => {
                 let choice: Choice = key.parse().map_err(|_| SettingError::Unknown)?;
-                self.choose(choice, option(choice.words(), value)?);
+                self.choose(choice, option(choice.options(), value)?);
             }
         }
         Ok(())

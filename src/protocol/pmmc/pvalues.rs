@@ -4,16 +4,16 @@
 use super::Command;
 use crate::protocol::{Ballot, Proposal, Slots};
 
-/// What was accepted for a slot.
+/// A ballot and a command accepted for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
-    /// On which ballot.
+    /// The ballot on which the command was accepted.
     pub ballot: Ballot,
-    /// What.
+    /// The accepted command.
     pub command: Command,
 }
 
-/// Entries by slots, counted from 0, of which the first ones may be forgotten.
+/// A sparse log indexed by slot from 0, whose oldest entries may be discarded.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Logged<T>(Slots<T>);
 
@@ -24,17 +24,17 @@ impl<T> Default for Logged<T> {
 }
 
 impl<T: Clone> Logged<T> {
-    /// What stands in a slot.
+    /// Returns the entry in a slot.
     pub fn get(&self, slot: u32) -> Option<&T> {
         self.0.get(slot + 1)
     }
 
-    /// Puts something into a slot, in place of what stood there.
+    /// Stores an entry in a slot, replacing any previous entry.
     pub fn set(&mut self, slot: u32, entry: T) {
         self.0.set(slot + 1, entry);
     }
 
-    /// Empties a slot, and says what stood there.
+    /// Removes and returns the entry in a slot.
     pub fn take(&mut self, slot: u32) -> Option<T> {
         self.0.take(slot + 1)
     }
@@ -46,30 +46,30 @@ impl<T: Clone> Logged<T> {
         }
     }
 
-    /// Slots with what stands there, in order.
+    /// Iterates over the occupied slots and their entries, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (u32, &T)> {
         self.0.iter().map(|(slot, entry)| (slot - 1, entry))
     }
 
-    /// The slot after the highest one that is taken.
+    /// The slot after the highest one that was ever set.
     pub fn end(&self) -> u32 {
         self.0.highest()
     }
 }
 
-/// Pvalues by slots; those of one slot in the order in which they were accepted.
+/// Pvalues by slot. Within a slot, they are in the order in which they were accepted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Pvalues(Logged<Vec<Vote>>);
 
 impl Pvalues {
-    /// Adds a pvalue; true if it is new. If only the latest is kept, it replaces what was accepted for its slot.
+    /// Adds a pvalue and returns whether it is new. With `keeps_latest`, it replaces the slot's earlier pvalues.
     pub fn insert(&mut self, slot: u32, vote: Vote, keeps_latest: bool) -> bool {
         let mut votes = self.0.get(slot).cloned().unwrap_or_default();
         if votes.contains(&vote) {
             return false;
         }
         if keeps_latest {
-            // A late pvalue of a lower ballot, which only a broken acceptor accepts, takes the place as well.
+            // This also holds for a late pvalue with a lower ballot, which only a faulty acceptor accepts.
             votes.clear();
         }
         votes.push(vote);
@@ -77,33 +77,33 @@ impl Pvalues {
         true
     }
 
-    /// All pvalues, by slots.
+    /// Iterates over all pvalues, in slot order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (u32, &Vote)> {
         self.0.iter().flat_map(|(slot, votes)| votes.iter().map(move |vote| (slot, vote)))
     }
 
-    /// What was accepted last for a slot.
+    /// The most recently accepted proposal for a slot.
     pub fn latest(&self, slot: u32) -> Option<Proposal> {
         let Vote { ballot, command } = self.0.get(slot)?.last()?;
         Some(Proposal { ballot: *ballot, value: command.value.clone() })
     }
 
-    /// `pmax`: for each slot the pvalue with the highest ballot.
+    /// `pmax`: the pvalue with the highest ballot for each slot.
     pub fn highest(&self) -> impl Iterator<Item = (u32, &Vote)> {
         self.0.iter().filter_map(|(slot, votes)| Some((slot, votes.iter().max_by_key(|vote| vote.ballot)?)))
     }
 
-    /// Forgets the pvalues of slots below this one.
+    /// Discards the pvalues of slots below this one.
     pub fn forget_below(&mut self, slot: u32) {
         self.0.forget_below(slot);
     }
 
-    /// How many pvalues there are.
+    /// The number of pvalues.
     pub fn len(&self) -> usize {
         self.iter().count()
     }
 
-    /// Whether there is none.
+    /// Whether there are no pvalues.
     pub fn is_empty(&self) -> bool {
         self.iter().next().is_none()
     }

@@ -1,4 +1,4 @@
-//! A replica: it proposes commands for slots, executes what is decided, in slot order, and responds (paper, figure 1).
+//! A replica proposes commands for slots, executes decisions in slot order, and responds to clients (paper, figure 1).
 
 use super::acceptor::SHOWN_MAX;
 use super::{Command, Config, Context, Logged, Message, Out, Rule, Snapshot, field};
@@ -8,30 +8,30 @@ use crate::protocol::{
     Timer, Value,
 };
 
-/// A replica.
+/// A replica's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// `slot_in`: the next slot for which it has made no proposal and knows no decision.
+    /// `slot_in`: the next slot with neither a proposal from this replica nor a known decision.
     pub slot_in: u32,
-    /// `slot_out`: the next slot whose decision is to be executed.
+    /// `slot_out`: the next slot to execute.
     pub slot_out: u32,
     /// `requests`: the commands that are neither proposed nor decided.
     pub requests: Vec<Command>,
-    /// `proposals`, by slots.
+    /// `proposals`: the outstanding proposals, by slot.
     pub proposals: Map<u32, Command>,
-    /// `decisions`, by slots.
+    /// `decisions`: the known decisions, by slot.
     pub decisions: Logged<Command>,
-    /// What it has executed, each command once.
+    /// The executed commands, without duplicates.
     pub executed: Sequence,
     /// The state of the application.
     pub store: Store,
     /// The last response to each client: the number of its command, and the result.
     pub answers: Map<NodeId, (u32, Value)>,
-    /// From which slots on which configuration counts.
+    /// Each configuration with the slot at which it takes effect.
     pub configurations: Vec<(u32, u8)>,
-    /// Whether its timer is set.
+    /// Whether the retransmission timer is set.
     pub retransmits: bool,
-    /// How many requests it has numbered itself. On stable storage.
+    /// The number of direct requests that the replica has numbered, kept on stable storage.
     #[cfg(feature = "full")]
     pub(super) numbered: u32,
 }
@@ -54,19 +54,19 @@ impl Replica {
         }
     }
 
-    /// It may propose while there is something to propose, and the window is open.
+    /// A replica may propose while the window is open and it has a request or a slot to fill.
     pub(super) fn acts(&self, ctx: Context<'_>) -> Vec<Act> {
         let is_open = self.slot_in < self.slot_out + ctx.config.window;
-        let has_something = !self.requests.is_empty() || self.slot_in < self.first_of_configuration();
-        (is_open && has_something).then_some(Act::Propose { place: 0 }).into_iter().collect()
+        let has_work = !self.requests.is_empty() || self.slot_in < self.first_of_configuration();
+        (is_open && has_work).then_some(Act::Propose { place: 0 }).into_iter().collect()
     }
 
-    /// The command that it proposes next.
+    /// The next command to propose.
     pub(super) fn next_request(&self) -> Option<&Value> {
         self.requests.first().map(|command| &command.value)
     }
 
-    /// The first slot of the latest configuration: until there, slots must be filled for it to begin.
+    /// The first slot of the latest configuration, which takes effect only once all earlier slots are filled.
     fn first_of_configuration(&self) -> u32 {
         self.configurations.last().map_or(0, |(slot, _)| *slot)
     }
@@ -78,17 +78,17 @@ impl Replica {
     }
 
     pub(super) fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
-        // Whoever was down asks what it has missed. At the start of a run there is nothing to ask for.
+        // A restarted replica catches up. At the start of a run there is nothing to catch up on.
         if self.retransmits {
             self.retransmits = false;
             self.catch_up(ctx, out);
-            self.mind_timer(out);
+            self.update_timer(out);
         }
     }
 
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
         match message {
-            Message::Request(command) => self.hear(ctx, command, out),
+            Message::Request(command) => self.on_request(ctx, command, out),
             Message::Decision(slot, command) => self.on_decision(ctx, *slot, command, out),
             Message::CatchUp(slot) => self.on_catch_up(from, *slot, out),
             Message::State(snapshot) => self.on_state(ctx, snapshot, out),
@@ -98,14 +98,14 @@ impl Replica {
             }
             _ => {}
         }
-        self.mind_timer(out);
+        self.update_timer(out);
     }
 
-    /// Hears a command, from a client or by hand.
-    pub(super) fn hear(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
+    /// Handles a request from a client or from the user.
+    pub(super) fn on_request(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
         let value = command.value.clone();
         if self.has_executed(ctx.config, command) {
-            match self.answer_to(command) {
+            match self.cached_result(command) {
                 Some(result) => {
                     out.rule(Rule::RespondAgain { command: value, result: result.clone() });
                     Self::respond(ctx, command, result, out);
@@ -123,9 +123,9 @@ impl Replica {
         }
     }
 
-    /// Proposes its first request for the next free slot, or nothing where a slot must be filled.
+    /// Proposes the oldest request for the next free slot, or a no-op if a slot must be filled.
     pub(super) fn propose_next(&mut self, ctx: Context<'_>, out: &mut Out) {
-        // What it has executed it may have forgotten; those slots are not free.
+        // Executed slots are not free, even if their decisions have been discarded.
         let slot = self.slot_in.max(self.slot_out);
         self.slot_in = slot;
         if self.decisions.get(slot).is_some() || self.proposals.get(&slot).is_some() {
@@ -143,7 +143,7 @@ impl Replica {
         if ctx.config.keeps.requests {
             out.write();
         }
-        self.mind_timer(out);
+        self.update_timer(out);
     }
 
     fn send_proposal(&self, ctx: Context<'_>, slot: u32, command: &Command, out: &mut Out) {
@@ -167,20 +167,20 @@ impl Replica {
         if self.slot_out == before {
             out.rule(Rule::AwaitSlot { slot: self.slot_out });
         } else {
-            self.tell_progress(ctx, out);
+            self.report_progress(ctx, out);
         }
     }
 
-    /// Executes what is decided, up to the first slot that is not.
+    /// Executes decisions up to the first undecided slot.
     fn perform_decided(&mut self, ctx: Context<'_>, out: &mut Out) {
         while let Some(decided) = self.decisions.get(self.slot_out).cloned() {
-            self.take_back(&decided, out);
+            self.requeue_displaced(&decided, out);
             self.perform(ctx, &decided, out);
         }
     }
 
-    /// If it proposed something else for the slot, that is to be proposed again.
-    fn take_back(&mut self, decided: &Command, out: &mut Out) {
+    /// Requeues the replica's own proposal if another command won its slot.
+    fn requeue_displaced(&mut self, decided: &Command, out: &mut Out) {
         if let Some(own) = self.proposals.remove(&self.slot_out)
             && own != *decided
             && !own.is_nothing()
@@ -190,7 +190,7 @@ impl Replica {
         }
     }
 
-    /// `perform`: executes the command of the next slot, unless an earlier slot has had it.
+    /// `perform`: executes the next slot's command, unless it was already executed in an earlier slot.
     fn perform(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
         let slot = self.slot_out;
         self.slot_out += 1;
@@ -219,7 +219,8 @@ impl Replica {
         Self::respond(ctx, command, result, out);
     }
 
-    /// A command of reconfiguration counts from WINDOW slots later on: for those before, replicas may have proposed already.
+    /// Schedules a reconfiguration for WINDOW slots later, because replicas may already have proposed for earlier
+    /// slots.
     fn reconfigure(&mut self, ctx: Context<'_>, slot: u32, configuration: u8, out: &mut Out) -> Value {
         if ctx.config.refuses(&Operation::Reconfigure(configuration)) {
             out.rule(Rule::NoConfiguration { slot });
@@ -242,13 +243,13 @@ impl Replica {
         command.asked_by.filter(|(node, _)| ctx.config.role(*node) == Role::Client)
     }
 
-    fn answer_to(&self, command: &Command) -> Option<Value> {
+    fn cached_result(&self, command: &Command) -> Option<Value> {
         let (client, number) = command.asked_by?;
         let (last, result) = self.answers.get(&client)?;
         (*last == number).then(|| result.clone())
     }
 
-    fn tell_progress(&self, ctx: Context<'_>, out: &mut Out) {
+    fn report_progress(&self, ctx: Context<'_>, out: &mut Out) {
         if ctx.config.collects {
             let leaders = ctx.config.leader_ids(self.configuration(self.slot_out));
             out.broadcast(leaders, &Message::Executed(self.slot_out));
@@ -257,7 +258,7 @@ impl Replica {
 
     pub(super) fn on_timer(&mut self, ctx: Context<'_>, out: &mut Out) {
         self.retransmits = false;
-        // Beyond the window it does not know which configuration decides, if it has forgotten its decisions.
+        // A replica that has lost its decisions does not know the configuration of slots beyond the window.
         let until = self.slot_out + ctx.config.window;
         for (slot, command) in self.proposals.iter().filter(|(slot, _)| **slot < until) {
             out.rule(Rule::ProposeAgain { slot: *slot, command: command.value.clone() });
@@ -266,16 +267,16 @@ impl Replica {
         if self.has_gap() {
             self.catch_up(ctx, out);
         }
-        self.mind_timer(out);
+        self.update_timer(out);
     }
 
-    /// Whether it knows a decision that it can't execute, because an earlier one is missing.
+    /// Whether a known decision is blocked by a missing earlier one.
     fn has_gap(&self) -> bool {
         self.decisions.end() > self.slot_out
     }
 
-    /// Asks the other replicas for what it has missed; and the leaders, for a missing slot that it has not proposed for, by
-    /// proposing nothing for it: if it is decided they say so, and if not it gets filled.
+    /// Asks the other replicas for their state. If the replica has no proposal for a missing slot, it also proposes a
+    /// no-op. The leaders then either report the decision or fill the slot.
     fn catch_up(&mut self, ctx: Context<'_>, out: &mut Out) {
         let slot = self.slot_out;
         out.rule(Rule::CatchUp { slot });
@@ -324,16 +325,16 @@ impl Replica {
         }
         out.rule(Rule::TakeState { slot: state.slot_out });
         self.perform_decided(ctx, out);
-        self.tell_progress(ctx, out);
+        self.report_progress(ctx, out);
     }
 
-    /// Sets its timer as long as something is missing that it waits for, and cancels it when nothing is.
-    fn mind_timer(&mut self, out: &mut Out) {
+    /// Keeps the retransmission timer set exactly while a proposal is outstanding or the log has a gap.
+    fn update_timer(&mut self, out: &mut Out) {
         let is_needed = !self.proposals.is_empty() || self.has_gap();
         out.keep_timer(Timer::Retransmit, &mut self.retransmits, is_needed);
     }
 
-    pub(super) fn forget(&mut self, ctx: Context<'_>) {
+    pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         let keeps = ctx.config.keeps;
         let kept = std::mem::replace(self, Replica::start(ctx.config));
         self.set_numbered(kept.numbered());
@@ -351,7 +352,7 @@ impl Replica {
             self.proposals = kept.proposals;
             self.slot_in = kept.slot_in;
         }
-        // Read when it starts again.
+        // Tells `on_start` that this is a restart.
         self.retransmits = true;
     }
 

@@ -1,7 +1,7 @@
 //! The options that select which state survives a crash.
 
-/// What is on stable storage, field by field.
-#[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
+/// The fields that are kept on stable storage.
+#[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Keeps {
     /// An acceptor's `ballot_num`.
@@ -12,15 +12,15 @@ pub struct Keeps {
     pub leader_ballot: bool,
     /// A leader's `proposals`.
     pub leader_proposals: bool,
-    /// A replica's `decisions`, and the state that they led to.
+    /// A replica's `decisions` and the resulting application state.
     pub decisions: bool,
     /// A replica's `requests` and `proposals`.
     pub requests: bool,
 }
 
 impl Keeps {
-    /// What must be kept: what acceptors have promised and accepted, and which ballots were used. A replica keeps its log
-    /// to spare the others.
+    /// The default. Safety needs the acceptors' promises and pvalues, and the leaders' used ballots. A replica also
+    /// keeps its log, so that it need not recover it from the others.
     pub const USUAL: Keeps = Keeps {
         ballot_num: true,
         accepted: true,

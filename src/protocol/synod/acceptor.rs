@@ -6,14 +6,14 @@ use crate::protocol::{Ballot, NodeId, Observation, Proposal};
 /// An acceptor. Both fields are on stable storage (§2.5), so a crash changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
-    /// The highest ballot it has promised.
+    /// The highest promised ballot.
     pub promised: Option<Ballot>,
-    /// The highest-numbered proposal it has accepted.
+    /// The accepted proposal with the highest ballot.
     pub accepted: Option<Proposal>,
 }
 
 impl Acceptor {
-    /// Phase 1b: promise `n` if it is higher than every ballot promised so far.
+    /// Phase 1b: promises `n` if it is higher than every ballot promised so far.
     pub(super) fn on_prepare(&mut self, config: &Config, from: NodeId, n: Ballot, out: &mut Out) {
         if let Some(promised) = self.promised
             && config.numbering.compare(n, promised).is_le()
@@ -27,7 +27,7 @@ impl Acceptor {
         self.promise(from, n, out);
     }
 
-    /// Phase 2b: accept a proposal unless a higher ballot has been promised.
+    /// Phase 2b: accepts a proposal unless a higher ballot has been promised.
     pub(super) fn on_accept(&mut self, config: &Config, from: NodeId, proposal: &Proposal, out: &mut Out) {
         let n = proposal.ballot;
         if let Some(promised) = self.promised
@@ -66,7 +66,7 @@ enum Request {
     Accept,
 }
 
-/// Ignoring a request is always safe. A nack only lets the proposer find out sooner.
+/// Refuses a request. Ignoring it is always safe; a nack only lets the proposer find out sooner.
 fn refuse(config: &Config, request: Request, from: NodeId, n: Ballot, promised: Ballot, out: &mut Out) {
     out.rule(match (config.rejections, request) {
         (Rejections::Silent, Request::Prepare) => Rule::IgnorePrepare { n, promised },

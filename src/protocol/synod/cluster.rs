@@ -9,18 +9,18 @@ use crate::protocol::{
     Value,
 };
 
-/// A quorum that nobody has set.
+/// The value of a quorum setting that selects the default size.
 const MAJORITY: &str = "majority";
 
-/// What an acceptor does with what it refuses.
+/// The options of the `rejections` setting.
 const REJECTIONS: [&str; 2] = ["answered", "silent"];
 const NUMBERS: [&str; 2] = ["pairs", "plain"];
 
 impl Config {
     /// The default cluster, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
-        let wishes = [Some("Withdraw $20"), None, Some("Deposit $10")];
-        let servers = |adoption| Config::servers(&Member::numbered('S', 3, &wishes), adoption);
+        let initial_values = [Some("Withdraw $20"), None, Some("Deposit $10")];
+        let servers = |adoption| Config::servers(&Member::numbered('S', 3, &initial_values), adoption);
         match key {
             "synod" => Some(Config::apart(2, 3, 1)),
             "attempt-4" => Some(servers(Adoption::Own)),
@@ -31,8 +31,8 @@ impl Config {
 }
 
 impl Config {
-    /// Roles apart, with the names that nodes have unless somebody names them: proposers A, B, …, of which A wants foo and
-    /// B wants bar, acceptors A1, A2, …, and learners L, or L1, L2, ….
+    /// Returns a cluster with separate roles and default names: proposers A, B, …, acceptors A1, A2, …, and learners L,
+    /// or L1, L2, …. A proposes foo and B proposes bar.
     pub fn apart(proposers: usize, acceptors: usize, learners: usize) -> Self {
         Config {
             layout: Layout::Apart,
@@ -50,19 +50,19 @@ impl Config {
         }
     }
 
-    /// The proposer at this place, from 0, unless somebody sets it up: A wants foo, B wants bar, others nothing yet.
+    /// Returns the default proposer for an index from 0. A proposes foo, B proposes bar, and the others have no value.
     pub fn usual_proposer(index: usize) -> ProposerConfig {
         let letter = u8::try_from(index).map_or('?', |index| char::from(b'A' + index.min(25)));
         let wants = ["foo", "bar"].get(index).copied().map(Value::new);
         ProposerConfig { name: letter.to_string(), wants, first: u32::try_from(index + 1).unwrap_or(1) }
     }
 
-    /// The names that acceptors have unless somebody names them.
+    /// Returns the default acceptor names.
     pub fn acceptor_names(count: usize) -> Vec<String> {
         (1..=count).map(|number| format!("A{number}")).collect()
     }
 
-    /// The names that learners have unless somebody names them.
+    /// Returns the default learner names.
     pub fn learner_names(count: usize) -> Vec<String> {
         if count == 1 {
             vec!["L".to_owned()]
@@ -72,7 +72,7 @@ impl Config {
     }
 }
 
-/// The rules in words: how to adopt, the quorums of servers, and the switches.
+/// The rules as text settings: adoption, the servers' quorum sizes and the switches.
 impl Config {
     /// A rule's options, with the correct one first. Empty for numeric settings and other keys.
     pub fn rule_options(key: &str) -> &'static [&'static str] {
@@ -82,9 +82,9 @@ impl Config {
     fn all_rules(&self) -> Vec<(&'static str, String)> {
         let mut rules = vec![("adoption", Adoption::WORDS[self.adoption as usize].to_owned())];
         if self.layout == Layout::Together {
-            let words = |quorum: Option<u32>| quorum.map_or(MAJORITY.to_owned(), |need| need.to_string());
-            rules.push(("promise-quorum", words(self.promise_quorum)));
-            rules.push(("accept-quorum", words(self.accept_quorum)));
+            let quorum_text = |quorum: Option<u32>| quorum.map_or(MAJORITY.to_owned(), |need| need.to_string());
+            rules.push(("promise-quorum", quorum_text(self.promise_quorum)));
+            rules.push(("accept-quorum", quorum_text(self.accept_quorum)));
         }
         let has_plain_servers = self.layout == Layout::Together && self.numbering == Numbering::Plain;
         let matters = |&rule: &Setting| {
@@ -97,27 +97,27 @@ impl Config {
 
     /// The rules that differ from the defaults for the protocol's key.
     pub fn unusual_rules(&self) -> impl Iterator<Item = (&'static str, String)> {
-        self.all_rules().into_iter().filter(|(key, word)| match *key {
+        self.all_rules().into_iter().filter(|(key, value)| match *key {
             "adoption" => self.adoption as usize > 1,
-            "promise-quorum" | "accept-quorum" => word != MAJORITY,
+            "promise-quorum" | "accept-quorum" => value != MAJORITY,
             _ => self.switches.changed().any(|(other, _)| other == *key),
         })
     }
 
-    /// Sets a rule by its words.
-    pub fn set_rule(&mut self, key: &str, word: &str) -> Result<(), SettingError> {
-        let need = || match word {
+    /// Sets a rule from its key and option name.
+    pub fn set_rule(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
+        let need = || match value {
             MAJORITY => Ok(None),
-            _ => word.parse().map(Some).map_err(|_| SettingError::Bad),
+            _ => value.parse().map(Some).map_err(|_| SettingError::Bad),
         };
         match key {
-            "adoption" => self.adoption = Adoption::ALL[option(&Adoption::WORDS, word)?],
+            "adoption" => self.adoption = Adoption::ALL[option(&Adoption::WORDS, value)?],
             "promise-quorum" => self.promise_quorum = need()?,
             "accept-quorum" => self.accept_quorum = need()?,
-            "learning" if word == "first-vote" => {
+            "learning" if value == "first-vote" => {
                 (self.learning, self.switches.learns) = (Learning::Direct, Learns::FirstVote);
             }
-            _ => self.switches.set(Setting::named(key).ok_or(SettingError::Unknown)?, word)?,
+            _ => self.switches.set(Setting::named(key).ok_or(SettingError::Unknown)?, value)?,
         }
         Ok(())
     }
@@ -137,7 +137,7 @@ impl Cluster for Config {
     }
 
     fn name(&self, node: NodeId) -> &str {
-        self.names().nth(node.index()).expect("a node of this cluster")
+        self.names().nth(node.index()).expect("the node belongs to this cluster")
     }
 
     fn role(&self, node: NodeId) -> Role {
@@ -151,7 +151,7 @@ impl Cluster for Config {
     }
 
     fn roles(&self) -> Vec<Role> {
-        // Learners stand next to those who tell them, so that no message crosses a column.
+        // Learners are drawn next to the nodes that notify them, so that no message crosses a column.
         match (self.layout, self.learning, self.learners.is_empty()) {
             (Layout::Together, ..) => vec![Role::Server],
             (_, _, true) => vec![Role::Proposer, Role::Acceptor],

@@ -5,7 +5,7 @@ use crate::protocol::{
     Ballot, ConfigError, ConfigWarning, Member, NodeId, NodeSet, Numbering, Value, is_plain,
 };
 
-/// A cluster of single-decree Paxos, and which of the decks' variants it runs.
+/// The cluster configuration for single-decree Paxos, including the decks' variants.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     /// Whether roles run on separate nodes.
@@ -16,36 +16,36 @@ pub struct Config {
     pub acceptors: Vec<String>,
     /// The names of the learners, 0 to 3.
     pub learners: Vec<String>,
-    /// How proposal numbers are compared.
+    /// The scheme for comparing ballots.
     pub numbering: Numbering,
     /// Whether acceptors send rejections.
     pub rejections: Rejections,
-    /// How learners learn the chosen value.
+    /// The way that learners learn the chosen value.
     pub learning: Learning,
-    /// Which value a proposer with a quorum of promises proposes.
+    /// The rule by which a proposer picks its value for phase 2.
     pub adoption: Adoption,
     /// The phase 1 quorum size; `None` is a majority.
     pub promise_quorum: Option<u32>,
     /// The phase 2 quorum size; `None` is a majority.
     pub accept_quorum: Option<u32>,
-    /// Which other rules are switched off.
+    /// The other rules that can be switched off.
     pub switches: Switches,
     /// Whether a proposer sends accept and success messages immediately instead of in separate steps.
     pub eager: bool,
 }
 
-/// One proposer.
+/// A proposer's configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ProposerConfig {
-    /// Its name on the page and in lessons.
+    /// The proposer's name on the page and in lessons.
     pub name: String,
-    /// The value it is initially asked to propose, if any.
+    /// The initial value to propose, if any.
     pub wants: Option<Value>,
-    /// The round of its first ballot.
+    /// The round of the proposer's first ballot.
     pub first: u32,
 }
 
-/// How roles are assigned to nodes.
+/// The assignment of roles to nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Layout {
     /// Each node has one role (Marshall, Javed).
@@ -54,30 +54,31 @@ pub enum Layout {
     Together,
 }
 
-/// What an acceptor does with a prepare or an accept that it refuses.
+/// An acceptor's response to a prepare or an accept that it refuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Rejections {
-    /// It ignores the request (Marshall).
+    /// The acceptor ignores the request (Marshall).
     Silent,
-    /// It replies with its promised ballot. This is an optimisation (Paxos Made Simple §2.2, last paragraphs).
+    /// The acceptor replies with its promised ballot. This is an optimisation (Paxos Made Simple §2.2, last
+    /// paragraphs).
     Answered,
 }
 
-/// How learners find out what was chosen (Paxos Made Simple §2.3).
+/// The way that learners learn the chosen value (Paxos Made Simple §2.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Learning {
-    /// Acceptors answer the proposer; it tells the learners (Marshall, Example 1).
+    /// Acceptors reply to the proposer, which notifies the learners (Marshall, Example 1).
     ViaProposer,
-    /// Every acceptor tells every learner, and the proposer that asked.
+    /// Every acceptor notifies every learner, as well as the proposer.
     Direct,
 }
 
-/// Which value a proposer with a quorum of promises proposes.
+/// The rule by which a proposer with a quorum of promises picks its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Adoption {
-    /// The value of the highest-numbered proposal reported, or its own if there is none (P2c).
+    /// The value of the highest-numbered proposal reported, or the proposer's own if there is none (P2c).
     Highest = 0,
-    /// Deliberate bug: always its own value, as in Helwer's failed attempts.
+    /// Deliberate bug: always the proposer's own value, as in Helwer's failed attempts.
     Own = 1,
     /// Deliberate bug: the first value reported.
     First = 2,
@@ -89,7 +90,7 @@ impl Adoption {
     /// Every adoption rule.
     pub const ALL: [Adoption; 4] =
         [Adoption::Highest, Adoption::Own, Adoption::First, Adoption::MostFrequent];
-    /// Their names in settings, in the same order.
+    /// The option names for [`Adoption::ALL`], in the same order.
     pub const WORDS: [&'static str; 4] = ["highest", "own", "first", "most-frequent"];
 }
 
@@ -145,7 +146,7 @@ impl Config {
     /// Returns an error if the cluster is invalid, and otherwise any warnings about it.
     pub fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError> {
         self.check_sizes()?;
-        self.check_words()?;
+        self.check_names_and_values()?;
         let mut warnings = Vec::new();
         if !self.quorums_meet() {
             warnings.push(ConfigWarning::QuorumsDoNotMeet);
@@ -158,7 +159,7 @@ impl Config {
         } else if self.adoption != Adoption::Highest {
             warnings.push(ConfigWarning::RuleOff("adoption"));
         }
-        warnings.extend(self.switches.unsafe_ones().map(|switch| ConfigWarning::RuleOff(switch.key())));
+        warnings.extend(self.switches.unsafe_switches().map(|switch| ConfigWarning::RuleOff(switch.key())));
         let miscounts =
             [Setting::Counting, Setting::Learns].into_iter().filter(|&rule| self.switches.code(rule) != 0);
         warnings.extend(miscounts.map(|rule| ConfigWarning::RuleOff(rule.key())));
@@ -185,7 +186,7 @@ impl Config {
         Ok(())
     }
 
-    fn check_words(&self) -> Result<(), ConfigError> {
+    fn check_names_and_values(&self) -> Result<(), ConfigError> {
         let names: crate::protocol::Set<&str> = self.names().collect();
         if names.len() != self.size() || !names.iter().all(|name| is_plain(name)) {
             return Err(ConfigError::Names);
@@ -279,7 +280,7 @@ impl Config {
     /// The gap between a proposer's successive rounds. It equals the number of proposers, so proposers with consecutive
     /// initial rounds never collide. Servers step by 1 if their ballots are pairs, which their names make unique.
     pub fn stride(&self) -> u32 {
-        if self.layout == Layout::Apart || self.servers_take_turns() {
+        if self.layout == Layout::Apart || self.has_interleaved_ballots() {
             u32::try_from(self.proposers.len()).expect("at most 9 proposers")
         } else {
             1
@@ -289,11 +290,12 @@ impl Config {
     /// The round of a proposer's first ballot.
     pub(crate) fn first_round(&self, proposer: NodeId) -> u32 {
         self.proposers[proposer.index()].first
-            + if self.servers_take_turns() { u32::from(proposer.0) } else { 0 }
+            + if self.has_interleaved_ballots() { u32::from(proposer.0) } else { 0 }
     }
 
-    /// Whether servers in both roles divide the plain ballots among them: of three, the first has 1, 4, 7 and so on.
-    fn servers_take_turns(&self) -> bool {
+    /// Whether servers with combined roles use disjoint plain ballots. With three servers, the first has 1, 4, 7 and so
+    /// on.
+    fn has_interleaved_ballots(&self) -> bool {
         self.layout == Layout::Together
             && self.numbering == Numbering::Plain
             && self.switches.server_ballots == ServerBallots::Own

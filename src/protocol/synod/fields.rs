@@ -24,7 +24,7 @@ impl Acceptor {
 impl Proposer {
     pub(super) fn fields(&self, ctx: Context<'_>) -> Vec<Field> {
         let of = ctx.config.acceptor_count();
-        let number = self.last.map(|round| Ballot { round, proposer: ctx.me });
+        let ballot = self.last.map(|round| Ballot { round, proposer: ctx.me });
         let promises = Count { have: self.promises.len(), need: ctx.config.promise_quorum(), of };
         let acceptances = Count { have: self.acceptances.len(), need: ctx.config.accept_quorum(), of };
         let proposing = self.proposal.as_ref().map(|proposal| proposal.value.clone());
@@ -32,7 +32,7 @@ impl Proposer {
             Field { key: FieldKey::Wants, value: FieldValue::Value(self.wants.clone()), stable: false },
             Field {
                 key: FieldKey::Number,
-                value: FieldValue::Ballot(number),
+                value: FieldValue::Ballot(ballot),
                 stable: !ctx.config.is_off(Switch::KeepNumber),
             },
             Field { key: FieldKey::Phase, value: FieldValue::Phase(self.phase), stable: false },

@@ -10,7 +10,7 @@ use crate::protocol::{
 pub struct Learner {
     /// The acceptors known to have accepted each proposal.
     pub votes: Map<Proposal, NodeSet>,
-    /// The first value that it learned.
+    /// The first value learned.
     pub learned: Option<Value>,
 }
 

@@ -44,7 +44,7 @@ pub enum Node {
     Proposer(Proposer),
     /// Promises and accepts.
     Acceptor(Acceptor),
-    /// Finds out what was chosen.
+    /// Learns the chosen value.
     Learner(Learner),
     /// Proposes, promises and accepts.
     Server(Server),

@@ -1,23 +1,23 @@
-//! Everything that [`Switches`] holds, as settings with a key and a word. [`Switch`] is a closed set, so further options
-//! are listed here. Discriminants are link codes.
+//! The contents of [`Switches`], as key–value settings. [`Switch`] is a closed set, so further options are listed here.
+//! Discriminants are link codes.
 
 use super::{Switch, Switches};
 use crate::protocol::SettingError;
 use strum::{EnumString, VariantNames};
 
-/// What a proposer counts towards a quorum.
+/// The replies that a proposer counts towards a quorum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Counting {
     #[default]
     Senders = 0,
-    /// Bug: also promises for its earlier ballots.
+    /// Bug: promises for earlier ballots also count.
     Stale = 1,
-    /// Bug: every copy of a reply.
+    /// Bug: every copy of a reply counts.
     Messages = 2,
 }
 
-/// When a node takes a value to be chosen.
+/// The condition on which a node considers a value chosen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Learns {
@@ -27,7 +27,7 @@ pub(crate) enum Learns {
     FirstVote = 1,
 }
 
-/// How a ballot that is a pair is written.
+/// The notation for ballots that are pairs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum BallotNotation {
@@ -37,25 +37,25 @@ pub(crate) enum BallotNotation {
     RoundServer = 1,
 }
 
-/// Where servers in both roles get their plain ballots from.
+/// The source of plain ballots for servers with combined roles.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum ServerBallots {
-    /// Disjoint sequences.
+    /// Each server has its own disjoint sequence.
     #[default]
     Own = 0,
-    /// Bug: the same sequence.
+    /// Bug: all servers share one sequence.
     Shared = 1,
 }
 
-/// Which of two ballots with the same round is higher.
+/// The tie-break between two ballots with the same round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, EnumString, VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Ties {
-    /// The one whose proposer has the higher number or the later letter, if the names have such an order.
+    /// The proposer with the higher number or the later letter wins, if the names have such an order.
     #[default]
     Names = 0,
-    /// Bug: the one whose proposer is listed later, whatever the names suggest.
+    /// Bug: the proposer listed later wins, whatever the names suggest.
     Listed = 1,
 }
 
@@ -73,14 +73,14 @@ impl Setting {
     /// The settings that links store after the switches.
     pub const FURTHER: [Setting; 3] = [Setting::Counting, Setting::Learns, Setting::Notation];
 
-    /// The settings that links store after those.
+    /// The settings that links store after [`Self::FURTHER`].
     pub const ERRATA: [Setting; 2] = [Setting::ServerBallots, Setting::Ties];
 
     pub fn all() -> impl Iterator<Item = Setting> {
         Switch::ALL.map(Setting::Switch).into_iter().chain(Self::FURTHER).chain(Self::ERRATA)
     }
 
-    /// The settings that change what nodes do in every cluster.
+    /// The settings that affect the nodes' behaviour in every cluster.
     pub fn rules() -> impl Iterator<Item = Setting> {
         Self::all().filter(|setting| *setting != Setting::Notation && !Self::ERRATA.contains(setting))
     }
@@ -129,20 +129,20 @@ impl Switches {
         setting.options()[usize::from(self.code(setting))]
     }
 
-    pub(crate) fn set(&mut self, setting: Setting, word: &str) -> Result<(), SettingError> {
+    pub(crate) fn set(&mut self, setting: Setting, value: &str) -> Result<(), SettingError> {
         let bad = |_| SettingError::Bad;
         match setting {
-            Setting::Switch(switch) => self.turn(switch, word)?,
-            Setting::Counting => self.counting = word.parse().map_err(bad)?,
-            Setting::Learns => self.learns = word.parse().map_err(bad)?,
-            Setting::Notation => self.notation = word.parse().map_err(bad)?,
-            Setting::ServerBallots => self.server_ballots = word.parse().map_err(bad)?,
-            Setting::Ties => self.ties = word.parse().map_err(bad)?,
+            Setting::Switch(switch) => self.turn(switch, value)?,
+            Setting::Counting => self.counting = value.parse().map_err(bad)?,
+            Setting::Learns => self.learns = value.parse().map_err(bad)?,
+            Setting::Notation => self.notation = value.parse().map_err(bad)?,
+            Setting::ServerBallots => self.server_ballots = value.parse().map_err(bad)?,
+            Setting::Ties => self.ties = value.parse().map_err(bad)?,
         }
         Ok(())
     }
 
-    /// The key and word of every setting that differs from its default.
+    /// The key and value of every setting that differs from its default.
     pub(crate) fn changed(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         Setting::all().filter(move |&it| self.code(it) != 0).map(move |it| (it.key(), self.get(it)))
     }

@@ -3,7 +3,7 @@
 use super::{Config, Context, Message, Out, Rule};
 use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Timer, Value};
 
-/// A proposer.
+/// A proposer's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposer {
     /// The last round used. By default it is on stable storage, so that no ballot is used twice (§2.5).
@@ -101,7 +101,8 @@ impl Proposer {
         self.phase == Phase::Preparing && config.may_lead(self.promises)
     }
 
-    /// P2c: the value of the highest-numbered proposal among the promises, or its own if they report none.
+    /// Picks the value of the highest-numbered proposal among the promises, or the proposer's own if they report none
+    /// (P2c).
     pub(super) fn choose_value(&self, n: Ballot, out: &mut Out) -> (Value, Rule) {
         if let Some(reported) = self.reported.clone() {
             let value = reported.value.clone();
@@ -112,14 +113,14 @@ impl Proposer {
         }
     }
 
-    /// Puts forward its own value. This is the only way for a new value to enter the protocol.
+    /// Proposes the proposer's own value. This is the only way for a new value to enter the protocol.
     pub(super) fn own_value(&self, out: &mut Out) -> Value {
-        let value = self.wants.clone().expect("a proposer that prepares wants a value");
+        let value = self.wants.clone().expect("a proposer in phase 1 has a value");
         out.observe(Observation::Proposed(value.clone()));
         value
     }
 
-    /// Phase 2a: ask the acceptors to accept the proposal.
+    /// Phase 2a: asks the acceptors to accept the proposal.
     pub(super) fn send_accept(&mut self, config: &Config, proposal: Proposal, out: &mut Out) {
         out.observe(Observation::Led(proposal.ballot, self.promises));
         out.observe(Observation::Issued(None, proposal.clone()));
@@ -129,7 +130,7 @@ impl Proposer {
         self.phase = Phase::Accepting;
     }
 
-    /// Only votes for the current proposal count.
+    /// Handles an accepted message. Only votes for the current proposal count.
     pub(super) fn on_accepted(&mut self, config: &Config, from: NodeId, proposal: &Proposal, out: &mut Out) {
         if self.proposal.as_ref() == Some(proposal) {
             self.count_vote(config, from, proposal, out);
@@ -138,7 +139,7 @@ impl Proposer {
         }
     }
 
-    /// The proposal is chosen once a quorum of distinct acceptors has voted for it.
+    /// Counts a vote. The proposal is chosen once a quorum of distinct acceptors has voted for it.
     pub(super) fn count_vote(&mut self, config: &Config, from: NodeId, proposal: &Proposal, out: &mut Out) {
         let n = proposal.ballot;
         if !self.acceptances.insert(from) {
@@ -168,7 +169,7 @@ impl Proposer {
     }
 
     pub(super) fn send_success(&mut self, ctx: Context<'_>, out: &mut Out) {
-        let proposal = self.proposal.clone().expect("what is chosen was proposed");
+        let proposal = self.proposal.clone().expect("the chosen proposal is stored");
         self.announced = true;
         out.rule(Rule::Announce { proposal: proposal.clone() });
         out.broadcast(ctx.config.learner_ids(), &Message::Success(proposal));

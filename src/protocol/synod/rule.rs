@@ -1,87 +1,87 @@
-//! The rules of single-decree Paxos, which handlers report to explain each step. Sentences and sources are in the text
-//! catalogue, under `rule-<key>` and `source-<key>`.
+//! The rules of single-decree Paxos, which handlers report to explain each step. Explanations and citations are in the
+//! text catalogue, under `rule-<key>` and `source-<key>`.
 
 use crate::protocol::{Ballot, NodeId, Proposal, Value};
 
 rules! {
-    /// A proposer was asked for a value.
+    /// A proposer receives a request to propose a value.
     Want { value: Value(Value) } = "want";
-    /// A proposer opens phase 1 for the first time.
+    /// A proposer starts phase 1 for the first time.
     Prepare { n: Ballot(Ballot) } = "prepare";
-    /// A proposer opens phase 1 again with a higher ballot.
+    /// A proposer restarts phase 1 with a higher ballot.
     PrepareAgain { n: Ballot(Ballot) } = "prepare-again";
-    /// A proposer's timer runs out, so it prepares again.
+    /// A proposer times out and prepares again.
     Retry { n: Ballot(Ballot) } = "retry";
-    /// An acceptor that accepted nothing promises.
+    /// An acceptor promises and has no accepted proposal to report.
     PromiseFresh { n: Ballot(Ballot) } = "promise-fresh";
-    /// An acceptor promises and reports what it accepted.
+    /// An acceptor promises and reports its accepted proposal.
     PromiseReport { n: Ballot(Ballot), accepted: Proposal(Proposal) } = "promise-report";
-    /// An acceptor promises although it promised this ballot or a higher one: not Paxos.
+    /// Deliberate bug: an acceptor promises although it has promised this ballot or a higher one.
     PromiseAnyway { n: Ballot(Ballot), promised: Ballot(Ballot) } = "promise-anyway";
     /// An acceptor promises the same ballot again.
     PromiseAgain { n: Ballot(Ballot) } = "promise-again";
-    /// An acceptor ignores a prepare: it promised this ballot or a higher one.
+    /// An acceptor ignores a prepare, because it has promised this ballot or a higher one.
     IgnorePrepare { n: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-prepare";
-    /// The same, and it says so.
+    /// An acceptor rejects a prepare, because it has promised this ballot or a higher one.
     RejectPrepare { n: Ballot(Ballot), promised: Ballot(Ballot) } = "reject-prepare";
     /// A proposer counts a promise; there is no quorum yet.
     CountPromise { n: Ballot(Ballot), have: Count(u32), need: Count(u32) } = "count-promise";
     /// A proposer has a quorum of promises.
     PromiseQuorum { n: Ballot(Ballot), have: Count(u32), need: Count(u32) } = "promise-quorum";
-    /// A promise for a ballot that the proposer has given up, or forgot in a crash.
+    /// A proposer ignores a promise for a ballot that it abandoned or lost in a crash.
     StalePromise { n: Ballot(Ballot) } = "stale-promise";
-    /// A promise that comes after the accept was sent.
+    /// A proposer ignores a promise that arrives after phase 2 has started.
     LatePromise { n: Ballot(Ballot) } = "late-promise";
-    /// A second copy of a promise.
+    /// A proposer ignores a duplicate promise.
     RepeatedPromise { n: Ballot(Ballot), from: Node(NodeId) } = "repeated-promise";
     /// No promise reports a proposal, so the proposer proposes its own value.
     ProposeOwn { n: Ballot(Ballot), value: Value(Value) } = "propose-own";
-    /// The proposer takes the value of the highest-numbered proposal reported.
+    /// The proposer adopts the value of the highest-numbered proposal reported.
     Adopt { n: Ballot(Ballot), value: Value(Value), reported: Proposal(Proposal) } = "adopt";
-    /// The proposer proposes its own value although a promise reports another: not Paxos.
+    /// Deliberate bug: the proposer proposes its own value although a promise reports another.
     ProposeOwnAnyway { n: Ballot(Ballot), value: Value(Value), reported: Proposal(Proposal) } = "propose-own-anyway";
-    /// The proposer takes the value of the report that came first: not Paxos.
+    /// Deliberate bug: the proposer adopts the first value reported.
     AdoptFirst { n: Ballot(Ballot), value: Value(Value), reported: Proposal(Proposal) } = "adopt-first";
-    /// The proposer takes the value that most acceptors report: not Paxos.
+    /// Deliberate bug: the proposer adopts the value that most acceptors report.
     AdoptMostFrequent { n: Ballot(Ballot), value: Value(Value), reported: Proposal(Proposal) } = "adopt-most-frequent";
-    /// The proposer proposes without a quorum of promises: not Paxos.
+    /// Deliberate bug: the proposer starts phase 2 without a quorum of promises.
     ProposeEarly { n: Ballot(Ballot), value: Value(Value), have: Count(u32), need: Count(u32) } = "propose-early";
-    /// An acceptor accepts below its promise: not Paxos.
+    /// Deliberate bug: an acceptor accepts a proposal below its promised ballot.
     AcceptAnyway { proposal: Proposal(Proposal), promised: Ballot(Ballot) } = "accept-anyway";
-    /// An acceptor accepts, and its promise stays as it is.
+    /// An acceptor accepts a proposal without raising its promised ballot.
     AcceptUnbound { proposal: Proposal(Proposal) } = "accept-unbound";
-    /// An acceptor accepts.
+    /// An acceptor accepts a proposal.
     Accept { proposal: Proposal(Proposal) } = "accept";
-    /// An acceptor ignores an accept below its promise.
+    /// An acceptor ignores an accept below its promised ballot.
     IgnoreAccept { n: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-accept";
-    /// The same, and it says so.
+    /// An acceptor rejects an accept below its promised ballot.
     RejectAccept { n: Ballot(Ballot), promised: Ballot(Ballot) } = "reject-accept";
     /// A proposer counts an acceptance; there is no quorum yet.
     CountAccepted { proposal: Proposal(Proposal), have: Count(u32), need: Count(u32) } = "count-accepted";
-    /// A proposer knows that its proposal is chosen.
+    /// A proposer learns that its proposal is chosen.
     KnowChosen { proposal: Proposal(Proposal), have: Count(u32), need: Count(u32) } = "know-chosen";
-    /// One more acceptance of a proposal that the proposer knows to be chosen.
+    /// A proposer counts another acceptance of a proposal that is already chosen.
     MoreAccepted { proposal: Proposal(Proposal), have: Count(u32) } = "more-accepted";
-    /// An acceptance of a proposal that the proposer has given up, or forgot in a crash.
+    /// A proposer ignores an acceptance of a proposal that it abandoned or lost in a crash.
     StaleAccepted { n: Ballot(Ballot) } = "stale-accepted";
-    /// A second copy of an acceptance.
+    /// A proposer ignores a duplicate acceptance.
     RepeatedAccepted { n: Ballot(Ballot), from: Node(NodeId) } = "repeated-accepted";
-    /// A proposer hears that its ballot is refused: this or a higher one was promised.
+    /// A proposer receives a rejection, because the acceptor has promised an equal or higher ballot.
     HearRejection { n: Ballot(Ballot), promised: Ballot(Ballot) } = "hear-rejection";
-    /// A proposer hears that a second copy of its prepare was refused, which says nothing about its ballot.
+    /// A proposer receives a rejection of a duplicate prepare, which does not affect its ballot.
     HearRepeat { n: Ballot(Ballot) } = "hear-repeat";
     /// A proposer receives a rejection of a ballot that it has abandoned.
     StaleRejection { n: Ballot(Ballot) } = "stale-rejection";
-    /// A proposer tells the learners.
+    /// A proposer announces the chosen value to the learners.
     Announce { proposal: Proposal(Proposal) } = "announce";
-    /// A learner is told by a proposer.
+    /// A learner learns the chosen value from a proposer.
     LearnFromProposer { value: Value(Value) } = "learn-from-proposer";
     /// A learner counts acceptances; there is no quorum yet.
     CountVote { proposal: Proposal(Proposal), have: Count(u32), need: Count(u32) } = "count-vote";
-    /// A learner has heard of a quorum.
+    /// A learner learns the chosen value from a quorum of acceptances.
     LearnFromQuorum { value: Value(Value), have: Count(u32), need: Count(u32) } = "learn-from-quorum";
-    /// A learner hears what it knows.
+    /// A learner receives the value that it has already learned.
     KnowAlready { value: Value(Value) } = "know-already";
-    /// A learner hears that another value than the one it learned is chosen too: agreement is broken.
+    /// A learner finds that a second, different value is chosen, which violates agreement.
     LearnContradiction { learned: Value(Value), value: Value(Value) } = "learn-contradiction";
 }

@@ -3,7 +3,7 @@
 use super::{Acceptor, Context, Message, Out, Proposer, variants};
 use crate::protocol::{Field, NodeId, Value};
 
-/// A server.
+/// A server that is both proposer and acceptor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     /// The proposer state.
@@ -22,7 +22,7 @@ impl Server {
         match message {
             Message::Prepare(_) | Message::Accept(_) => {
                 variants::acceptor::on_message(&mut self.acceptor, ctx.config, from, message, out);
-                self.compare_notes();
+                self.share_promised_round();
             }
             _ => variants::proposer::on_message(&mut self.proposer, ctx, from, message, out),
         }
@@ -31,11 +31,11 @@ impl Server {
     pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         variants::proposer::on_crash(&mut self.proposer, ctx);
         variants::acceptor::on_crash(&mut self.acceptor, ctx.config);
-        self.compare_notes();
+        self.share_promised_round();
     }
 
     /// Passes the acceptor's promised ballot to the proposer, so that it does not prepare a lower one.
-    fn compare_notes(&mut self) {
+    fn share_promised_round(&mut self) {
         let promised = self.acceptor.promised.map_or(0, |promised| promised.round);
         self.proposer.heard = self.proposer.heard.max(promised);
     }

@@ -10,10 +10,10 @@ use strum::{FromRepr, IntoStaticStr, VariantNames};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Switch {
-    /// When an acceptor honours its promise: in both phases (`keep`), in phase 1 only (`prepare-only`, so it accepts
-    /// lower ballots), or never (`none`).
+    /// The phases in which an acceptor honours its promise: both (`keep`), phase 1 only (`prepare-only`, so it accepts
+    /// lower ballots), or neither (`none`).
     Promises = 0,
-    /// How accepting a proposal updates the acceptor.
+    /// The effect of accepting a proposal on the acceptor.
     ///
     /// - `promises`: accepting also raises the promised ballot.
     /// - `keeps-highest`: the promise is unchanged, and the acceptor reports its highest accepted proposal. This is the
@@ -74,7 +74,7 @@ impl Switch {
         Switch::KeepNumber,
     ];
 
-    /// Its key as a setting.
+    /// The switch's key in settings.
     pub fn key(self) -> &'static str {
         self.into()
     }
@@ -144,7 +144,7 @@ impl Switches {
     }
 
     /// The switches whose current setting is unsafe on its own.
-    pub(super) fn unsafe_ones(self) -> impl Iterator<Item = Switch> {
+    pub(super) fn unsafe_switches(self) -> impl Iterator<Item = Switch> {
         self.off().filter(move |&switch| match switch {
             Switch::Repeats => false,
             Switch::Accepting => self.accepting() == Accepting::KeepsLast,

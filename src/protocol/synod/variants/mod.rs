@@ -1,7 +1,7 @@
 //! Departures from Paxos that a [`Switch`](super::Switch) turns on. Most are deliberate bugs; a few are harmless.
 //!
-//! Every input passes through here. Unless a switch applies, it goes on to the correct rule in [`super::acceptor`] or
-//! [`super::proposer`].
+//! Every input passes through here. Unless a switch applies, it is forwarded to the correct rule in [`super::acceptor`]
+//! or [`super::proposer`].
 
 pub(super) mod acceptor;
 pub(super) mod proposer;
@@ -9,7 +9,7 @@ pub(super) mod proposer;
 use super::{Config, Learns};
 use std::borrow::Cow;
 
-/// Bug: learning from one vote. Returns the cluster as a node that counts votes sees it.
+/// Bug: learning from one vote. Returns the configuration to use when counting votes.
 pub(super) fn for_learning(config: &Config) -> Cow<'_, Config> {
     match config.switches.learns {
         Learns::Quorum => Cow::Borrowed(config),

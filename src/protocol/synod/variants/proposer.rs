@@ -32,7 +32,7 @@ fn credited_sender(config: &Config, from: NodeId, counted: NodeSet) -> NodeId {
     if counts_again { NodeSet(!counted.0).iter().last().unwrap_or(from) } else { from }
 }
 
-/// Bug: taking a promise for an earlier ballot as one for the current ballot.
+/// Bug: counting a promise for an earlier ballot towards the current ballot.
 fn credited_ballot(proposer: &Proposer, ctx: Context<'_>, n: Ballot) -> Ballot {
     let counts_stale = ctx.config.switches.counting == Counting::Stale && proposer.phase == Phase::Preparing;
     proposer.ballot(ctx).filter(|_| counts_stale).unwrap_or(n)
@@ -85,7 +85,7 @@ pub fn may_send_accept(proposer: &Proposer, config: &Config) -> bool {
 }
 
 pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
-    let n = proposer.ballot(ctx).expect("a proposer that prepares has a ballot");
+    let n = proposer.ballot(ctx).expect("a proposer in phase 1 has a ballot");
     let (value, mut rule) = match (ctx.config.adoption, proposer.reported.clone()) {
         (Adoption::Highest, _) | (_, None) => proposer.choose_value(n, out),
         (Adoption::First, Some(reported)) => {
@@ -106,7 +106,7 @@ pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
     }
     out.rule(rule);
     proposer.send_accept(ctx.config, Proposal { ballot: n, value }, out);
-    // The ledger records who really promised, without the ids of `credited_sender`.
+    // The ledger records the acceptors that really promised, without the fake ids from `credited_sender`.
     for observation in &mut out.observations {
         if let Observation::Led(_, promises) = observation {
             *promises = promises.intersection(ctx.config.acceptor_ids().collect());
