@@ -2,33 +2,33 @@
 
 use unicode_normalization::UnicodeNormalization;
 
-/// Text as LaTeX, in ASCII but for letters that `pdflatex` knows.
+/// Converts text to LaTeX. The output is ASCII, except for letters that `pdflatex` supports.
 ///
-/// Indices and exponents become mathematics (`A₂` is `A$_{2}$`), as do arrows, comparisons and Greek letters. Accented
-/// letters stay as they are, or are composed from letter and accent. Anything else becomes its number in brackets, `[U+4E2D]`:
-/// nothing is lost, and the document compiles.
+/// Subscripts and superscripts use math mode (`A₂` becomes `A$_{2}$`), as do arrows, comparisons and Greek letters.
+/// Accented letters are kept, or composed from a base letter and an accent. Any other character becomes its code point
+/// in brackets, such as `[U+4E2D]`, so that nothing is lost and the document compiles.
 pub fn latex(text: &str) -> String {
-    let mut set = String::with_capacity(text.len());
+    let mut output = String::with_capacity(text.len());
     let mut rest = text.nfc().peekable();
     while let Some(c) = rest.next() {
-        let Some((mark, first)) = shifted(c) else {
-            set += &letter(c);
+        let Some((mark, first)) = script_digit(c) else {
+            output += &escape_char(c);
             continue;
         };
         let mut digits = String::from(first);
         while let Some((_, digit)) =
-            rest.peek().copied().and_then(shifted).filter(|(other, _)| *other == mark)
+            rest.peek().copied().and_then(script_digit).filter(|(other, _)| *other == mark)
         {
             digits.push(digit);
             rest.next();
         }
-        set.extend(["$", mark, "{", &digits, "}$"]);
+        output.extend(["$", mark, "{", &digits, "}$"]);
     }
-    set
+    output
 }
 
-/// The digit of an index or an exponent, with LaTeX's mark for it.
-fn shifted(c: char) -> Option<(&'static str, char)> {
+/// Returns the LaTeX operator (`_` or `^`) and the ASCII digit for a subscript or superscript digit.
+fn script_digit(c: char) -> Option<(&'static str, char)> {
     const RAISED: &str = "⁰¹²³⁴⁵⁶⁷⁸⁹";
     let raised = RAISED.chars().position(|other| other == c).and_then(|digit| u32::try_from(digit).ok());
     let lowered = u32::from(c).checked_sub(0x2080).filter(|&value| value < 10);
@@ -36,13 +36,13 @@ fn shifted(c: char) -> Option<(&'static str, char)> {
     Some((mark, char::from_digit(raised.or(lowered)?, 10)?))
 }
 
-/// Letters that every LaTeX sets from its oldest fonts.
-const KNOWN: &str = "ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÑÒÓÔÕÖØÙÚÛÜÝßàáâãäåæçèéêëìíîïñòóôõöøùúûüýÿ\
+/// Non-ASCII characters that every LaTeX installation can typeset with its default fonts.
+const SUPPORTED: &str = "ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÑÒÓÔÕÖØÙÚÛÜÝßàáâãäåæçèéêëìíîïñòóôõöøùúûüýÿ\
                      ĀāĂăĆćČčĎďĚěĒēĞğĪīŁłŃńŇňŌōŐőŒœŘřŚśŞşŠšŤťŪūŮůŰűŸŹźŻżŽž¡¿";
 
-fn letter(c: char) -> String {
+fn escape_char(c: char) -> String {
     let name = match c {
-        // In mathematics, since not every text font has them.
+        // These use math mode because some text fonts lack them.
         '\\' => "$\\backslash$",
         '{' => "$\\{$",
         '}' => "$\\}$",
@@ -57,7 +57,7 @@ fn letter(c: char) -> String {
         '^' => "\\textasciicircum{}",
         '~' => "\\textasciitilde{}",
         '"' => "{\\char34}",
-        // In some fonts two of these run together into one sign.
+        // The braces prevent ligatures, which some fonts form from two of these characters.
         '-' => "-{}",
         '\'' | '’' => "'{}",
         '`' | '‘' => "`{}",
@@ -102,14 +102,14 @@ fn letter(c: char) -> String {
         '⊥' => "$\\bot$",
         '\t' | '\n' | '\r' | '\u{a0}' => " ",
         ' '..='~' => return c.to_string(),
-        c if KNOWN.contains(c) => return c.to_string(),
+        c if SUPPORTED.contains(c) => return c.to_string(),
         c => return greek(c).or_else(|| accented(c)).unwrap_or_else(|| format!("[U+{:04X}]", u32::from(c))),
     };
     name.to_owned()
 }
 
 fn greek(c: char) -> Option<String> {
-    // In the order of Unicode. LaTeX has no names for letters that look Latin.
+    // Listed in Unicode order. LaTeX has no commands for Greek letters that look Latin.
     const SMALL: &str = "alpha beta gamma delta varepsilon zeta eta theta iota kappa lambda mu nu xi o pi rho \
                          varsigma sigma tau upsilon varphi chi psi omega";
     const CAPITAL: &str =
@@ -127,7 +127,7 @@ fn accented(c: char) -> Option<String> {
     let mut parts = c.nfd();
     let base = parts.next()?;
     if let Some(base) = greek(base) {
-        // Text accents do not apply to mathematics.
+        // Text accents do not work in math mode.
         return parts
             .try_fold(base.replace('$', ""), |base, mark| match mark {
                 '\u{301}' => Some(format!("\\acute{{{base}}}")),
@@ -164,8 +164,8 @@ mod tests {
     use super::latex;
 
     #[test]
-    fn names_and_signs_become_what_latex_sets() {
-        for (text, set) in [
+    fn special_characters_are_escaped() {
+        for (text, expected) in [
             ("A₂", "A$_{2}$"),
             ("⟨σ²¹₂⟩", "$\\langle$$\\sigma$$^{21}$$_{2}$$\\rangle$"),
             ("A₁₀ ≤ 3", "A$_{10}$ $\\leq$ 3"),
@@ -176,7 +176,7 @@ mod tests {
             ("İșę", r"\.{I}\textcommabelow{s}e\llap{\reflectbox{\char24}}"),
             ("中\u{7}", "[U+4E2D][U+0007]"),
         ] {
-            assert_eq!(latex(text), set);
+            assert_eq!(latex(text), expected);
         }
     }
 }

@@ -1,33 +1,33 @@
-//! The run as a Mermaid sequence diagram.
+//! Writes a run as a Mermaid sequence diagram.
 
 use super::Theme;
 use crate::protocol::FieldKey;
 use crate::scene::{Band, Diagram, End, Flight, Happening, Span, SpanKind};
 use crate::text::{Terms, say};
 
-/// A stretch of a run as a `sequenceDiagram`: a message where it arrived or was lost, what nodes did and came to hold
-/// as notes, and at the end what is still under way.
+/// Writes a range of steps as a `sequenceDiagram`. Each message appears at the step that delivered or lost it, local
+/// events and state changes appear as notes, and messages still in flight come last.
 pub fn mermaid(diagram: &Diagram, terms: Terms, theme: Theme, title: &str) -> String {
     let mut script = Script { diagram, terms, text: String::new() };
     if theme == Theme::Dark {
         script.text += "%%{init: {\"theme\": \"dark\"}}%%\n";
     }
     script.text += "sequenceDiagram\n";
-    script.line(&format!("title: {}", plain(title)));
+    script.line(&format!("title: {}", escape(title)));
     for (index, lane) in diagram.lanes.iter().enumerate() {
-        script.line(&format!("participant n{index} as {}", plain(&lane.name)));
+        script.line(&format!("participant n{index} as {}", escape(&lane.name)));
     }
     for at in diagram.from..=diagram.to {
         script.step(at);
     }
-    for flight in diagram.flights.iter().filter(|flight| is_under_way(flight, diagram.to)) {
+    for flight in diagram.flights.iter().filter(|flight| is_in_flight(flight, diagram.to)) {
         script.message(flight, "--)", if flight.is_held { "picture-held" } else { "picture-pending" });
     }
     script.text
 }
 
-/// Whether a message is still under way after the last step.
-fn is_under_way(flight: &Flight, to: usize) -> bool {
+/// Whether a message is still in flight after step `to`.
+fn is_in_flight(flight: &Flight, to: usize) -> bool {
     flight.sent <= to && (flight.end == End::Open || flight.end.at().is_some_and(|at| at > to))
 }
 
@@ -44,15 +44,15 @@ impl Script<'_> {
         self.text.push('\n');
     }
 
-    fn note(&mut self, lane: usize, words: &str) {
-        self.line(&format!("Note over n{lane}: {}", plain(words)));
+    fn note(&mut self, lane: usize, text: &str) {
+        self.line(&format!("Note over n{lane}: {}", escape(text)));
     }
 
-    fn note_all(&mut self, words: &str) {
+    fn note_all(&mut self, text: &str) {
         match self.diagram.lanes.len() {
             0 => (),
-            1 => self.note(0, words),
-            lanes => self.line(&format!("Note over n0,n{}: {}", lanes - 1, plain(words))),
+            1 => self.note(0, text),
+            lanes => self.line(&format!("Note over n0,n{}: {}", lanes - 1, escape(text))),
         }
     }
 
@@ -97,29 +97,29 @@ impl Script<'_> {
     }
 
     fn span(&mut self, span: &Span) {
-        let (field, holds) = match &span.kind {
+        let (field, value) = match &span.kind {
             SpanKind::Promised { ballot, .. } => (FieldKey::Promised, ballot),
             SpanKind::Accepted { proposal, .. } => (FieldKey::Accepted, proposal),
             SpanKind::Down => return,
         };
-        self.note(span.lane, &format!("{} = {holds}", self.terms.field(field)));
+        self.note(span.lane, &format!("{} = {value}", self.terms.field(field)));
     }
 
-    /// A message; `key` says what became of it, unless it simply arrived.
+    /// Writes a message arrow. `key` is the catalogue key for the message's outcome, or empty if it arrived.
     fn message(&mut self, flight: &Flight, arrow: &str, key: &str) {
-        let mut words = flight.label.clone();
+        let mut text = flight.label.clone();
         if flight.is_copy {
-            words = say("picture-copy", &[("message", words.into())]);
+            text = say("picture-copy", &[("message", text.into())]);
         }
         if !key.is_empty() {
-            words = say(key, &[("message", words.into())]);
+            text = say(key, &[("message", text.into())]);
         }
-        self.line(&format!("n{}{arrow}n{}: {}", flight.from, flight.to, plain(&words)));
+        self.line(&format!("n{}{arrow}n{}: {}", flight.from, flight.to, escape(&text)));
     }
 }
 
-/// Text in which Mermaid finds no syntax: what is neither a letter nor a harmless sign becomes its number.
-fn plain(text: &str) -> String {
+/// Escapes text for Mermaid. Characters other than letters, digits and safe punctuation become numeric entities.
+fn escape(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -134,17 +134,17 @@ fn plain(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::plain;
+    use super::escape;
 
     #[test]
-    fn syntax_becomes_numbers() {
+    fn syntax_characters_are_escaped() {
         for (text, safe) in [
             ("accept (1,A) foo", "accept (1,A) foo"),
             ("a;b#c:d", "a#59;b#35;c#58;d"),
             ("A₂\nend", "A₂ end"),
             ("<b>%%", "#60;b#62;#37;#37;"),
         ] {
-            assert_eq!(plain(text), safe);
+            assert_eq!(escape(text), safe);
         }
     }
 }

@@ -29,64 +29,64 @@ use crate::scene::{
 use crate::sim::History;
 use crate::text::{Arg, Terms, say};
 
-/// What is known of the run behind a picture.
+/// The run to export, with its display settings.
 #[derive(Clone, Copy)]
 pub struct Subject<'a> {
-    /// The run. The moment that its cursor is at is the stage's, unless another one is asked for.
+    /// The run. [`Motif`] selects the steps to draw.
     pub history: &'a History,
-    /// Whose words are used.
+    /// The terminology for labels.
     pub terms: Terms,
-    /// The order of the diagram's lanes, and the nodes that are not shown.
+    /// The order of the diagram's lanes, and the hidden nodes.
     pub lanes: &'a Lanes,
-    /// What the run is called; may be empty.
+    /// The run's title, which may be empty.
     pub title: &'a str,
 }
 
-/// What is wanted.
+/// The export options.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Wanted {
-    /// What is to be seen.
+    /// The picture's content.
     pub motif: Motif,
-    /// In which language it is drawn.
+    /// The output format.
     pub form: Form,
-    /// Light or dark.
+    /// The colour theme.
     pub theme: Theme,
 }
 
-/// What a picture shows.
+/// The content of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Motif {
-    /// The stage after so many steps of the line; past its end means at the end.
+    /// The stage after this many steps of the current branch, clamped to the branch's length.
     Stage(usize),
-    /// The diagram of a stretch of the line.
+    /// The space–time diagram of a range of steps.
     Diagram(Stretch),
 }
 
-/// A picture's language.
+/// The output format of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Form {
     /// Scalable Vector Graphics.
     Svg,
     /// SVG for immediate rendering, as for a PNG. Not every browser waits for embedded fonts.
     Drawn,
-    /// A `tikzpicture`, to stand in a document of one's own.
+    /// A `tikzpicture` for inclusion in another document.
     Tikz,
-    /// A whole LaTeX document with nothing but the picture.
+    /// A complete LaTeX document that contains only the picture.
     TikzDocument,
-    /// A `sequenceDiagram`. It is always of the diagram: of a stage, it shows how it came about.
+    /// A Mermaid `sequenceDiagram`. For [`Motif::Stage`], it shows the steps that led to that state.
     Mermaid,
 }
 
-/// The size at which the stage is laid out for pictures, in CSS pixels: that of a slide.
+/// The size of an exported stage, in CSS pixels. It matches a slide.
 pub const STAGE_SIZE: Size = Size { width: 960.0, height: 540.0 };
 
-/// A picture as text.
+/// Renders a picture in the requested format.
 pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
     let Subject { terms, lanes, .. } = subject;
     let mut history = subject.history.clone();
     let end = history.line().len() - 1;
     let whole = |stretch: Stretch| {
-        // Seen from the end, every message has come as far as it ever came.
+        // Seek to the end, so that every message is drawn with its final outcome.
         let mut history = subject.history.clone();
         history.seek(end);
         diagram(&history, terms, lanes, stretch)
@@ -102,15 +102,15 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         (Motif::Stage(at), _) => {
             history.seek(at);
             let view = View { hidden: lanes.hidden(), ..View::of(&history, terms) };
-            with_choice(stage_sketch(&stage(&view, STAGE_SIZE)), &view)
+            with_summary(stage_sketch(&stage(&view, STAGE_SIZE)), &view)
         }
         (Motif::Diagram(stretch), _) => figure(&whole(stretch)),
     };
     render(&drawing, wanted, &title(subject, wanted.motif))
 }
 
-/// The log grid or ballot table after `at` steps, with up to 12 slots or ballots. `None` if the protocol has neither, and
-/// for Mermaid.
+/// Renders the log grid or ballot table after `at` steps, with up to 12 slots or ballots. Returns `None` if the
+/// protocol has neither, or if the format is Mermaid.
 pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) -> Option<String> {
     let mut history = subject.history.clone();
     history.seek(at);
@@ -133,19 +133,19 @@ fn render(drawing: &Drawing, wanted: Wanted, title: &str) -> String {
     }
 }
 
-/// The stage with what is chosen above it, as it stands in the page's corner.
-fn with_choice(mut drawing: Drawing, view: &View<'_>) -> Drawing {
+/// Adds a summary of the leaders and chosen values above the stage, like the one in the page's corner.
+fn with_summary(mut drawing: Drawing, view: &View<'_>) -> Drawing {
     let safety = safety(view);
     let at = Point { x: drawing.size.width / 2.0, y: 24.0 * drawing.unit };
     let shown = [safety.leaders_words.unwrap_or_default(), safety.chosen_words];
-    let shown: Vec<String> = shown.into_iter().filter(|words| !words.is_empty()).collect();
-    let words = Shape::Text(at, Anchor::Middle, shown.join(" · "));
+    let shown: Vec<String> = shown.into_iter().filter(|text| !text.is_empty()).collect();
+    let summary = Shape::Text(at, Anchor::Middle, shown.join(" · "));
     let ink = match (safety.chosen.is_empty(), safety.choice_holds) {
         (true, _) => Ink::Quiet,
         (false, true) => Ink::CardName,
         (false, false) => Ink::DownText,
     };
-    drawing.parts.push(Part::new(words, ink));
+    drawing.parts.push(Part::new(summary, ink));
     drawing
 }
 

@@ -2,12 +2,12 @@
 //!
 //! Numbers are rounded to whole hundredths, which avoids the large code for formatting and parsing floats.
 
-/// A length in a drawing, with at most two digits behind the point.
+/// Formats a length with at most two decimal places.
 pub fn number(value: f32) -> String {
     decimal(value, 2)
 }
 
-/// A number with at most so many digits behind the point. What does not fit into 64 bits is the nearest that does.
+/// Formats a number with at most `places` decimal places. Values that do not fit in 64 bits saturate.
 pub fn decimal(value: f32, places: usize) -> String {
     let power = [1.0, 10.0, 100.0, 1000.0][places.min(3)];
     #[expect(
@@ -27,7 +27,7 @@ mod tests {
     use super::{decimal, number};
 
     #[test]
-    fn numbers_are_as_short_as_they_can_be() {
+    fn numbers_have_no_trailing_zeros() {
         for (value, text) in [
             (0.0, "0"),
             (-0.0, "0"),

@@ -3,40 +3,40 @@
 use super::Palette;
 use crate::scene::{Course, Ink, Sign};
 
-/// How something is drawn. Colours are names of tokens, lengths are in pixels at unit 1.
+/// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Paint {
-    /// What it is filled with.
+    /// The fill colour.
     pub(super) fill: Option<&'static str>,
-    /// What its outline is drawn with.
+    /// The outline colour.
     pub(super) stroke: Option<&'static str>,
-    /// How wide the outline is.
+    /// The outline width.
     pub(super) width: f32,
-    /// The outline's dashes, stroke and gap in turn; empty for a solid one.
+    /// The outline's alternating dash and gap lengths. Empty for a solid line.
     pub(super) dash: Vec<f32>,
-    /// How much of what is behind is hidden, from 0 to 1.
+    /// The opacity, from 0 to 1.
     pub(super) opacity: f32,
     /// The font, for text.
     pub(super) type_face: Option<Face>,
 }
 
-/// The font of a text.
+/// The font of a text shape.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Face {
     /// The size, in pixels at unit 1.
     pub(super) size: f32,
     /// Whether the font is monospaced.
     pub(super) is_mono: bool,
-    /// Whether they are bold.
+    /// Whether the font is bold.
     pub(super) is_bold: bool,
-    /// Whether the ground shows around them, so that they can be read on a line.
+    /// Whether the text has an outline in the background colour, which keeps it legible on top of a line.
     pub(super) has_halo: bool,
 }
 
 const OWNERS: [&str; 5] = ["own-0", "own-1", "own-2", "own-3", "own-4"];
 const VALUES: [&str; 6] = ["val-0", "val-1", "val-2", "val-3", "val-4", "val-5"];
 
-/// The tokens that the table names, for tests.
+/// The colour tokens that this module uses, for tests.
 #[cfg(test)]
 pub(super) const TOKENS_USED: [&str; 21] = [
     "bg",
@@ -93,7 +93,7 @@ fn code(fill: &'static str, size: f32) -> Paint {
     Paint { type_face: Some(face), ..filled(fill) }
 }
 
-/// How an ink looks.
+/// Returns the style of an ink.
 pub(super) fn paint(ink: Ink, palette: Palette) -> Paint {
     match ink {
         Ink::Flight(kind, course) => {
@@ -108,14 +108,14 @@ pub(super) fn paint(ink: Ink, palette: Palette) -> Paint {
         | Ink::Scale
         | Ink::BandText
         | Ink::ValueText
-        | Ink::Copy => words(ink),
+        | Ink::Copy => diagram_text(ink),
         Ink::CardName
         | Ink::CardText
         | Ink::CardLabel
         | Ink::Quiet
         | Ink::PillText
         | Ink::DownText
-        | Ink::BadgeText => card_words(ink),
+        | Ink::BadgeText => card_text(ink),
         Ink::Ground => filled("bg"),
         Ink::Lane => stroked("muted", 1.2),
         Ink::LaneDown => Paint { dash: vec![1.5, 5.0], ..stroked("muted", 1.2) },
@@ -141,7 +141,7 @@ pub(super) fn paint(ink: Ink, palette: Palette) -> Paint {
     }
 }
 
-/// What has not arrived is dashed whatever its kind, as in the diagram of the page (`spacetime.css`).
+/// Styles a message's line. Pending and held messages of every kind are dashed, as on the page (`spacetime.css`).
 fn flight(line: Paint, course: Course) -> Paint {
     match course {
         Course::Done | Course::Lost => line,
@@ -160,8 +160,8 @@ fn sign_paint(sign: Sign) -> Paint {
     }
 }
 
-/// The words of a diagram.
-fn words(ink: Ink) -> Paint {
+/// Returns the style of text in a diagram.
+fn diagram_text(ink: Ink) -> Paint {
     let face = |size, is_mono, is_bold| Face { size, is_mono, is_bold, has_halo: true };
     let on_lines = |fill, face| Paint { type_face: Some(face), ..filled(fill) };
     match ink {
@@ -175,8 +175,8 @@ fn words(ink: Ink) -> Paint {
     }
 }
 
-/// The words of the stage.
-fn card_words(ink: Ink) -> Paint {
+/// Returns the style of text on the stage.
+fn card_text(ink: Ink) -> Paint {
     match ink {
         Ink::CardName => prose("ink", 13.0, true),
         Ink::BadgeText => prose("panel", 13.0, true),

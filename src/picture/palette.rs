@@ -2,34 +2,34 @@
 
 use crate::protocol::MessageKind;
 
-/// The page's tokens.
+/// The style sheet that defines the page's design tokens.
 const TOKENS: &str = include_str!("../../static/styles/tokens.css");
 
-/// On what ground a picture stands.
+/// The colour theme of a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Theme {
-    /// A light one.
+    /// Dark text on a light background.
     #[default]
     Light,
-    /// A dark one.
+    /// Light text on a dark background.
     Dark,
 }
 
-/// The tokens of a theme.
+/// The design tokens of a theme.
 #[derive(Clone, Copy, Debug)]
 pub struct Palette {
-    /// The theme.
+    /// The theme that selects between light and dark colours.
     pub theme: Theme,
 }
 
 impl Palette {
-    /// The tokens of a theme.
+    /// Creates the palette for a theme.
     pub fn new(theme: Theme) -> Self {
         Palette { theme }
     }
 
-    /// A colour by the name of its token, as a hash and six digits. A name that the sheet does not have is the
-    /// colour of text: a picture with one wrong colour beats none.
+    /// Returns the colour of a token as `#rrggbb`. An unknown token falls back to the text colour, so that the export
+    /// still succeeds.
     pub fn colour(self, name: &str) -> &'static str {
         let value = property(TOKENS, name).or_else(|| property(TOKENS, "ink")).unwrap_or_default();
         let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
@@ -40,12 +40,12 @@ impl Palette {
         }
     }
 
-    /// The dash pattern of a kind's line, stroke and gap in turn; empty for a solid one.
+    /// Returns the alternating dash and gap lengths for a message kind. Empty for a solid line.
     pub fn dash(self, kind: MessageKind) -> Vec<f32> {
         lengths(kind_property(kind, "dash").unwrap_or_default())
     }
 
-    /// The radii of the corners of a kind's label, on its left and on its right.
+    /// Returns the left and right corner radii of the label for a message kind.
     pub fn corners(self, kind: MessageKind) -> (f32, f32) {
         match lengths(kind_property(kind, "round").unwrap_or_default())[..] {
             // CSS order: clockwise from the upper left.
@@ -55,14 +55,14 @@ impl Palette {
         }
     }
 
-    /// The fonts of prose, and of what protocols write, each with what to take if it is missing.
+    /// Returns the font stacks for prose and for protocol notation, including their fallbacks.
     pub fn fonts(self) -> (&'static str, &'static str) {
         let font = |name| property(TOKENS, name).unwrap_or("sans-serif");
         (font("font"), font("mono"))
     }
 }
 
-/// The value of the first property with this name.
+/// Returns the value of the first custom property with this name.
 fn property(sheet: &'static str, name: &str) -> Option<&'static str> {
     let start = format!("--{name}:");
     let at = sheet.find(&start)? + start.len();
@@ -70,14 +70,14 @@ fn property(sheet: &'static str, name: &str) -> Option<&'static str> {
     Some(value[..value.find(';')?].trim())
 }
 
-/// The value of a property in the rule of a kind of message.
+/// Returns the value of a custom property in the CSS rule for a message kind.
 fn kind_property(kind: MessageKind, name: &str) -> Option<&'static str> {
     let selector = format!("[data-kind=\"{}\"]", kind.key());
     let rule = &TOKENS[TOKENS.find(&selector)?..];
     property(&rule[..rule.find('}')?], name)
 }
 
-/// The lengths in a value, in whole pixels; words are none.
+/// Parses the whole-pixel lengths in a CSS value, skipping keywords.
 fn lengths(value: &str) -> Vec<f32> {
     let length = |word: &str| word.trim_end_matches("px").parse::<u16>().ok();
     value.split_whitespace().filter_map(length).map(f32::from).collect()
@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_colour_has_a_light_and_a_dark_side() {
+    fn colours_have_light_and_dark_variants() {
         let tokens = [Theme::Light, Theme::Dark].map(|theme| Palette::new(theme).colour("bg"));
         assert!(tokens[0] > tokens[1], "{tokens:?}");
         assert_eq!(
@@ -98,13 +98,13 @@ mod tests {
     }
 
     #[test]
-    fn every_colour_is_six_digits() {
+    fn every_colour_has_six_hex_digits() {
         let kinds = MessageKind::ALL.map(MessageKind::key);
         for name in super::super::paint::TOKENS_USED.iter().chain(&kinds) {
             for theme in [Theme::Light, Theme::Dark] {
                 assert!(property(TOKENS, name).is_some(), "{name}");
                 let colour = Palette::new(theme).colour(name);
-                let digits = colour.strip_prefix('#').expect("a hash");
+                let digits = colour.strip_prefix('#').expect("colours start with #");
                 assert!(
                     digits.len() == 6 && digits.chars().all(|c| c.is_ascii_hexdigit()),
                     "{name}: {colour}"
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn kinds_differ_in_dash_or_corners() {
+    fn message_kinds_differ_in_dash_or_corners() {
         let palette = Palette::new(Theme::Light);
         let looks = MessageKind::ALL.map(|kind| (palette.dash(kind), palette.corners(kind)));
         for (at, look) in looks.iter().enumerate() {
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn fonts_end_in_one_that_every_machine_has() {
+    fn font_stacks_end_in_a_generic_family() {
         let (prose, code) = Palette::new(Theme::Light).fonts();
         assert!(prose.ends_with("sans-serif") && code.ends_with("monospace"));
     }

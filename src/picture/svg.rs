@@ -8,7 +8,7 @@ use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
 /// The embedded fonts as CSS (`static/fonts/`). Missing glyphs fall back to the page's fonts.
 pub const FONTS: &str = include_str!(concat!(env!("OUT_DIR"), "/fonts.css"));
 
-/// A drawing as an SVG file of its own.
+/// Writes a drawing as a standalone SVG file.
 pub fn svg(drawing: &Drawing, palette: Palette, title: &str) -> String {
     let (width, height) = (number(drawing.size.width), number(drawing.size.height));
     let (prose, code) = palette.fonts();
@@ -25,8 +25,8 @@ pub fn svg(drawing: &Drawing, palette: Palette, title: &str) -> String {
         palette.colour("bg")
     ));
     let size = drawing.size;
-    let ground = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
-    pen.part(&Part::new(Shape::Rect(ground, 0.0), Ink::Ground));
+    let background = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
+    pen.part(&Part::new(Shape::Rect(background, 0.0), Ink::Ground));
     if let Some(window) = drawing.window {
         let clip = rect(window);
         pen.line(&format!("<clipPath id=\"w\"><rect {clip}/></clipPath>"));
@@ -41,23 +41,23 @@ pub fn svg(drawing: &Drawing, palette: Palette, title: &str) -> String {
     pen.text
 }
 
-/// What stands outside of a drawing's window.
+/// Whether a part is drawn outside the clipping window.
 pub(super) fn is_outside(part: &Part) -> bool {
     matches!(part.ink, Ink::LaneName(_))
 }
 
-/// What the picture shows, in words: what its parts say, in their order.
+/// Builds the picture's text description from the distinct titles of its parts, in order.
 fn description(drawing: &Drawing) -> String {
-    let mut said: Vec<&str> = Vec::new();
+    let mut titles: Vec<&str> = Vec::new();
     for title in drawing.parts.iter().map(|part| part.title.as_str()) {
-        if !title.is_empty() && !said.contains(&title) && matches!(title.chars().count(), 4..) {
-            said.push(title);
+        if !title.is_empty() && !titles.contains(&title) && matches!(title.chars().count(), 4..) {
+            titles.push(title);
         }
     }
-    said.join(". ")
+    titles.join(". ")
 }
 
-/// Text as it stands in XML. What XML can't hold at all, control characters, becomes the mark for it.
+/// Escapes text for XML. Characters that XML cannot represent, such as control characters, become U+FFFD.
 fn escaped(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
     for c in text.chars() {
@@ -98,10 +98,10 @@ impl Pen {
             Shape::Line(..) => "line",
             Shape::Bend(_) => "polyline",
             Shape::Polygon(_) => "polygon",
-            Shape::Rect(..) if self.uneven(part).is_some() => "path",
+            Shape::Rect(..) if self.asymmetric_path(part).is_some() => "path",
             Shape::Rect(..) => "rect",
             Shape::Circle(..) => "circle",
-            Shape::Text(at, anchor, words) => return self.words(*at, *anchor, words, &paint, &style),
+            Shape::Text(at, anchor, text) => return self.label(*at, *anchor, text, &paint, &style),
         };
         let geometry = self.geometry(part);
         if part.title.is_empty() {
@@ -124,7 +124,7 @@ impl Pen {
                 let [x, y, radius] = [centre.x, centre.y, *radius].map(number);
                 format!("cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"")
             }
-            Shape::Rect(place, radius) => self.uneven(part).unwrap_or_else(|| {
+            Shape::Rect(place, radius) => self.asymmetric_path(part).unwrap_or_else(|| {
                 let radius = self.radius(part, *place, *radius).0;
                 format!("{} rx=\"{}\"", rect(*place), number(radius))
             }),
@@ -132,13 +132,13 @@ impl Pen {
         }
     }
 
-    /// The radii of a rectangle's corners: a message's shape is its kind's.
+    /// Returns a rectangle's left and right corner radii. For a message label, they depend on the message kind.
     fn radius(&self, part: &Part, place: Rect, own: f32) -> (f32, f32) {
         corners(part.ink, self.palette, self.unit, place, own)
     }
 
-    /// A rectangle with different corners on its left and its right, as a path.
-    fn uneven(&self, part: &Part) -> Option<String> {
+    /// Returns the path for a rectangle whose left and right corner radii differ, or `None` if they are equal.
+    fn asymmetric_path(&self, part: &Part) -> Option<String> {
         let Shape::Rect(place, own) = part.shape else { return None };
         let (left, right) = self.radius(part, place, own);
         if (left - right).abs() < 0.01 {
@@ -149,23 +149,23 @@ impl Pen {
             let [radius, x, y] = [radius, x, y].map(number);
             format!("A{radius} {radius} 0 0 1 {x} {y}")
         };
-        let (end, floor) = (x + width, y + height);
+        let (end, bottom) = (x + width, y + height);
         Some(format!(
             "d=\"M{} {}H{}{}V{}{}H{}{}V{}{}z\"",
             number(x + left),
             number(y),
             number(end - right),
             arc(right, end, y + right),
-            number(floor - right),
-            arc(right, end - right, floor),
+            number(bottom - right),
+            arc(right, end - right, bottom),
             number(x + left),
-            arc(left, x, floor - left),
+            arc(left, x, bottom - left),
             number(y + left),
             arc(left, x + left, y),
         ))
     }
 
-    fn words(&mut self, at: Point, anchor: Anchor, words: &str, paint: &Paint, style: &str) {
+    fn label(&mut self, at: Point, anchor: Anchor, text: &str, paint: &Paint, style: &str) {
         let anchor = match anchor {
             Anchor::Start => "",
             Anchor::Middle => " text-anchor=\"middle\"",
@@ -173,7 +173,7 @@ impl Pen {
         };
         let face = paint.type_face.map(|face| self.face(face)).unwrap_or_default();
         let (x, y) = (number(at.x), number(at.y));
-        self.line(&format!("<text x=\"{x}\" y=\"{y}\"{anchor}{face}{style}>{}</text>", escaped(words)));
+        self.line(&format!("<text x=\"{x}\" y=\"{y}\"{anchor}{face}{style}>{}</text>", escaped(text)));
     }
 
     fn face(&self, face: Face) -> String {
@@ -221,7 +221,7 @@ fn attribute(name: &str, value: &str) -> String {
     format!(" {name}=\"{value}\"")
 }
 
-/// The radii of a rectangle's corners on its left and its right: a message's label has the shape of its kind.
+/// Returns a rectangle's left and right corner radii. For a message label, they depend on the message kind.
 pub(super) fn corners(ink: Ink, palette: Palette, unit: f32, place: Rect, own: f32) -> (f32, f32) {
     let most = (place.height / 2.0).min(place.width / 2.0);
     let (left, right) = match ink {

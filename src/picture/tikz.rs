@@ -1,4 +1,4 @@
-//! A drawing as TikZ, for Beamer and plain `pdflatex`.
+//! Writes a drawing as TikZ, for Beamer and plain `pdflatex`.
 
 use super::number::{decimal, number};
 use super::paint::{Face, Paint, paint};
@@ -7,28 +7,27 @@ use super::{Palette, Theme, latex};
 use crate::protocol::Set;
 use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
 
-/// Where a picture is to stand.
+/// Whether the TikZ output is a fragment or a complete document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
-    /// In a document of one's own, that loads TikZ.
+    /// A fragment for a document that already loads TikZ.
     Inline,
-    /// In a document that has nothing else.
+    /// A complete document that contains only the picture.
     Document,
 }
 
-/// The space below the title of a Beamer frame of either shape: 108 by 72 millimetres, in points.
+/// The space below the title of a Beamer frame in either aspect ratio, in points (108 by 72 millimetres).
 const FRAME: (f32, f32) = (307.0, 205.0);
-/// The font size in points. All other sizes are scaled from it, so that no font is
-/// asked for a size that it does not have.
+/// The font size in points. All other sizes are scaled from it, so that LaTeX never requests an unavailable font size.
 const FONT_SIZE: f32 = 10.0;
 /// The margin of a document's page, in points.
 const MARGIN: f32 = 6.0;
 
-/// A drawing as a `tikzpicture`, as large as a Beamer frame has room for. `\resizebox` makes it larger or smaller.
+/// Writes a drawing as a `tikzpicture` that fills a Beamer frame. Use `\resizebox` to change its size.
 pub fn tikz(drawing: &Drawing, palette: Palette, fit: Fit) -> String {
     let scale = (FRAME.0 / drawing.size.width).min(FRAME.1 / drawing.size.height);
     let mut pen = Pen { palette, scale, unit: drawing.unit, text: String::new(), colours: Set::default() };
-    pen.ground(drawing);
+    pen.background(drawing);
     if let Some(window) = drawing.window {
         pen.line("\\begin{scope}");
         let clip = format!("\\clip {};", pen.rectangle(window));
@@ -62,7 +61,7 @@ fn document(picture: &str, drawing: &Drawing, scale: f32) -> String {
          \\setlength{{\\topskip}}{{0pt}}\n\\begin{{document}}\n{picture}\\end{{document}}\n",
         side(drawing.size.width),
         side(drawing.size.height),
-        // A page that is filled to the last point is called overfull.
+        // Leave a point of slack, because LaTeX reports an exactly filled page as overfull.
         number(MARGIN - 1.0),
     )
 }
@@ -81,16 +80,16 @@ impl Pen {
         self.text.push('\n');
     }
 
-    /// The picture's ground, which is white where it is light, as slides are.
-    fn ground(&mut self, drawing: &Drawing) {
+    /// Draws the background. In the light theme it is white, to match slides.
+    fn background(&mut self, drawing: &Drawing) {
         let size = drawing.size;
         let all = self.rectangle(Rect { x: 0.0, y: 0.0, width: size.width, height: size.height });
         self.line(&format!("\\useasboundingbox {all};"));
-        let ground = self.colour(self.ground_token());
-        self.line(&format!("\\fill[{ground}] {all};"));
+        let background = self.colour(self.background_token());
+        self.line(&format!("\\fill[{background}] {all};"));
     }
 
-    fn ground_token(&self) -> &'static str {
+    fn background_token(&self) -> &'static str {
         match self.palette.theme {
             Theme::Light => "panel",
             Theme::Dark => "bg",
@@ -105,7 +104,7 @@ impl Pen {
         self.colours.iter().map(define).collect()
     }
 
-    /// The name of a colour, which is defined if it is used.
+    /// Returns a colour's LaTeX name, and records that it needs a definition.
     fn colour(&mut self, token: &'static str) -> String {
         self.colours.insert(token);
         colour_name(token)
@@ -115,7 +114,7 @@ impl Pen {
         number(length * self.scale)
     }
 
-    /// A stroke's width or dash, which follows the drawing's unit.
+    /// Formats a stroke width or dash length, which scales with the drawing's unit.
     fn measure(&self, length: f32) -> String {
         number((length * self.scale * self.unit).max(0.1))
     }
@@ -134,8 +133,8 @@ impl Pen {
 
     fn part(&mut self, part: &Part) {
         let paint = paint(part.ink, self.palette);
-        if let Shape::Text(at, anchor, words) = &part.shape {
-            self.words(part, *at, *anchor, words, &paint);
+        if let Shape::Text(at, anchor, text) = &part.shape {
+            self.label(part, *at, *anchor, text, &paint);
             return;
         }
         let style = self.style(part, &paint);
@@ -152,7 +151,7 @@ impl Pen {
         self.line(&format!("\\path[{style}] {path};"));
     }
 
-    /// Straight lines from point to point.
+    /// Formats a polyline through the points.
     fn lines(&self, points: &[Point]) -> String {
         points.iter().map(|point| self.point(*point)).collect::<Vec<_>>().join(" -- ")
     }
@@ -164,8 +163,8 @@ impl Pen {
         }
         let Rect { x, y, width, height } = rect;
         let at = |x: f32, y: f32| self.point(Point { x, y });
-        let (middle, end, floor) = (x + width / 2.0, x + width, y + height);
-        // TikZ rounds a corner only between two lines that are longer than it.
+        let (middle, end, bottom) = (x + width / 2.0, x + width, y + height);
+        // TikZ rounds a corner only if both adjacent lines are longer than the radius.
         let corner =
             |radius: f32| format!("[rounded corners={}pt]", number((radius * self.scale - 0.01).max(0.0)));
         format!(
@@ -173,15 +172,15 @@ impl Pen {
             at(middle, y),
             corner(right),
             at(end, y),
-            at(end, floor),
-            at(middle, floor),
+            at(end, bottom),
+            at(middle, bottom),
             corner(left),
-            at(x, floor),
+            at(x, bottom),
             at(x, y),
         )
     }
 
-    fn words(&mut self, part: &Part, at: Point, anchor: Anchor, words: &str, paint: &Paint) {
+    fn label(&mut self, part: &Part, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
         let Some(face) = paint.type_face else { return };
         let anchor = match anchor {
             Anchor::Start => "base west",
@@ -194,10 +193,10 @@ impl Pen {
             style.push(format!(", text={}", self.colour(fill)));
         }
         if face.has_halo {
-            style.push(format!(", fill={}, inner sep=1pt", self.colour(self.ground_token())));
+            style.push(format!(", fill={}, inner sep=1pt", self.colour(self.background_token())));
         }
         style.push(opacity(part, paint));
-        self.line(&format!("\\node[{}] at {} {{{}}};", style.concat(), self.point(at), latex(words)));
+        self.line(&format!("\\node[{}] at {} {{{}}};", style.concat(), self.point(at), latex(text)));
     }
 
     fn style(&mut self, part: &Part, paint: &Paint) -> String {
@@ -234,7 +233,7 @@ fn face_name(face: Face) -> &'static str {
     }
 }
 
-/// A token's name as a colour's: a hyphen would mean the colour's opposite.
+/// Converts a token name to a colour name. Hyphens are removed because `xcolor` reads them as the complement.
 fn colour_name(token: &str) -> String {
     format!("paxo{}", token.replace('-', ""))
 }

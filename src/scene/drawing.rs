@@ -9,39 +9,39 @@ use crate::protocol::MessageKind;
 /// A drawing, in CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawing {
-    /// How large it is.
+    /// The drawing's size.
     pub size: Size,
-    /// How large type and strokes are drawn; 1 is their size in the style tables.
+    /// The scale of text and strokes, relative to their size in the style tables.
     pub unit: f32,
-    /// Outside of this rectangle only the names of lanes are drawn; nothing is cut off if there is none.
+    /// The clipping rectangle, if any. Only lane names are drawn outside it.
     pub window: Option<Rect>,
-    /// Its parts, those behind first.
+    /// The parts, ordered back to front.
     pub parts: Vec<Part>,
 }
 
-/// A part of a drawing.
+/// One shape of a drawing, with its meaning.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
-    /// Its geometry.
+    /// The part's geometry.
     pub shape: Shape,
-    /// What it means.
+    /// The part's meaning, which determines its style.
     pub ink: Ink,
-    /// Whether the node that is asked what it knows can't know of it.
+    /// Whether the part is unknown to the node whose point of view is shown.
     pub is_unknown: bool,
-    /// Tells it apart from the others, and stays the same while what it shows does; 0 where nobody asks.
+    /// A unique key that is stable across redraws, or 0 if the drawing needs no keys.
     pub key: u64,
-    /// The step from which on it does not change any more, if it has come to rest.
+    /// The step at which the part became final, or `None` if it can still change.
     pub rest: Option<usize>,
-    /// What it shows, if that can be acted on or lit.
+    /// The element that the part represents, if it can be selected or highlighted.
     pub target: Option<Target>,
-    /// Whether that can be acted on now: a message that is on its way.
+    /// Whether the target accepts actions, as an in-flight message does.
     pub can_act: bool,
-    /// What it says in words; empty if another part says it.
+    /// The tooltip. Empty if another part carries it.
     pub title: String,
 }
 
 impl Part {
-    /// A part that says nothing and can't be acted on.
+    /// Creates a part with no title or target.
     pub fn new(shape: Shape, ink: Ink) -> Self {
         Part {
             shape,
@@ -61,140 +61,141 @@ impl Part {
 pub enum Shape {
     /// A straight line.
     Line(Point, Point),
-    /// Two straight lines that meet in the middle one of three points.
+    /// A polyline through three points.
     Bend([Point; 3]),
-    /// A closed figure with straight sides.
+    /// A closed polygon.
     Polygon(Vec<Point>),
-    /// A rectangle with rounded corners.
+    /// A rectangle and its corner radius.
     Rect(Rect, f32),
-    /// A circle.
+    /// A circle's centre and radius.
     Circle(Point, f32),
-    /// A line of text at its baseline.
+    /// A line of text, positioned by its baseline.
     Text(Point, Anchor, String),
 }
 
-/// Which end of a text stands at its point.
+/// The horizontal alignment of text relative to its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// Its beginning.
+    /// The text starts at the position.
     Start,
-    /// Its middle.
+    /// The text is centred on the position.
     Middle,
-    /// Its end.
+    /// The text ends at the position.
     End,
 }
 
-/// What a part means.
+/// The meaning of a part, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
-    /// The ground behind everything.
+    /// The background.
     Ground,
     /// A node's lane while it is up.
     Lane,
     /// A node's lane while it is down.
     LaneDown,
-    /// The name of a lane; a proposer's has its owner's colour.
+    /// A lane's name, in its owner's colour for a proposer.
     LaneName(Option<usize>),
     /// The line of a message.
     Flight(MessageKind, Course),
-    /// The head of a message's line.
+    /// A message's arrowhead.
     Head(MessageKind),
-    /// The words beside a message's line.
+    /// The label beside a message's line.
     Label,
-    /// The mark of a duplicate.
+    /// The marker on a duplicate message.
     Copy,
-    /// A message or a state that was lost: a stroke across.
+    /// A stroke across a lost message or state.
     Lost,
-    /// A promise that holds, in its owner's colour.
+    /// A current promise, in its ballot owner's colour.
     Promise(usize),
-    /// An acceptance that holds, in its owner's colour.
+    /// A current acceptance, in its ballot owner's colour.
     Accepted(usize),
-    /// A value, by its place in the palette.
+    /// A value, with its palette index.
     Value(usize),
     /// The text on a value.
     ValueText,
-    /// The moment at which a value became chosen.
+    /// The step at which a value was chosen.
     Chosen(usize),
-    /// The words at a choice.
+    /// The label of a chosen value.
     ChosenText,
-    /// A crash, a restart, a timer, or a step of a node's own.
+    /// The marker for a crash, restart, timer or local step.
     Sign(Sign),
-    /// A time in which links are cut.
+    /// An interval during which links are cut.
     Band,
-    /// The words of a time in which links are cut.
+    /// The label of an interval during which links are cut.
     BandText,
-    /// The scale of steps.
+    /// The step axis.
     Scale,
-    /// A card's frame; a proposer's has its owner's colour.
+    /// A card's frame, in its owner's colour for a proposer.
     Card(Option<usize>),
-    /// A node that is down.
+    /// The card of a crashed node.
     CardDown,
-    /// The bar of a card: whom it obeys.
+    /// The bar on a card, in the colour of the ballot that the node has promised.
     Bar(usize),
     /// A card's name.
     CardName,
-    /// What a field of a card holds.
+    /// The value of a field on a card.
     CardText,
-    /// The name of a field of a card.
+    /// The name of a field on a card.
     CardLabel,
-    /// The ground of a card's line that the last step changed.
+    /// The background of a card line that the last step changed.
     Fresh,
-    /// The rim of a card to which the last step happened.
+    /// The outline of the card whose node took the last step.
     Active,
-    /// The rim of a card that helped choose a value, and its tick.
+    /// The outline and check mark of a card whose node helped choose a value.
     Approval,
-    /// The word on a card that its node is down.
+    /// The "down" label on a crashed node's card.
     DownText,
     /// The disc behind a proposer's name, in its colour.
     Badge(usize),
     /// A proposer's name on its disc.
     BadgeText,
-    /// An answer that is counted, in the colour of the one that counts.
+    /// A dot that counts a reply, in the colour of the node that collects the replies.
     Dot {
-        /// Whose answers are counted.
+        /// The palette index of the node that collects the replies.
         owner: usize,
-        /// Whether the answer has come.
+        /// Whether the reply has arrived.
         is_filled: bool,
-        /// Whether the quorum needs as many.
+        /// Whether the reply is needed for a quorum.
         is_needed: bool,
     },
-    /// Quieter words.
+    /// Secondary text.
     Quiet,
     /// A link.
     Wire,
-    /// A link that is cut.
+    /// A cut link.
     WireCut,
-    /// The frame of a message's words.
+    /// The frame of a message's token.
     Pill(MessageKind),
-    /// The frame of the words of a message that is held back.
+    /// The frame of a held message's token.
     PillHeld(MessageKind),
-    /// A message's words.
+    /// The text on a message's token.
     PillText,
 }
 
-/// The distance of two points. Unlike `hypot` it is the same number on every machine, so pictures are the same text.
+/// Returns the distance between two points. Unlike `hypot`, it gives the same result on every platform, which keeps
+/// exports identical.
 pub(super) fn distance(from: Point, to: Point) -> f32 {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     (dx * dx + dy * dy).sqrt()
 }
 
-/// How far a message has come.
+/// The delivery state that a message's line shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Course {
-    /// It arrived.
+    /// Delivered.
     Done,
-    /// It is on its way.
+    /// In flight.
     Pending,
-    /// It is held back.
+    /// Held.
     Held,
-    /// It was lost.
+    /// Lost.
     Lost,
-    /// The open tip of one that has not arrived: short strokes, which stay whole.
+    /// The open arrowhead of an undelivered message. Its short strokes are never dashed.
     Tip,
 }
 
 impl Course {
-    /// Its key in styles.
+    /// The name used in style sheets.
     pub fn key(self) -> &'static str {
         match self {
             Course::Done => "done",
@@ -206,23 +207,23 @@ impl Course {
     }
 }
 
-/// What happened at a node.
+/// The kind of a local event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// It crashed.
+    /// The node crashed.
     Crash,
-    /// It restarted.
+    /// The node restarted.
     Restart,
-    /// Its timer fired.
+    /// The node's timer fired.
     Timer,
-    /// It took a step of its own, or was asked to.
+    /// The node took a local step or received a request.
     Act,
-    /// It learned a value.
+    /// The node learned a value.
     Learned,
 }
 
 impl Sign {
-    /// Its key in styles.
+    /// The name used in style sheets.
     pub fn key(self) -> &'static str {
         match self {
             Sign::Crash => "crash",

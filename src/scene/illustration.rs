@@ -6,50 +6,51 @@ use super::{Size, node_slot};
 use crate::protocol::{MessageKind, NodeId, Role, synod::Learning};
 use crate::text::{Arg, Notation, say};
 
-/// A figure, and what it shows in a sentence or two.
+/// A figure with a short text description.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Illustration {
-    /// The figure.
+    /// The figure's shapes.
     pub drawing: Drawing,
-    /// What a screen reader says instead.
+    /// The description for screen readers.
     pub spoken: String,
 }
 
-/// As wide as the narrowest panel that a lesson is read in has room for.
+/// The figure width, which fits the narrowest lesson panel.
 const WIDTH: f32 = 300.0;
 
-/// Two majorities of so many nodes, as far apart as they can be, and the node in which they still meet.
+/// Draws two majorities of `nodes` nodes with the least possible overlap, and the node in which they intersect.
 pub fn majorities(nodes: u32) -> Illustration {
     let row = Row::of(nodes);
     let mut pen = Pen::default();
-    let words = [say("figure-majority", &[]), say("figure-next-majority", &[])];
-    row.bands(&mut pen, words);
+    let labels = [say("figure-majority", &[]), say("figure-next-majority", &[])];
+    row.bands(&mut pen, labels);
     (0..nodes).for_each(|node| row.node(&mut pen, node));
-    row.meeting(&mut pen, &say("figure-meet", &[]));
+    row.intersection(&mut pen, &say("figure-meet", &[]));
     let spoken = say("figure-majorities-spoken", &row.args());
     Illustration { drawing: pen.finish(130.0), spoken }
 }
 
-/// A majority that has accepted a value, as many failures as it can bear, and the node that still remembers.
+/// Draws a majority that has accepted a value, the maximum number of failures, and the surviving node that still has
+/// the value.
 pub fn failures(nodes: u32) -> Illustration {
     let row = Row::of(nodes);
     let mut pen = Pen::default();
     row.bands(&mut pen, [say("figure-accepted", &[]), say("figure-left", &[])]);
     for node in 0..nodes {
         row.node(&mut pen, node);
-        if node < row.spare() {
+        if node < row.max_failures() {
             row.cross_out(&mut pen, node);
         }
-        if node <= row.spare() {
+        if node <= row.max_failures() {
             pen.value(Point { x: row.x(node) + row.radius * 0.8, y: ROW - row.radius * 0.9 });
         }
     }
-    row.meeting(&mut pen, &say("figure-remembers", &[]));
+    row.intersection(&mut pen, &say("figure-remembers", &[]));
     let spoken = say("figure-failures-spoken", &row.args());
     Illustration { drawing: pen.finish(130.0), spoken }
 }
 
-/// The height at which the nodes stand, and that of the words below them.
+/// The y coordinates of the nodes and of the labels below them.
 const ROW: f32 = 68.0;
 const BELOW: f32 = 120.0;
 
@@ -66,8 +67,8 @@ impl Row {
         Row { nodes, pitch, radius: (pitch * 0.32).min(14.0) }
     }
 
-    /// How many may fail: f of 2f + 1.
-    fn spare(&self) -> u32 {
+    /// Returns the number of nodes that may fail: f out of 2f + 1.
+    fn max_failures(&self) -> u32 {
         self.nodes.saturating_sub(1) / 2
     }
 
@@ -75,23 +76,23 @@ impl Row {
         (WIDTH - self.pitch * count(self.nodes)) / 2.0 + self.pitch * (count(node) + 0.5)
     }
 
-    /// The two majorities, each with its words: the first nodes, and the last ones.
+    /// Draws and labels the two majorities: the first nodes and the last nodes.
     fn bands(&self, pen: &mut Pen, [first, last]: [String; 2]) {
-        let (meet, end) = (self.x(self.spare()), self.x(self.nodes - 1));
+        let (shared, end) = (self.x(self.max_failures()), self.x(self.nodes - 1));
         let reach = self.pitch * 0.46;
         let band = |from: f32, to: f32, y| {
             let width = to - from + 2.0 * reach;
             Shape::Rect(Rect { x: from - reach, y, width, height: 60.0 }, 16.0)
         };
-        pen.add(band(self.x(0), meet, 34.0), Ink::Promise(0));
-        pen.add(band(meet, end, 42.0), Ink::Promise(1));
+        pen.add(band(self.x(0), shared, 34.0), Ink::Promise(0));
+        pen.add(band(shared, end, 42.0), Ink::Promise(1));
         pen.text(Point { x: self.x(0) - reach, y: 26.0 }, Anchor::Start, first, Ink::LaneName(Some(0)));
-        pen.text(Point { x: meet + 9.0, y: BELOW }, Anchor::Start, last, Ink::LaneName(Some(1)));
+        pen.text(Point { x: shared + 9.0, y: BELOW }, Anchor::Start, last, Ink::LaneName(Some(1)));
     }
 
     fn node(&self, pen: &mut Pen, node: u32) {
         let at = Point { x: self.x(node), y: ROW };
-        let ink = if node == self.spare() { Ink::Approval } else { Ink::Wire };
+        let ink = if node == self.max_failures() { Ink::Approval } else { Ink::Wire };
         pen.add(Shape::Circle(at, self.radius), Ink::Card(None));
         pen.add(Shape::Circle(at, self.radius), ink);
         pen.text(Point { y: ROW + 4.5, ..at }, Anchor::Middle, (node + 1).to_string(), Ink::CardName);
@@ -104,29 +105,29 @@ impl Row {
         pen.add(Shape::Line(corner(-1.0, 1.0), corner(1.0, -1.0)), Ink::Lost);
     }
 
-    /// The words for the node that is in both.
-    fn meeting(&self, pen: &mut Pen, words: &str) {
-        let x = self.x(self.spare());
+    /// Labels the node that is in both majorities.
+    fn intersection(&self, pen: &mut Pen, label: &str) {
+        let x = self.x(self.max_failures());
         let (top, end) = (Point { x, y: ROW + self.radius + 3.0 }, Point { x, y: BELOW + 3.0 });
         pen.add(Shape::Line(top, end), Ink::Approval);
-        pen.text(Point { x: x - 9.0, y: BELOW }, Anchor::End, words.to_owned(), Ink::CardName);
+        pen.text(Point { x: x - 9.0, y: BELOW }, Anchor::End, label.to_owned(), Ink::CardName);
     }
 
     fn args(&self) -> [(&'static str, Arg); 4] {
         [
             ("count", self.nodes.into()),
-            ("need", (self.spare() + 1).into()),
-            ("spare", self.spare().into()),
-            ("meet", (self.spare() + 1).to_string().into()),
+            ("need", (self.max_failures() + 1).into()),
+            ("spare", self.max_failures().into()),
+            ("meet", (self.max_failures() + 1).to_string().into()),
         ]
     }
 }
 
-/// The middles of the columns, and half of a card's size.
+/// The x coordinates of the column centres, and half the size of a card.
 const COLUMNS: [f32; 3] = [28.0, 150.0, 274.0];
 const CARD: (f32, f32) = (24.0, 13.0);
 
-/// Who of a cluster sends what to whom: proposers, acceptors, learners, and the messages of both phases.
+/// Draws a cluster's proposers, acceptors and learners, and the messages that they exchange in both phases.
 pub fn roles(notation: &Notation<'_>) -> Illustration {
     let mut pen = Pen::default();
     let setup = notation.setup;
@@ -138,14 +139,14 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
     ] {
         pen.column(notation, role, x, anchor);
     }
-    let word = |kind| notation.terms.kind(kind);
+    let name = |kind| notation.terms.kind(kind);
     for (row, kind, from, to) in [
         (0, MessageKind::Prepare, proposers, acceptors),
         (1, MessageKind::Promise, acceptors, proposers),
         (2, MessageKind::Accept, proposers, acceptors),
         (3, MessageKind::Accepted, acceptors, proposers),
     ] {
-        pen.arrow(kind, word(kind), from, to, 50.0 + 30.0 * count(row));
+        pen.arrow(kind, name(kind), from, to, 50.0 + 30.0 * count(row));
     }
     let names = |role| Arg::from(notation.nodes(setup.with_role(role)));
     let mut spoken = say(
@@ -153,10 +154,10 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
         &[
             ("proposers", names(Role::Proposer)),
             ("acceptors", names(Role::Acceptor)),
-            ("prepare", word(MessageKind::Prepare).into()),
-            ("promise", word(MessageKind::Promise).into()),
-            ("accept", word(MessageKind::Accept).into()),
-            ("accepted", word(MessageKind::Accepted).into()),
+            ("prepare", name(MessageKind::Prepare).into()),
+            ("promise", name(MessageKind::Promise).into()),
+            ("accept", name(MessageKind::Accept).into()),
+            ("accepted", name(MessageKind::Accepted).into()),
         ],
     );
     let mut height = 154.0_f32;
@@ -165,9 +166,9 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
             Learning::Direct => (MessageKind::Accepted, acceptors, 95.0),
             Learning::ViaProposer => (MessageKind::Success, proposers, 170.0),
         };
-        pen.arrow(kind, word(kind), from, learners, y);
+        pen.arrow(kind, name(kind), from, learners, y);
         height = height.max(y + 10.0);
-        let args = [("learners", names(Role::Learner)), ("told", word(kind).into())];
+        let args = [("learners", names(Role::Learner)), ("told", name(kind).into())];
         spoken = format!("{spoken} {}", say(&format!("figure-roles-{}", kind.key()), &args));
     }
     Illustration { drawing: pen.finish(height), spoken }
@@ -184,17 +185,17 @@ impl Pen {
         self.parts.push(Part { key, ..Part::new(shape, ink) });
     }
 
-    pub(super) fn text(&mut self, at: Point, anchor: Anchor, words: String, ink: Ink) {
-        self.add(Shape::Text(at, anchor, words), ink);
+    pub(super) fn text(&mut self, at: Point, anchor: Anchor, label: String, ink: Ink) {
+        self.add(Shape::Text(at, anchor, label), ink);
     }
 
-    /// A pill with the letter that stands for any value.
+    /// Draws a pill with the placeholder value `v`.
     fn value(&mut self, at: Point) {
         self.add(Shape::Rect(Rect::around(at, 16.0, 15.0), 7.0), Ink::Value(0));
         self.text(Point { y: at.y + 4.0, ..at }, Anchor::Middle, "v".to_owned(), Ink::ValueText);
     }
 
-    /// A role's heading, which begins or ends where its cards do, and the cards below each other.
+    /// Draws a role's heading, aligned with its cards, and stacks the cards below it.
     fn column(&mut self, notation: &Notation<'_>, role: Role, x: f32, anchor: Anchor) {
         let nodes: Vec<NodeId> = notation.setup.with_role(role).collect();
         let (top, bottom) = (24.0, 152.0);
@@ -217,8 +218,8 @@ impl Pen {
         }
     }
 
-    /// A message from one column to another, and its name above the line.
-    fn arrow(&mut self, kind: MessageKind, word: String, from: f32, to: f32, y: f32) {
+    /// Draws a message arrow between two columns, with its name above it.
+    fn arrow(&mut self, kind: MessageKind, name: String, from: f32, to: f32, y: f32) {
         let side = if from < to { 1.0 } else { -1.0 };
         let gap = side * (CARD.0 + 5.0);
         let (start, tip) = (Point { x: from + gap, y }, Point { x: to - gap, y });
@@ -226,7 +227,7 @@ impl Pen {
         self.add(Shape::Line(start, Point { x: base, y }), Ink::Flight(kind, Course::Done));
         let head = vec![tip, Point { x: base, y: y - 4.0 }, Point { x: base, y: y + 4.0 }];
         self.add(Shape::Polygon(head), Ink::Head(kind));
-        self.text(Point { x: start.towards(tip, 0.5).x, y: y - 5.0 }, Anchor::Middle, word, Ink::Label);
+        self.text(Point { x: start.towards(tip, 0.5).x, y: y - 5.0 }, Anchor::Middle, name, Ink::Label);
     }
 
     pub(super) fn finish(self, height: f32) -> Drawing {
@@ -234,7 +235,7 @@ impl Pen {
     }
 }
 
-/// A small number as a measure.
+/// Converts a small count to a factor for lengths.
 fn count(number: u32) -> f32 {
     f32::from(u16::try_from(number).unwrap_or(u16::MAX))
 }

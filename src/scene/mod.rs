@@ -69,21 +69,21 @@ pub struct View<'a> {
     pub step: Option<&'a crate::sim::Step>,
     /// The deck's terms.
     pub terms: Terms,
-    /// The nodes that a person does not want to see.
+    /// The nodes that the user has hidden.
     pub hidden: NodeSet,
-    /// Whether somebody came back to this moment: what its step sent does not set out again.
+    /// Whether the user stepped back to this moment. If so, the messages that its step sent are not animated again.
     pub is_back: bool,
     /// Whether chosen values and verdicts must be hidden because a question is unanswered.
     pub is_secret: bool,
 }
 
 impl<'a> View<'a> {
-    /// The view of the moment that a history's cursor is at.
+    /// Returns the view at a history's cursor.
     pub fn of(history: &'a crate::sim::History, terms: Terms) -> Self {
         View { is_back: history.has_come_back(), ..View::at(history, history.cursor(), terms) }
     }
 
-    /// The view of any moment of a history.
+    /// Returns the view at any moment of a history.
     pub fn at(history: &'a crate::sim::History, moment: crate::sim::MomentId, terms: Terms) -> Self {
         let moment = history.moment(moment);
         let before = moment.parent.map(|parent| &*history.moment(parent).world);
@@ -99,29 +99,29 @@ impl<'a> View<'a> {
         }
     }
 
-    /// The nodes that are shown.
+    /// Returns the visible nodes.
     fn shown(&self) -> impl Iterator<Item = NodeId> + 'a {
         let hidden = self.hidden;
         self.setup().nodes().filter(move |&node| !hidden.contains(node))
     }
 
-    /// Whether both ends of a message or a link are shown.
+    /// Whether both ends of a message or link are visible.
     fn shows(&self, a: NodeId, b: NodeId) -> bool {
         !self.hidden.contains(a) && !self.hidden.contains(b)
     }
 
-    /// The notation of this view.
+    /// Returns the notation for this view's cluster and terms.
     pub fn notation(&self) -> Notation<'a> {
         Notation { setup: self.world.setup(), terms: self.terms }
     }
 
-    /// The cluster.
+    /// Returns the cluster's configuration.
     pub fn setup(&self) -> &'a Setup {
         self.world.setup()
     }
 }
 
-/// The place of a value in the palette: values keep their colour for as long as the run lasts.
+/// Returns a value's palette index. A value keeps its colour for the whole run.
 pub fn value_slot(world: &World, value: &Value) -> usize {
     let configured = world.setup().cluster().values();
     let mut values: Vec<&Value> = Vec::new();
@@ -131,12 +131,12 @@ pub fn value_slot(world: &World, value: &Value) -> usize {
         }
     }
     values.iter().position(|&known| known == value).unwrap_or_else(|| {
-        // The commands of a log follow, in the order in which they were asked for.
+        // Log commands come next, in the order in which they were requested.
         values.len() + world.ledger().slots.asked.iter().position(|asked| asked == value).unwrap_or(0)
     })
 }
 
-/// The place of a decision on a transaction in the palette.
+/// Returns the palette index of a transaction's outcome.
 pub fn outcome_slot(outcome: Outcome) -> usize {
     match outcome {
         Outcome::Commit => 3,
@@ -147,18 +147,18 @@ pub fn outcome_slot(outcome: Outcome) -> usize {
 /// The number of owner colours before the palette repeats.
 const OWNERS: usize = 5;
 
-/// The place of a ballot's owner in the palette.
+/// Returns the palette index of a ballot's owner.
 pub fn owner_slot(ballot: Ballot) -> usize {
     ballot.proposer.index() % OWNERS
 }
 
-/// The place of a node in the palette, if it owns ballots.
+/// Returns a node's palette index, if it owns ballots.
 pub fn node_slot(setup: &Setup, node: NodeId) -> Option<usize> {
     setup.cluster().owns_numbers(node).then(|| node.index() % OWNERS)
 }
 
-/// The place in the palette of whose message it is: the owner of its number or, where there are none, the proposer that
-/// sent it or that it answers.
+/// Returns the palette index of a message's owner. This is the ballot's owner or, for a message without a ballot, the
+/// proposer that sent it or that it replies to.
 pub fn message_slot(packet: &Packet) -> usize {
     let is_answer = packet.message.kind().is_answer();
     packet

@@ -5,37 +5,37 @@ use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Choice, Event, MsgId, Notice, Packet, Step, World};
 use crate::text::{Arg, Notation, Terms, has, say};
 
-/// The name of the rule that a setting disables in this cluster. Returns `None` for other settings, since protocols may
+/// Returns the name of the rule that a setting disables in this cluster, or `None` for other settings. Protocols may
 /// use the same key for different purposes.
 pub fn rule_name(setup: &Setup, key: &str) -> Option<String> {
-    let words = format!("cluster-switch-{key}");
+    let text_key = format!("cluster-switch-{key}");
     let is_rule = setup.cluster().rules().iter().any(|(rule, _)| *rule == key);
-    (is_rule && has(&words)).then(|| say(&words, &[]))
+    (is_rule && has(&text_key)).then(|| say(&text_key, &[]))
 }
 
 /// Describes a changed setting with one of three messages: rule enabled, rule disabled, or any other setting. Numeric
 /// values are not translated.
-pub(super) fn otherwise([kept, broken, set]: [&str; 3], setup: &Setup, key: &str, option: &str) -> String {
+pub(super) fn describe_setting([kept, broken, set]: [&str; 3], setup: &Setup, key: &str, option: &str) -> String {
     if let Some(rule) = rule_name(setup, key) {
         let is_kept = setup.cluster().options(key).first() == Some(&option);
         return say(if is_kept { kept } else { broken }, &[("rule", rule.into())]);
     }
-    let words = format!("option-{key}-{option}");
-    let option = if has(&words) { say(&words, &[]) } else { option.to_owned() };
+    let text_key = format!("option-{key}-{option}");
+    let option = if has(&text_key) { say(&text_key, &[]) } else { option.to_owned() };
     say(set, &[("setting", say(&format!("cluster-{key}"), &[]).into()), ("option", option.into())])
 }
 
-/// The invitation to watch a run in which one thing is otherwise, `promises none`, or several.
+/// Returns the prompt to watch a run with changed settings. A single change, such as `promises none`, is named.
 pub fn invitation(setup: &Setup, change: &str) -> String {
     match change.split_once(' ') {
         Some((key, option)) => {
-            otherwise(["quiz-watch-with", "quiz-watch-without", "quiz-watch-set"], setup, key, option)
+            describe_setting(["quiz-watch-with", "quiz-watch-without", "quiz-watch-set"], setup, key, option)
         }
         None => say("quiz-watch", &[]),
     }
 }
 
-/// An event in a few words, as a button or a menu says it: "deliver accept (8,A) foo to A₂".
+/// Describes an event briefly, for a button or menu: "deliver accept (8,A) foo to A₂".
 pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
     let notation = Notation { setup: world.setup(), terms };
     let node = |id| Arg::Text(notation.node(id));
@@ -47,7 +47,7 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
             };
             say(key, &[("node", node(*id)), ("value", value.as_str().into())])
         }
-        Event::Act(id, act) => act_words(&notation, world, *id, *act),
+        Event::Act(id, act) => act_text(&notation, world, *id, *act),
         Event::Fire(id, timer) => {
             let timer = say(&format!("timer-{}", timer.key()), &[]);
             say("event-fire", &[("node", node(*id)), ("timer", timer.into())])
@@ -57,23 +57,23 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         Event::Cut(link) => say("event-cut", &[("a", node(link.low)), ("b", node(link.high))]),
         Event::Mend(link) => say("event-mend", &[("a", node(link.low)), ("b", node(link.high))]),
         Event::Partition(groups) => {
-            say("event-partition", &[("groups", groups_words(&notation, groups).into())])
+            say("event-partition", &[("groups", groups_text(&notation, groups).into())])
         }
         Event::Heal => say("event-heal", &[]),
-        Event::Deliver(id) => message_words(world, &notation, "event-deliver", *id),
-        Event::Drop(id) => message_words(world, &notation, "event-drop", *id),
-        Event::Duplicate(id) => message_words(world, &notation, "event-duplicate", *id),
-        Event::Hold(id) => message_words(world, &notation, "event-hold", *id),
-        Event::Release(id) => message_words(world, &notation, "event-release", *id),
+        Event::Deliver(id) => message_text(world, &notation, "event-deliver", *id),
+        Event::Drop(id) => message_text(world, &notation, "event-drop", *id),
+        Event::Duplicate(id) => message_text(world, &notation, "event-duplicate", *id),
+        Event::Hold(id) => message_text(world, &notation, "event-hold", *id),
+        Event::Release(id) => message_text(world, &notation, "event-release", *id),
     }
 }
 
-/// The request that a step is about, if it is about one of several.
+/// Returns the request that a step concerns, if the node has several.
 pub(super) fn act_value(world: &World, node: NodeId, act: Act) -> Option<String> {
     world.node(node).act_value(world.setup(), node, act).map(|value| value.to_string())
 }
 
-fn act_words(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> String {
+fn act_text(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> String {
     let args = [("node", Arg::Text(notation.node(node)))];
     match act {
         Act::Ask | Act::Propose { .. } | Act::Resend { .. } | Act::Execute { .. } | Act::Reply { .. } => {
@@ -97,7 +97,7 @@ fn act_words(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> 
     }
 }
 
-fn message_words(world: &World, notation: &Notation<'_>, key: &str, id: MsgId) -> String {
+fn message_text(world: &World, notation: &Notation<'_>, key: &str, id: MsgId) -> String {
     world.packet(id).map_or_else(String::new, |packet| say(key, &packet_args(notation, packet)))
 }
 
@@ -109,7 +109,8 @@ fn packet_args(notation: &Notation<'_>, packet: &Packet) -> [(&'static str, Arg)
     ]
 }
 
-/// A message in flight as a whole sentence: what it says, from whom to whom, whether it is a duplicate or held.
+/// Describes an in-flight message in a sentence: its content, sender and receiver, and whether it is a duplicate or
+/// held.
 pub(super) fn message_spoken(notation: &Notation<'_>, packet: &Packet) -> String {
     let yes_no = |condition: bool| Arg::from(if condition { "yes" } else { "no" });
     let [message, from, to] = packet_args(notation, packet);
@@ -118,13 +119,13 @@ pub(super) fn message_spoken(notation: &Notation<'_>, packet: &Packet) -> String
     say("message-spoken", &args)
 }
 
-fn groups_words(notation: &Notation<'_>, groups: &[NodeSet]) -> String {
+fn groups_text(notation: &Notation<'_>, groups: &[NodeSet]) -> String {
     let names = |group: &NodeSet| format!("{{{}}}", notation.nodes(group.iter()));
     let apart = |a: String, b: String| say("groups-apart", &[("a", a.into()), ("b", b.into())]);
     groups.iter().map(names).reduce(apart).unwrap_or_default()
 }
 
-/// What the last step did, as whole sentences for the live status and the inspector.
+/// Describes the last step in full sentences, for the live region and the inspector.
 pub fn spoken(view: &View<'_>) -> String {
     let Some(step) = view.step else {
         return say("step-start", &[]);
@@ -136,19 +137,19 @@ pub fn spoken(view: &View<'_>) -> String {
         (Event::Deliver(_), Some(packet)) if step.notice.is_none() => {
             sentences.push(say("step-deliver", &packet_args(&notation, packet)));
         }
-        _ => sentences.extend(step.notice.map(|notice| notice_words(view, notice))),
+        _ => sentences.extend(step.notice.map(|notice| notice_text(view, notice))),
     }
     sentences.extend(rules);
-    sentences.extend(lost_words(step));
+    sentences.extend(lost_text(step));
     let chosen = if view.is_secret { 0 } else { step.chosen };
     for choice in view.world.ledger().chosen.iter().rev().take(chosen) {
-        sentences.push(choice_words(&notation, choice));
+        sentences.push(choice_text(&notation, choice));
     }
     sentences.iter().map(|sentence| format!("{sentence}.")).collect::<Vec<_>>().join(" ")
 }
 
-/// That something is chosen, and by whom.
-pub(super) fn choice_words(notation: &Notation<'_>, choice: &Choice) -> String {
+/// Describes a chosen value and the quorum that chose it.
+pub(super) fn choice_text(notation: &Notation<'_>, choice: &Choice) -> String {
     let args = [
         ("value", choice.proposal.value.as_str().into()),
         ("ballot", notation.ballot(choice.proposal.ballot).into()),
@@ -162,21 +163,21 @@ pub(super) fn choice_words(notation: &Notation<'_>, choice: &Choice) -> String {
     say(if is_numbered { "notice-chosen" } else { "notice-chosen-unnumbered" }, &args)
 }
 
-/// What was lost across cut links at a step, if anything was.
-pub(super) fn lost_words(step: &Step) -> Option<String> {
+/// Describes the messages that a step lost on cut links, if any.
+pub(super) fn lost_text(step: &Step) -> Option<String> {
     let count = u32::try_from(step.lost.len()).unwrap_or(u32::MAX);
     (count > 0).then(|| say("notice-lost-across-cut", &[("count", count.into())]))
 }
 
-/// What the network or a crash did at the last step.
-pub(super) fn notice_words(view: &View<'_>, notice: Notice) -> String {
+/// Describes the network event, crash or restart of the last step.
+pub(super) fn notice_text(view: &View<'_>, notice: Notice) -> String {
     let notation = view.notation();
     let step = view.step.expect("a notice belongs to a step");
     let node = |id| Arg::Text(notation.node(id));
     let args: Vec<(&str, Arg)> = match &step.event {
         Event::Crash(id) | Event::Restart(id) => vec![("node", node(*id))],
         Event::Cut(link) | Event::Mend(link) => vec![("a", node(link.low)), ("b", node(link.high))],
-        Event::Partition(groups) => vec![("groups", groups_words(&notation, groups).into())],
+        Event::Partition(groups) => vec![("groups", groups_text(&notation, groups).into())],
         event => {
             let in_flight = || event.message().and_then(|id| view.world.packet(id));
             let packet = step.consumed.as_ref().or_else(in_flight);
@@ -186,7 +187,7 @@ pub(super) fn notice_words(view: &View<'_>, notice: Notice) -> String {
     say(notice_key(notice), &args)
 }
 
-/// The key of a notice's sentence; behind `source-`, that of its source.
+/// Returns the catalogue key of a notice's sentence. With the prefix `source-`, it is the key of the notice's source.
 pub(super) fn notice_key(notice: Notice) -> &'static str {
     match notice {
         Notice::LostAtCrashedNode => "notice-lost-at-crashed-node",

@@ -1,7 +1,7 @@
-//! Pictures for slides: an XML parser reads them, nothing that stands in them is lost, and what is hostile stays text.
+//! Tests that exported pictures are valid XML, keep all their text and escape hostile input.
 //!
-//! The goldens in `tests/picture/golden/` are of one small run. `UPDATE_GOLDENS=1 cargo test picture::` writes them
-//! anew. What `pdflatex` and Mermaid make of pictures is tested by `cargo xtask test --only pictures`.
+//! The golden files in `tests/picture/golden/` show one small run. `UPDATE_GOLDENS=1 cargo test picture::` regenerates
+//! them. `cargo xtask test --only pictures` tests the output with `pdflatex` and Mermaid.
 
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::lesson::{self, Lesson, library};
@@ -13,25 +13,25 @@ use paxoscope::text::Terms;
 use roxmltree::Document;
 use std::rc::Rc;
 
-/// The history of these events.
+/// Replays a run's events into a history.
 fn history(run: &Run) -> History {
     let mut history = History::from_world(paxoscope::sim::World::new(Rc::clone(run.world.setup())));
     for event in &run.events {
-        history.act(event).expect("it happened before");
+        history.act(event).expect("a recorded event replays");
     }
     history
 }
 
-/// The whole run of a lesson.
-fn of_lesson(lesson: &Lesson) -> History {
+/// Replays a lesson's whole run.
+fn lesson_history(lesson: &Lesson) -> History {
     let mut history = History::new(Rc::clone(&lesson.setup));
-    for event in &lesson::run(lesson).expect("lessons are tested").events {
-        history.act(event).expect("it happened before");
+    for event in &lesson::run(lesson).expect("the lesson plays").events {
+        history.act(event).expect("a recorded event replays");
     }
     history
 }
 
-/// A small run with everything in it: a loss, a duplicate, a crash, a cut, a choice, and messages under way.
+/// Returns a small run with a loss, a duplicate, a crash, a cut, a choice and messages in flight.
 fn small() -> History {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "twice A>top prepare", "A>top prepare", "top>A promise", "A>mid prepare"]);
@@ -64,42 +64,42 @@ fn whole(history: &History) -> Motif {
     Motif::Diagram(Stretch::all(history))
 }
 
-/// The texts of a drawing, in order.
-fn words(drawing: &Drawing) -> Vec<&str> {
+/// Returns the text in a drawing, in order.
+fn drawing_texts(drawing: &Drawing) -> Vec<&str> {
     let texts = drawing.parts.iter().filter_map(|part| match &part.shape {
-        Shape::Text(_, _, words) => Some(words.as_str()),
+        Shape::Text(_, _, text) => Some(text.as_str()),
         _ => None,
     });
     texts.collect()
 }
 
-/// The texts that a reader of the XML finds, in order.
+/// Returns the content of an SVG document's text elements, in order.
 fn texts<'a>(document: &'a Document<'_>) -> Vec<&'a str> {
     let is_text = |node: &roxmltree::Node<'_, '_>| node.has_tag_name(("http://www.w3.org/2000/svg", "text"));
     document.descendants().filter(is_text).map(|node| node.text().unwrap_or_default()).collect()
 }
 
-/// Reads a drawing's SVG in both themes; all its words and titles must be there, and nothing from elsewhere.
+/// Checks that a drawing's SVG parses in both themes, contains exactly the drawing's text and is self-contained.
 fn check(drawing: &Drawing, name: &str) {
     for theme in [Theme::Light, Theme::Dark] {
         let text = svg(drawing, Palette::new(theme), name);
         let document = Document::parse(&text).unwrap_or_else(|why| panic!("{name}: {why}\n{text}"));
-        let mut expected: Vec<String> = words(drawing).into_iter().map(legible).collect();
+        let mut expected: Vec<String> = drawing_texts(drawing).into_iter().map(xml_safe).collect();
         let mut found: Vec<String> = texts(&document).into_iter().map(str::to_owned).collect();
         expected.sort();
         found.sort();
         assert_eq!(found, expected, "{name}");
-        assert_is_alone(&document, name);
+        assert_self_contained(&document, name);
     }
 }
 
-/// What XML can hold of a text.
-fn legible(words: &str) -> String {
-    words.chars().map(|c| if c.is_control() { '\u{fffd}' } else { c }).collect()
+/// Replaces the control characters that XML cannot represent.
+fn xml_safe(text: &str) -> String {
+    text.chars().map(|c| if c.is_control() { '\u{fffd}' } else { c }).collect()
 }
 
-/// A picture names no file, runs nothing, and has only elements that draw.
-fn assert_is_alone(document: &Document<'_>, name: &str) {
+/// Asserts that a picture references no external file, runs no script and contains only drawing elements.
+fn assert_self_contained(document: &Document<'_>, name: &str) {
     let known = [
         "svg", "title", "desc", "style", "rect", "clipPath", "g", "text", "line", "polygon", "polyline",
         "circle", "path",
@@ -114,19 +114,19 @@ fn assert_is_alone(document: &Document<'_>, name: &str) {
             assert!(!value.contains("NaN") && !value.contains("inf"), "{name}: {value}");
         }
         if element == "style" {
-            let style = node.text().unwrap_or_default().strip_prefix(FONTS).expect("the letters come first");
+            let style = node.text().unwrap_or_default().strip_prefix(FONTS).expect("the fonts come first");
             assert!(!style.contains("@import") && !style.contains("url("), "{name}: {style}");
         }
     }
 }
 
 #[test]
-fn letters_come_along_and_from_nowhere_else() {
+fn svg_embeds_its_fonts() {
     let faces: Vec<&str> = FONTS.split("@font-face").skip(1).collect();
     assert_eq!(faces.len(), 3);
     let [svg, drawn] =
         [Form::Svg, Form::Drawn].map(|form| picture(&small(), Motif::Stage(9), form, Theme::Light));
-    assert_eq!(drawn, svg.replace(FONTS, ""), "to be drawn at once");
+    assert_eq!(drawn, svg.replace(FONTS, ""), "SVG for immediate rendering omits the fonts");
     assert!(!drawn.contains("@font-face") && drawn.contains("font-family"));
     for face in faces {
         assert!(face.contains("src:url(data:font/woff2;base64,d09GMg") && face.matches("url(").count() == 1);
@@ -134,9 +134,9 @@ fn letters_come_along_and_from_nowhere_else() {
 }
 
 #[test]
-fn every_picture_of_every_lesson_is_whole() {
+fn every_lesson_exports_valid_and_complete_svg() {
     for lesson in library().iter() {
-        let mut history = of_lesson(lesson);
+        let mut history = lesson_history(lesson);
         for at in 0..history.line().len() {
             history.seek(at);
             let stage = stage(&View::of(&history, lesson.terms), STAGE_SIZE);
@@ -151,13 +151,13 @@ fn every_picture_of_every_lesson_is_whole() {
 }
 
 #[test]
-fn what_is_on_the_stage_is_in_its_picture() {
+fn stage_picture_shows_every_card_and_message() {
     let mut history = small();
     for at in 0..history.line().len() {
         history.seek(at);
         let stage = stage(&View::of(&history, Terms::Standard), STAGE_SIZE);
         let drawing = stage_sketch(&stage);
-        let shown = words(&drawing);
+        let shown = drawing_texts(&drawing);
         for placed in &stage.cards {
             assert!(shown.contains(&placed.card.name.as_str()), "{at}: {shown:?}");
         }
@@ -168,11 +168,11 @@ fn what_is_on_the_stage_is_in_its_picture() {
     }
 }
 
-/// Values and names that try to be something else.
+/// Values that contain XML, Mermaid or LaTeX syntax, or non-ASCII characters.
 const HOSTILE: [&str; 5] = ["<script>x()</script>", "\"'&lt;]]>", "x;#35; %%{a", "\\input{x}$^", "中é→"];
 
 #[test]
-fn hostile_values_stay_text() {
+fn hostile_values_are_escaped() {
     for value in HOSTILE {
         let mut run = Run::new(cluster(&[("A", value)], &["<b", "A2", "A3"], &["&l"]));
         run.play(&["A prepares 1", "A><b prepare", "<b>A promise", "A>A2 prepare", "A2>A promise"]);
@@ -183,7 +183,7 @@ fn hostile_values_stay_text() {
             check(&stage_sketch(&stage(&View::of(&history, Terms::Standard), STAGE_SIZE)), value);
         }
         let drawing = figure(&diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history)));
-        assert!(words(&drawing).iter().any(|words| words.contains(value)), "{value}");
+        assert!(drawing_texts(&drawing).iter().any(|text| text.contains(value)), "{value}");
         check(&drawing, value);
         let mermaid = picture(&history, whole(&history), Form::Mermaid, Theme::Light);
         for line in mermaid.lines().filter(|line| line.contains("->>")) {
@@ -195,12 +195,12 @@ fn hostile_values_stay_text() {
 }
 
 #[test]
-fn a_chosen_range_is_cut_cleanly() {
+fn diagram_is_clipped_to_the_selected_range() {
     let history = small();
     let stretch = Stretch { from: 6, to: 10 };
     let drawing = figure(&diagram(&history, Terms::Standard, &Lanes::default(), stretch));
-    let window = drawing.window.expect("a figure has one");
-    let steps: Vec<&str> = words(&drawing).into_iter().filter(|words| words.parse::<u32>().is_ok()).collect();
+    let window = drawing.window.expect("a figure has a window");
+    let steps: Vec<&str> = drawing_texts(&drawing).into_iter().filter(|text| text.parse::<u32>().is_ok()).collect();
     assert!(steps.contains(&"6") && !steps.contains(&"12") && !steps.contains(&"0"), "{steps:?}");
     for part in &drawing.parts {
         if let Shape::Line(from, to) = &part.shape {
@@ -212,19 +212,19 @@ fn a_chosen_range_is_cut_cleanly() {
     assert!(drawing.size.width < whole.size.width);
 }
 
-/// The words beside messages, each with its middle and width.
+/// Returns the position and width of each message label, and the drawing's width.
 fn labels(history: &History, terms: Terms) -> (Vec<(f32, f32, f32)>, f32) {
     let drawing = figure(&diagram(history, terms, &Lanes::default(), Stretch::all(history)));
     let label = |part: &paxoscope::scene::Part| match (&part.shape, part.ink) {
-        (Shape::Text(at, _, words), paxoscope::scene::Ink::Label) => {
-            Some((at.x, at.y, 7.2 * f32::from(u8::try_from(words.chars().count()).expect("short"))))
+        (Shape::Text(at, _, text), paxoscope::scene::Ink::Label) => {
+            Some((at.x, at.y, 7.2 * f32::from(u8::try_from(text.chars().count()).expect("labels are short"))))
         }
         _ => None,
     };
     (drawing.parts.iter().filter_map(label).collect(), drawing.size.width)
 }
 
-/// How many pairs of these words lie on each other by so much of their width.
+/// Counts the pairs of labels that overlap horizontally by more than `by` pixels.
 fn covered(labels: &[(f32, f32, f32)], by: f32) -> usize {
     let pairs =
         labels.iter().enumerate().flat_map(|(at, one)| labels[..at].iter().map(move |other| (one, other)));
@@ -235,10 +235,11 @@ fn covered(labels: &[(f32, f32, f32)], by: f32) -> usize {
 }
 
 #[test]
-fn words_of_small_runs_do_not_cover_each_other() {
-    // A timer fires and a message is sent at once; two messages are sent one after the other.
+fn labels_do_not_overlap_in_small_runs() {
+    // In the first run, a message is sent right after a timer fires. In the second, two messages are sent in
+    // succession.
     let links = ["#/run/1F0Yt6YOIRTgKYA", "#/run/11CQK6YOGRTCi"].map(|link| parse_link(link).expect("a run"));
-    let runs = links.iter().map(|run| run.history().expect("it happened"));
+    let runs = links.iter().map(|run| run.history().expect("the run replays"));
     for history in runs.chain([small()]) {
         let (labels, width) = labels(&history, Terms::Standard);
         assert!(labels.len() > 1 && covered(&labels, 8.0) == 0, "{labels:?}");
@@ -250,9 +251,9 @@ fn words_of_small_runs_do_not_cover_each_other() {
 }
 
 #[test]
-fn no_words_of_the_lessons_cover_each_other() {
+fn labels_do_not_overlap_in_any_lesson() {
     for lesson in library().iter() {
-        let (labels, _) = labels(&of_lesson(lesson), lesson.terms);
+        let (labels, _) = labels(&lesson_history(lesson), lesson.terms);
         assert_eq!(covered(&labels, 12.0), 0, "{}", lesson.slug);
     }
 }
@@ -273,7 +274,7 @@ fn themes_differ_in_colours_only() {
     );
 }
 
-/// A line without the digits of its colours; TikZ has another name for a dark ground.
+/// Removes the colours from a line, and normalizes TikZ's name for the dark background.
 fn colourless(line: &str) -> String {
     let mut rest = line.replace("paxobg", "paxopanel");
     while let Some(at) = rest.find('#').filter(|at| rest.len() >= at + 7 && !rest[at + 1..].starts_with('w'))
@@ -284,7 +285,7 @@ fn colourless(line: &str) -> String {
 }
 
 #[test]
-fn pictures_are_what_they_were() {
+fn pictures_match_golden_files() {
     let history = small();
     let stage = Motif::Stage(history.position());
     for (file, motif, form, theme) in [
@@ -295,21 +296,21 @@ fn pictures_are_what_they_were() {
         ("diagram.mmd", whole(&history), Form::Mermaid, Theme::Light),
     ] {
         let path = format!("{}/tests/picture/golden/{file}", env!("CARGO_MANIFEST_DIR"));
-        // The letters are always the same.
+        // The golden files omit the embedded fonts, which never vary.
         let found = picture(&history, motif, form, theme).replace(FONTS, "");
         if std::env::var_os("UPDATE_GOLDENS").is_some() {
-            std::fs::write(&path, &found).expect("a place to write to");
+            std::fs::write(&path, &found).expect("the golden file is writable");
         }
         let expected = std::fs::read_to_string(&path).unwrap_or_else(|why| panic!("{path}: {why}"));
         assert!(
             found == expected.replace("\r\n", "\n"),
-            "{file} has changed; UPDATE_GOLDENS=1 writes it anew"
+            "{file} has changed; UPDATE_GOLDENS=1 regenerates it"
         );
     }
 }
 
 #[test]
-fn a_long_run_stays_within_what_tex_can_count() {
+fn long_run_stays_within_tex_length_limit() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", ALL);
     let mut history = history(&run);
@@ -318,7 +319,7 @@ fn a_long_run_stays_within_what_tex_can_count() {
             paxoscope::sim::Event::Crash(paxoscope::protocol::NodeId(0)),
             paxoscope::sim::Event::Restart(paxoscope::protocol::NodeId(0)),
         ] {
-            history.act(&event).expect("it can happen");
+            history.act(&event).expect("the event is enabled");
         }
     }
     let late = Motif::Diagram(Stretch { from: 2990, to: 3000 });
@@ -330,19 +331,19 @@ fn a_long_run_stays_within_what_tex_can_count() {
 }
 
 #[test]
-fn drawings_are_made_of_sums_and_roots_only() {
-    // These may differ in the last digit between machines, and a picture is the same text on all of them.
-    let uneven = ["hypot", "powf", "sin", "cos", "tan", "atan2", "exp", "ln", "mul_add"];
+fn drawing_code_avoids_platform_dependent_maths() {
+    // These functions may differ in the last digit between platforms, but exports must be identical everywhere.
+    let platform_dependent = ["hypot", "powf", "sin", "cos", "tan", "atan2", "exp", "ln", "mul_add"];
     for file in crate::common::source::files(&["src/scene", "src/picture"], &[".rs"]) {
         let code = crate::common::source::code(&file.text);
-        for name in uneven {
+        for name in platform_dependent {
             assert!(!code.contains(&format!(".{name}(")), "{}: {name}", file.path);
         }
     }
 }
 
 #[test]
-fn nodes_that_are_hidden_are_in_no_picture() {
+fn pictures_omit_hidden_nodes() {
     let mut history = small();
     history.seek(12);
     let mut lanes = Lanes::default();
@@ -351,7 +352,7 @@ fn nodes_that_are_hidden_are_in_no_picture() {
     let subject = Subject { history: &history, terms: Terms::Standard, lanes: &lanes, title: "A small run" };
     for motif in [Motif::Stage(12), whole(&history)] {
         let text = export(subject, Wanted { motif, form: Form::Svg, theme: Theme::Light });
-        let document = Document::parse(&text).expect("sound");
+        let document = Document::parse(&text).expect("valid XML");
         let found = texts(&document);
         assert!(found.contains(&"mid") && !found.contains(&"bot"), "{motif:?}: {found:?}");
     }

@@ -1,4 +1,4 @@
-//! The space–time diagram: what it says of a run, and where it says it.
+//! Tests the content and layout of the space–time diagram.
 
 use crate::common::{ALL, Run, two};
 use paxoscope::protocol::synod::Switch;
@@ -13,7 +13,7 @@ use std::rc::Rc;
 fn history(run: &Run) -> History {
     let mut history = History::new(Rc::clone(run.world.setup()));
     for event in &run.events {
-        history.act(event).expect("it happened before");
+        history.act(event).expect("a recorded event replays");
     }
     history
 }
@@ -25,12 +25,12 @@ fn whole(history: &History) -> Diagram {
 fn flight<'a>(diagram: &'a Diagram, label: &str, from: &str, to: &str) -> &'a Flight {
     let lane = |name: &str| diagram.lanes.iter().position(|lane| lane.name == name).expect("a lane");
     let (from, to) = (lane(from), lane(to));
-    let is_it = |flight: &&Flight| (flight.label.as_str(), flight.from, flight.to) == (label, from, to);
-    diagram.flights.iter().rfind(is_it).unwrap_or_else(|| panic!("no {label} in {:#?}", diagram.flights))
+    let is_match = |flight: &&Flight| (flight.label.as_str(), flight.from, flight.to) == (label, from, to);
+    diagram.flights.iter().rfind(is_match).unwrap_or_else(|| panic!("no {label} in {:#?}", diagram.flights))
 }
 
 #[test]
-fn every_message_has_the_end_it_had() {
+fn flights_record_each_message_outcome() {
     let mut run = Run::new(two());
     run.play(&[
         "A prepares 1",
@@ -53,7 +53,7 @@ fn every_message_has_the_end_it_had() {
         .collect();
     assert_eq!(copies, [(false, End::Open, true), (true, End::Open, false)]);
     let sent: Vec<usize> = copies_sent(&diagram);
-    assert_eq!(sent, [1, 4], "a copy begins where it was made");
+    assert_eq!(sent, [1, 4], "a duplicate starts at the step that made it");
 }
 
 fn copies_sent(diagram: &Diagram) -> Vec<usize> {
@@ -61,7 +61,7 @@ fn copies_sent(diagram: &Diagram) -> Vec<usize> {
 }
 
 #[test]
-fn what_is_sent_across_a_cut_is_lost_at_once_and_the_time_is_shaded() {
+fn partition_is_shaded_and_loses_crossing_messages() {
     let mut run = Run::new(two());
     run.play(&["split A,top,l1 B,mid,bot", "A prepares 1", "heal", "B prepares 2"]);
     let diagram = whole(&history(&run));
@@ -72,7 +72,7 @@ fn what_is_sent_across_a_cut_is_lost_at_once_and_the_time_is_shaded() {
 }
 
 #[test]
-fn promises_acceptances_and_crashes_are_spans_of_their_lane() {
+fn lanes_have_spans_for_promises_acceptances_and_crashes() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top", "restart top"]);
     let diagram = whole(&history(&run));
@@ -87,7 +87,7 @@ fn promises_acceptances_and_crashes_are_spans_of_their_lane() {
     assert!(spans.contains(&(end - 1, end, &SpanKind::Down)), "{spans:?}");
 }
 
-/// A run as it is drawn in a region of the usual size.
+/// Lays out a run's diagram at a typical size.
 fn drawn(history: &History) -> (Metrics, Drawing) {
     let diagram = whole(history);
     let metrics = Metrics::fitting(30.0, Size { width: 800.0, height: 260.0 }, diagram.lanes.len());
@@ -95,7 +95,7 @@ fn drawn(history: &History) -> (Metrics, Drawing) {
 }
 
 #[test]
-fn the_choice_and_every_learning_are_marked_at_their_step() {
+fn chosen_and_learned_values_are_marked_at_their_steps() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top mid").play(&["A tells", "A>l1 success"]);
     let diagram = whole(&history(&run));
@@ -105,17 +105,17 @@ fn the_choice_and_every_learning_are_marked_at_their_step() {
         .filter(|happening| happening.value.is_some())
         .map(|happening| (happening.at, happening.is_choice))
         .collect();
-    // Chosen when the second acceptor accepts, long before anybody knows.
+    // The value is chosen when the second acceptor accepts, well before any node learns it.
     assert_eq!(marks.iter().find(|(_, is_choice)| *is_choice), Some(&(11, true)));
     assert_eq!(marks.last(), Some(&(14, false)), "{marks:?}");
-    // It is drawn on the learner's lane.
+    // The learned value is drawn on the learner's lane.
     let (metrics, drawing) = drawn(&history(&run));
     let at = (metrics.x(14), metrics.y(run.node("l1").index()));
     let is_badge = |part: &Part| matches!((&part.shape, part.ink), (Shape::Circle(place, _), Ink::Value(_)) if (place.x, place.y) == at);
     assert!(drawing.parts.iter().any(is_badge));
 }
 
-/// What a lane was marked with, each with its step: badges of values, and what was accepted last.
+/// Returns the accepted proposals and value badges on a node's lane, each with its step.
 fn marks(run: &Run, name: &str) -> Vec<(usize, String)> {
     let history = history(run);
     let diagram =
@@ -131,31 +131,31 @@ fn marks(run: &Run, name: &str) -> Vec<(usize, String)> {
     accepted.chain(signs).collect()
 }
 
-fn is_marked(run: &Run, name: &str, expected: &[(usize, &str)]) {
+fn assert_marks(run: &Run, name: &str, expected: &[(usize, &str)]) {
     let marks = marks(run, name);
-    let marks: Vec<(usize, &str)> = marks.iter().map(|(at, words)| (*at, words.as_str())).collect();
+    let marks: Vec<(usize, &str)> = marks.iter().map(|(at, label)| (*at, label.as_str())).collect();
     assert_eq!(marks, expected, "{name} after {:?}", run.events);
 }
 
-/// Each acceptance for a slot takes the place of the one before, whichever slot is higher; and one step may execute two commands.
+/// Each acceptance replaces the previous one on the lane, regardless of slot order. One step may execute two commands.
 #[test]
-fn of_a_log_lanes_show_the_latest_acceptance_and_every_execution() {
+fn log_lanes_show_latest_acceptance_and_every_execution() {
     let mut run = Run::with("pmmc", &[("clients", "0"), ("application", "none"), ("acceptors", "1")]);
     run.play(&["L0 prepares 0", "L0>a1 prepare", "a1>L0 promise", "ask R1 A", "ask R1 B"]);
     run.play(&["R1>L0 propose", "R1>L0 propose", "hold L0>a1 accept"]);
     let [first, second] = [0, 1].map(|place| run.flying("L0>a1 accept")[place].id);
     run.play(&["release L0>a1 accept"]);
     for packet in [second, first] {
-        run.apply(&Event::Deliver(packet)).expect("it is in flight");
+        run.apply(&Event::Deliver(packet)).expect("the message is in flight");
     }
-    is_marked(&run, "a1", &[(10, "<0.0, 2, B>"), (11, "<0.0, 1, A>")]);
+    assert_marks(&run, "a1", &[(10, "<0.0, 2, B>"), (11, "<0.0, 1, A>")]);
     run.play(&["a1>L0 accepted", "a1>L0 accepted", "L0>R1 success", "L0>R1 success"]);
-    is_marked(&run, "R1", &[(15, "R₁ has executed A, B")]);
+    assert_marks(&run, "R1", &[(15, "R₁ has executed A, B")]);
 }
 
-/// What is on stable storage only if somebody says so is not shown any more once it is forgotten.
+/// With `keep-accepted: no`, acceptances are not on stable storage.
 #[test]
-fn what_an_acceptor_has_forgotten_ends_on_its_lane() {
+fn volatile_acceptance_span_ends_at_a_crash() {
     let settings = [("clients", "0"), ("application", "none"), ("acceptors", "1"), ("keep-accepted", "no")];
     let mut run = Run::with("pmmc", &settings);
     run.play(&["L0 prepares 0", "L0>a1 prepare", "a1>L0 promise", "ask R1 A", "R1>L0 propose"]);
@@ -167,29 +167,29 @@ fn what_an_acceptor_has_forgotten_ends_on_its_lane() {
 }
 
 #[test]
-fn servers_on_the_ladder_show_what_they_accepted_and_executed() {
+fn ladder_lanes_show_acceptances_and_executions() {
     for (rung, entry) in [("buffer", "1:m1"), ("leader-change", "1:(1,m1)")] {
         let mut run = Run::with(rung, &[("clients", "1")]);
         run.play(&["C1 sends", "C1>S1 request", "S1 orders m1", "S1>S2 accept", "S2 executes m1"]);
-        is_marked(&run, "S1", &[(3, entry)]);
-        is_marked(&run, "S2", &[(4, entry), (5, "S₂ executes m1")]);
+        assert_marks(&run, "S1", &[(3, entry)]);
+        assert_marks(&run, "S2", &[(4, entry), (5, "S₂ executes m1")]);
     }
 }
 
 #[test]
-fn a_timer_that_fired_has_its_sign_on_the_lane_at_its_step() {
+fn fired_timer_is_marked_on_its_lane() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "fire A"]);
     let (metrics, drawing) = drawn(&history(&run));
     let signs: Vec<_> = drawing.parts.iter().filter(|part| part.ink == Ink::Sign(Sign::Timer)).collect();
     let [Shape::Circle(at, _), Shape::Bend(_)] = [0, 1].map(|part| &signs[part].shape) else {
-        panic!("a clock with two hands: {signs:?}")
+        panic!("expected a clock face and hands: {signs:?}")
     };
     assert_eq!((signs.len(), at.x, at.y), (2, metrics.x(3), metrics.y(0)));
     assert_eq!(signs[0].title, "A’s retry timer fires");
 }
 
-/// What the signs of a run's crashes say.
+/// Returns the tooltips of a run's crash markers.
 fn crashes(run: &Run) -> Vec<String> {
     let parts = drawn(&history(run)).1.parts.into_iter();
     let signs = parts.filter(|part| part.ink == Ink::Sign(Sign::Crash) && !part.title.is_empty());
@@ -197,7 +197,7 @@ fn crashes(run: &Run) -> Vec<String> {
 }
 
 #[test]
-fn the_sign_of_a_crash_says_what_is_kept_and_what_is_lost() {
+fn crash_marker_lists_kept_and_lost_state() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top", "crash A"]);
     assert_eq!(
@@ -207,48 +207,47 @@ fn the_sign_of_a_crash_says_what_is_kept_and_what_is_lost() {
             "A crashes. Kept: n = (1,A). Lost: state = accepting, promises = 3/3, proposing = foo, accepted by = 1/3",
         ]
     );
-    // Without stable storage for it, the acceptance goes.
+    // Without stable storage, the acceptance is lost.
     let mut config = two();
-    config.switches.turn(Switch::KeepAcceptance, "no").expect("a setting of it");
+    config.switches.turn(Switch::KeepAcceptance, "no").expect("a valid option");
     let mut run = Run::new(config);
     run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top"]);
     assert_eq!(crashes(&run), ["top crashes. Kept: promised = (1,A). Lost: accepted = ((1,A), foo)"]);
 }
 
 #[test]
-fn a_message_is_pending_as_of_the_moment_that_is_looked_at() {
+fn pending_flag_follows_the_cursor() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare"]);
     let mut history = history(&run);
     history.seek(1);
     let before = whole(&history);
     let early = flight(&before, "prepare (1,A)", "A", "top");
-    assert!(early.is_pending, "it has not arrived yet");
-    assert_eq!(early.end, End::Arrived(2), "but the line goes on, and there it does");
+    assert!(early.is_pending, "the message has not arrived yet");
+    assert_eq!(early.end, End::Arrived(2), "the message arrives later on this branch");
     history.seek(2);
     assert!(!flight(&whole(&history), "prepare (1,A)", "A", "top").is_pending);
 }
 
-/// Whatever stretch is cut out of a run, its messages are those of the whole that were under way in it.
 #[test]
-fn a_stretch_shows_what_the_whole_shows_there() {
+fn partial_diagram_matches_the_full_diagram() {
     let setup = Rc::clone(Run::new(two()).world.setup());
     let mut history = History::new(setup);
     for step in 0..150 {
-        // A duel never ends; now and then a message of it is lost or doubled.
+        // The duel never ends. Periodically drop or duplicate one of its messages.
         let oldest = history.world().in_flight().first().map(|packet| packet.id);
         let event = match (step % 7, oldest) {
             (6, Some(id)) => Event::Drop(id),
             (3, Some(id)) => Event::Duplicate(id),
-            _ => Schedule::Duel.next(history.world()).expect("a duel goes on"),
+            _ => Schedule::Duel.next(history.world()).expect("a duel never ends"),
         };
-        history.act(&event).expect("it was offered");
+        history.act(&event).expect("the event is enabled");
     }
     let all = whole(&history);
     for (from, to) in [(0, 20), (37, 61), (90, 90), (100, 150), (149, 400)] {
         let part = diagram(&history, Terms::Standard, &Lanes::default(), Stretch { from, to });
         let last = to.min(150);
-        let under_way = |flight: &&Flight| {
+        let is_in_range = |flight: &&Flight| {
             let end = flight.end.at().unwrap_or(if flight.end == End::AcrossCut {
                 flight.sent
             } else {
@@ -256,14 +255,14 @@ fn a_stretch_shows_what_the_whole_shows_there() {
             });
             flight.sent <= last && end >= from
         };
-        let expected: Vec<_> = all.flights.iter().filter(under_way).map(|f| (f.id, f.sent, f.end)).collect();
+        let expected: Vec<_> = all.flights.iter().filter(is_in_range).map(|f| (f.id, f.sent, f.end)).collect();
         let found: Vec<_> = part.flights.iter().map(|f| (f.id, f.sent, f.end)).collect();
         assert_eq!(found, expected, "steps {from} to {to}");
     }
 }
 
 #[test]
-fn lanes_can_be_moved_and_hidden_but_not_all() {
+fn lanes_can_be_reordered_and_all_but_one_hidden() {
     let run = Run::new(two());
     let setup = run.world.setup();
     let mut lanes = Lanes::default();
@@ -282,11 +281,11 @@ fn lanes_can_be_moved_and_hidden_but_not_all() {
             lanes.toggle(setup, node);
         }
     }
-    assert_eq!(names(&lanes), "l₁", "the last one stays");
+    assert_eq!(names(&lanes), "l₁", "the last lane stays visible");
 }
 
 #[test]
-fn the_drawing_ends_arrived_messages_at_their_lane_and_lost_ones_short_of_it() {
+fn only_delivered_arrows_reach_the_receivers_lane() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare"]);
     let (metrics, drawing) = drawn(&history(&run));
@@ -309,31 +308,31 @@ fn the_drawing_ends_arrived_messages_at_their_lane_and_lost_ones_short_of_it() {
 }
 
 #[test]
-fn a_step_changes_only_the_pieces_that_are_near_it() {
+fn step_changes_only_recent_pieces() {
     let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
     let mut last: Vec<Piece> = Vec::new();
     for step in 0..120 {
-        let event = Schedule::Duel.next(history.world()).expect("a duel goes on");
-        history.act(&event).expect("it is enabled");
+        let event = Schedule::Duel.next(history.world()).expect("a duel never ends");
+        history.act(&event).expect("the event is enabled");
         let parts = drawn(&history).1.parts;
         let (count, pieces) = (parts.len(), pieces(parts));
         assert_eq!(pieces.iter().map(|piece| piece.parts.len()).sum::<usize>(), count, "no part is lost");
-        assert!(pieces.is_sorted_by(|a, b| a.key < b.key), "those behind come first");
+        assert!(pieces.is_sorted_by(|a, b| a.key < b.key), "pieces are ordered back to front");
         let changed = pieces.iter().filter(|piece| !last.contains(piece)).count();
-        // Four layers: each has what still changes, and what came to rest just now.
+        // Each of the four layers has one piece that is still changing and one that just became final.
         assert!(changed <= 8 || step < 8, "{changed} of {} pieces at step {step}", pieces.len());
         last = pieces;
     }
 }
 
 #[test]
-fn two_runs_are_drawn_from_their_ends_with_the_step_in_which_they_part() {
+fn paired_diagrams_show_both_endings_and_the_divergence() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "A>mid prepare"]);
     let mut history = history(&run);
     let first = history.cursor();
     history.seek(1);
-    let other = history.act(&Event::Drop(MsgId(0))).expect("it is in flight");
+    let other = history.act(&Event::Drop(MsgId(0))).expect("the message is in flight");
     let paired = paired(&history, Terms::Standard, &Lanes::default(), (first, other));
     assert_eq!(paired.parts_at, 2);
     let ends =
@@ -341,7 +340,7 @@ fn two_runs_are_drawn_from_their_ends_with_the_step_in_which_they_part() {
     assert_eq!(ends, [(3, End::Arrived(2)), (2, End::Dropped(2))]);
 }
 
-/// What the drawing shows of each message: its number, how far it has come, and whether it can be acted on.
+/// Returns each drawn message's ID, its delivery state and whether it accepts actions.
 fn courses(history: &History) -> Vec<(MsgId, Course, bool)> {
     let course = |part: Part| match (part.target, part.ink) {
         (Some(Target::Message(id)), Ink::Flight(_, course)) => Some((id, course, part.can_act)),
@@ -351,7 +350,7 @@ fn courses(history: &History) -> Vec<(MsgId, Course, bool)> {
 }
 
 #[test]
-fn a_message_that_was_held_is_shown_so_whatever_became_of_it() {
+fn held_message_is_drawn_as_held_even_if_delivered_later() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "hold A>top prepare", "release A>top prepare", "A>top prepare"]);
     let mut history = history(&run);
@@ -362,9 +361,9 @@ fn a_message_that_was_held_is_shown_so_whatever_became_of_it() {
     }
 }
 
-/// What is yet to be sent is no button: a click there goes to its moment.
+/// A future message is not a button, because clicking it jumps to its moment.
 #[test]
-fn only_messages_on_their_way_can_be_acted_on() {
+fn only_in_flight_messages_accept_actions() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "B prepares 2", "drop B>mid prepare"]);
     let mut history = history(&run);
@@ -378,9 +377,9 @@ fn only_messages_on_their_way_can_be_acted_on() {
     }
 }
 
-/// A person who pans a little stays in the same step, and who pans on comes to the next one, at every zoom.
+/// At every zoom level, a small scroll keeps the same first step and a larger one moves to the next.
 #[test]
-fn a_scrolled_diagram_begins_with_the_nearest_step() {
+fn scrolled_diagram_starts_at_the_nearest_step() {
     let size = Size { width: 800.0, height: 260.0 };
     for column in [4, 8, 13, 20, 30, 44, 64, 90, 180_u8] {
         let metrics = Metrics::fitting(f32::from(column), size, 6);

@@ -1,4 +1,4 @@
-//! Figures of lessons: they show what they say, in both themes, and nothing stands outside of them.
+//! Tests that lesson figures match their descriptions, render in both themes and stay within their bounds.
 
 use paxoscope::lesson::{Figure, Item, library, parse};
 use paxoscope::picture::{Palette, Theme, svg};
@@ -6,23 +6,23 @@ use paxoscope::scene::{Illustration, Ink, Shape, failures, majorities, roles};
 use paxoscope::text::{Notation, Terms};
 use roxmltree::Document;
 
-fn count(figure: &Illustration, is_it: impl Fn(Ink, &Shape) -> bool) -> usize {
-    figure.drawing.parts.iter().filter(|part| is_it(part.ink, &part.shape)).count()
+fn count(figure: &Illustration, predicate: impl Fn(Ink, &Shape) -> bool) -> usize {
+    figure.drawing.parts.iter().filter(|part| predicate(part.ink, &part.shape)).count()
 }
 
-/// Whether a shape lies in the figure.
+/// Whether a shape lies within the figure's bounds.
 fn is_inside(figure: &Illustration, shape: &Shape) -> bool {
     let size = figure.drawing.size;
-    let holds = |x: f32, y: f32| (0.0..=size.width).contains(&x) && (0.0..=size.height).contains(&y);
+    let contains_point = |x: f32, y: f32| (0.0..=size.width).contains(&x) && (0.0..=size.height).contains(&y);
     match shape {
-        Shape::Line(from, to) => holds(from.x, from.y) && holds(to.x, to.y),
-        Shape::Polygon(points) => points.iter().all(|at| holds(at.x, at.y)),
-        Shape::Bend(points) => points.iter().all(|at| holds(at.x, at.y)),
-        Shape::Rect(rect, _) => holds(rect.x, rect.y) && holds(rect.x + rect.width, rect.y + rect.height),
+        Shape::Line(from, to) => contains_point(from.x, from.y) && contains_point(to.x, to.y),
+        Shape::Polygon(points) => points.iter().all(|at| contains_point(at.x, at.y)),
+        Shape::Bend(points) => points.iter().all(|at| contains_point(at.x, at.y)),
+        Shape::Rect(rect, _) => contains_point(rect.x, rect.y) && contains_point(rect.x + rect.width, rect.y + rect.height),
         Shape::Circle(at, radius) => {
-            holds(at.x - radius, at.y - radius) && holds(at.x + radius, at.y + radius)
+            contains_point(at.x - radius, at.y - radius) && contains_point(at.x + radius, at.y + radius)
         }
-        Shape::Text(at, _, _) => holds(at.x, at.y),
+        Shape::Text(at, _, _) => contains_point(at.x, at.y),
     }
 }
 
@@ -38,25 +38,25 @@ fn check(figure: &Illustration) {
 }
 
 #[test]
-fn two_majorities_meet_in_one_node() {
+fn two_majorities_intersect_in_one_node() {
     for nodes in [3_u32, 5, 7, 9] {
         let figure = majorities(nodes);
         check(&figure);
         let circles = |ink| count(&figure, |other, shape| other == ink && matches!(shape, Shape::Circle(..)));
         assert_eq!(circles(Ink::Card(None)), nodes as usize);
-        assert_eq!(circles(Ink::Approval), 1, "where they meet");
+        assert_eq!(circles(Ink::Approval), 1, "the intersection is highlighted");
     }
     let spoken = "5 nodes in a row. The first 3 are a majority, and so are the last 3. Both contain node 3.";
     assert_eq!(majorities(5).spoken, spoken);
 }
 
 #[test]
-fn f_of_two_f_and_one_nodes_may_fail() {
-    for (nodes, spare) in [(3, 1), (5, 2), (7, 3), (9, 4)] {
+fn failures_figure_crosses_out_a_minority() {
+    for (nodes, failed) in [(3, 1), (5, 2), (7, 3), (9, 4)] {
         let figure = failures(nodes);
         check(&figure);
-        assert_eq!(count(&figure, |ink, _| ink == Ink::Lost), 2 * spare, "a cross is two strokes");
-        assert_eq!(count(&figure, |ink, _| ink == Ink::Value(0)), spare + 1);
+        assert_eq!(count(&figure, |ink, _| ink == Ink::Lost), 2 * failed, "a cross is two strokes");
+        assert_eq!(count(&figure, |ink, _| ink == Ink::Value(0)), failed + 1);
     }
     let spoken = "3 nodes in a row. The first 2, a majority, have accepted v. One of them has failed. The 2 that are left \
                   are a majority, and node 2 remembers v.";
@@ -64,13 +64,13 @@ fn f_of_two_f_and_one_nodes_may_fail() {
 }
 
 #[test]
-fn roles_are_those_of_the_lesson_in_its_words() {
+fn roles_figure_uses_the_lessons_nodes_and_terms() {
     for lesson in library().iter() {
         for (_, terms) in Terms::ALL {
             check(&roles(&Notation { setup: &lesson.setup, terms }));
         }
     }
-    let lesson = library().iter().find(|lesson| lesson.slug == "quorums").cloned().expect("it is built in");
+    let lesson = library().iter().find(|lesson| lesson.slug == "quorums").cloned().expect("a built-in lesson");
     let figure = roles(&Notation { setup: &lesson.setup, terms: lesson.terms });
     let spoken = "The proposers, A, B, send PREPARE to the acceptors, V, W, X, Y, Z, which reply with PROMISE. \
                   The proposers then send ACCEPT, and the acceptors reply with ACCEPTED. \
@@ -79,14 +79,14 @@ fn roles_are_those_of_the_lesson_in_its_words() {
 }
 
 #[test]
-fn a_figure_is_one_line_of_a_part() {
+fn figure_block_accepts_one_valid_line() {
     let head = "---\ntitle: T\nsummary: S\nproposers: A\nacceptors: top\n---\n## P\n";
     let read = |line: &str| parse("t", &format!("{head}```figure\n{line}\n```\n"));
     let figure = |line: &str| read(line).expect(line).parts[0].items.clone();
     assert_eq!(figure("majorities 5"), [Item::Figure(Figure::Majorities(5))]);
     assert_eq!(figure("failures 9 # f is 4"), [Item::Figure(Figure::Failures(9))]);
     assert_eq!(figure("roles"), [Item::Figure(Figure::Roles)]);
-    for (line, column, words) in [
+    for (line, column, expected) in [
         ("", 1, "Unknown figure"),
         ("minorities 5", 1, "Unknown figure"),
         ("roles 3", 1, "Unknown figure"),
@@ -97,6 +97,6 @@ fn a_figure_is_one_line_of_a_part() {
     ] {
         let error = read(line).expect_err(line);
         assert_eq!((error.line, error.column), (9, column), "{line:?} {error}");
-        assert!(error.message.contains(words), "{error}");
+        assert!(error.message.contains(expected), "{error}");
     }
 }

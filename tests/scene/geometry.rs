@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 const LAPTOP: Size = Size { width: 860.0, height: 500.0 };
 const DUEL: &str = "proposers: A wants foo; B wants bar\nacceptors: X Y Z\nnumbers: plain";
 
-fn assert_legible(size: Size, least_type: f32) {
+fn assert_legible(size: Size, min_font_size: f32) {
     let mut faults = BTreeMap::new();
     let whole = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
     for_every_step(|slug, _, view| {
@@ -17,7 +17,7 @@ fn assert_legible(size: Size, least_type: f32) {
         for (at, placed) in stage.cards.iter().enumerate() {
             let (card, rect) = (&placed.card, placed.rect);
             let checks = [
-                ("small", 13.0 * stage.unit < least_type && at == 0),
+                ("small", 13.0 * stage.unit < min_font_size && at == 0),
                 ("overlap", stage.cards[..at].iter().any(|other| rect.overlap(&other.rect) > 0.0)),
                 ("outside", rect.overlap(&whole) < rect.width * rect.height - 1.0),
                 ("cut off", !stage.has_room_for(placed)),
@@ -66,7 +66,7 @@ fn broadcast_has_a_token_per_message_and_one_label() {
 }
 
 #[test]
-fn refusal_stays_on_the_node_and_in_the_diagram() {
+fn refusal_is_shown_on_the_node_and_in_the_diagram() {
     let history =
         played(DUEL, "B prepares 9; deliver prepare B -> X; A prepares 8; deliver prepare A -> X, Y");
     let reason = |node| last_refusal(&history, &View::of(&history, Terms::Standard), NodeId(node));

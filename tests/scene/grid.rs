@@ -62,7 +62,7 @@ fn selected_ballot_shows_why_it_carries_its_value() {
 }
 
 #[test]
-fn log_tells_accepted_learned_and_executed_apart() {
+fn log_distinguishes_accepted_learned_and_executed() {
     let settings = "protocol: multi-paxos\nterms: meling\nclients: 0";
     let mut history =
         played(settings, "S1 wants m1; S1 proposes m1; deliver every Acc; deliver every Lrn; S1 executes m1");
@@ -120,7 +120,7 @@ fn lessons_show_gaps_and_conflicts_but_not_during_a_question() {
 }
 
 #[test]
-fn every_cell_leads_to_a_step_of_its_own_node() {
+fn every_cell_links_to_a_step_at_its_node() {
     for_every_step(|slug, history, view| {
         let Some(grid) = grid(history, view, GridWindow::default()) else { return };
         for row in grid.rows.iter().filter(|row| row.name != "chosen") {

@@ -1,4 +1,4 @@
-//! "What does it know?": a node knows what it did and what it was told, and nothing else.
+//! Tests the "What does it know?" panel: a node knows only its own actions and the messages it received.
 
 use crate::common::{ALL, Run, two};
 use paxoscope::protocol::NodeId;
@@ -10,89 +10,89 @@ use std::rc::Rc;
 fn history(run: &Run) -> History {
     let mut history = History::new(Rc::clone(run.world.setup()));
     for event in &run.events {
-        history.act(event).expect("it happened before");
+        history.act(event).expect("a recorded event replays");
     }
     history
 }
 
-fn ask(run: &Run, name: &str) -> Knowledge {
+fn knowledge_of(run: &Run, name: &str) -> Knowledge {
     Knowledge::of(&history(run), run.node(name), Terms::Standard)
 }
 
-/// What a node heard last of each other one, as "name: message".
-fn heard(run: &Run, name: &str) -> Vec<String> {
-    let known = ask(run, name);
+/// Returns the last message that a node received from each other node, as "name: message".
+fn last_received(run: &Run, name: &str) -> Vec<String> {
+    let known = knowledge_of(run, name);
     let setup = run.world.setup();
-    let said = |node: NodeId| known.heard(node).map(|words| format!("{}: {words}", setup.name(node)));
-    setup.nodes().filter_map(said).collect()
+    let entry = |node: NodeId| known.heard(node).map(|message| format!("{}: {message}", setup.name(node)));
+    setup.nodes().filter_map(entry).collect()
 }
 
 fn steps(run: &Run, name: &str) -> Vec<usize> {
-    let known = ask(run, name);
+    let known = knowledge_of(run, name);
     (1..=run.events.len()).filter(|&step| known.knows_step(step)).collect()
 }
 
 #[test]
-fn a_node_knows_of_another_one_what_that_told_it_last() {
+fn node_knows_the_last_message_from_each_sender() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare"]);
-    assert_eq!((heard(&run, "top"), heard(&run, "A")), (vec!["A: prepare (1,A)".to_owned()], Vec::new()));
+    assert_eq!((last_received(&run, "top"), last_received(&run, "A")), (vec!["A: prepare (1,A)".to_owned()], Vec::new()));
     run.play(&["top>A promise", "B prepares 2", "B>top prepare", "A>mid prepare", "mid>A promise"]);
-    assert_eq!(heard(&run, "A"), ["top: promise (1,A)", "mid: promise (1,A)"], "of B, nobody told it");
+    assert_eq!(last_received(&run, "A"), ["top: promise (1,A)", "mid: promise (1,A)"], "A has received nothing about B");
     run.play(&["A accepts?", "A>top accept"]);
-    assert_eq!(heard(&run, "top"), ["A: accept (1,A) foo", "B: prepare (2,B)"]);
+    assert_eq!(last_received(&run, "top"), ["A: accept (1,A) foo", "B: prepare (2,B)"]);
 }
 
-/// That others told a node something is in its causal past, but not what they were told.
+/// B's prepare is in A's causal past, but no message to A reports it.
 #[test]
-fn nothing_is_known_of_what_no_message_said() {
+fn knowledge_excludes_unreported_causal_past() {
     let mut run = Run::new(two());
     run.play(&["B prepares 1", "B>top prepare", "A prepares 2", "A>top prepare", "top>A promise"]);
-    assert_eq!(heard(&run, "A"), ["top: promise (2,A)"]);
-    assert_eq!(steps(&run, "A"), [3, 4, 5], "what it did, and that top had its prepare");
+    assert_eq!(last_received(&run, "A"), ["top: promise (2,A)"]);
+    assert_eq!(steps(&run, "A"), [3, 4, 5], "A knows its own steps and that top received its prepare");
 }
 
 #[test]
-fn a_crash_takes_what_was_heard() {
+fn crash_erases_received_messages() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?", "A>top accept", "A>mid accept", "top>A accepted"]);
     run.play(&["mid>A accepted", "A tells", "A>l1 success"]);
-    assert!(ask(&run, "l1").knows_chosen && !heard(&run, "l1").is_empty());
+    assert!(knowledge_of(&run, "l1").knows_chosen && !last_received(&run, "l1").is_empty());
     run.play(&["crash l1", "restart l1"]);
-    assert!(!ask(&run, "l1").knows_chosen);
-    assert_eq!((heard(&run, "l1"), steps(&run, "l1").len()), (Vec::new(), 2));
+    assert!(!knowledge_of(&run, "l1").knows_chosen);
+    assert_eq!((last_received(&run, "l1"), steps(&run, "l1").len()), (Vec::new(), 2));
 }
 
-/// Where a message was lost is no node's to know, nor what has yet to happen.
+/// No node knows about message losses or future steps.
 #[test]
-fn a_node_knows_of_its_steps_and_of_those_that_it_was_told_of() {
+fn node_knows_only_its_own_and_reported_steps() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare", "B prepares 2"]);
     assert_eq!((steps(&run, "A"), steps(&run, "top"), steps(&run, "B")), (vec![1], vec![1, 2], vec![4]));
 }
 
-/// A value is chosen before anybody knows: the last acceptor knows of its own acceptance only.
+/// A value is chosen before any node knows it, since the last acceptor sees only its own acceptance.
 #[test]
-fn a_choice_is_known_to_who_can_know_of_every_acceptance() {
+fn choice_is_known_only_after_a_quorum_or_a_success_message() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?", "A>top accept", "A>mid accept"]);
     let chosen_at = run.world.ledger().chosen.get(0).expect("chosen").step as usize;
     for name in ["A", "B", "top", "mid", "bot", "l1"] {
-        assert!(!ask(&run, name).knows_choice(chosen_at), "{name} can't know yet");
-        assert!(!ask(&run, name).knows_chosen, "{name} can't know yet");
+        assert!(!knowledge_of(&run, name).knows_choice(chosen_at), "{name} can't know yet");
+        assert!(!knowledge_of(&run, name).knows_chosen, "{name} can't know yet");
     }
     run.play(&["top>A accepted"]);
-    assert!(!ask(&run, "A").knows_choice(chosen_at), "one of two");
+    assert!(!knowledge_of(&run, "A").knows_choice(chosen_at), "only one of two acceptances has arrived");
     run.play(&["mid>A accepted"]);
-    assert!(ask(&run, "A").knows_choice(chosen_at) && ask(&run, "A").knows_chosen);
+    assert!(knowledge_of(&run, "A").knows_choice(chosen_at) && knowledge_of(&run, "A").knows_chosen);
     run.play(&["A tells", "A>l1 success"]);
-    assert!(ask(&run, "l1").knows_choice(chosen_at), "told by one who knew");
-    assert!(!ask(&run, "B").knows_choice(chosen_at));
+    assert!(knowledge_of(&run, "l1").knows_choice(chosen_at), "the learner received a success message");
+    assert!(!knowledge_of(&run, "B").knows_choice(chosen_at));
 }
 
-/// The leader has heard from every acceptor when it is elected, and of no acceptance.
+/// Once elected, the leader has promises from every acceptor but no acceptances.
 #[test]
-fn so_it_is_with_the_slots_of_a_log() {
+fn slot_choice_is_known_only_after_a_quorum_or_a_decision() {
     let mut run = Run::with("pmmc", &[("clients", "0"), ("application", "none")]);
     run.play(&["L0 prepares 0"]).every("L0>* prepare").every("*>L0 promise");
     for value in ["A", "B"] {
@@ -103,22 +103,22 @@ fn so_it_is_with_the_slots_of_a_log() {
             Some(chosen_at)
         );
         for name in ["L0", "L1", "R1", "a1", "a2", "a3"] {
-            assert!(!ask(&run, name).knows_choice(chosen_at), "{name} can't know yet that {value} is chosen");
+            assert!(!knowledge_of(&run, name).knows_choice(chosen_at), "{name} can't know yet that {value} is chosen");
         }
         run.play(&["a1>L0 accepted"]);
-        assert!(!ask(&run, "L0").knows_choice(chosen_at), "{value}: one of two");
+        assert!(!knowledge_of(&run, "L0").knows_choice(chosen_at), "{value}: only one of two acceptances has arrived");
         run.play(&["a2>L0 accepted"]);
-        assert!(ask(&run, "L0").knows_choice(chosen_at), "{value}");
+        assert!(knowledge_of(&run, "L0").knows_choice(chosen_at), "{value}");
         run.play(&["L0>R2 success"]);
-        assert!(ask(&run, "R2").knows_choice(chosen_at), "{value}: told by one who knew");
-        assert!(!ask(&run, "R1").knows_choice(chosen_at), "{value}");
+        assert!(knowledge_of(&run, "R2").knows_choice(chosen_at), "{value}: the replica received the decision");
+        assert!(!knowledge_of(&run, "R1").knows_choice(chosen_at), "{value}");
         run.play(&["L0>R1 success"]);
     }
 }
 
-/// One has arrived, one was lost, and one is on its way: who sent them can't tell, and is shown as much of each.
+/// One message arrived, one was lost and one is in flight. The sender sees the same stub for each.
 #[test]
-fn a_sender_does_not_know_what_became_of_its_messages() {
+fn sender_does_not_know_message_outcomes() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare"]);
     let history = history(&run);
@@ -133,6 +133,6 @@ fn a_sender_does_not_know_what_became_of_its_messages() {
         _ => None,
     });
     let (unknown, known): (Vec<_>, Vec<_>) = lines.partition(|line| line.0);
-    assert_eq!(unknown.len(), 4, "three prepares, and a promise of which A has not heard");
+    assert_eq!(unknown.len(), 4, "three prepares, and a promise that A has not received");
     assert_eq!(known, [(false, 26.0); 3]);
 }

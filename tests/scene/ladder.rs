@@ -1,14 +1,14 @@
-//! The ladder as it is shown: its texts are there, and what is new on each rung is what the constructions say.
+//! Tests the ladder overview: every rung has its texts, and the listed changes match the protocols.
 
 use paxoscope::protocol::ladder::Rung;
 use paxoscope::scene::{RungRow, rungs};
 
 fn row(rows: &[RungRow], key: &str) -> RungRow {
-    rows.iter().find(|row| row.key == key).unwrap_or_else(|| panic!("{key} is no rung")).clone()
+    rows.iter().find(|row| row.key == key).unwrap_or_else(|| panic!("{key} is not a rung")).clone()
 }
 
 #[test]
-fn nineteen_rungs_say_everything_about_themselves() {
+fn all_nineteen_rungs_have_short_descriptions() {
     let rows = rungs();
     assert_eq!(rows.len(), 19);
     for (row, (place, (key, rung))) in rows.iter().zip(Rung::ALL.into_iter().enumerate()) {
@@ -20,9 +20,9 @@ fn nineteen_rungs_say_everything_about_themselves() {
     }
 }
 
-/// Each rung against the one whose rules it changes.
+/// Each rung is compared with its base protocol.
 #[test]
-fn every_rung_brings_the_messages_and_fields_that_are_new() {
+fn rungs_list_their_new_messages_and_fields() {
     let new: [(&str, &[&str], &[&str]); 8] = [
         ("single-server", &["request", "reply"], &["σ", "pending"]),
         ("send-accept", &["Acc"], &["state", "queue"]),
@@ -41,7 +41,7 @@ fn every_rung_brings_the_messages_and_fields_that_are_new() {
     }
 }
 
-/// A rung is one change: no more lines than a reader takes in at a glance, and none that stays as it was.
+/// A rung makes one change, so its diff must be short and must not remove and add the same line.
 #[test]
 fn every_rung_changes_few_lines() {
     let rows = rungs();
@@ -51,8 +51,8 @@ fn every_rung_changes_few_lines() {
         assert!(count(true) >= 1, "{} changes nothing", row.key);
         assert!(count(true) <= most.0 && count(false) <= most.1, "{}: {:#?}", row.key, row.code);
         for change in &row.code {
-            let is_twin = |other: &&_| !std::ptr::eq(*other, change) && other.text == change.text;
-            assert!(!row.code.iter().any(|other| is_twin(&other)), "{}: {}", row.key, change.text);
+            let is_duplicate = |other: &&_| !std::ptr::eq(*other, change) && other.text == change.text;
+            assert!(!row.code.iter().any(|other| is_duplicate(&other)), "{}: {}", row.key, change.text);
         }
     }
     let texts =
@@ -62,9 +62,9 @@ fn every_rung_changes_few_lines() {
     assert_eq!(texts("five-servers"), [(false, "servers S1, S2 and S3:"), (true, "servers S1 to S5:")]);
 }
 
-/// The construction's own words on its slides are the ones that are shown.
+/// The overview must show the slide numbers given in the doc comments of `Rung`.
 #[test]
-fn slides_are_those_of_the_rungs() {
+fn slide_numbers_match_the_rung_docs() {
     let source = include_str!("../../src/protocol/ladder/rungs.rs");
     let comments = source.lines().filter_map(|line| line.trim().strip_prefix("/// ")?.split_once("(slide"));
     let slides: Vec<&str> =
@@ -74,7 +74,7 @@ fn slides_are_those_of_the_rungs() {
 }
 
 #[test]
-fn clients_are_contradicted_on_eight_rungs() {
+fn eight_rungs_are_unsafe_for_clients() {
     let unsafe_rungs = rungs().into_iter().filter(|row| !row.is_safe).map(|row| row.key);
     let expected = [
         "two-servers",
@@ -89,10 +89,9 @@ fn clients_are_contradicted_on_eight_rungs() {
     assert_eq!(unsafe_rungs.collect::<Vec<_>>(), expected);
 }
 
-/// What the page says about messages, held against runs in which servers lose their patience, so that whatever can be
-/// sent is sent.
+/// The runs use short timeouts, so that every possible kind of message is sent.
 #[test]
-fn new_messages_are_those_that_runs_send() {
+fn listed_messages_match_random_runs() {
     use paxoscope::protocol::{MessageKind, Setup, ladder::Rung};
     use paxoscope::sim::{RandomSchedule, Schedule, World};
     use paxoscope::text::Terms;
@@ -105,19 +104,19 @@ fn new_messages_are_those_that_runs_send() {
             let mut world = World::new(Rc::new(Setup::usual(key).expect("a rung")));
             for _ in 0..200 {
                 let Some(event) = schedule.next(&world) else { break };
-                let step = world.apply(&event).expect("a schedule chooses what is enabled");
+                let step = world.apply(&event).expect("the scheduler picks enabled events");
                 kinds.extend(step.sent.iter().map(|packet| packet.message.kind()));
             }
         }
         kinds
     };
-    let mut told: BTreeSet<String> = BTreeSet::new();
+    let mut listed: BTreeSet<String> = BTreeSet::new();
     for ((key, _), row) in Rung::ALL.into_iter().zip(rungs()) {
-        told.extend(row.messages.clone());
+        listed.extend(row.messages.clone());
         let sent: BTreeSet<String> = sent(key).into_iter().map(|kind| Terms::Meling.kind(kind)).collect();
-        // A commit is of its own rung only.
+        // Only the `await-commit` rung sends commit messages.
         let expected: BTreeSet<String> =
-            told.iter().filter(|kind| *kind != "Cmt" || key == "await-commit").cloned().collect();
+            listed.iter().filter(|kind| *kind != "Cmt" || key == "await-commit").cloned().collect();
         assert_eq!(sent, expected, "{key}");
     }
 }

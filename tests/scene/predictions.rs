@@ -1,4 +1,4 @@
-//! Questions about the next step, made from the rules: what is right is what happens, and what is wrong is not.
+//! Tests the generated questions about the next step: the correct answer matches the simulator, and the others do not.
 
 use paxoscope::app::{Action, AppState, Problem, Progress};
 use paxoscope::check::EXPERIMENTS;
@@ -17,8 +17,8 @@ fn opened(hash: &str) -> AppState {
     state
 }
 
-/// The question about each step of a lesson about which there is one.
-fn asked_in(slug: &str) -> Vec<Prediction> {
+/// Returns the questions generated for the steps of a lesson.
+fn questions_in(slug: &str) -> Vec<Prediction> {
     let mut state = opened(&format!("#/lesson/{slug}/0"));
     let mut all = Vec::new();
     let length = state.session().expect("a run").history.line().len();
@@ -31,17 +31,18 @@ fn asked_in(slug: &str) -> Vec<Prediction> {
     all
 }
 
-fn words(asked: &Prediction) -> Vec<&str> {
+fn answer_texts(asked: &Prediction) -> Vec<&str> {
     asked.answers.iter().map(|answer| answer.words.as_str()).collect()
 }
 
-/// Of a rule that Paxos can't do without, whoever has missed it is told what follows; the search has found that out.
+/// An answer that ignores a rule warns of the consequence exactly if the model checker finds a violation without that
+/// rule.
 #[test]
-fn who_has_missed_a_vital_rule_is_told_what_breaks() {
-    let told = |option: &str| {
+fn answer_that_ignores_a_safety_rule_explains_the_violation() {
+    let warnings = |option: &str| {
         let mut found = Vec::new();
         for slug in ["duel", "two-proposers", "phase-two"] {
-            let answers = asked_in(slug).into_iter().flat_map(|asked| asked.answers);
+            let answers = questions_in(slug).into_iter().flat_map(|asked| asked.answers);
             found.extend(answers.filter_map(|answer| {
                 let setup = answer.setup?;
                 let rules = setup.cluster().rules();
@@ -53,21 +54,21 @@ fn who_has_missed_a_vital_rule_is_told_what_breaks() {
     let mut tried = 0;
     for experiment in EXPERIMENTS.iter().filter(|experiment| !experiment.shares_numbers) {
         let [(rule, option)] = experiment.settings else { continue };
-        // With a copy of an old message a forgotten number breaks Paxos, and without one it does not.
+        // A forgotten ballot violates safety only if an old message is duplicated.
         if Config::rule_options(rule).is_empty() || experiment.key == "forgotten-unrepeated" {
             continue;
         }
-        let told = told(option);
-        tried += usize::from(!told.is_empty());
-        assert!(told.iter().all(|told| *told == experiment.breaks.is_some()), "{}: {told:?}", experiment.key);
+        let warnings = warnings(option);
+        tried += usize::from(!warnings.is_empty());
+        assert!(warnings.iter().all(|warns| *warns == experiment.breaks.is_some()), "{}: {warnings:?}", experiment.key);
     }
     assert!(tried > 2, "{tried} rules were missed");
 }
 
 #[test]
-fn every_question_has_one_right_answer_and_each_wrong_one_says_what_was_missed() {
+fn questions_have_one_correct_answer_and_explained_wrong_ones() {
     for slug in ["duel", "two-proposers", "phase-two", "pmmc-phases", "multi-paxos", "paxos-commit", "bank"] {
-        let all = asked_in(slug);
+        let all = questions_in(slug);
         assert!(!all.is_empty(), "{slug}");
         for asked in all {
             assert!((2..=4).contains(&asked.answers.len()), "{slug}: {asked:?}");
@@ -82,42 +83,41 @@ fn every_question_has_one_right_answer_and_each_wrong_one_says_what_was_missed()
     }
 }
 
-/// Where nobody can have missed a rule, there is still more to choose from than nothing: who votes could forget to say so.
+/// Even when no rule can be missed, "nothing" is not the only wrong answer: one omits part of the outcome.
 #[test]
-fn what_a_node_does_is_not_only_half_of_it() {
+fn partial_outcome_is_a_wrong_answer() {
     let missed = "It does more than that.";
     for (slug, half) in [
         ("attempt-1", "sends Accepted Withdraw $20 to S₁"),
         ("two-phase-commit", "log becomes READY; sends vote yes to C"),
     ] {
-        let all = asked_in(slug);
+        let all = questions_in(slug);
         let answers = || all.iter().flat_map(|asked| &asked.answers);
         assert!(answers().any(|answer| answer.words == half && answer.missed == missed), "{slug}");
         assert!(answers().any(|answer| answer.words.ends_with(half) && answer.missed.is_empty()), "{slug}");
     }
 }
 
-/// Where a node does but one thing, there is more to choose from than that and nothing: what it may do next.
+/// When a step has a single effect, the node's possible next steps supply further wrong answers.
 #[test]
-fn what_a_node_may_do_next_is_a_wrong_answer() {
+fn later_step_is_a_wrong_answer() {
     for slug in ["multi-paxos", "await-commit"] {
-        let all = asked_in(slug);
-        let poor: Vec<_> = all.iter().filter(|asked| asked.answers.len() < 3).map(words).collect();
+        let all = questions_in(slug);
+        let poor: Vec<_> = all.iter().filter(|asked| asked.answers.len() < 3).map(answer_texts).collect();
         assert!(!all.is_empty() && poor.is_empty(), "{slug}: {poor:?}");
     }
 }
 
-/// A lesson's own question is not asked twice.
 #[test]
-fn no_question_is_made_where_the_lesson_asks() {
+fn no_question_is_generated_where_the_lesson_has_one() {
     let mut state = opened("#/lesson/two-proposers/20");
     state.reduce(Action::Guess);
     assert_eq!((state.guess, state.problem), (None, None));
 }
 
-/// What is to come is drawn faintly, but not the answer to a question that will be asked.
+/// Future steps are drawn faintly, but must not reveal the answer to an upcoming question.
 #[test]
-fn what_is_to_come_is_seen_up_to_the_next_open_question() {
+fn preview_stops_at_the_next_open_question() {
     let (mut state, mut asked) = (opened("#/lesson/two-proposers/0"), opened("#/lesson/two-proposers/0"));
     while !asked.keeps_secret() {
         asked.reduce(Action::Step);
@@ -126,84 +126,84 @@ fn what_is_to_come_is_seen_up_to_the_next_open_question() {
     assert!(events > 10);
     assert_eq!([state.open_until(), asked.open_until()], [events; 2]);
     asked.reduce(Action::Choose(1));
-    assert!(asked.open_until() > events, "it has been answered");
+    assert!(asked.open_until() > events, "the question has been answered");
     state.reduce(Action::Last);
-    assert_eq!(state.open_until(), usize::MAX, "nothing more is asked");
+    assert_eq!(state.open_until(), usize::MAX, "no questions remain");
 }
 
-/// A change is told from the state that is looked at. mid has promised (9,B) already, so that it "becomes (9,B)" was called wrong
-/// although it is true.
+/// Changes are relative to the current state. `mid` has already promised (9,B), so an answer that says it "becomes
+/// (9,B)" would be true but marked wrong.
 #[test]
-fn no_wrong_answer_tells_of_a_change_to_what_is_so() {
+fn wrong_answers_do_not_describe_the_current_state() {
     for (slug, step) in [("two-proposers", 28), ("two-proposers", 18)] {
         let state = opened(&format!("#/lesson/{slug}/{step}"));
         let session = state.session().expect("a run");
-        let event = session.next_event().expect("it goes on");
+        let event = session.next_event().expect("the lesson has a next event");
         let asked = prediction(&session.history, session.terms, &event).expect("a question");
         for answer in &asked.answers {
-            let told = answer.words.contains("highest proposed becomes (9,B)");
-            assert!(!told, "{answer:?}");
+            let is_already_true = answer.words.contains("highest proposed becomes (9,B)");
+            assert!(!is_already_true, "{answer:?}");
         }
     }
 }
 
 #[test]
-fn too_late_an_accept_is_ignored_and_whoever_expects_it_accepted_has_missed_the_promise() {
-    let all = asked_in("duel");
+fn question_on_a_late_accept_points_to_the_promise_rule() {
+    let all = questions_in("duel");
     let asked = all.iter().find(|asked| asked.question == "What does top do with accept (8,A) foo from A?");
     let asked = asked.expect("the decisive message of the lesson");
     assert_eq!(asked.answers[asked.right].words, "nothing: it changes nothing and sends nothing");
     let accepts = asked.answers.iter().find(|answer| answer.words.contains("sends accepted"));
-    let accepts = accepts.unwrap_or_else(|| panic!("{:?}", words(asked)));
+    let accepts = accepts.unwrap_or_else(|| panic!("{:?}", answer_texts(asked)));
     assert_eq!(
         accepts.missed,
         "It would do that without this rule: Keep promises. Then two learners can learn different values."
     );
     assert!(accepts.setup.is_some());
     let refuses = asked.answers.iter().find(|answer| answer.words.contains("sends reject"));
-    assert!(refuses.is_some(), "{:?}", words(asked));
+    assert!(refuses.is_some(), "{:?}", answer_texts(asked));
 }
 
-/// Where a rule is switched off, somebody may take it for granted.
+/// A student may assume a rule that the cluster has disabled.
 #[test]
-fn whoever_takes_a_broken_rule_for_granted_is_told_so() {
+fn answer_that_assumes_a_disabled_rule_names_it() {
     let lesson = library().iter().find(|lesson| lesson.slug == "duel").cloned().expect("a lesson");
-    let tried = run(&lesson).expect("it holds").trials.swap_remove(0);
+    let tried = run(&lesson).expect("the lesson plays").trials.swap_remove(0);
     let mut history = History::new(tried.setup);
     let mut missed = Vec::new();
     for event in &tried.events {
         let asked = prediction(&history, lesson.terms, event);
         missed.extend(asked.into_iter().flat_map(|asked| asked.answers).map(|answer| answer.missed));
-        history.act(event).expect("it has happened");
+        history.act(event).expect("a recorded event replays");
     }
     assert!(missed.contains(&"It would do that with this rule: Keep promises.".to_owned()), "{missed:?}");
 }
 
 #[test]
-fn the_right_answer_stands_in_every_place() {
-    let places: Vec<usize> = asked_in("duel").iter().map(|asked| asked.right).collect();
+fn correct_answer_position_varies() {
+    let places: Vec<usize> = questions_in("duel").iter().map(|asked| asked.right).collect();
     for place in 0..2 {
         assert!(places.contains(&place), "{places:?}");
     }
 }
 
 #[test]
-fn an_answer_lets_the_step_happen_and_is_told_until_somebody_goes_on() {
+fn answering_takes_the_step_and_shows_feedback_until_the_next() {
     let mut state = opened("#/lesson/duel/3");
     let before = state.session().expect("a run").history.position();
     state.reduce(Action::Guess);
     let right = state.guess.as_ref().expect("a question").prediction.right;
     state.reduce(Action::Choose(right + 1));
-    let guess = state.guess.as_ref().expect("it is told");
+    let guess = state.guess.as_ref().expect("the answer is revealed");
     assert_eq!((guess.given, guess.is_told), (Some(right), true));
     assert_eq!(state.session().expect("a run").history.position(), before + 1);
     state.reduce(Action::Step);
     assert_eq!(state.guess, None);
 }
 
-/// Whoever gives a wrong answer can watch it come true, where it does under other rules.
+/// A student who gives a wrong answer can watch the run under the rules that would make it correct.
 #[test]
-fn a_wrong_answer_leads_to_a_run_in_which_it_is_right() {
+fn wrong_answer_links_to_a_run_where_it_is_correct() {
     let mut seen = 0;
     for stop in [5, 18] {
         let mut state = opened(&format!("#/lesson/duel/{stop}"));
@@ -212,14 +212,14 @@ fn a_wrong_answer_leads_to_a_run_in_which_it_is_right() {
         for (choice, answer) in guess.prediction.answers.iter().enumerate() {
             let mut state = state.clone();
             state.reduce(Action::Choose(choice + 1));
-            let told = state.guess.as_ref().expect("it is told");
-            assert!(choice != guess.prediction.right || told.consequence.is_none());
-            let Some(address) = &told.consequence else { continue };
-            let there = opened(address);
+            let revealed = state.guess.as_ref().expect("the answer is revealed");
+            assert!(choice != guess.prediction.right || revealed.consequence.is_none());
+            let Some(address) = &revealed.consequence else { continue };
+            let linked = opened(address);
             let mut follower = state.clone();
             follower.reduce(Action::Go(parse_route(address).expect("an address")));
-            assert_eq!(follower.guess, None, "the question belongs to the run that was left");
-            let history = &there.session().expect("a run").history;
+            assert_eq!(follower.guess, None, "leaving the run closes its question");
+            let history = &linked.session().expect("a run").history;
             assert_eq!(Some(history.world().setup()), answer.setup.as_ref());
             let shown = |history: &History| {
                 let world = history.world();
@@ -230,13 +230,13 @@ fn a_wrong_answer_leads_to_a_run_in_which_it_is_right() {
             seen += 1;
         }
     }
-    // Too few promises; too late an accept, which other rules would accept or refuse.
+    // One answer concerns too few promises. Two concern a late accept, which other rules would accept or reject.
     assert_eq!(seen, 3);
 }
 
-/// Whoever has selected a message asks about that one, and a step then delivers it.
+/// The following step then delivers the selected message.
 #[test]
-fn the_selected_message_is_asked_about_before_the_next_step() {
+fn question_prefers_the_selected_message() {
     for answer in [Action::Step, Action::Choose(1)] {
         let mut state = opened("#/sandbox");
         state.reduce(Action::Choose(1));
@@ -251,20 +251,21 @@ fn the_selected_message_is_asked_about_before_the_next_step() {
         assert_eq!(asked.event, Event::Deliver(last.id));
         assert!(asked.question.starts_with("What does A₃ do with prepare (1,A)"), "{}", asked.question);
         state.reduce(answer);
-        assert!(state.guess.as_ref().expect("it is told").is_told);
+        assert!(state.guess.as_ref().expect("the answer is revealed").is_told);
         let session = state.session().expect("a run");
         assert_eq!(session.history.events().last(), Some(&Event::Deliver(last.id)));
     }
 }
 
-/// What a proposer does of its own accord is no question; then a message in flight is asked about, and a step delivers it.
+/// A proposer's local step has no question, so the question is about an in-flight message, which the next step
+/// delivers.
 #[test]
-fn a_message_in_flight_is_asked_about_where_the_next_step_is_no_question() {
+fn question_falls_back_to_an_in_flight_message() {
     let mut state = opened("#/sandbox");
     for _ in 0..2 {
         let steps = state.session().expect("a run").history.world().progress();
         let own =
-            steps.into_iter().find(|event| matches!(event, Event::Act(..))).expect("somebody may prepare");
+            steps.into_iter().find(|event| matches!(event, Event::Act(..))).expect("a proposer can prepare");
         state.reduce(Action::Do(own));
     }
     state.reduce(Action::Back);
@@ -277,11 +278,11 @@ fn a_message_in_flight_is_asked_about_where_the_next_step_is_no_question() {
 }
 
 #[test]
-fn a_step_without_an_answer_reveals_it_and_going_elsewhere_puts_the_question_away() {
+fn stepping_reveals_the_answer_and_seeking_closes_the_question() {
     let mut state = opened("#/lesson/duel/3");
     state.reduce(Action::Guess);
     state.reduce(Action::Step);
-    let guess = state.guess.as_ref().expect("it is told");
+    let guess = state.guess.as_ref().expect("the answer is revealed");
     assert_eq!((guess.given, guess.is_told), (None, true));
     state.reduce(Action::Back);
     assert_eq!(state.guess, None);
@@ -292,7 +293,7 @@ fn a_step_without_an_answer_reveals_it_and_going_elsewhere_puts_the_question_awa
 }
 
 #[test]
-fn where_no_node_has_anything_to_decide_that_is_said_and_nothing_else_changes() {
+fn guess_at_the_end_of_a_run_reports_nothing_to_guess() {
     let mut state = opened("#/lesson/duel/0");
     state.reduce(Action::Last);
     state.reduce(Action::Guess);
@@ -300,7 +301,7 @@ fn where_no_node_has_anything_to_decide_that_is_said_and_nothing_else_changes() 
 }
 
 #[test]
-fn hands_are_counted_for_a_guess_too() {
+fn generated_question_counts_a_show_of_hands() {
     let mut state = opened("#/lesson/duel/3");
     state.reduce(Action::Guess);
     state.reduce(Action::Hands { item: None, choice: 1, by: 1 });
@@ -311,7 +312,7 @@ fn hands_are_counted_for_a_guess_too() {
 }
 
 #[test]
-fn asking_changes_nothing_in_the_run() {
+fn opening_a_question_leaves_the_run_unchanged() {
     let mut state = opened("#/lesson/duel/3");
     let run = |state: &AppState| (state.route(), state.session().expect("a run").run());
     let before = run(&state);
@@ -322,10 +323,11 @@ fn asking_changes_nothing_in_the_run() {
     }
 }
 
-/// Other constructions have settings of the same name that mean something else: what a promise tells, what a leader takes over.
+/// Other protocols use the same setting keys for other purposes, such as the content of a promise or what a leader
+/// adopts.
 #[test]
-fn only_a_rule_that_can_be_switched_off_is_called_one() {
-    let name = |setup: &str, key: &str| rule_name(&Setup::usual(setup).expect("a construction"), key);
+fn only_switchable_rules_have_a_rule_name() {
+    let name = |setup: &str, key: &str| rule_name(&Setup::usual(setup).expect("a known protocol"), key);
     assert_eq!(name("synod", "promises").as_deref(), Some("Keep promises"));
     assert_eq!(
         name("attempt-4-continued", "adoption").as_deref(),

@@ -1,4 +1,4 @@
-//! What can still be chosen, in sentences: each kind of answer once, in a run that comes to it.
+//! Tests the explanations of which values can still be chosen, with one run for each kind of explanation.
 
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::protocol::synod::Config;
@@ -10,32 +10,32 @@ use std::rc::Rc;
 fn history(run: &Run) -> History {
     let mut history = History::new(Rc::clone(run.world.setup()));
     for event in &run.events {
-        history.act(event).expect("it has happened");
+        history.act(event).expect("a recorded event replays");
     }
     history
 }
 
-/// What is said of each value, and whether it can be chosen.
-fn said(run: &Run) -> Vec<(bool, String)> {
+/// Returns, for each value, whether it can be chosen and the explanation.
+fn explanations(run: &Run) -> Vec<(bool, String)> {
     let rows = prospects(&View::of(&history(run), Terms::Standard));
     rows.into_iter().map(|row| (row.is_open, row.words)).collect()
 }
 
 fn check(run: &Run, expected: &[(bool, &str)]) {
-    let said = said(run);
-    let said: Vec<(bool, &str)> = said.iter().map(|(is_open, words)| (*is_open, words.as_str())).collect();
-    assert_eq!(said, expected);
+    let rows = explanations(run);
+    let rows: Vec<(bool, &str)> = rows.iter().map(|(is_open, text)| (*is_open, text.as_str())).collect();
+    assert_eq!(rows, expected);
 }
 
 #[test]
-fn at_first_everything_is_open() {
+fn every_value_is_possible_initially() {
     let free = "top, mid, bot accepted nothing, so with that quorum a new proposal may carry any value.";
     let all = ["foo", "bar", "any other value"].map(|value| (true, format!("{value}: {free}")));
-    assert_eq!(said(&Run::new(two())), all);
+    assert_eq!(explanations(&Run::new(two())), all);
 }
 
 #[test]
-fn an_accept_under_way_may_choose_and_once_it_has_nothing_else_can() {
+fn other_values_stay_possible_until_one_is_chosen() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?"]);
     check(
@@ -77,26 +77,26 @@ fn an_accept_under_way_may_choose_and_once_it_has_nothing_else_can() {
     );
 }
 
-/// A has prepared, and may send foo. It could send bar as well if somebody asked it to; nobody needs that, since every acceptor
-/// is free.
+/// A has prepared and may send foo. It could also send bar on request, but bar needs no such explanation, since no
+/// acceptor has voted.
 #[test]
-fn a_number_is_told_with_the_value_that_its_proposer_wants() {
+fn prepared_ballot_is_listed_with_its_proposers_value() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL);
-    let said = said(&run);
-    assert_eq!(said[0].1, "foo: top, mid, bot may still accept ((1,A), foo).");
-    assert!(said[1].1.starts_with("bar: top, mid, bot accepted nothing"), "{}", said[1].1);
+    let rows = explanations(&run);
+    assert_eq!(rows[0].1, "foo: top, mid, bot may still accept ((1,A), foo).");
+    assert!(rows[1].1.starts_with("bar: top, mid, bot accepted nothing"), "{}", rows[1].1);
     run.play(&["ask A zap"]);
-    let said = self::said(&run);
+    let rows = explanations(&run);
     assert!(
-        said.iter().any(|(_, words)| words == "zap: top, mid, bot may still accept ((1,A), zap)."),
-        "{said:?}"
+        rows.iter().any(|(_, text)| text == "zap: top, mid, bot may still accept ((1,A), zap)."),
+        "{rows:?}"
     );
 }
 
-/// Its other accepts are lost, so only a new number can bring foo, and has to if it hears of it.
+/// The other accepts are lost, so only a new ballot can choose foo. It must adopt foo if a promise reports it.
 #[test]
-fn what_was_accepted_once_may_be_adopted() {
+fn value_with_one_vote_can_be_adopted() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?", "drop A>mid accept", "drop A>bot accept"]);
     check(
@@ -134,7 +134,7 @@ fn what_was_accepted_once_may_be_adopted() {
 }
 
 #[test]
-fn a_value_that_every_quorum_hides_is_out() {
+fn value_is_impossible_if_every_quorum_reports_another() {
     let mut run = Run::new(cluster(&[("A", "foo"), ("B", "bar"), ("C", "baz")], &["top", "mid", "bot"], &[]));
     run.phase1("A", 1, "top mid").play(&["A accepts?", "A>top accept"]);
     run.phase1("B", 2, "mid bot").play(&["B accepts?", "B>mid accept"]);
@@ -154,33 +154,33 @@ fn a_value_that_every_quorum_hides_is_out() {
     );
 }
 
-fn without(rule: &str, word: &str) -> Config {
+fn without(rule: &str, option: &str) -> Config {
     let mut config = two();
-    config.set_rule(rule, word).expect("one of its words");
+    config.set_rule(rule, option).expect("a valid option");
     config
 }
 
 #[test]
-fn without_adopting_every_value_stays_open() {
+fn every_value_stays_possible_without_adoption() {
     let open = "proposers don’t adopt reported values, so a new proposal may carry it.";
     let all = ["foo", "bar", "any other value"].map(|value| (true, format!("{value}: {open}")));
-    assert_eq!(said(&Run::new(without("adoption", "own"))), all);
+    assert_eq!(explanations(&Run::new(without("adoption", "own"))), all);
 }
 
-/// Where it can't be read off the nodes, that is said, with the rule.
+/// If the node states do not determine the prospects, the panel names the disabled rule.
 #[test]
-fn silence_has_its_reason() {
-    for (rule, word, name) in [
+fn unavailable_prospects_name_the_disabled_rule() {
+    for (rule, option, name) in [
         ("promises", "none", "Keep promises"),
         ("waits", "no", "Wait for a quorum"),
         ("adoption", "first", "Adopt the value of the highest-numbered proposal"),
         ("keep-acceptance", "no", "Acceptance on stable storage"),
     ] {
-        let history = history(&Run::new(without(rule, word)));
+        let history = history(&Run::new(without(rule, option)));
         let view = View::of(&history, Terms::Standard);
         assert_eq!(prospects(&view), []);
-        let words = no_prospects(&view);
-        assert!(words.contains(&format!("without this rule: {name}.")), "{words}");
+        let notice = no_prospects(&view);
+        assert!(notice.contains(&format!("without this rule: {name}.")), "{notice}");
     }
     for config in [two(), without("adoption", "own"), without("repeats", "promised")] {
         assert_eq!(no_prospects(&View::of(&history(&Run::new(config)), Terms::Standard)), "");

@@ -1,4 +1,4 @@
-//! The view-model: what stays as it is while a run goes on.
+//! Tests that the view model stays consistent as a run progresses.
 
 use crate::common::{ALL, Run, pmmc, two};
 use paxoscope::app::{Action, AppState, Progress};
@@ -9,7 +9,7 @@ use paxoscope::text::Terms;
 use std::rc::Rc;
 
 #[test]
-fn a_value_keeps_its_colour_when_others_are_proposed() {
+fn value_keeps_its_colour_when_others_are_proposed() {
     let mut run = Run::new(two());
     let slot = |run: &Run, value: &str| value_slot(&run.world, &Value::new(value));
     run.play(&["ask A zebra"]).phase1("A", 1, ALL).play(&["A accepts?"]);
@@ -21,7 +21,7 @@ fn a_value_keeps_its_colour_when_others_are_proposed() {
     assert_eq!((slot(&run, "zebra"), slot(&run, "ant"), slot(&run, "foo")), (2, 3, 0));
 }
 
-/// The values on all cards at a stop of a lesson, on a stage of this width.
+/// Returns the values on all cards at a lesson stop, on a stage of this width.
 fn values(route: &str, width: f32) -> Vec<String> {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Arrive(route.to_owned()));
@@ -31,7 +31,7 @@ fn values(route: &str, width: f32) -> Vec<String> {
 }
 
 #[test]
-fn a_value_is_written_in_short_where_its_line_has_no_room_for_it() {
+fn long_values_are_abbreviated_on_cards() {
     for width in [390.0, 1440.0] {
         let (long, short) =
             (values("#/lesson/converge/38", width), values("#/lesson/two-proposers/20", width));
@@ -41,29 +41,29 @@ fn a_value_is_written_in_short_where_its_line_has_no_room_for_it() {
 }
 
 #[test]
-fn a_long_scrubber_shows_every_choice_and_every_fault() {
+fn long_scrubber_keeps_every_choice_and_fault() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", ALL);
     let mut history = History::new(Rc::clone(run.world.setup()));
     for event in &run.events {
-        history.act(event).expect("it happened before");
+        history.act(event).expect("a recorded event replays");
     }
     for _ in 0..200 {
         for event in
             [Event::Crash(NodeId(0)), Event::Restart(NodeId(0)), Event::Request(NodeId(1), Value::new("x"))]
         {
-            history.act(&event).expect("it can happen");
+            history.act(&event).expect("the event is enabled");
         }
     }
     let ticks = timeline(&history, Terms::Standard).ticks;
     let count = |kind: &str| ticks.iter().filter(|tick| tick.kind == kind).count();
     assert_eq!((count("chosen"), count("fault")), (1, 200));
-    assert!(ticks.len() < 450, "the others are thinned out: {}", ticks.len());
+    assert!(ticks.len() < 450, "other ticks are sampled: {}", ticks.len());
 }
 
-/// Nobody has received it: it must look like what the network has lost, wherever it is shown.
+/// No node received the message, so every view must show it like a dropped one.
 #[test]
-fn what_reaches_a_crashed_node_looks_lost() {
+fn message_to_a_crashed_node_is_shown_as_lost() {
     let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
     let (prepare, crash) = (Event::Act(NodeId(0), Act::Prepare { round: 1 }), Event::Crash(NodeId(2)));
     for (event, state, tick) in [
@@ -73,7 +73,7 @@ fn what_reaches_a_crashed_node_looks_lost() {
         (&Event::Deliver(MsgId(0)), Some(PillState::Lost), "fault"),
         (&Event::Drop(MsgId(2)), Some(PillState::Lost), "fault"),
     ] {
-        history.act(event).expect("it can happen");
+        history.act(event).expect("the event is enabled");
         let size = Size { width: 844.0, height: 450.0 };
         let pills = stage(&View::of(&history, Terms::Standard), size).pills;
         let gone = pills.iter().map(|pill| pill.state).find(|state| !matches!(state, PillState::Flying));
@@ -83,34 +83,34 @@ fn what_reaches_a_crashed_node_looks_lost() {
     }
 }
 
-/// Who goes back sees the moment as it was, and no message set out again while the line of now moves left.
+/// Stepping back shows the moment as it was, without animating its messages again.
 #[test]
-fn messages_set_out_only_on_the_way_forward() {
+fn messages_animate_only_when_stepping_forward() {
     let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
-    let setting_out = |history: &History| {
+    let animated = |history: &History| {
         let pills = stage(&View::of(history, Terms::Standard), Size { width: 844.0, height: 450.0 }).pills;
         pills.iter().filter(|pill| pill.start.is_some()).count()
     };
     let answer = Event::Deliver(MsgId(0));
-    history.act(&Event::Act(NodeId(0), Act::Prepare { round: 1 })).expect("it can happen");
-    assert_eq!(setting_out(&history), 3);
-    history.act(&answer).expect("it can happen");
-    assert_eq!(setting_out(&history), 1);
+    history.act(&Event::Act(NodeId(0), Act::Prepare { round: 1 })).expect("the event is enabled");
+    assert_eq!(animated(&history), 3);
+    history.act(&answer).expect("the event is enabled");
+    assert_eq!(animated(&history), 1);
     history.seek(1);
-    assert_eq!(setting_out(&history), 0);
-    history.act(&answer).expect("it happened before");
-    assert_eq!(setting_out(&history), 1);
+    assert_eq!(animated(&history), 0);
+    history.act(&answer).expect("a recorded event replays");
+    assert_eq!(animated(&history), 1);
     history.seek(0);
     history.seek(1);
-    assert_eq!(setting_out(&history), 3);
+    assert_eq!(animated(&history), 3);
 }
 
-/// A message that is still in flight lights up where it was sent, as it does on the stage.
+/// A message that is still in flight highlights the step that sent it.
 #[test]
-fn the_log_lights_up_with_what_a_step_sent_and_what_it_was_about() {
+fn journal_highlights_the_steps_that_sent_or_received_a_message() {
     let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
     for event in [Event::Act(NodeId(0), Act::Prepare { round: 1 }), Event::Deliver(MsgId(0))] {
-        history.act(&event).expect("it can happen");
+        history.act(&event).expect("the event is enabled");
     }
     let rows = journal(&history, Terms::Standard, Stretch { from: 0, to: 9 });
     let lit = |message| {
@@ -119,22 +119,22 @@ fn the_log_lights_up_with_what_a_step_sent_and_what_it_was_about() {
     };
     assert_eq!(lit(0), [true, true], "sent, then received");
     assert_eq!(lit(1), [true, false], "in flight");
-    assert_eq!(lit(3), [false, true], "the answer");
+    assert_eq!(lit(3), [false, true], "the reply");
     assert_eq!(lit(9), [false, false]);
 }
 
-/// Seventeen nodes on a screen of 1440×900 pixels: four clients ask, each of five replicas proposes each request to three
-/// leaders. Sixty labels would lie on each other.
+/// Seventeen nodes on a 1440×900 screen: four clients send a request, and each of five replicas proposes each request
+/// to three leaders. The sixty tokens would overlap.
 #[test]
-fn what_could_not_be_read_is_listed_only() {
+fn crowded_stage_omits_overlapping_tokens() {
     let start = pmmc::cluster("clients=4 requests=1 replicas=5 leaders=3 acceptors=5");
     let mut history = History::new(Rc::clone(start.setup()));
     for client in start.setup().nodes().filter(|&node| start.setup().role(node) == Role::Client) {
-        history.act(&Event::Act(client, Act::Ask)).expect("it has a request");
+        history.act(&Event::Act(client, Act::Ask)).expect("the client has a request");
     }
     let requests: Vec<_> = history.world().in_flight().iter().map(|packet| packet.id).collect();
     for request in requests {
-        history.act(&Event::Deliver(request)).expect("it is in flight");
+        history.act(&Event::Deliver(request)).expect("the message is in flight");
     }
     let stage = stage(&View::of(&history, Terms::Standard), Size { width: 844.0, height: 450.0 });
     let flying: Vec<_> = stage.pills.iter().filter(|pill| pill.state == PillState::Flying).collect();

@@ -1,4 +1,4 @@
-//! The stage of every construction, at the sizes of a desk, a hall, half of a hall and a phone.
+//! Tests every protocol's stage at desktop, presentation, half-width presentation and phone sizes.
 
 use paxoscope::app::{Action, AppState, Page, PresentationAction, Progress};
 use paxoscope::lesson::index;
@@ -12,9 +12,9 @@ use std::rc::Rc;
 const SIZES: [(f32, f32); 4] = [(808.0, 432.0), (1920.0, 700.0), (960.0, 800.0), (390.0, 388.0)];
 
 #[test]
-fn every_card_has_room_and_covers_no_other() {
+fn cards_fit_the_stage_without_overlapping() {
     for key in Setup::KEYS {
-        let history = History::new(Rc::new(Setup::usual(key).expect("a construction")));
+        let history = History::new(Rc::new(Setup::usual(key).expect("a known protocol")));
         let view = View::of(&history, Terms::Standard);
         for (width, height) in SIZES {
             let cards = stage(&view, Size { width, height }).cards;
@@ -25,16 +25,16 @@ fn every_card_has_room_and_covers_no_other() {
                     rect.x >= 0.0 && rect.x + rect.width <= width && rect.y + rect.height <= height;
                 assert!(is_inside, "{key} at {width}: {rect:?}");
                 let covered: f32 = cards[..index].iter().map(|other| rect.overlap(&other.rect)).sum();
-                // A hair at a corner hides nothing.
+                // A tiny overlap at a corner is harmless.
                 assert!(covered <= 60.0, "{key} at {width}: {} covers {covered}", card.card.name);
             }
         }
     }
 }
 
-/// A message's arrow ends at the edge of a card: under it nobody would see its head.
+/// An arrow must end at a card's edge, or the card would hide its head.
 #[test]
-fn every_arrow_ends_where_its_head_can_be_seen() {
+fn arrowheads_are_not_hidden_by_cards() {
     let mut state = AppState::new(Progress::default());
     let mut seen = 0;
     for slug in ["specification", "converge", "attempt-4", "bank", "two-leaders", "multi-paxos", "duel"] {
@@ -58,21 +58,21 @@ fn every_arrow_ends_where_its_head_can_be_seen() {
     assert!(seen > 1000);
 }
 
-/// Opens a lesson at a stop, before a hall, and says which stop is the last.
+/// Opens a lesson at a stop in presentation mode, and returns the lesson's last stop.
 fn present(state: &mut AppState, slug: &str, at: usize) -> usize {
     state.reduce(Action::Go(parse_route(&format!("#/lesson/{slug}/{at}")).expect("a lesson")));
     if !state.hall.is_seen() {
         state.reduce(Action::Hall(PresentationAction::Present));
     }
-    let Page::Lesson(page) = &state.page else { panic!("{slug} is no lesson") };
+    let Page::Lesson(page) = &state.page else { panic!("{slug} is not a lesson") };
     page.course.last_stop()
 }
 
-/// What the style sheet makes of the stage's unit, before a hall on a screen of 1080 lines: words have at least 24 pixels
-/// everywhere, also above a question. In three lessons whose cards have most to say they have 19 there.
+/// In presentation mode on a 1080p screen, card text is at least 24 px, even above a question. The three lessons with
+/// the fullest cards may drop to 19 px during a question.
 #[test]
-fn the_back_row_can_read_every_step_of_every_lesson() {
-    const WORDS: f32 = 13.0;
+fn presentation_text_is_large_at_every_lesson_step() {
+    const BASE_FONT_SIZE: f32 = 13.0;
     const FULL: [&str; 3] = ["quorums", "pmmc-reconfigure", "leaders-and-paxos"];
     let mut state = AppState::new(Progress::default());
     let (mut small, mut asked) = (Vec::new(), 0);
@@ -83,9 +83,9 @@ fn the_back_row_can_read_every_step_of_every_lesson() {
             asked += usize::from(has_question);
             let height = if has_question { 680.0 } else { 875.0 };
             let view = state.session().expect("a run").view();
-            let words = WORDS * stage(&view, Size { width: 1920.0, height }).unit;
-            if words < if has_question && FULL.contains(&slug) { 19.0 } else { 24.0 } {
-                small.push(format!("{slug}/{at}: {words:.1}"));
+            let font_size = BASE_FONT_SIZE * stage(&view, Size { width: 1920.0, height }).unit;
+            if font_size < if has_question && FULL.contains(&slug) { 19.0 } else { 24.0 } {
+                small.push(format!("{slug}/{at}: {font_size:.1}"));
             }
         }
     }

@@ -1,4 +1,4 @@
-//! The stage as a table says what the picture says: every node with every field, every message with what can be done.
+//! Tests that the table form of the stage lists every node with its fields and every message with its actions.
 
 use paxoscope::app::{Action, AppState, Progress, TimeTab};
 use paxoscope::lesson::index;
@@ -13,7 +13,7 @@ fn opened(hash: &str, progress: Progress) -> AppState {
 }
 
 #[test]
-fn it_speaks_the_words_of_the_lesson() {
+fn table_uses_the_lessons_terms() {
     let state = opened("#/lesson/two-proposers/13", Progress::default());
     let session = state.session().expect("a run");
     let table = table(&session.view());
@@ -29,9 +29,9 @@ fn it_speaks_the_words_of_the_lesson() {
     }
 }
 
-/// At the end of every lesson: as many nodes and messages as there are, a value for every field, and nothing unsaid.
+/// At the end of every lesson, the table accounts for every node and message, and has a value for every field.
 #[test]
-fn it_is_complete_in_every_construction() {
+fn table_is_complete_for_every_lesson() {
     let mut state = opened("#/", Progress::default());
     for entry in index() {
         state.reduce(Action::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
@@ -51,12 +51,12 @@ fn it_is_complete_in_every_construction() {
 }
 
 #[test]
-fn whoever_reads_tables_reads_the_steps_too_and_finds_both_again() {
+fn table_mode_opens_the_journal_and_persists() {
     let mut state = opened("#/sandbox", Progress::default());
     assert_eq!(state.time.tab, TimeTab::Diagram);
     state.reduce(Action::Table);
     assert_eq!((state.progress.reads_tables, state.time.tab), (true, TimeTab::Log));
-    let kept = Progress::from_text(&state.progress.to_text()).expect("it is kept");
+    let kept = Progress::from_text(&state.progress.to_text()).expect("saved progress parses");
     assert_eq!(opened("#/sandbox", kept).time.tab, TimeTab::Log);
     state.reduce(Action::Table);
     assert_eq!((state.progress.reads_tables, state.time.tab), (false, TimeTab::Diagram));

@@ -5,7 +5,7 @@ use crate::scene::View;
 use crate::sim::{Event, MsgId};
 use crate::text::say;
 
-/// Something on the stage.
+/// A selectable element of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A node.
@@ -16,57 +16,57 @@ pub enum Target {
     Link(Link),
 }
 
-/// The targets that every view marks.
+/// The selected and highlighted targets, which all views share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     /// The current selection.
     pub selected: Option<Target>,
-    /// What the pointer or the focus is at.
+    /// The hovered or focused target.
     pub lit: Option<Target>,
 }
 
 impl Marks {
-    /// Whether this is selected.
+    /// Whether `target` is selected.
     pub fn selects(&self, target: Target) -> bool {
         self.selected == Some(target)
     }
 
-    /// Whether the pointer or the focus is at this.
+    /// Whether `target` is hovered or focused.
     pub fn lights(&self, target: Target) -> bool {
         self.lit == Some(target)
     }
 
-    /// The marks as far as they are at this: what else is marked is nothing to it.
+    /// Returns only the marks that apply to `target`.
     #[must_use]
     pub fn of(&self, target: Target) -> Marks {
-        let is_it = |mark: &Target| *mark == target;
-        Marks { selected: self.selected.filter(is_it), lit: self.lit.filter(is_it) }
+        let is_target = |mark: &Target| *mark == target;
+        Marks { selected: self.selected.filter(is_target), lit: self.lit.filter(is_target) }
     }
 }
 
-/// Something that can be done now.
+/// An action that is currently available.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// What kind of thing it is; a key may stand for it.
+    /// The kind of action, which determines its icon and shortcut.
     pub verb: Verb,
-    /// What the button says.
+    /// The button's label.
     pub label: String,
-    /// What happens.
+    /// The event that the action applies.
     pub event: Event,
 }
 
-/// The kinds of things that a person can do with something on the stage.
+/// The kind of action that a user can apply to a target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verb {
     /// Deliver a message.
     Deliver,
-    /// Lose a message.
+    /// Drop a message.
     Drop,
     /// Duplicate a message.
     Duplicate,
-    /// Hold a message back, or release it.
+    /// Hold or release a message.
     Hold,
-    /// Let a node take a step of its own.
+    /// Make a node take a local step.
     Act,
     /// Fire a node's timer.
     Fire,
@@ -77,7 +77,7 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// Its name, by which its icon goes.
+    /// The name of the action's icon.
     pub fn name(self) -> &'static str {
         match self {
             Verb::Deliver => "deliver",
@@ -91,7 +91,7 @@ impl Verb {
         }
     }
 
-    /// The key that does it to the focused or selected thing.
+    /// The shortcut key that applies the action to the focused or selected target.
     pub fn key(self) -> Option<&'static str> {
         match self {
             Verb::Deliver => Some("D"),
@@ -109,7 +109,7 @@ fn offer(verb: Verb, label: &str, event: Event) -> Offer {
     Offer { verb, label: say(label, &[]), event }
 }
 
-/// What can be done with something on the stage; nothing if it is no longer there.
+/// Returns the actions available on a target. Empty if the target no longer exists.
 pub fn offers(view: &View<'_>, target: Target) -> Vec<Offer> {
     match target {
         Target::Message(id) => message_offers(view, id),
@@ -118,7 +118,7 @@ pub fn offers(view: &View<'_>, target: Target) -> Vec<Offer> {
     }
 }
 
-/// What can be done with a message in flight; nothing if it isn't.
+/// Returns the actions available on a message. Empty if it is not in flight.
 fn message_offers(view: &View<'_>, id: MsgId) -> Vec<Offer> {
     let Some(packet) = view.world.packet(id) else {
         return Vec::new();
@@ -136,7 +136,7 @@ fn message_offers(view: &View<'_>, id: MsgId) -> Vec<Offer> {
     ]
 }
 
-/// The steps of its own and the timers that a node has, and its crash or restart.
+/// Returns a node's local steps and timers, followed by its crash or restart.
 fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let world = view.world;
     let mut offers: Vec<Offer> = world.offered_acts(node).map(|act| act_offer(view, node, act)).collect();
@@ -150,7 +150,7 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     offers
 }
 
-/// The step for the button on a node's card: the one it would take by itself, or else any that it can take.
+/// Returns the action for the button on a node's card: the node's preferred step, or else any enabled step.
 pub fn next_action(view: &View<'_>, node: NodeId) -> Option<Offer> {
     if view.is_secret {
         return None;
@@ -158,11 +158,11 @@ pub fn next_action(view: &View<'_>, node: NodeId) -> Option<Offer> {
     if view.world.is_down(node) {
         return Some(offer(Verb::Crash, "offer-restart", Event::Restart(node)));
     }
-    let wish = view.world.node(node).wish(view.setup(), node);
+    let preferred = view.world.node(node).wish(view.setup(), node);
     let act = view
         .world
         .offered_acts(node)
-        .min_by_key(|&act| (Some(act) != wish, matches!(act, Act::Prepare { .. })))?;
+        .min_by_key(|&act| (Some(act) != preferred, matches!(act, Act::Prepare { .. })))?;
     let mut offer = act_offer(view, node, act);
     if let Act::Prepare { round } = act {
         let ballot = view.notation().ballot(crate::protocol::Ballot { round, proposer: node });
@@ -193,7 +193,7 @@ fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
     Offer { verb: Verb::Act, label, event: Event::Act(node, act) }
 }
 
-/// The key of a step that is about one of several requests.
+/// Returns the catalogue key suffix for a step that concerns one of several requests.
 pub(crate) fn act_key(act: Act) -> &'static str {
     match act {
         Act::Propose { .. } => "propose",
@@ -204,17 +204,17 @@ pub(crate) fn act_key(act: Act) -> &'static str {
     }
 }
 
-/// The steps that nodes may take by themselves, in the order of [`crate::sim::World::progress`].
+/// Returns the local steps that nodes can take, in the order of [`crate::sim::World::progress`].
 pub fn step_offers(view: &View<'_>) -> Vec<Offer> {
     let acts =
         view.world.setup().nodes().flat_map(|node| view.world.offered_acts(node).map(move |a| (node, a)));
-    let words = |event: &Event| crate::scene::event_words(view.world, view.terms, event);
+    let describe = |event: &Event| crate::scene::event_words(view.world, view.terms, event);
     acts.map(|(node, act)| Event::Act(node, act))
-        .map(|event| Offer { verb: Verb::Act, label: words(&event), event })
+        .map(|event| Offer { verb: Verb::Act, label: describe(&event), event })
         .collect()
 }
 
-/// The actions that cut or heal a link.
+/// Returns the action that cuts or heals a link.
 fn link_offers(view: &View<'_>, link: Link) -> Vec<Offer> {
     if view.world.cuts().contains(&link) {
         vec![offer(Verb::Cut, "offer-mend", Event::Mend(link))]

@@ -5,7 +5,7 @@
 
 use crate::protocol::synod::Config;
 use crate::protocol::{NodeId, Setup};
-use crate::scene::narration::otherwise;
+use crate::scene::narration::describe_setting;
 use crate::sim::{Event, History, Packet, Step, World, transpose};
 use crate::text::{Arg, Notation, Terms, say};
 use std::rc::Rc;
@@ -13,47 +13,47 @@ use std::rc::Rc;
 /// A question about the next step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prediction {
-    /// The event that it is about.
+    /// The event that the question asks about.
     pub event: Event,
     /// The question's text.
     pub question: String,
-    /// The answers, each different, between two and four.
+    /// Two to four distinct answers.
     pub answers: Vec<PredictedAnswer>,
-    /// Which of them is right.
+    /// The index of the correct answer.
     pub right: usize,
-    /// Why: the rules that the node applies.
+    /// The explanation: the rules that the node applies.
     pub why: String,
 }
 
-/// An answer, and where it comes from.
+/// An answer to a prediction question, with the misconception behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PredictedAnswer {
-    /// What the node does.
+    /// The answer's text, which describes the node's response.
     pub words: String,
     /// The misconception behind this answer. Empty for the correct one.
     pub missed: String,
-    /// The cluster in which the node does that, if one does.
+    /// The modified cluster in which this answer would be correct, if there is one.
     pub setup: Option<Rc<Setup>>,
 }
 
-/// What stands between two things that a node does.
+/// The separator between the effects listed in an answer.
 const AND: &str = "; ";
-/// As many wrong answers are enough.
+/// The maximum number of wrong answers.
 const WRONG_MAX: usize = 3;
-/// So many states of a node's past are tried, the latest first.
+/// The number of earlier node states to try, most recent first.
 const PAST_MAX: usize = 60;
-/// What somebody has missed who thinks of another cluster.
+/// The catalogue keys that explain an answer based on an enabled rule, a disabled rule or another setting.
 const MISSED: [&str; 3] = ["predict-missed-rule-kept", "predict-missed-rule", "predict-missed-setting"];
 /// Rule variants of single-decree Paxos that are safe when proposers share no ballots, according to the searches in
 /// `check/experiments.rs`.
 const HARMLESS: [&str; 2] = ["keeps-highest", "promised"];
 
-/// The question about this event, which is the next one; nothing if nobody could think anything else of it, or no node
-/// does anything by a rule of its own.
+/// Generates a question about the next event. Returns `None` if there is no plausible wrong answer, or if the event
+/// does not make a node apply a rule.
 pub fn prediction(history: &History, terms: Terms, event: &Event) -> Option<Prediction> {
     let world = history.world();
     let notation = Notation { setup: world.setup(), terms };
-    let (node, question) = asked(world, &notation, event)?;
+    let (node, question) = question_for(world, &notation, event)?;
     let (after, step) = world.step(event).ok()?;
     let right = outcome(&notation, node, [world; 2], &after, &step);
     let mut answers = vec![PredictedAnswer { words: right, missed: String::new(), setup: None }];
@@ -64,7 +64,7 @@ pub fn prediction(history: &History, terms: Terms, event: &Event) -> Option<Pred
             answers.push(PredictedAnswer { words, missed, setup });
         }
     };
-    for (missed, setup) in other_rules(world.setup()) {
+    for (missed, setup) in cluster_variants(world.setup()) {
         offer(&world.under(Rc::clone(&setup)), missed, Some(setup));
     }
     for &moment in history.line()[..history.position()].iter().rev().take(PAST_MAX) {
@@ -78,7 +78,7 @@ pub fn prediction(history: &History, terms: Terms, event: &Event) -> Option<Pred
             None,
         );
     }
-    // Where few rules can be missed, a part of what it does can be, or all; or it is taken for what comes next.
+    // Fill any remaining places with a partial outcome, no outcome, or the outcome of a following step.
     let right = answers[0].words.clone();
     let (first, rest) = right.split_once(AND).unwrap_or((&right, &right));
     let mut wrong: Vec<_> = [first.to_owned(), rest.to_owned(), say("predict-nothing", &[])]
@@ -96,7 +96,7 @@ pub fn prediction(history: &History, terms: Terms, event: &Event) -> Option<Pred
     if answers.len() < 2 {
         return None;
     }
-    // Nobody must learn where the right one stands; but the same moment asks the same.
+    // Vary the position of the correct answer, but deterministically, so that a moment always asks the same question.
     let right = history.position() % answers.len();
     let first = answers.remove(0);
     answers.insert(right, first);
@@ -110,19 +110,19 @@ pub fn prediction(history: &History, terms: Terms, event: &Event) -> Option<Pred
     })
 }
 
-/// What comes of a wrong answer: the run up to the step in question, which has been taken, under the rules by which the node does
-/// what the answer says. Nothing if it comes to something else there.
+/// Replays the run, including the step in question, under the rules that make a wrong answer correct. Returns `None` if
+/// the replay has a different outcome.
 pub fn consequence(history: &History, terms: Terms, answer: &PredictedAnswer) -> Option<History> {
-    let there = transpose(history, answer.setup.as_ref()?).history;
-    let [.., before, after] = there.line() else { return None };
-    let (world, after) = (&there.moment(*before).world, there.moment(*after));
+    let replayed = transpose(history, answer.setup.as_ref()?).history;
+    let [.., before, after] = replayed.line() else { return None };
+    let (world, after) = (&replayed.moment(*before).world, replayed.moment(*after));
     let (notation, step) = (Notation { setup: world.setup(), terms }, after.step.as_ref()?);
-    let (node, _) = asked(world, &notation, &step.event)?;
-    (outcome(&notation, node, [world; 2], &after.world, step) == answer.words).then_some(there)
+    let (node, _) = question_for(world, &notation, &step.event)?;
+    (outcome(&notation, node, [world; 2], &after.world, step) == answer.words).then_some(replayed)
 }
 
-/// The node that the event is up to, and the question.
-fn asked(world: &World, notation: &Notation<'_>, event: &Event) -> Option<(NodeId, String)> {
+/// Returns the node that handles the event, and the question's text.
+fn question_for(world: &World, notation: &Notation<'_>, event: &Event) -> Option<(NodeId, String)> {
     match event {
         Event::Deliver(id) => {
             let packet = world.packet(*id)?;
@@ -142,15 +142,15 @@ fn asked(world: &World, notation: &Notation<'_>, event: &Event) -> Option<(NodeI
     }
 }
 
-/// Every variant of the cluster that differs in one rule or setting, with the misconception it represents.
-fn other_rules(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
+/// Returns every variant of the cluster that differs in one rule or setting, with the misconception it represents.
+fn cluster_variants(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
     let mut others = Vec::new();
     let cluster = setup.cluster();
     for (key, now) in cluster.rules().into_iter().chain(cluster.settings()) {
         for option in cluster.options(key).iter().filter(|option| **option != now) {
             let mut other = setup.clone();
             if other.cluster_mut().set(key, option).is_ok() && other.cluster().validate().is_ok() {
-                let mut missed = otherwise(MISSED, setup, key, option);
+                let mut missed = describe_setting(MISSED, setup, key, option);
                 let is_kept = Config::rule_options(key).first().is_some_and(|kept| *kept == now);
                 if setup.apart().is_some() && is_kept && !HARMLESS.contains(option) {
                     missed += &say("predict-breaks", &[]);
@@ -170,7 +170,7 @@ fn outcome(notation: &Notation<'_>, node: NodeId, before: [&World; 2], after: &W
     for ((now, then), new) in now.iter().zip(&then).zip(after.fields(node)) {
         if now.value != new.value && then.value != new.value {
             let args = [("field", notation.terms.field(new.key)), ("value", notation.value(&new.value))];
-            parts.push(say("predict-field", &args.map(|(key, words)| (key, Arg::from(words)))));
+            parts.push(say("predict-field", &args.map(|(key, text)| (key, Arg::from(text)))));
         }
     }
     let mut sent: Vec<&Rc<Packet>> =

@@ -5,27 +5,27 @@ use crate::scene::{View, message_slot};
 use crate::sim::{History, MsgId, Packet};
 use crate::text::say;
 
-/// Older rounds are offered once these are gone.
+/// The maximum number of rounds offered. Older rounds appear once newer ones have been delivered.
 const ROUNDS_MAX: usize = 8;
 
 /// A broadcast, or the replies to one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Round {
-    /// What it is, such as "prepare 1 from A".
+    /// The round's description, such as "prepare 1 from A".
     pub label: String,
-    /// The kind of its first message.
+    /// The kind of the round's first message.
     pub kind: MessageKind,
-    /// The colour of its ballot's owner.
+    /// The palette index of the ballot's owner.
     pub owner: usize,
-    /// Whether the messages have one receiver, so that their senders tell them apart.
+    /// Whether all messages have the same receiver, and are therefore grouped by sender.
     pub is_by_sender: bool,
-    /// The messages, by the name of the node that tells them apart.
+    /// The messages, grouped by the name of their receiver or sender.
     pub nodes: Vec<(String, Vec<MsgId>)>,
 }
 
 impl Round {
-    /// All its messages, oldest first.
+    /// Returns all messages in the round, oldest first.
     pub fn messages(&self) -> Vec<MsgId> {
         let mut messages: Vec<MsgId> =
             self.nodes.iter().flat_map(|(_, messages)| messages).copied().collect();
@@ -34,7 +34,7 @@ impl Round {
     }
 }
 
-/// The rounds in flight, newest first, without held messages.
+/// Returns the rounds in flight, newest first, excluding held messages.
 pub fn rounds(history: &History, view: &View<'_>) -> Vec<Round> {
     let mut seen = Vec::new();
     let newest = view.world.in_flight().iter().rev().filter(|packet| !packet.is_held).filter(|packet| {
@@ -46,7 +46,7 @@ pub fn rounds(history: &History, view: &View<'_>) -> Vec<Round> {
     newest.take(ROUNDS_MAX).map(|packet| round_with(history, view, packet)).collect()
 }
 
-/// The round that a message in flight belongs to.
+/// Returns the round that an in-flight message belongs to.
 pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) -> Round {
     let (id, notation) = (history.round_of(member), view.notation());
     let packets: Vec<_> =

@@ -4,39 +4,39 @@ use crate::scene::event_words;
 use crate::sim::{History, Mark, MomentId};
 use crate::text::{Arg, Terms, say};
 
-/// The scrubber.
+/// The content of the scrubber.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
-    /// How many steps the line has.
+    /// The number of steps in the current branch.
     pub length: usize,
-    /// Where the cursor is, from 0 to the length.
+    /// The cursor's position, from 0 to `length`.
     pub position: usize,
-    /// The ticks, thinned out where there are too many to see; choices and faults all stay.
+    /// The ticks. Long runs are sampled, but choices and faults are always kept.
     pub ticks: Vec<Tick>,
-    /// The places at which other branches leave the line.
+    /// The points where other branches fork from the current one.
     pub forks: Vec<Fork>,
-    /// The moments of the line that have names.
+    /// The named moments on the current branch.
     pub flags: Vec<Flag>,
 }
 
-/// A moment of the line that somebody has named.
+/// A named moment on the current branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flag {
-    /// Where it is, from 0 to the length.
+    /// The position, from 0 to the timeline's length.
     pub at: usize,
-    /// The moment to go to.
+    /// The moment to jump to.
     pub to: MomentId,
-    /// Its name and place, in words.
+    /// A label with the moment's name and step.
     pub label: String,
 }
 
-/// The name of a moment and its place, in words.
+/// Formats the label of a named moment from its name and step.
 pub fn flag_words(name: &str, step: usize) -> String {
     say("flag-label", &[("name", name.into()), ("step", step.to_string().into())])
 }
 
 impl Timeline {
-    /// The same on another scale: a lesson's stops, of which there is one more at each part.
+    /// Maps the timeline onto another scale, such as a lesson's stops, which include an extra stop for each part.
     #[must_use]
     pub fn rescaled(self, position: usize, length: usize, place: impl Fn(usize) -> usize) -> Self {
         let ticks = self.ticks.into_iter().map(|tick| Tick { at: place(tick.at), ..tick }).collect();
@@ -50,14 +50,14 @@ impl Timeline {
     }
 }
 
-/// A place at which another branch leaves the line.
+/// A point where another branch forks from the current one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fork {
-    /// Where it is, from 0 to the length.
+    /// The position, from 0 to the timeline's length.
     pub at: usize,
-    /// The first moment of the branch to go to. With several branches, the one after the line's, in turn.
+    /// The first moment of the branch to jump to. Repeated jumps cycle through the branches at this fork.
     pub to: MomentId,
-    /// What happens there instead.
+    /// A label that describes the other branch's first event.
     pub label: String,
 }
 
@@ -74,16 +74,16 @@ fn fork(history: &History, terms: Terms, at: usize) -> Fork {
 /// A step on the scrubber.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tick {
-    /// Where it is, from 1 to the length.
+    /// The position, from 1 to the timeline's length.
     pub at: usize,
-    /// What it was: a message kind's key, `act`, `fault` or `chosen`.
+    /// The kind of step: a message kind's key, `act`, `fault` or `chosen`.
     pub kind: &'static str,
 }
 
-/// More ticks than this can't be told apart, nor forks, nor flags.
+/// The maximum number of ticks that remain distinguishable. It also limits forks and flags.
 const TICKS_MAX: usize = 240;
 
-/// The scrubber of a history.
+/// Builds the scrubber for a history.
 pub fn timeline(history: &History, terms: Terms) -> Timeline {
     let line = history.line();
     let length = line.len() - 1;

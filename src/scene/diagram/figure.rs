@@ -7,51 +7,51 @@ use crate::scene::Size;
 use crate::scene::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{ON_IT, OR_NEAR, Point, Rect, Wish, place};
 
-/// The distance of lanes, in CSS pixels.
+/// The distance between lanes, in CSS pixels.
 const PITCH: f32 = 54.0;
 /// The minimum and maximum step width. Steps are as narrow as their labels allow, so text scales up on a slide.
 const COLUMN: (f32, f32) = (24.0, 60.0);
-/// The widest where there are only a few.
-const FEW: f32 = 110.0;
-/// How wide the steps of a run are together, at least.
+/// The maximum step width for short runs, or when labels would otherwise overlap.
+const WIDE_COLUMN: f32 = 110.0;
+/// The minimum total width of all steps.
 const STEPS_WIDTH: f32 = 440.0;
-/// How much wider steps become at a time until every message's words have room.
-const WIDER: f32 = 1.12;
-/// How much of all words may be covered: a little at the edges does not hurt.
+/// The factor by which steps are repeatedly widened until every label fits.
+const GROWTH: f32 = 1.12;
+/// The fraction of the total label area that may be covered. Slight overlap at the edges is harmless.
 const COVERED_MAX: f32 = 0.003;
-/// How much of the width and the height of words may be covered without hurting, in CSS pixels.
+/// The width and height of a label's margin, which may be covered, in CSS pixels.
 const EDGES: (f32, f32) = (12.0, 7.0);
-/// The room above the first lane.
+/// The space above the first lane.
 const TOP: f32 = 46.0;
-/// The room on either side of the steps, in which arrows and marks end.
+/// The space on either side of the steps, for the ends of arrows and markers.
 const EDGE: f32 = 18.0;
 /// The character widths of labels and names.
-const LETTER: (f32, f32) = (7.3, 9.2);
+const CHAR_WIDTHS: (f32, f32) = (7.3, 9.2);
 /// The height of a label.
 const LABEL_HEIGHT: f32 = 16.0;
 
-/// How the words beside messages find their places.
+/// The options for placing message labels.
 #[derive(Clone, Copy)]
-struct Placing {
-    /// Whether those choose first that have the least choice, and not those that were sent first.
+struct Placement {
+    /// Whether the labels with the least room are placed first. Otherwise labels are placed in send order.
     is_tightest_first: bool,
-    /// How far from their lines they may stand.
+    /// The allowed offsets of a label from its line.
     aside: &'static [f32],
-    /// How many messages have words.
+    /// The maximum number of labels to place.
     most: usize,
 }
 
-/// The diagram as a drawing that stands on its own. What lies outside its stretch is outside its window.
+/// Lays out the diagram as a standalone drawing, clipped to its range of steps.
 pub fn figure(diagram: &Diagram) -> Drawing {
-    let (_, metrics, placing) = narrowest(diagram);
+    let (_, metrics, placement) = narrowest(diagram);
     let mut pen = Pen::new(diagram, metrics);
     pen.draw();
     let (size, window) = extent(diagram, &pen, metrics);
-    for (at, words, _) in signs(diagram, metrics, window) {
-        pen.text(at, Anchor::Middle, words, Ink::Label);
+    for (at, label, _) in event_labels(diagram, metrics, window) {
+        pen.text(at, Anchor::Middle, label, Ink::Label);
     }
-    for (flight, at) in labels(diagram, &pen, metrics, window, Placing { most: usize::MAX, ..placing }).0 {
-        pen.text(at, Anchor::Middle, &words(flight), Ink::Label);
+    for (flight, at) in labels(diagram, &pen, metrics, window, Placement { most: usize::MAX, ..placement }).0 {
+        pen.text(at, Anchor::Middle, &flight_label(flight), Ink::Label);
     }
     let left = window.x;
     for (index, lane) in diagram.lanes.iter().enumerate() {
@@ -60,76 +60,77 @@ pub fn figure(diagram: &Diagram) -> Drawing {
     }
     let mut parts = pen.parts;
     for part in &mut parts {
-        go_on(part, diagram, metrics);
+        extend_past_edges(part, diagram, metrics);
     }
     parts.retain_mut(|part| match part.ink {
         Ink::LaneName(_) => true,
-        // The words say it.
+        // The label already marks duplicates.
         Ink::Copy => false,
-        _ => cut(&mut part.shape, window),
+        _ => clip(&mut part.shape, window),
     });
     Drawing { size, unit: 1.0, window: Some(window), parts }
 }
 
-/// The way to place words that leaves none covered and needs the narrowest steps.
-fn narrowest(diagram: &Diagram) -> (bool, Metrics, Placing) {
+/// Returns the layout with the narrowest steps, preferring one in which no labels overlap.
+fn narrowest(diagram: &Diagram) -> (bool, Metrics, Placement) {
     let [one, other] = [false, true].map(|is_tightest_first| laid_out(diagram, is_tightest_first));
     if (other.0, other.1.column) < (one.0, one.1.column) { other } else { one }
 }
 
-/// Steps as wide as the words need, how these are placed then, and whether some are covered all the same.
-fn laid_out(diagram: &Diagram, is_tightest_first: bool) -> (bool, Metrics, Placing) {
+/// Widens the steps until the labels fit. Returns whether labels still overlap, the metrics and the placement.
+fn laid_out(diagram: &Diagram, is_tightest_first: bool) -> (bool, Metrics, Placement) {
     let mut metrics = metrics(diagram);
-    let on_it = Placing { is_tightest_first, aside: ON_IT, most: SAMPLE };
-    while metrics.column < COLUMN.1 && crowding(diagram, metrics, on_it) > COVERED_MAX {
+    let on_line = Placement { is_tightest_first, aside: ON_IT, most: SAMPLE };
+    while metrics.column < COLUMN.1 && crowding(diagram, metrics, on_line) > COVERED_MAX {
         metrics = widened(diagram, metrics, COLUMN.1);
     }
-    // Words that find no free place on their lines stand beside them.
-    let is_crowded = crowding(diagram, metrics, on_it) > COVERED_MAX;
-    let placing = if is_crowded { Placing { aside: OR_NEAR, ..on_it } } else { on_it };
+    // Labels that do not fit on their lines move beside them.
+    let is_crowded = crowding(diagram, metrics, on_line) > COVERED_MAX;
+    let placement = if is_crowded { Placement { aside: OR_NEAR, ..on_line } } else { on_line };
     let mut wider = metrics;
-    while is_covered(diagram, wider, placing) {
-        if wider.column >= FEW {
-            return (true, metrics, placing);
+    while is_covered(diagram, wider, placement) {
+        if wider.column >= WIDE_COLUMN {
+            return (true, metrics, placement);
         }
-        wider = widened(diagram, wider, FEW);
+        wider = widened(diagram, wider, WIDE_COLUMN);
     }
-    (false, wider, placing)
+    (false, wider, placement)
 }
 
-/// Where a longer run was cut, lanes and what held of nodes go on beyond the edge.
-fn go_on(part: &mut Part, diagram: &Diagram, metrics: Metrics) {
+/// Extends lanes, spans and bands past the edge where the diagram shows only part of a longer run.
+fn extend_past_edges(part: &mut Part, diagram: &Diagram, metrics: Metrics) {
     let (first, last) = (metrics.x(diagram.from), metrics.x(diagram.to));
     let is_at = |x: f32, edge: f32| (x - edge).abs() < 0.5;
-    let (more_before, more_behind) = (diagram.from > 0, diagram.to < diagram.length);
+    let (more_before, more_after) = (diagram.from > 0, diagram.to < diagram.length);
     match (&mut part.shape, part.ink) {
         (Shape::Line(from, to), Ink::Lane | Ink::LaneDown) => {
             if more_before && is_at(from.x, first) {
-                from.x -= BEYOND;
+                from.x -= OVERHANG;
             }
-            if more_behind && is_at(to.x, last) {
-                to.x += BEYOND;
+            if more_after && is_at(to.x, last) {
+                to.x += OVERHANG;
             }
         }
         (Shape::Rect(rect, _), Ink::Promise(_) | Ink::Accepted(_) | Ink::Band) => {
-            if more_behind && is_at(rect.x + rect.width, last) {
-                rect.width += BEYOND;
+            if more_after && is_at(rect.x + rect.width, last) {
+                rect.width += OVERHANG;
             }
             if more_before && is_at(rect.x, first) {
-                rect.x -= BEYOND;
-                rect.width += BEYOND;
+                rect.x -= OVERHANG;
+                rect.width += OVERHANG;
             }
         }
         _ => (),
     }
 }
 
-/// How far beyond the window a line is drawn: it may begin thousands of steps before, and TeX counts to 16383.
-const BEYOND: f32 = 60.0;
+/// The distance that shapes may extend past the window. A line may start thousands of steps earlier, and TeX limits
+/// lengths to 16383 points.
+const OVERHANG: f32 = 60.0;
 
 /// Clips a shape to the window. Returns `false` if it lies entirely outside.
-fn cut(shape: &mut Shape, window: Rect) -> bool {
-    let (low, high) = (window.x - BEYOND, window.x + window.width + BEYOND);
+fn clip(shape: &mut Shape, window: Rect) -> bool {
+    let (low, high) = (window.x - OVERHANG, window.x + window.width + OVERHANG);
     let is_near = |point: &Point| (low..=high).contains(&point.x);
     match shape {
         Shape::Line(from, to) => {
@@ -155,18 +156,18 @@ fn cut(shape: &mut Shape, window: Rect) -> bool {
 fn metrics(diagram: &Diagram) -> Metrics {
     #[expect(clippy::cast_precision_loss, reason = "fewer than 2^24 steps")]
     let steps = (diagram.to - diagram.from).max(1) as f32;
-    with_column(diagram, (STEPS_WIDTH / steps).clamp(COLUMN.0, FEW))
+    with_column(diagram, (STEPS_WIDTH / steps).clamp(COLUMN.0, WIDE_COLUMN))
 }
 
 fn widened(diagram: &Diagram, metrics: Metrics, most: f32) -> Metrics {
-    with_column(diagram, (metrics.column * WIDER).min(most))
+    with_column(diagram, (metrics.column * GROWTH).min(most))
 }
 
-/// Whether words of two messages lie on each other, and not just with their edges.
-fn is_covered(diagram: &Diagram, metrics: Metrics, placing: Placing) -> bool {
+/// Whether two message labels overlap by more than their margins.
+fn is_covered(diagram: &Diagram, metrics: Metrics, placement: Placement) -> bool {
     let pen = Pen::new(diagram, metrics);
     let (_, window) = extent(diagram, &pen, metrics);
-    let (_, rects) = labels(diagram, &pen, metrics, window, placing);
+    let (_, rects) = labels(diagram, &pen, metrics, window, placement);
     let core = |rect: &Rect| Rect::around(rect.centre(), rect.width - EDGES.0, rect.height - EDGES.1);
     let cores: Vec<Rect> = rects.iter().map(core).collect();
     cores.iter().enumerate().any(|(at, one)| cores[..at].iter().any(|other| one.overlap(other) > 0.0))
@@ -176,53 +177,54 @@ fn with_column(diagram: &Diagram, column: f32) -> Metrics {
     let longest = diagram.lanes.iter().map(|lane| lane.name.chars().count()).max().unwrap_or(0);
     #[expect(clippy::cast_precision_loss, reason = "fewer than 2^24 steps")]
     let from = diagram.from as f32;
-    let left = letters(longest, LETTER.1) + 24.0 + EDGE - from * column;
+    let left = text_width(longest, CHAR_WIDTHS.1) + 24.0 + EDGE - from * column;
     Metrics { column, pitch: PITCH, left, top: TOP, unit: 1.0 }
 }
 
-/// How large the picture is, and where in it the steps are.
+/// Returns the picture's size and the window that contains the steps.
 fn extent(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics) -> (Size, Rect) {
     let is_whole = diagram.to == diagram.length;
     let right = if is_whole { Metrics::RIGHT - EDGE } else { EDGE };
-    let size = Size { width: metrics.x(diagram.to) + right, height: pen.floor() + Metrics::BOTTOM };
+    let size = Size { width: metrics.x(diagram.to) + right, height: pen.bottom() + Metrics::BOTTOM };
     let x = metrics.x(diagram.from) - EDGE;
     (size, Rect { x, y: 0.0, width: size.width - x, height: size.height })
 }
 
-/// The width of `count` characters.
-fn letters(count: usize, each: f32) -> f32 {
+/// Returns the width of `count` characters.
+fn text_width(count: usize, each: f32) -> f32 {
     #[expect(clippy::cast_precision_loss, reason = "labels are short")]
     let count = count as f32;
     count * each
 }
 
-/// How many messages tell how crowded a picture is: a long run is as crowded as its beginning.
+/// The number of messages sampled to estimate crowding. The start of a long run is taken as representative.
 const SAMPLE: usize = 400;
 
-/// How much of all words would be covered by others, from 0 to 1.
-fn crowding(diagram: &Diagram, metrics: Metrics, placing: Placing) -> f32 {
+/// Returns the fraction of the total label area that other labels cover, from 0 to 1.
+fn crowding(diagram: &Diagram, metrics: Metrics, placement: Placement) -> f32 {
     let pen = Pen::new(diagram, metrics);
     let (_, window) = extent(diagram, &pen, metrics);
-    let (_, rects) = labels(diagram, &pen, metrics, window, placing);
+    let (_, rects) = labels(diagram, &pen, metrics, window, placement);
     let area: f32 = rects.iter().map(|rect| rect.width * rect.height).sum();
-    let signs = rects_of_signs(diagram, metrics, window);
+    let event_labels = event_label_rects(diagram, metrics, window);
     let mut covered = 0.0;
     for (at, rect) in rects.iter().enumerate() {
-        covered += rects[..at].iter().chain(&signs).map(|other| rect.overlap(other)).sum::<f32>();
+        covered += rects[..at].iter().chain(&event_labels).map(|other| rect.overlap(other)).sum::<f32>();
     }
     covered / area.max(1.0)
 }
 
-/// Crashes, restarts and timers in words, each with its place and width: a printed picture has no tooltips.
-fn signs(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<(Point, &str, f32)> {
+/// Returns the position, text and width of the labels for crashes, restarts and timers. A printed picture needs them
+/// because it has no tooltips.
+fn event_labels(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<(Point, &str, f32)> {
     let is_named = |sign: &&Happening| matches!(sign.sign, Sign::Crash | Sign::Restart | Sign::Timer);
-    let mut signs: Vec<(Point, &str, f32)> = Vec::new();
+    let mut event_labels: Vec<(Point, &str, f32)> = Vec::new();
     for sign in diagram.happenings.iter().filter(is_named) {
-        // A timer is named once, as messages are that say the same.
-        if sign.sign == Sign::Timer && signs.iter().any(|(_, words, _)| *words == sign.label) {
+        // Each timer is labelled only once, like identical messages.
+        if sign.sign == Sign::Timer && event_labels.iter().any(|(_, text, _)| *text == sign.label) {
             continue;
         }
-        let width = letters(sign.label.chars().count(), LETTER.0);
+        let width = text_width(sign.label.chars().count(), CHAR_WIDTHS.0);
         let (x, lane) = (within(metrics.x(sign.at), width, window), metrics.y(sign.lane));
         // Labels go below the lane, unless they would overlap the previous label or a downward message.
         let goes_down =
@@ -231,54 +233,54 @@ fn signs(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<(Point, &str,
             let is_near = |(at, _, other): &&(Point, &str, f32)| {
                 (at.y - y).abs() < 1.0 && (at.x - x).abs() < (width + other) / 2.0 + 4.0
             };
-            signs.iter().rev().take(8).find(is_near).is_some()
+            event_labels.iter().rev().take(8).find(is_near).is_some()
         };
         let goes_down = diagram.flights.iter().any(goes_down);
         let sides = if goes_down { [lane - 12.0, lane + 20.0] } else { [lane + 20.0, lane - 12.0] };
         let y = if covers(sides[0]) { sides[1] } else { sides[0] };
-        signs.push((point(x, y), &sign.label, width));
+        event_labels.push((point(x, y), &sign.label, width));
     }
-    signs
+    event_labels
 }
 
-fn rects_of_signs(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<Rect> {
-    let signs = signs(diagram, metrics, window).into_iter();
-    signs.map(|(at, _, width)| Rect::around(point(at.x, at.y - 4.0), width, LABEL_HEIGHT)).collect()
+fn event_label_rects(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<Rect> {
+    let event_labels = event_labels(diagram, metrics, window).into_iter();
+    event_labels.map(|(at, _, width)| Rect::around(point(at.x, at.y - 4.0), width, LABEL_HEIGHT)).collect()
 }
 
-/// What messages say, clear of other words and of the lanes where that is possible; and the ground that the words take.
+/// Places the message labels clear of lanes and other labels where possible. Returns their positions and bounds.
 fn labels<'a>(
     diagram: &'a Diagram,
     pen: &Pen<'_>,
     metrics: Metrics,
     window: Rect,
-    placing: Placing,
+    placement: Placement,
 ) -> (Vec<(&'a Flight, Point)>, Vec<Rect>) {
     let mut named: Vec<(&Flight, Wish)> = diagram
         .flights
         .iter()
         .filter(|flight| !flight.repeats || flight.is_copy)
-        .filter_map(|flight| Some((flight, wish(flight, pen, metrics, window)?)))
-        .take(placing.most)
+        .filter_map(|flight| Some((flight, label_request(flight, pen, metrics, window)?)))
+        .take(placement.most)
         .collect();
-    if placing.is_tightest_first {
+    if placement.is_tightest_first {
         named.sort_by(|(_, one), (_, other)| one.room().total_cmp(&other.room()));
     }
-    let wishes: Vec<Wish> = named.iter().map(|(_, wish)| *wish).collect();
-    let places = place(&wishes, &obstacles(diagram, pen, metrics, window), placing.aside);
+    let requests: Vec<Wish> = named.iter().map(|(_, label_request)| *label_request).collect();
+    let places = place(&requests, &obstacles(diagram, pen, metrics, window), placement.aside);
     let mut labels = Vec::new();
     let mut rects = Vec::new();
-    for ((flight, wish), at) in named.iter().zip(places) {
-        let x = within(at.x, wish.width, window);
+    for ((flight, label_request), at) in named.iter().zip(places) {
+        let x = within(at.x, label_request.width, window);
         labels.push((*flight, point(x, at.y + 4.0)));
-        rects.push(Rect::around(point(x, at.y), wish.width, wish.height));
+        rects.push(Rect::around(point(x, at.y), label_request.width, label_request.height));
     }
     (labels, rects)
 }
 
-/// What words should leave free: the lanes, the marks of what was lost and chosen, and other words.
+/// Returns the areas that labels should avoid: lanes, loss and choice markers, and event labels.
 fn obstacles(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics, window: Rect) -> Vec<Rect> {
-    let mut obstacles = rects_of_signs(diagram, metrics, window);
+    let mut obstacles = event_label_rects(diagram, metrics, window);
     for flight in &diagram.flights {
         let from = point(metrics.x(flight.sent), metrics.y(flight.from));
         let (tip, course) = pen.tip(flight, from, metrics.y(flight.to));
@@ -290,31 +292,31 @@ fn obstacles(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics, window: Rect) -
         obstacles.push(Rect { x: metrics.x(choice.at) - 3.0, y: 0.0, width: 6.0, height: window.height });
     }
     for lane in 0..diagram.lanes.len() {
-        // Words may stand on its edge: they have a rim, and are worse off on other words.
+        // Labels may touch a lane's edge. They have a halo, and overlapping another label would be worse.
         let y = metrics.y(lane) - 2.0;
         obstacles.push(Rect { x: window.x, y, width: window.width, height: 4.0 });
     }
     obstacles
 }
 
-/// What a message says, with the mark of a duplicate.
-fn words(flight: &Flight) -> String {
+/// Returns a message's label, with a suffix if it is a duplicate.
+fn flight_label(flight: &Flight) -> String {
     if flight.is_copy { format!("{} ×2", flight.label) } else { flight.label.clone() }
 }
 
-/// The part of a message's line that is inside the window, and how large its words are; nothing if none is.
-fn wish(flight: &Flight, pen: &Pen<'_>, metrics: Metrics, window: Rect) -> Option<Wish> {
+/// Returns the visible part of a message's line and the size of its label, or `None` if the line is outside the window.
+fn label_request(flight: &Flight, pen: &Pen<'_>, metrics: Metrics, window: Rect) -> Option<Wish> {
     let from = point(metrics.x(flight.sent), metrics.y(flight.from));
     let (tip, _) = pen.tip(flight, from, metrics.y(flight.to));
     let (left, right) = (window.x, window.x + window.width);
     let at = |x: f32| if tip.x > from.x { from.towards(tip, (x - from.x) / (tip.x - from.x)) } else { from };
     let begin: Point = if from.x < left { at(left) } else { from };
     let end: Point = if tip.x > right { at(right) } else { tip };
-    let width = letters(words(flight).chars().count(), LETTER.0);
+    let width = text_width(flight_label(flight).chars().count(), CHAR_WIDTHS.0);
     (begin.x < end.x).then_some(Wish { from: begin, to: end, width, height: LABEL_HEIGHT })
 }
 
-/// The middle nearest to `x` at which something of this width is inside the window.
+/// Returns the centre closest to `x` at which a label of this width fits inside the window.
 fn within(x: f32, width: f32, window: Rect) -> f32 {
     let (low, high) = (window.x + width / 2.0 + 2.0, window.x + window.width - width / 2.0 - 2.0);
     x.min(high).max(low)

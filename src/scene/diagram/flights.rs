@@ -7,53 +7,53 @@ use crate::sim::{Event, MsgId, Notice, Packet, Step};
 use crate::text::{Arg, say};
 use std::rc::Rc;
 
-/// A message on its way through time.
+/// A message's arrow in the space–time diagram.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(clippy::struct_excessive_bools, reason = "each is drawn in a way of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent, and each is drawn differently")]
 pub struct Flight {
-    /// The message.
+    /// The message's ID.
     pub id: MsgId,
-    /// Its kind.
+    /// The message's kind.
     pub kind: MessageKind,
-    /// What it says.
+    /// The message's label.
     pub label: String,
-    /// All about it in a sentence.
+    /// A full description for screen readers.
     pub spoken: String,
-    /// The lane of its sender, from the top.
+    /// The sender's lane, counted from the top.
     pub from: usize,
-    /// The lane of its receiver, from the top.
+    /// The receiver's lane, counted from the top.
     pub to: usize,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub sent: usize,
-    /// What became of it.
+    /// The message's outcome.
     pub end: End,
-    /// Whether it is in flight at the moment that is looked at.
+    /// Whether the message is in flight at the cursor.
     pub is_pending: bool,
-    /// Whether it is held back then; if it is yet to be sent, at the end of the stretch.
+    /// Whether the message is held at the cursor or, if it is sent later, at the end of the range.
     pub is_held: bool,
-    /// Whether it was made by duplication.
+    /// Whether the message is a duplicate.
     pub is_copy: bool,
-    /// Whether another message of the same step says the same, so that one label does for both.
+    /// Whether an earlier message from the same step has the same label, so that this one needs none.
     pub repeats: bool,
 }
 
-/// What became of a message.
+/// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It arrived at this step.
+    /// Delivered at this step.
     Arrived(usize),
-    /// The network lost it at this step.
+    /// Dropped by the network at this step.
     Dropped(usize),
-    /// It reached a node that was down at this step.
+    /// Delivered to a crashed node at this step.
     AtCrashed(usize),
-    /// It was sent across a cut, and lost at once.
+    /// Sent over a cut link and lost immediately.
     AcrossCut,
-    /// It is still on its way at the end of the stretch.
+    /// Still in flight at the end of the range.
     Open,
 }
 
 impl End {
-    /// The step at which it ended, if it did.
+    /// Returns the step that delivered or dropped the message, if any.
     pub fn at(self) -> Option<usize> {
         match self {
             End::Arrived(at) | End::Dropped(at) | End::AtCrashed(at) => Some(at),
@@ -62,14 +62,14 @@ impl End {
     }
 }
 
-/// How far behind the stretch the end of a message is looked for: beyond, its line is as good as level.
+/// The number of steps past the range to search for a message's outcome. Beyond that, its line is almost horizontal.
 const LOOKAHEAD: usize = 200;
 
 impl Scope<'_> {
-    /// The messages that were under way within the stretch.
+    /// Returns the messages that were in flight at some point in the range.
     pub(super) fn flights(&self, lanes: &[Lane]) -> Vec<Flight> {
         let mut found: Map<MsgId, (Rc<Packet>, End)> = Map::default();
-        // Looked at from the far end backwards, the end of a message is known before its beginning.
+        // Collect the outcomes after the range first, so that they are known for the messages still in flight.
         let beyond = (self.to + LOOKAHEAD).min(self.history.line().len() - 1);
         let mut ends: Map<MsgId, End> = Map::default();
         for at in (self.to + 1..=beyond).rev() {
@@ -98,27 +98,27 @@ impl Scope<'_> {
     fn flight(&self, lanes: &[Lane], packet: &Packet, end: End) -> Option<Flight> {
         let notation = self.notation();
         let now = self.history.world().packet(packet.id);
-        // A message of this number may be another one on another branch: this line's is the one sent at this step.
+        // Another branch may reuse this ID for a different message, so compare the send step too.
         let now = now.filter(|now| now.sent_at == packet.sent_at);
         let is_held = now.map_or(end == End::Open && packet.is_held, |now| now.is_held);
         let sent = packet.sent_at as usize;
-        let fate = match end {
+        let outcome = match end {
             End::Arrived(at) => say("flight-arrived", &[("at", Arg::from(at.to_string()))]),
             End::Dropped(at) => say("flight-dropped", &[("at", Arg::from(at.to_string()))]),
             End::AtCrashed(at) => say("flight-at-crashed", &[("at", Arg::from(at.to_string()))]),
             End::AcrossCut => say("flight-across-cut", &[]),
             End::Open => say("flight-open", &[]),
         };
-        let words = [
+        let args = [
             ("message", Arg::from(message_spoken(&notation, packet))),
             ("sent", sent.to_string().into()),
-            ("fate", fate.into()),
+            ("fate", outcome.into()),
         ];
         Some(Flight {
             id: packet.id,
             kind: packet.message.kind(),
             label: notation.message(&packet.message),
-            spoken: say("flight-spoken", &words),
+            spoken: say("flight-spoken", &args),
             from: lane_of(lanes, packet.from)?,
             to: lane_of(lanes, packet.to)?,
             sent,
@@ -131,7 +131,7 @@ impl Scope<'_> {
     }
 }
 
-/// The message that a step took out of flight, and how.
+/// Returns the message that a step consumed, and its outcome.
 fn end_at(step: &Step, at: usize) -> Option<(&Rc<Packet>, End)> {
     let packet = step.consumed.as_ref()?;
     let end = match (&step.event, step.notice) {
@@ -142,12 +142,12 @@ fn end_at(step: &Step, at: usize) -> Option<(&Rc<Packet>, End)> {
     Some((packet, end))
 }
 
-/// A broadcast says the same to all: one label does.
+/// Marks the identical messages of a broadcast, so that they share one label.
 fn mark_repeats(flights: &mut [Flight]) {
     for index in 1..flights.len() {
         let (before, after) = flights.split_at_mut(index);
         let flight = &mut after[0];
-        // Messages of one step have neighbouring numbers.
+        // Messages sent in one step have consecutive IDs.
         let earlier = before.iter().rev().take_while(|other| other.sent == flight.sent);
         flight.repeats =
             earlier.into_iter().any(|other| other.from == flight.from && other.label == flight.label);

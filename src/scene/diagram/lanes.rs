@@ -9,25 +9,25 @@ use crate::scene::node_slot;
 /// A node's lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
-    /// The node.
+    /// The node's ID.
     pub node: NodeId,
-    /// Its name.
+    /// The node's display name.
     pub name: String,
-    /// Its place in the palette, if it owns ballots.
+    /// The node's palette index, if it owns ballots.
     pub owner: Option<usize>,
 }
 
 /// The user's lane order and hidden nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lanes {
-    /// The nodes that were moved, in their order; empty for the order of the cluster.
+    /// The user's node order. Empty for the cluster's default order.
     order: Vec<NodeId>,
-    /// The nodes that are not shown.
+    /// The hidden nodes.
     hidden: NodeSet,
 }
 
 impl Lanes {
-    /// All nodes in order, hidden ones too, each with whether it is shown.
+    /// Returns all nodes in order, each with whether it is shown.
     pub fn all(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
         let mut nodes: Vec<NodeId> =
             self.order.iter().copied().filter(|node| node.index() < setup.size()).collect();
@@ -35,12 +35,12 @@ impl Lanes {
         nodes.into_iter().map(|node| (node, !self.hidden.contains(node))).collect()
     }
 
-    /// The nodes that are not shown.
+    /// Returns the hidden nodes.
     pub fn hidden(&self) -> NodeSet {
         self.hidden
     }
 
-    /// Hides a whole group of nodes or, if none of it is shown, shows it again. Somebody always stays.
+    /// Hides all nodes of a role, or shows them if all are hidden. At least one node always remains visible.
     pub fn toggle_group(&mut self, setup: &Setup, role: Role) {
         let group: NodeSet = setup.with_role(role).collect();
         let is_shown = group.iter().any(|node| !self.hidden.contains(node));
@@ -61,7 +61,7 @@ impl Lanes {
         }
     }
 
-    /// Hides a lane, or shows it again. The last one stays.
+    /// Hides or shows a lane. The last visible lane cannot be hidden.
     pub fn toggle(&mut self, setup: &Setup, node: NodeId) {
         if self.hidden.contains(node) {
             self.hidden.remove(node);
@@ -70,7 +70,7 @@ impl Lanes {
         }
     }
 
-    /// The lanes as text: the nodes' numbers in order, with a dash before those that are not shown.
+    /// Serializes the lanes as node indices in order, with a dash before each hidden node.
     pub fn write(&self, setup: &Setup) -> String {
         let lane = |(node, is_shown): (NodeId, bool)| {
             [if is_shown { "" } else { "-" }, &node.index().to_string()].concat()
@@ -78,7 +78,7 @@ impl Lanes {
         self.all(setup).into_iter().map(lane).collect::<Vec<_>>().join(",")
     }
 
-    /// Reads what [`Lanes::write`] wrote.
+    /// Parses the output of [`Lanes::write`].
     pub fn parse(text: &str) -> Option<Self> {
         let mut lanes = Lanes::default();
         for lane in text.split(',') {

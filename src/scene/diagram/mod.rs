@@ -29,29 +29,29 @@ use crate::text::{Notation, Terms};
 /// The content of a range of steps. Times are positions on the current branch, from 0.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Diagram {
-    /// The first step that is shown.
+    /// The first step shown.
     pub from: usize,
-    /// The last step that is shown.
+    /// The last step shown.
     pub to: usize,
-    /// The step that is looked at.
+    /// The cursor's position.
     pub now: usize,
-    /// How many steps the line has.
+    /// The number of steps in the current branch.
     pub length: usize,
     /// The lanes from top to bottom.
     pub lanes: Vec<Lane>,
-    /// What the node that is asked can know of, if one is asked.
+    /// The knowledge of the node whose point of view is shown, if any.
     pub knowledge: Option<Knowledge>,
-    /// The messages.
+    /// The message arrows.
     pub flights: Vec<Flight>,
-    /// What held of nodes over time.
+    /// The intervals during which node states held.
     pub spans: Vec<Span>,
-    /// What happened at nodes.
+    /// The local events at nodes.
     pub happenings: Vec<Happening>,
-    /// When links were cut.
+    /// The intervals during which links were cut.
     pub bands: Vec<Band>,
 }
 
-/// A stretch of the line, both ends included.
+/// An inclusive range of steps on the current branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Stretch {
     /// The first step.
@@ -61,18 +61,18 @@ pub struct Stretch {
 }
 
 impl Stretch {
-    /// The whole line of a history.
+    /// Returns the range that covers the whole current branch.
     pub fn all(history: &History) -> Self {
         Stretch { from: 0, to: history.line().len() - 1 }
     }
 
-    /// The stretch up to a step at most.
+    /// Truncates the range so that it ends no later than `step`.
     #[must_use]
     pub fn until(self, step: usize) -> Self {
         Stretch { to: self.to.min(step), ..self }
     }
 
-    /// The stretch made longer until it begins and ends where pieces do.
+    /// Extends both ends of the range to [`Piece`] boundaries.
     #[must_use]
     pub fn whole(self) -> Self {
         Stretch {
@@ -82,7 +82,7 @@ impl Stretch {
     }
 }
 
-/// The space–time diagram of a stretch of a history's line.
+/// Builds the space–time diagram for a range of steps on the current branch.
 pub fn diagram(history: &History, terms: Terms, order: &Lanes, stretch: Stretch) -> Diagram {
     let length = history.line().len() - 1;
     let to = stretch.to.min(length);
@@ -103,31 +103,31 @@ pub fn diagram(history: &History, terms: Terms, order: &Lanes, stretch: Stretch)
     }
 }
 
-/// The diagrams of two runs, and where they part.
+/// The diagrams of two runs, and the step at which they diverge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Paired {
-    /// Each run's diagram, seen from its end, with its title.
+    /// Each run's diagram, with the cursor at its end, and its title.
     pub diagrams: [(Diagram, String); 2],
-    /// The first step in which they differ.
+    /// The first step at which the runs differ.
     pub parts_at: usize,
 }
 
-/// The diagrams of the runs that lead to two moments, from a little before the first step in which they differ.
+/// Builds the diagrams of the runs that lead to two moments, starting shortly before they diverge.
 pub fn paired(history: &History, terms: Terms, order: &Lanes, moments: (MomentId, MomentId)) -> Paired {
     const BEFORE: usize = 6;
-    const BEHIND: usize = 60;
+    const AFTER: usize = 60;
     let parts_at = compare(history, moments.0, moments.1).difference.map_or(0, |difference| difference.step);
     let diagrams = [moments.0, moments.1].map(|moment| {
         let mut run = history.clone();
         run.travel(moment);
         run.leave_line();
-        let stretch = Stretch { from: parts_at.saturating_sub(BEFORE), to: parts_at + BEHIND };
+        let stretch = Stretch { from: parts_at.saturating_sub(BEFORE), to: parts_at + AFTER };
         (diagram(&run, terms, order, stretch), crate::scene::run_title(&run, terms, moment))
     });
     Paired { diagrams, parts_at }
 }
 
-/// A stretch of a history, as the parts of this module read it.
+/// The history and range of steps that a diagram is built from.
 struct Scope<'a> {
     history: &'a History,
     terms: Terms,
@@ -144,7 +144,7 @@ impl<'a> Scope<'a> {
         self.history.moment(self.history.line()[at]).step.as_deref()
     }
 
-    /// The steps within the stretch, each with its place.
+    /// Returns the steps in the range, each with its position.
     fn steps(&self) -> impl Iterator<Item = (usize, &'a crate::sim::Step)> + '_ {
         (self.from..=self.to).filter_map(|at| self.step(at).map(|step| (at, step)))
     }

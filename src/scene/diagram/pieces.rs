@@ -5,19 +5,21 @@
 
 use crate::scene::drawing::Part;
 
-/// How many steps come to rest in one piece. Fewer make more pieces to compare, more make the piece that grows larger.
+/// The number of steps per piece. A smaller value means more pieces to compare, and a larger one makes the newest piece
+/// more expensive to redraw.
 pub(super) const STEPS: usize = 8;
 
-/// Parts of a drawing that change together, those behind first.
+/// Parts of a drawing that change together, ordered back to front.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Piece {
-    /// Tells it apart from the others; those behind have smaller ones.
+    /// A unique key. Pieces with smaller keys are drawn first.
     pub key: u64,
-    /// Its parts.
+    /// The parts in this piece.
     pub parts: Vec<Part>,
 }
 
-/// The layers between which nothing may change places: the ground, what holds of nodes, messages, values and signs.
+/// Returns a part's layer. From back to front, the layers are the background, node states, messages, and values and
+/// markers.
 fn layer(part: &Part) -> u64 {
     match part.key >> 48 {
         1..=3 => 0,
@@ -27,11 +29,11 @@ fn layer(part: &Part) -> u64 {
     }
 }
 
-/// A drawing's parts in pieces.
+/// Groups a drawing's parts into pieces.
 pub fn pieces(parts: Vec<Part>) -> Vec<Piece> {
     let mut pieces: Vec<Piece> = Vec::new();
     for part in parts {
-        // What still changes is in front of its layer, where it hides nothing.
+        // Parts that can still change go at the front of their layer, where they hide nothing.
         let block = part.rest.map_or(u64::from(u32::MAX), |step| (step / STEPS) as u64);
         let key = (layer(&part) << 32) | block;
         let at = pieces.partition_point(|piece| piece.key < key);

@@ -7,43 +7,43 @@ use super::{Band, Diagram, Happening, Metrics, Span, SpanKind};
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{Point, Rect};
 
-/// Steps narrower than this have no room for words.
-const WORDS_COLUMN_MIN: f32 = 13.0;
+/// The minimum step width at which labels are drawn.
+const LABEL_COLUMN_MIN: f32 = 13.0;
 
-/// The diagram as a drawing.
+/// Lays out the diagram as a drawing for the page.
 pub fn sketch(diagram: &Diagram, metrics: Metrics) -> Drawing {
     let mut pen = Pen::new(diagram, metrics);
-    pen.has_words = metrics.column >= WORDS_COLUMN_MIN;
-    // Lanes and the whole drawing grow by several steps at a time, so that most steps leave them as they are.
+    pen.has_labels = metrics.column >= LABEL_COLUMN_MIN;
+    // The lanes and the drawing grow several steps at a time, so that most steps leave them unchanged.
     let length = diagram.length.next_multiple_of(STEPS);
     if diagram.to == diagram.length {
-        pen.lanes_until = metrics.x(length) + BEHIND;
+        pen.lanes_until = metrics.x(length) + LANE_OVERHANG;
     }
     pen.draw();
     let size = metrics.size(length, diagram.lanes.len());
     Drawing { size, unit: 1.0, window: None, parts: pen.parts }
 }
 
-/// How far lanes go on behind the last step of a run.
-const BEHIND: f32 = Metrics::RIGHT - 30.0;
+/// The distance that lanes extend past the last step of a run.
+const LANE_OVERHANG: f32 = Metrics::RIGHT - 30.0;
 
-/// What draws a diagram part by part.
+/// Builds the parts of a diagram.
 pub(super) struct Pen<'a> {
     diagram: &'a Diagram,
     metrics: Metrics,
-    /// Whether each message's words stand where it was sent.
-    pub(super) has_words: bool,
+    /// Whether each message is labelled at the point where it was sent.
+    pub(super) has_labels: bool,
     /// The parts drawn so far.
     pub(super) parts: Vec<Part>,
-    /// Where the lanes end.
+    /// The x coordinate at which lanes end.
     lanes_until: f32,
-    /// Where the last words end on each lane.
-    words_end: Vec<f32>,
+    /// The right edge of the last label on each lane.
+    label_ends: Vec<f32>,
     /// The key of the next part.
     key: u64,
-    /// When the next parts came to rest.
+    /// The step at which the next parts became final.
     rest: Option<usize>,
-    /// Whether the node that is asked can't know of the next parts.
+    /// Whether the next parts are unknown to the node whose point of view is shown.
     is_unknown: bool,
 }
 
@@ -52,25 +52,24 @@ pub(super) fn point(x: f32, y: f32) -> Point {
 }
 
 impl<'a> Pen<'a> {
-    /// A pen that has drawn nothing yet.
     pub(super) fn new(diagram: &'a Diagram, metrics: Metrics) -> Self {
-        let words_end = vec![f32::MIN; diagram.lanes.len()];
-        let end = if diagram.to == diagram.length { BEHIND } else { 0.0 };
+        let label_ends = vec![f32::MIN; diagram.lanes.len()];
+        let end = if diagram.to == diagram.length { LANE_OVERHANG } else { 0.0 };
         let lanes_until = metrics.x(diagram.to) + end;
         Pen {
             diagram,
             metrics,
-            has_words: false,
+            has_labels: false,
             parts: Vec::new(),
             lanes_until,
-            words_end,
+            label_ends,
             key: 0,
             rest: None,
             is_unknown: false,
         }
     }
 
-    /// Draws everything, from the ground up.
+    /// Draws the whole diagram, back to front.
     pub(super) fn draw(&mut self) {
         let diagram = self.diagram;
         let is_choice = |happening: &&Happening| happening.is_choice;
@@ -95,29 +94,30 @@ impl<'a> Pen<'a> {
         self.parts.last_mut().expect("just added")
     }
 
-    /// From here on parts belong to this thing of a layer, which came to rest at this step: its parts have the same
-    /// keys in the next drawing.
-    fn begin(&mut self, layer: u64, thing: usize, rest: Option<usize>) {
+    /// Starts an element of a layer. Its parts get keys that are stable across redraws, and `rest` is the step at which
+    /// it became final.
+    fn begin(&mut self, layer: u64, index: usize, rest: Option<usize>) {
         self.rest = rest;
-        self.key = (layer << 48) | ((thing as u64) << 8);
+        self.key = (layer << 48) | ((index as u64) << 8);
         self.is_unknown = false;
     }
 
-    /// When what lasts until this step came to rest: what lasts until the last one that is drawn may go on.
+    /// Returns the step at which an interval ending at `at` became final, or `None` if it reaches the last step drawn
+    /// and may continue.
     fn ended(&self, at: usize) -> Option<usize> {
         (at < self.diagram.to).then_some(at)
     }
 
-    pub(super) fn text(&mut self, at: Point, anchor: Anchor, words: &str, ink: Ink) {
-        self.add(Shape::Text(at, anchor, words.to_owned()), ink);
+    pub(super) fn text(&mut self, at: Point, anchor: Anchor, label: &str, ink: Ink) {
+        self.add(Shape::Text(at, anchor, label.to_owned()), ink);
     }
 
-    /// Whether the node that is asked, if one is, knows of a step.
+    /// Whether the observing node knows about a step. Always true if there is no observer.
     fn knows_step(&self, step: usize) -> bool {
         self.diagram.knowledge.as_ref().is_none_or(|known| known.knows_step(step))
     }
 
-    /// Whether it sees all that this lane's node keeps: its own.
+    /// Whether the observing node can see this lane's state. A node sees only its own.
     fn sees(&self, lane: usize) -> bool {
         self.diagram.knowledge.as_ref().is_none_or(|known| known.knower == self.diagram.lanes[lane].node)
     }
@@ -130,27 +130,27 @@ impl<'a> Pen<'a> {
         self.metrics.y(lane)
     }
 
-    /// The lower edge of the last lane.
-    pub(super) fn floor(&self) -> f32 {
+    /// Returns the lower edge of the last lane.
+    pub(super) fn bottom(&self) -> f32 {
         self.metrics.size(0, self.diagram.lanes.len()).height - Metrics::BOTTOM
     }
 
     fn bands(&mut self) {
-        let (top, floor) = (self.metrics.top - 4.0, self.floor());
+        let (top, bottom) = (self.metrics.top - 4.0, self.bottom());
         for Band { from, to, label } in &self.diagram.bands {
             self.begin(1, *from, self.ended(*to));
             self.is_unknown = self.diagram.knowledge.is_some();
             let x = self.x(*from);
             let width = (self.x(*to) - x).max(self.metrics.column / 2.0);
-            let rect = Rect { x, y: top, width, height: floor - top };
+            let rect = Rect { x, y: top, width, height: bottom - top };
             self.add(Shape::Rect(rect, 0.0), Ink::Band).title.clone_from(label);
-            if self.metrics.column >= WORDS_COLUMN_MIN {
-                self.text(point(x + 4.0, floor + 11.0), Anchor::Start, label, Ink::BandText);
+            if self.metrics.column >= LABEL_COLUMN_MIN {
+                self.text(point(x + 4.0, bottom + 11.0), Anchor::Start, label, Ink::BandText);
             }
         }
     }
 
-    /// A number every few steps.
+    /// Draws the step axis, with a number every few steps.
     fn scale(&mut self) {
         let stride = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000].into_iter();
         #[expect(clippy::cast_precision_loss, reason = "at most 1000")]
@@ -168,7 +168,7 @@ impl<'a> Pen<'a> {
         for lane in 0..self.diagram.lanes.len() {
             self.begin(3, lane, None);
             let y = self.y(lane);
-            // A lane breaks while its node is down.
+            // A lane is dashed while its node is down.
             let mut at = from;
             let downs = self
                 .diagram
@@ -182,7 +182,7 @@ impl<'a> Pen<'a> {
                 self.add(Shape::Line(point(begin, y), point(finish, y)), Ink::LaneDown);
                 at = finish;
             }
-            // What lasts until the last step may have ended with it: then the node has just restarted.
+            // A down interval that reaches the last step may have ended there, if the node has just restarted.
             let is_restart = |sign: &Happening| {
                 sign.lane == lane && sign.at == self.diagram.length && sign.sign == Sign::Restart
             };
@@ -204,7 +204,7 @@ impl<'a> Pen<'a> {
         let y = self.y(span.lane);
         let end = if span.to == self.diagram.length { 6.0 } else { 0.0 };
         self.is_unknown = !self.sees(span.lane);
-        for (from, to) in self.up(span.lane, span.from, span.to) {
+        for (from, to) in self.up_intervals(span.lane, span.from, span.to) {
             let extra = if to == span.to { end } else { 0.0 };
             let x = self.x(from);
             let rect = Rect { x, y: y - height / 2.0, width: (self.x(to) - x + extra).max(2.0), height };
@@ -212,8 +212,8 @@ impl<'a> Pen<'a> {
         }
     }
 
-    /// The pieces of a stretch during which a node was up: what it keeps breaks off with its lane, and goes on with it.
-    fn up(&self, lane: usize, from: usize, to: usize) -> Vec<(usize, usize)> {
+    /// Returns the parts of a range during which a node was up. Its spans are interrupted while it is down.
+    fn up_intervals(&self, lane: usize, from: usize, to: usize) -> Vec<(usize, usize)> {
         let downs = self.diagram.spans.iter().filter(|span| span.lane == lane && span.kind == SpanKind::Down);
         let (mut at, mut pieces) = (from, Vec::new());
         for down in downs.filter(|down| down.from < to && down.to > from) {
@@ -228,10 +228,10 @@ impl<'a> Pen<'a> {
         pieces
     }
 
-    /// The value that was accepted, where it was.
+    /// Draws an accepted value at the step that accepted it.
     fn value(&mut self, span: &Span) {
         let SpanKind::Accepted { value, slot, proposal, .. } = &span.kind else { return };
-        if !span.begins || self.metrics.column < WORDS_COLUMN_MIN {
+        if !span.begins || self.metrics.column < LABEL_COLUMN_MIN {
             return;
         }
         self.begin(6, (span.from << 5) | span.lane, Some(span.from));
@@ -240,24 +240,24 @@ impl<'a> Pen<'a> {
         self.badge(at, *slot, value, proposal);
     }
 
-    /// A value as a round badge with its first letter.
+    /// Draws a value as a round badge with its first letter.
     fn badge(&mut self, at: Point, slot: usize, value: &str, title: String) {
         self.add(Shape::Circle(at, 8.5), Ink::Value(slot)).title = title;
-        // Requests are called m1, m2 and so on: the number tells them apart.
+        // Requests are named m1, m2 and so on, so show the number instead.
         let number = value.strip_prefix('m').filter(|rest| (1..=2).contains(&rest.len()));
         let number = number.filter(|rest| rest.bytes().all(|byte| byte.is_ascii_digit()));
         let sign = number.map_or_else(|| value.chars().take(1).collect(), str::to_owned);
         self.text(point(at.x, at.y + 3.5), Anchor::Middle, &sign, Ink::ValueText);
     }
 
-    /// The moment of choice: a line through all lanes, with the value above.
+    /// Draws the step that chose a value, as a line across all lanes with the value above it.
     fn choice(&mut self, choice: &Happening) {
         let Some((slot, value)) = &choice.value else { return };
         self.begin(7, choice.at, Some(choice.at));
         self.is_unknown =
             self.diagram.knowledge.as_ref().is_some_and(|knowledge| !knowledge.knows_choice(choice.at));
         let x = self.x(choice.at);
-        let line = Shape::Line(point(x, self.metrics.top - 10.0), point(x, self.floor()));
+        let line = Shape::Line(point(x, self.metrics.top - 10.0), point(x, self.bottom()));
         self.add(line, Ink::Chosen(*slot)).title.clone_from(&choice.label);
         self.text(point(x, self.metrics.top - 14.0), Anchor::Middle, value, Ink::ChosenText);
     }
@@ -273,7 +273,7 @@ impl<'a> Pen<'a> {
         let ink = Ink::Sign(sign.sign);
         let mut title = sign.label.clone();
         match &sign.leaves {
-            Some(reason) if sign.sign == Sign::Act && self.metrics.column >= WORDS_COLUMN_MIN => {
+            Some(reason) if sign.sign == Sign::Act && self.metrics.column >= LABEL_COLUMN_MIN => {
                 self.text(
                     point(at.x, at.y + 6.0 + 11.0 * self.metrics.unit),
                     Anchor::Middle,

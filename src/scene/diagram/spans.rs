@@ -3,84 +3,84 @@
 use super::{Lane, Scope, lane_of};
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};
 use crate::scene::drawing::Sign;
-use crate::scene::narration::choice_words;
+use crate::scene::narration::choice_text;
 use crate::scene::stage::refusals::refusal;
 use crate::scene::{event_words, owner_slot, value_slot};
 use crate::sim::{Event, Step, World};
 use crate::text::{Arg, say};
 
-/// Something that held of a node for a while.
+/// An interval during which a node was in some state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Span {
-    /// The node's lane, from the top.
+    /// The node's lane, counted from the top.
     pub lane: usize,
-    /// The step from which it held, or the first that is shown.
+    /// The step at which the interval starts, or the first step shown.
     pub from: usize,
-    /// The step until which it held, or the last that is shown.
+    /// The step at which the interval ends, or the last step shown.
     pub to: usize,
-    /// Whether it began within the stretch.
+    /// Whether the interval starts within the range shown.
     pub begins: bool,
-    /// What held.
+    /// The node's state during the interval.
     pub kind: SpanKind,
 }
 
-/// What held of a node.
+/// The state that a span shows.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SpanKind {
-    /// It had promised to accept nothing below this number.
+    /// The node had promised to accept no lower ballot.
     Promised {
-        /// The palette slot of the number's owner.
+        /// The palette index of the ballot's owner.
         owner: usize,
-        /// The number in words.
+        /// The formatted ballot.
         ballot: String,
     },
-    /// It had accepted this proposal last.
+    /// The proposal that the node had accepted most recently.
     Accepted {
-        /// The palette slot of the number's owner.
+        /// The palette index of the ballot's owner.
         owner: usize,
-        /// The value.
+        /// The accepted value.
         value: String,
-        /// The value's palette slot.
+        /// The value's palette index.
         slot: usize,
-        /// The proposal in words.
+        /// The formatted proposal.
         proposal: String,
     },
-    /// It was down.
+    /// The node was down.
     Down,
 }
 
-/// Something that happened at a node, or with all of them.
+/// A local event at a node, or the choice of a value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Happening {
-    /// The step.
+    /// The step at which the event happened.
     pub at: usize,
-    /// The node's lane, from the top.
+    /// The node's lane, counted from the top.
     pub lane: usize,
-    /// What it was.
+    /// The kind of event.
     pub sign: Sign,
-    /// The same in words.
+    /// A description of the event.
     pub label: String,
-    /// What a crash left of the node, or why the node refused a message.
+    /// The state that survived a crash, or the reason why the node refused a message.
     pub leaves: Option<String>,
-    /// The palette slot and text of the value that was chosen or learned.
+    /// The palette index and text of the value that was chosen or learned.
     pub value: Option<(usize, String)>,
-    /// Whether it made a value chosen.
+    /// Whether the event caused a value to be chosen.
     pub is_choice: bool,
 }
 
-/// A time in which links were cut.
+/// An interval during which links were cut.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// The step that cut them, or the first that is shown.
+    /// The step that cut the links, or the first step shown.
     pub from: usize,
-    /// The step that changed that, or the last that is shown.
+    /// The step that next changed the links, or the last step shown.
     pub to: usize,
-    /// What was cut.
+    /// A description of the cut.
     pub label: String,
 }
 
-/// What a lane shows of its node at a moment: what it promised, what it accepted last, for which slot of a log if there is
-/// one, and whether it is down.
+/// The node state that a lane shows: the promised ballot, the latest accepted proposal (with its slot, in a log
+/// protocol), and whether the node is down.
 type State = (Option<Ballot>, Option<(Option<u32>, Proposal)>, bool);
 
 fn state(world: &World, id: NodeId) -> State {
@@ -90,10 +90,10 @@ fn state(world: &World, id: NodeId) -> State {
     (node.promised(), accepted.map(|accepted| (slot, accepted)), world.is_down(id))
 }
 
-/// More commands than this are not listed: who catches up may have executed thousands at once.
+/// The maximum number of executed commands to list. A node that catches up may execute thousands in one step.
 const EXECUTED_MAX: u32 = 8;
 
-/// What a node has executed between two moments; of much, the last of it.
+/// Returns the commands that a node executed between two states, limited to the last `EXECUTED_MAX`.
 fn executed(before: &World, now: &World, node: NodeId) -> Vec<Value> {
     let length = |world: &World| world.node(node).executed().map_or(0, Sequence::len);
     let count = length(now).saturating_sub(length(before)).min(EXECUTED_MAX);
@@ -104,7 +104,7 @@ fn executed(before: &World, now: &World, node: NodeId) -> Vec<Value> {
 }
 
 impl Scope<'_> {
-    /// What held of each lane's node over the stretch.
+    /// Returns the spans of every lane in the range.
     pub(super) fn spans(&self, lanes: &[Lane]) -> Vec<Span> {
         let mut spans = Vec::new();
         for (lane, Lane { node, .. }) in lanes.iter().enumerate() {
@@ -112,7 +112,7 @@ impl Scope<'_> {
             let mut before: Option<(&World, State)> = None;
             for at in self.from..=self.to {
                 let world = self.world(at);
-                // A step shares the nodes that it did not touch.
+                // Consecutive states share unchanged nodes, so comparing pointers is enough.
                 let is_same = before.as_ref().is_some_and(|(last, state)| {
                     std::ptr::eq(last.node(*node), world.node(*node)) && state.2 == world.is_down(*node)
                 });
@@ -151,7 +151,7 @@ impl Scope<'_> {
         [promise, accepted, is_down.then_some(SpanKind::Down)]
     }
 
-    /// What happened at nodes within the stretch, beyond messages.
+    /// Returns the events in the range, other than messages.
     pub(super) fn happenings(&self, lanes: &[Lane]) -> Vec<Happening> {
         let mut found = Vec::new();
         for (at, step) in self.steps() {
@@ -167,15 +167,15 @@ impl Scope<'_> {
             let node = own.map(|(node, _)| node).or_else(receiver);
             if let Some((node, lane)) = node.and_then(|node| Some((node, lane_of(lanes, node)?))) {
                 let executed = executed(before, self.world(at), node);
-                // What was executed is drawn as what was learned is: the deck's grey box.
+                // Executions are drawn like learned values, as the deck's grey box.
                 let value = executed.last().map(|value| (value_slot(before, value), value.to_string()));
                 let sign = value.as_ref().map(|_| Sign::Learned).or(own.map(|(_, sign)| sign));
                 found.extend(sign.map(|sign| {
                     let label = match own {
                         Some(_) => event_words(before, self.terms, &step.event),
-                        None => self.executed_words(node, &executed),
+                        None => self.executed_text(node, &executed),
                     };
-                    let leaves = (sign == Sign::Crash).then(|| self.left_by_crash(at, node));
+                    let leaves = (sign == Sign::Crash).then(|| self.crash_summary(at, node));
                     Happening { at, lane, sign, label, leaves, value, is_choice: false }
                 }));
                 if let Some(reason) = refusal(&self.notation(), step).filter(|_| sign.is_none()) {
@@ -196,15 +196,15 @@ impl Scope<'_> {
         found
     }
 
-    fn executed_words(&self, node: NodeId, executed: &[Value]) -> String {
+    fn executed_text(&self, node: NodeId, executed: &[Value]) -> String {
         let commands: Vec<&str> = executed.iter().map(Value::as_str).collect();
         let args =
             [("node", Arg::from(self.notation().node(node))), ("commands", commands.join(", ").into())];
         say("diagram-executed", &args)
     }
 
-    /// What a node still has after the crash at this step, and what it had before and has no more.
-    fn left_by_crash(&self, at: usize, node: NodeId) -> String {
+    /// Describes the state that a node keeps and loses in the crash at this step.
+    fn crash_summary(&self, at: usize, node: NodeId) -> String {
         let after = self.world(at).fields(node);
         let (mut kept, mut lost) = (Vec::new(), Vec::new());
         for (before, after) in self.world(at - 1).fields(node).iter().zip(&after) {
@@ -214,13 +214,13 @@ impl Scope<'_> {
                 lost.push(self.notation().field(before));
             }
         }
-        let words = |fields: Vec<String>| {
+        let list = |fields: Vec<String>| {
             Arg::from(if fields.is_empty() { self.terms.nothing() } else { fields.join(", ") })
         };
-        say("diagram-crash", &[("kept", words(kept)), ("lost", words(lost))])
+        say("diagram-crash", &[("kept", list(kept)), ("lost", list(lost))])
     }
 
-    /// What a step made chosen, and what nodes learned at it.
+    /// Appends the values that were chosen or learned at a step.
     fn outcomes(&self, lanes: &[Lane], at: usize, step: &Step, found: &mut Vec<Happening>) {
         let (world, notation) = (self.world(at), self.notation());
         let ledger = world.ledger();
@@ -230,7 +230,7 @@ impl Scope<'_> {
         };
         for choice in ledger.chosen.iter().rev().take(step.chosen) {
             let lane = step.consumed.as_ref().and_then(|packet| lane_of(lanes, packet.to)).unwrap_or(0);
-            found.push(happening(lane, choice_words(&notation, choice), &choice.proposal.value, true));
+            found.push(happening(lane, choice_text(&notation, choice), &choice.proposal.value, true));
         }
         for learning in ledger.learned.iter().rev().take_while(|learning| learning.step as usize == at) {
             let Some(lane) = lane_of(lanes, learning.node) else { continue };
@@ -242,7 +242,7 @@ impl Scope<'_> {
         }
     }
 
-    /// When links were cut within the stretch.
+    /// Returns the intervals in the range during which links were cut.
     pub(super) fn bands(&self) -> Vec<Band> {
         let mut bands: Vec<Band> = Vec::new();
         let mut last: Option<&World> = None;

@@ -50,7 +50,7 @@ pub fn changed_rules(setup: &Setup) -> String {
     let disjoint = setup.quorums().is_some_and(|quorums| !quorums.meet());
     off.extend(disjoint.then(|| say("caveat-quorums", &[])));
     [
-        sentence("caveat-bug", errata_words(setup)),
+        sentence("caveat-bug", errata_names(setup)),
         sentence("caveat-off", off),
         sentence("caveat-changed", changed),
     ]
@@ -60,13 +60,13 @@ pub fn changed_rules(setup: &Setup) -> String {
     .join(" ")
 }
 
-/// The notice for a stored run that is replayed under a rule that has since been corrected.
+/// Returns the notice for a stored run that is replayed under a rule that has since been corrected.
 pub fn erratum_notice(setup: &Setup) -> Option<String> {
-    let bugs = errata_words(setup);
+    let bugs = errata_names(setup);
     (!bugs.is_empty()).then(|| say("erratum-notice", &[("bug", bugs.join("; ").into())]))
 }
 
-fn errata_words(setup: &Setup) -> Vec<String> {
+fn errata_names(setup: &Setup) -> Vec<String> {
     setup.errata().into_iter().map(|erratum| say(&format!("erratum-{}", erratum.key()), &[])).collect()
 }
 
@@ -81,7 +81,7 @@ pub fn untried_faults(bounds: &Bounds) -> String {
     }
 }
 
-/// Says whether any explored run chose a value and changed leader, with a warning if none did.
+/// Describes whether any explored run chose a value and changed leader, with a warning if none did.
 pub fn coverage_words(coverage: &Coverage, setup: &Setup) -> String {
     let has_log = setup.first_slot().is_some();
     let slots = |count: u32| [("slots", count.into())];

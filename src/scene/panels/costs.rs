@@ -4,7 +4,8 @@ use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::text::{say, tenths};
 
-/// What a run on the ladder has cost so far, in sentences; nothing before anything was served.
+/// Describes a run's costs so far in sentences. Empty until a request has been served, or if the protocol shows no
+/// costs.
 pub fn costs(view: &View<'_>) -> Vec<String> {
     let served = view.world.served();
     let Some(served_key) = depiction(view.setup()).style().served_key else { return Vec::new() };
@@ -27,7 +28,7 @@ pub fn costs(view: &View<'_>) -> Vec<String> {
     lines
 }
 
-/// A quotient with one digit behind the point, rounded.
+/// Formats a quotient, rounded to one decimal place.
 fn ratio_of(count: u32, of: u32) -> String {
     tenths((u64::from(count) * 20 + u64::from(of)) / (u64::from(of.max(1)) * 2))
 }

@@ -1,17 +1,18 @@
 //! The "What does it know?" panel: a node's local knowledge.
 //!
 //! A node knows its own actions and the last message it received from each other node. It knows that a value is chosen
-//! only if it was told so or can count a quorum of acceptances. A crash erases everything but stable storage.
+//! only if a message reported the choice or it can count a quorum of acceptances. A crash erases everything but stable
+//! storage.
 //!
-//! This is less than its causal past (`sim::Causality`), which includes everything it could have been told.
+//! This is less than its causal past (`sim::Causality`), which includes every event that could have influenced it.
 
 use crate::protocol::{Ballot, Content, Map, Message, MessageKind, NodeId, NodeSet, Setup};
 use crate::scene::View;
 use crate::sim::{Choice, Event, History, Packet, Step};
 use crate::text::Terms;
 
-/// The kinds of messages that answer another one, and so tell that it has arrived.
-const ANSWERS: [MessageKind; 9] = [
+/// The kinds of messages that are replies, and therefore prove that the request arrived.
+const REPLIES: [MessageKind; 9] = [
     MessageKind::Promise,
     MessageKind::Accepted,
     MessageKind::Reject,
@@ -23,23 +24,23 @@ const ANSWERS: [MessageKind; 9] = [
     MessageKind::Reply,
 ];
 
-/// What one node can know at a moment.
+/// The local knowledge of one node at a moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Knowledge {
-    /// The node that is asked.
+    /// The node whose knowledge this is.
     pub knower: NodeId,
-    /// For each node, the last message of it that the asked one has received and not forgotten.
-    heard: Vec<Option<String>>,
-    /// For each step up to now, whether it knows of it. What happens at no node, such as a loss or a cut, nobody does.
+    /// The last message received from each node since this node last crashed.
+    last_received: Vec<Option<String>>,
+    /// Whether the node knows about each step so far. No node knows about network events, such as a loss or a cut.
     steps: Vec<bool>,
-    /// The steps that made a proposal chosen, of which it was told, or can count the acceptances.
+    /// The steps that chose a proposal, limited to the choices that the node has learned of or can infer from a quorum.
     choices: Vec<usize>,
-    /// Whether it can know of all that is chosen.
+    /// Whether the node knows about every choice.
     pub knows_chosen: bool,
 }
 
 impl Knowledge {
-    /// What a node can know at a history's cursor. Messages are told in a deck's words.
+    /// Computes a node's knowledge at a history's cursor. Messages are formatted with `terms`.
     pub fn of(history: &History, knower: NodeId, terms: Terms) -> Self {
         let world = history.world();
         let setup = world.setup();
@@ -49,7 +50,7 @@ impl Knowledge {
         let mut sent_at = Map::default();
         let mut known = Knowledge {
             knower,
-            heard: vec![None; setup.size()],
+            last_received: vec![None; setup.size()],
             steps: vec![true],
             choices: Vec::new(),
             knows_chosen: true,
@@ -69,16 +70,16 @@ impl Knowledge {
             let is_own = step.place() == Some(knower);
             known.steps.push(is_own);
             let Some(packet) = step.consumed.as_ref().filter(|_| is_own) else { continue };
-            known.heard[packet.from.index()] = Some(notation.message(&packet.message));
+            known.last_received[packet.from.index()] = Some(notation.message(&packet.message));
             received.push(packet);
             let cause = sent_at.get(&packet.id).copied();
-            if let Some(cause) = cause.filter(|&cause| tells_cause(packet, run[cause])) {
+            if let Some(cause) = cause.filter(|&cause| reveals_cause(packet, run[cause])) {
                 known.steps[cause + 1] = true;
             }
         }
         for choice in world.ledger().chosen.iter() {
             let has_accepted = world.ledger().acceptors_of(setup, choice).contains(knower);
-            if is_told(setup, &received, choice, has_accepted.then_some(knower)) {
+            if proves_choice(setup, &received, choice, has_accepted.then_some(knower)) {
                 known.choices.push(choice.step as usize);
             }
         }
@@ -86,49 +87,49 @@ impl Knowledge {
         known
     }
 
-    /// A crash: what a node keeps on stable storage is its own state, and nothing of others.
+    /// Clears the knowledge after a crash. Stable storage holds only the node's own state.
     fn forget(&mut self) {
-        self.heard.fill(None);
+        self.last_received.fill(None);
         self.steps.fill(false);
     }
 
-    /// What another node told it last.
+    /// Returns the last message received from `node`.
     pub fn heard(&self, node: NodeId) -> Option<&str> {
-        self.heard[node.index()].as_deref()
+        self.last_received[node.index()].as_deref()
     }
 
-    /// Whether it knows of this step; of those to come it can't.
+    /// Whether the node knows about this step. Always false for future steps.
     pub fn knows_step(&self, step: usize) -> bool {
         self.steps.get(step) == Some(&true)
     }
 
-    /// Whether it knows of the step that is looked at.
+    /// Whether the node knows about the step at the cursor.
     pub fn knows_now(&self) -> bool {
         self.steps.last() == Some(&true)
     }
 
-    /// Whether it can know that this step chose a value.
+    /// Whether the node knows that this step chose a value.
     pub fn knows_choice(&self, step: usize) -> bool {
         self.choices.contains(&step)
     }
 }
 
-/// Whether a message tells of the step that sent it: somebody did so unasked, or answers what has arrived. Of all else the
-/// receiver does not know what made the sender do it.
-fn tells_cause(packet: &Packet, cause: &Step) -> bool {
-    cause.consumed.is_none() || ANSWERS.contains(&packet.message.kind())
+/// Whether a message reveals the step that sent it. It does if that step was spontaneous or if the message is a reply.
+/// Otherwise the receiver cannot know what triggered it.
+fn reveals_cause(packet: &Packet, cause: &Step) -> bool {
+    cause.consumed.is_none() || REPLIES.contains(&packet.message.kind())
 }
 
-/// Whether who received these messages can know of a choice: it was told, or can count a quorum of acceptances, maybe with
-/// its own.
-fn is_told(setup: &Setup, received: &[&Packet], choice: &Choice, own: Option<NodeId>) -> bool {
-    let accepted = received.iter().filter(|packet| tells_acceptance(setup, &packet.message, choice));
+/// Whether the received messages prove a choice: one reports it, or they show a quorum of acceptances, which may
+/// include the node's own.
+fn proves_choice(setup: &Setup, received: &[&Packet], choice: &Choice, own: Option<NodeId>) -> bool {
+    let accepted = received.iter().filter(|packet| reports_acceptance(setup, &packet.message, choice));
     let accepted: NodeSet = accepted.map(|packet| packet.from).chain(own).collect();
-    setup.chooses(accepted) || received.iter().any(|packet| tells_choice(&packet.message, choice))
+    setup.chooses(accepted) || received.iter().any(|packet| reports_choice(&packet.message, choice))
 }
 
-/// Whether a message says that its sender has accepted what was chosen.
-fn tells_acceptance(setup: &Setup, message: &Message, choice: &Choice) -> bool {
+/// Whether a message reports that its sender accepted the chosen proposal.
+fn reports_acceptance(setup: &Setup, message: &Message, choice: &Choice) -> bool {
     let numbering = setup.numbering();
     let is_same = |ballot: Ballot| numbering.canonical(ballot) == numbering.canonical(choice.proposal.ballot);
     match (message.kind(), message.content()) {
@@ -143,8 +144,8 @@ fn tells_acceptance(setup: &Setup, message: &Message, choice: &Choice) -> bool {
     }
 }
 
-/// Whether a message says that this was chosen.
-fn tells_choice(message: &Message, choice: &Choice) -> bool {
+/// Whether a message reports this choice.
+fn reports_choice(message: &Message, choice: &Choice) -> bool {
     let value = message.proposal().map(|proposal| &proposal.value).or(message.request());
     matches!(message.kind(), MessageKind::Success | MessageKind::Commit | MessageKind::Reply)
         && value.is_none_or(|value| *value == choice.proposal.value)

@@ -7,61 +7,61 @@ pub(crate) mod rules;
 pub(crate) mod safety;
 
 use super::controls::offers::{Marks, Offer, Target, offers, step_offers};
-use super::narration::{lost_words, message_spoken, notice_key, notice_words};
+use super::narration::{lost_text, message_spoken, notice_key, notice_text};
 use super::stage::card::role_key;
 use super::{View, spoken};
 use crate::protocol::{Content, MessageKind, NodeId, Role};
 use crate::sim::{Event, MsgId};
 use crate::text::{Arg, say};
 
-/// The region In flight. Numbers count through its lists in this order: own steps, messages, timers.
+/// The "In flight" panel. Its entries are numbered consecutively: local steps, then messages, then timers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InFlight {
-    /// The steps that nodes may take by themselves.
+    /// The local steps that nodes can take.
     pub steps: Vec<Offer>,
-    /// The messages.
+    /// The listed messages, oldest first.
     pub messages: Vec<MessageRow>,
-    /// The timers that run.
+    /// The running timers.
     pub timers: Vec<TimerRow>,
-    /// How many messages are in flight.
+    /// The total number of messages in flight.
     pub count: usize,
 }
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageRow {
-    /// The message.
+    /// The message's ID.
     pub id: MsgId,
-    /// Its kind.
+    /// The message's kind.
     pub kind: MessageKind,
-    /// What it says.
+    /// The message's label.
     pub label: String,
-    /// From whom to whom.
+    /// The sender and receiver, such as "A → B".
     pub route: String,
-    /// Everything in one sentence.
+    /// A full description for screen readers.
     pub spoken: String,
-    /// Whether it is held back.
+    /// Whether the message is held.
     pub is_held: bool,
-    /// Whether it was made by duplication.
+    /// Whether the message is a duplicate.
     pub is_copy: bool,
-    /// What can be done with it; listed only for rows that somebody is at.
+    /// The available actions. Empty unless the row is selected, hovered or focused.
     pub offers: Vec<Offer>,
 }
 
-/// A timer that runs.
+/// A running timer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimerRow {
-    /// What it is.
+    /// The names of the timer and its node.
     pub label: String,
-    /// Its firing.
+    /// The event that fires the timer.
     pub event: Event,
 }
 
-/// More messages than this are counted, not listed.
+/// The maximum number of messages to list. The rest are only counted.
 const ROWS_MAX: usize = 120;
 
-/// The region In flight of a view. Rows that are marked list what can be done with them: to draw the buttons of
-/// every row would cost more than all the rest of a step.
+/// Builds the "In flight" panel. Only marked rows list their actions, because rendering buttons for every row would
+/// cost more than the rest of a step.
 pub fn in_flight(view: &View<'_>, marks: Marks) -> InFlight {
     let notation = view.notation();
     let messages = view.world.in_flight().iter().take(ROWS_MAX).map(|packet| {
@@ -93,33 +93,33 @@ pub fn in_flight(view: &View<'_>, marks: Marks) -> InFlight {
     }
 }
 
-/// A node, opened in the inspector.
+/// The inspector's view of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodePanel {
-    /// Its name and role.
+    /// The node's name and role.
     pub title: String,
-    /// Its state.
+    /// The node's state.
     pub fields: Vec<FieldRow>,
-    /// Whether it is down.
+    /// Whether the node is down.
     pub is_down: bool,
-    /// What a crash would leave of it.
+    /// A description of the state that would survive a crash.
     pub storage: String,
 }
 
 /// A field of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldRow {
-    /// Its name in the deck's terms.
+    /// The field's name in the deck's terms.
     pub label: String,
-    /// What it holds.
+    /// The formatted value.
     pub value: String,
-    /// Whether it is on stable storage.
+    /// Whether the field is on stable storage.
     pub is_stable: bool,
-    /// Whether the last step changed it.
+    /// Whether the last step changed the field.
     pub is_changed: bool,
 }
 
-/// A node's panel.
+/// Builds the inspector panel for a node.
 pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
     let notation = view.notation();
     let role = view.setup().role(node);
@@ -137,27 +137,27 @@ pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
         })
         .collect();
     let stable: Vec<&str> = fields.iter().filter(|f| f.is_stable).map(|f| f.label.as_str()).collect();
-    let left = || [("fields", Arg::from(stable.join(", ")))];
+    let stable_args = || [("fields", Arg::from(stable.join(", ")))];
     let storage = match role {
         _ if stable.is_empty() => say("storage-none", &[]),
-        Role::Proposer => say("storage-proposer", &left()),
-        _ => say("storage-some", &left()),
+        Role::Proposer => say("storage-proposer", &stable_args()),
+        _ => say("storage-some", &stable_args()),
     };
     let role = say(role_key(role), &[]);
     let title = say("node-title", &[("name", notation.node(node).into()), ("role", role.into())]);
     NodePanel { title, fields, is_down: view.world.is_down(node), storage }
 }
 
-/// A message, opened in the inspector.
+/// The inspector's view of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessagePanel {
-    /// What it says.
+    /// The message's label.
     pub title: String,
     /// The fields, as name and value.
     pub fields: Vec<(String, String)>,
 }
 
-/// A message's panel; none if it is no longer in flight.
+/// Builds the inspector panel for a message, or returns `None` if it is no longer in flight.
 pub fn message_panel(view: &View<'_>, id: MsgId) -> Option<MessagePanel> {
     let notation = view.notation();
     let packet = view.world.packet(id)?;
@@ -186,31 +186,31 @@ pub fn message_panel(view: &View<'_>, id: MsgId) -> Option<MessagePanel> {
     Some(MessagePanel { title: notation.message(&packet.message), fields })
 }
 
-/// The last step and why it went as it did.
+/// The last step and its explanation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StepPanel {
-    /// What happened.
+    /// A description of the step.
     pub sentence: String,
-    /// The rules that were applied, and what the network did.
+    /// The rules applied and the network's effects.
     pub reasons: Vec<Reason>,
 }
 
-/// A rule that was applied, or what the network did, and where it comes from.
+/// An applied rule or a network effect, with its source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// Its sentence.
+    /// A sentence that describes the rule or effect.
     pub rule: String,
-    /// Its source.
+    /// The source in the literature.
     pub source: String,
 }
 
-/// The last step's panel.
+/// Builds the panel for the last step.
 pub fn step_panel(view: &View<'_>) -> StepPanel {
     let notation = view.notation();
     let mut reasons = Vec::new();
     if let Some(step) = view.step {
         let notice = step.notice.map(|notice| Reason {
-            rule: notice_words(view, notice),
+            rule: notice_text(view, notice),
             source: say(&format!("source-{}", notice_key(notice)), &[]),
         });
         let rules = step
@@ -218,7 +218,7 @@ pub fn step_panel(view: &View<'_>) -> StepPanel {
             .iter()
             .map(|(node, rule)| Reason { rule: notation.rule(*node, rule), source: notation.source(rule) });
         let lost =
-            lost_words(step).map(|rule| Reason { rule, source: say("source-notice-lost-across-cut", &[]) });
+            lost_text(step).map(|rule| Reason { rule, source: say("source-notice-lost-across-cut", &[]) });
         reasons.extend(notice.into_iter().chain(rules).chain(lost));
     }
     StepPanel { sentence: spoken(view), reasons }

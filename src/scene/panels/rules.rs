@@ -10,20 +10,20 @@ use crate::text::{code_lines, say, words_of};
 pub struct RuleSheet {
     /// The protocol's name.
     pub title: String,
-    /// What the one that it changes is called, if it changes one.
+    /// The base protocol's name, if there is one.
     pub before: Option<String>,
-    /// Their lines.
+    /// The lines of both protocols, aligned.
     pub rows: Vec<RuleRow>,
 }
 
-/// A line of the rules on either side; one side is open where only the other has the line.
+/// A row of the comparison. One side is `None` if only the other protocol has the line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleRow {
-    /// The line in the rules that were changed.
+    /// The line in the base protocol.
     pub old: Option<&'static str>,
-    /// The line in the rules that run.
+    /// The line in the running protocol.
     pub new: Option<&'static str>,
-    /// Whether the last step applied what the line says.
+    /// Whether the last step applied this line's rule.
     pub is_applied: bool,
 }
 
@@ -31,14 +31,14 @@ pub struct RuleRow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct CodeLine {
     text: &'static str,
-    /// The keys of the rules that it is about, separated by spaces.
+    /// The keys of the rules that the line describes, separated by spaces.
     keys: &'static str,
 }
 
-/// The running protocol's rules, or `None` if it has no pseudo-code.
+/// Returns the running protocol's rules, or `None` if it has no pseudo-code.
 pub fn rule_sheet(view: &View<'_>) -> Option<RuleSheet> {
-    let (new, after) = sheet(view.setup())?;
-    let old = after.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
+    let (new, base) = pseudocode_for(view.setup())?;
+    let old = base.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
     let applied: Vec<&str> =
         view.step.map(|step| step.rules.iter().map(|(_, rule)| rule.key()).collect()).unwrap_or_default();
     let rows = side_by_side(&old, &new).into_iter().map(|(old, new)| RuleRow {
@@ -51,18 +51,18 @@ pub fn rule_sheet(view: &View<'_>) -> Option<RuleSheet> {
         .pseudocode()
         .title_key
         .map_or_else(|| name(view.setup().key()), |key| say(key, &[]));
-    Some(RuleSheet { title, before: after.map(name), rows: rows.collect() })
+    Some(RuleSheet { title, before: base.map(name), rows: rows.collect() })
 }
 
-/// The key of a protocol's base protocol, if any.
-pub(crate) fn changes(key: &str) -> Option<&'static str> {
+/// Returns the key of a protocol's base protocol, if any.
+pub(crate) fn base_protocol(key: &str) -> Option<&'static str> {
     section(key)?.1
 }
 
-/// The lines added (`true`) and removed (`false`) relative to the base protocol, in order.
+/// Returns the lines added (`true`) and removed (`false`) relative to the base protocol, in order.
 pub(crate) fn changed_lines(key: &str) -> Vec<(&'static str, bool)> {
-    let Some((new, after)) = section(key) else { return Vec::new() };
-    let old = after.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
+    let Some((new, base)) = section(key) else { return Vec::new() };
+    let old = base.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
     let changed = |row: (Option<CodeLine>, Option<CodeLine>)| match row {
         (Some(line), None) => Some((line.text, false)),
         (None, Some(line)) => Some((line.text, true)),
@@ -71,43 +71,43 @@ pub(crate) fn changed_lines(key: &str) -> Vec<(&'static str, bool)> {
     side_by_side(&old, &new).into_iter().filter_map(changed).collect()
 }
 
-/// The pseudo-code for a cluster's settings, and its base protocol.
-fn sheet(setup: &Setup) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
+/// Returns the pseudo-code for a cluster's settings, and its base protocol.
+fn pseudocode_for(setup: &Setup) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
     let code = depiction(setup).pseudocode();
-    let (mut lines, after) = section(code.section)?;
+    let (mut lines, base) = section(code.section)?;
     if let Some(appendix) = code.appendix {
         lines.extend(section(appendix)?.0);
     }
-    Some((lines, after))
+    Some((lines, base))
 }
 
-/// The lines of a section of the text that is fetched with rules; none where it has no such section, or is not here.
+/// Returns the lines of a section of the pseudo-code file. Empty if the section is missing or the file has not loaded.
 pub(crate) fn lines_of(key: &str) -> Vec<&'static str> {
     section(key).map(|(lines, _)| lines.into_iter().map(|line| line.text).collect()).unwrap_or_default()
 }
 
-/// A protocol's pseudo-code and its base protocol.
+/// Returns a protocol's pseudo-code and its base protocol.
 fn section(key: &str) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
-    let mut lines = code_lines().skip_while(|line| head(line).is_none_or(|(found, _)| found != key));
-    let (_, after) = head(lines.next()?)?;
-    let lines = lines.take_while(|line| head(line).is_none()).filter(|line| !line.is_empty());
+    let mut lines = code_lines().skip_while(|line| parse_header(line).is_none_or(|(found, _)| found != key));
+    let (_, base) = parse_header(lines.next()?)?;
+    let lines = lines.take_while(|line| parse_header(line).is_none()).filter(|line| !line.is_empty());
     let line = |line: &'static str| {
         let (text, keys) = line.split_once('@').unwrap_or((line, ""));
         let text = text.trim_end();
         CodeLine { text: words_of(text).unwrap_or(text), keys }
     };
-    Some((lines.map(line).collect(), after))
+    Some((lines.map(line).collect(), base))
 }
 
-/// Reads `[key]` or `[key] after key`.
-fn head(line: &'static str) -> Option<(&'static str, Option<&'static str>)> {
+/// Parses a section header: `[key]` or `[key] after key`.
+fn parse_header(line: &'static str) -> Option<(&'static str, Option<&'static str>)> {
     let (key, rest) = line.strip_prefix('[')?.split_once(']')?;
     Some((key, rest.strip_prefix(" after ")))
 }
 
-/// Both texts in order, equal lines beside each other: as many of them as possible.
+/// Aligns two listings along their longest common subsequence of lines.
 fn side_by_side(old: &[CodeLine], new: &[CodeLine]) -> Vec<(Option<CodeLine>, Option<CodeLine>)> {
-    // How many equal lines the rests from here on have in order.
+    // `common[i][j]` is the length of the longest common subsequence of `old[i..]` and `new[j..]`.
     let mut common = vec![vec![0_u16; new.len() + 1]; old.len() + 1];
     for i in (0..old.len()).rev() {
         for j in (0..new.len()).rev() {
@@ -145,21 +145,21 @@ mod tests {
     use std::collections::BTreeSet;
     use std::rc::Rc;
 
-    /// How many storms every rung of the ladder goes through at least, and at most until everything has happened.
+    /// The minimum and maximum number of seeds per rung. Runs stop early once every cited rule has been applied.
     const SEEDS_MIN: u64 = 12;
     const SEEDS_MAX: u64 = 400;
 
-    /// The keys of the rules cited by a protocol's pseudo-code, if it has any.
+    /// Returns the keys of the rules that a protocol's pseudo-code cites, if it has any.
     fn cited_rules(setup: &Setup) -> Option<Vec<&'static str>> {
-        let (lines, _) = sheet(setup)?;
+        let (lines, _) = pseudocode_for(setup)?;
         Some(lines.iter().flat_map(|line| line.keys.split_whitespace()).collect())
     }
 
     #[test]
-    fn every_construction_has_its_rules_and_cites_known_ones() {
+    fn every_protocol_has_pseudocode_that_cites_known_rules() {
         let known: Vec<&str> = Rule::keys().collect();
         for key in Setup::KEYS {
-            let setup = Setup::usual(key).expect("a construction");
+            let setup = Setup::usual(key).expect("a known protocol");
             let cited = cited_rules(&setup).unwrap_or_else(|| panic!("{key} has no rules"));
             for rule in cited {
                 assert!(known.contains(&rule), "{key} cites {rule}");
@@ -167,16 +167,16 @@ mod tests {
         }
     }
 
-    /// A protocol's default cluster with some settings overridden.
+    /// Returns a protocol's default cluster with some settings overridden.
     fn setup(key: &str, settings: &[(&str, &str)]) -> Rc<Setup> {
-        let mut setup = Setup::usual(key).expect("a construction");
-        for (name, word) in settings {
-            setup.cluster_mut().set(name, word).expect("a setting");
+        let mut setup = Setup::usual(key).expect("a known protocol");
+        for (name, option) in settings {
+            setup.cluster_mut().set(name, option).expect("a valid setting");
         }
         Rc::new(setup)
     }
 
-    /// The rules applied in a random run with a few scripted requests.
+    /// Returns the rules applied in a random run with a few scripted requests.
     fn applied(
         setup: &Rc<Setup>,
         mut requests: Vec<Event>,
@@ -188,15 +188,14 @@ mod tests {
         let mut keys = Vec::new();
         for _ in 0..steps {
             let Some(event) = requests.pop().or_else(|| schedule.next(&world)) else { break };
-            let step = world.apply(&event).expect("it is enabled");
+            let step = world.apply(&event).expect("the event is enabled");
             keys.extend(step.rules.iter().map(|(_, rule)| rule.key()));
         }
         keys
     }
 
-    /// Whatever happens in a run, some line says it.
     #[test]
-    fn every_rule_that_is_applied_stands_in_a_line() {
+    fn pseudocode_cites_every_applied_rule() {
         let variants = [
             ("election", [("drives", "paxos")]),
             ("bank", [("order", "arrival")]),
@@ -204,22 +203,22 @@ mod tests {
         ];
         let variants = variants.iter().map(|(key, settings)| setup(key, settings));
         for setup in Setup::KEYS.map(|key| setup(key, &[])).into_iter().chain(variants) {
-            let cited = cited_rules(&setup).expect("it has rules");
+            let cited = cited_rules(&setup).expect("the protocol has pseudo-code");
             for seed in 0..60 {
                 let schedule = Schedule::Random(RandomSchedule::stormy(seed));
                 // Clients send requests wherever they can, including invalid commands.
                 let values = ["Withdraw $80", "Withdraw $30", "all"].map(Value::new);
                 let requests = values.map(|value| Event::Request(NodeId(1), value)).to_vec();
                 for rule in applied(&setup, requests, &schedule, 120) {
-                    assert!(cited.contains(&rule), "{}: no line is about {rule}", setup.key());
+                    assert!(cited.contains(&rule), "{}: no line cites {rule}", setup.key());
                 }
             }
         }
     }
 
-    /// How rungs of the ladder are set up: as they are first opened, but with more requests; so that of two accepts for one
-    /// number the last wins; and as freely as the switches let it.
-    const WAYS: [&[(&str, &str)]; 4] = [
+    /// The settings to test on each rung: the defaults with more requests, the last of two conflicting accepts winning,
+    /// and the most permissive options.
+    const SETTINGS: [&[(&str, &str)]; 4] = [
         &[("requests", "3")],
         &[("requests", "3"), ("conflict", "last")],
         &[("requests", "3"), ("one-at-a-time", "no"), ("instances", "many")],
@@ -232,27 +231,27 @@ mod tests {
         ],
     ];
 
-    /// What happens in a storm on a rung. In some, requests are made by hand as well: one that a client makes, too.
-    fn storm(key: &str, settings: &[(&str, &str)], seed: u64) -> Vec<&'static str> {
+    /// Returns the rules applied on a rung in a random run with faults. Some seeds also inject a request that a client
+    /// will send as well.
+    fn applied_under_faults(key: &str, settings: &[(&str, &str)], seed: u64) -> Vec<&'static str> {
         let setup = setup(key, settings);
         let client = setup.nodes().last().expect("a client");
-        let by_hand = |node| Event::Request(node, Value::new("m1"));
+        let manual_request = |node| Event::Request(node, Value::new("m1"));
         let requests =
-            if seed.is_multiple_of(3) { vec![by_hand(NodeId(0)), by_hand(client)] } else { Vec::new() };
+            if seed.is_multiple_of(3) { vec![manual_request(NodeId(0)), manual_request(client)] } else { Vec::new() };
         let patience = if seed.is_multiple_of(2) { 8 } else { 30 };
         let schedule = Schedule::Random(RandomSchedule { patience, ..RandomSchedule::stormy(seed) });
         applied(&setup, requests, &schedule, 200)
     }
 
-    /// Nothing happens on a rung that no line is about, and there is no line about what can't happen.
     #[test]
-    fn on_the_ladder_lines_are_about_what_can_happen() {
+    fn ladder_pseudocode_cites_exactly_the_reachable_rules() {
         for (key, _) in Rung::ALL {
             let cited: BTreeSet<_> =
-                cited_rules(&setup(key, &[])).expect("it has rules").into_iter().collect();
+                cited_rules(&setup(key, &[])).expect("the rung has pseudo-code").into_iter().collect();
             let mut happened = BTreeSet::new();
             for seed in 0..SEEDS_MAX {
-                happened.extend(WAYS.iter().flat_map(|settings| storm(key, settings, seed)));
+                happened.extend(SETTINGS.iter().flat_map(|settings| applied_under_faults(key, settings, seed)));
                 if seed >= SEEDS_MIN && happened.is_superset(&cited) {
                     break;
                 }
@@ -262,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_changed_stands_on_one_side() {
+    fn changed_lines_appear_on_one_side_only() {
         let line = |text| CodeLine { text, keys: "" };
         let (old, new) = ([line("a"), line("b"), line("c")], [line("a"), line("c"), line("d")]);
         let rows = side_by_side(&old, &new);

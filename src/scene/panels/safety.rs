@@ -2,37 +2,37 @@
 
 use crate::check::{Lack, Property, Verdict, judge, lack, properties};
 use crate::protocol::{NodeId, NodeSet, Outcome, Quorums, Sequence, Value};
-use crate::scene::narration::choice_words;
+use crate::scene::narration::choice_text;
 use crate::scene::protocols::{Summary, depiction};
 use crate::scene::{ProspectRow, View, no_prospects, outcome_slot, prospects, value_slot};
 use crate::sim::{NumberBreach, SlotBreach};
 use crate::text::{Arg, Notation, say, state_word};
 
-/// More choices than this are not listed: the last ones count, as those of a log do.
+/// The maximum number of choices to list. The most recent are kept, since they matter most in a log.
 const CHOICES_MAX: usize = 8;
 
-/// The safety region. By default nothing is told.
+/// The safety panel. The default value reveals nothing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Safety {
-    /// The properties.
+    /// The verdict for each property.
     pub properties: Vec<PropertyRow>,
     /// The chosen values, if any.
     pub chosen: Vec<Choosing>,
-    /// The same in a few words, for the stage; empty where nothing is voted on.
+    /// A short summary of the chosen values, for the stage. Empty for protocols without voting.
     pub chosen_words: String,
-    /// Which values can still become chosen, and why; none where it is not single-decree Paxos that runs.
+    /// The values that can still be chosen, with reasons. Empty except in single-decree Paxos.
     pub prospects: Vec<ProspectRow>,
-    /// Why that can't be said; empty where it can, or where it is not asked.
+    /// The reason why `prospects` cannot be computed. Empty if it can, or if it does not apply.
     pub no_prospects: String,
-    /// Who leads, in a few words; none where no leader is elected.
+    /// A short summary of the current leaders, or `None` if the protocol has no election.
     pub leaders_words: Option<String>,
-    /// The quorums in a few words; empty where nothing is voted on.
+    /// A short summary of the quorum sizes. Empty for protocols without voting.
     pub quorum_words: String,
-    /// Whether two quorums may have no node in common.
+    /// Whether two quorums can be disjoint.
     pub may_miss: bool,
-    /// Why nothing can be chosen for now, if that is so.
+    /// The reason why no value can currently be chosen, if any.
     pub standstill: Option<Standstill>,
-    /// Where the quorum of the latest leader and the one of the choice meet.
+    /// The intersection of the latest leader's quorum with the quorum that chose a value.
     pub meeting: Option<Meeting>,
     /// Whether all properties of chosen values hold. This excludes leader uniqueness.
     pub choice_holds: bool,
@@ -40,47 +40,47 @@ pub struct Safety {
     pub several_lead: bool,
 }
 
-/// A property and whether it holds.
+/// A property and its verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyRow {
-    /// Its key in the catalogue.
+    /// The property's catalogue key.
     pub key: &'static str,
-    /// What it says.
+    /// The property's statement.
     pub label: String,
-    /// Whether it holds.
+    /// Whether the property holds.
     pub holds: bool,
-    /// What breaks it; empty if nothing does.
+    /// A description of the violation. Empty if the property holds.
     pub reason: String,
 }
 
-/// A proposal that is chosen.
+/// A chosen proposal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choosing {
-    /// The sentence about it.
+    /// A sentence that describes the choice.
     pub words: String,
-    /// The value's place in the palette.
+    /// The value's palette index.
     pub slot: usize,
 }
 
-/// Why nothing can be chosen for now.
+/// The reason why no value can currently be chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Standstill {
-    /// In a sentence.
+    /// The reason as a sentence.
     pub words: String,
-    /// In a few words, for a chip.
+    /// A short form, for a chip.
     pub short: String,
 }
 
-/// Two quorums, and the nodes in which they meet.
+/// The intersection of two quorums.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meeting {
-    /// The sentence about it.
+    /// A sentence that describes the intersection.
     pub words: String,
-    /// The nodes in both.
+    /// The nodes in both quorums.
     pub nodes: Vec<crate::protocol::NodeId>,
 }
 
-/// The safety region of a view.
+/// Builds the safety panel for a view.
 pub fn safety(view: &View<'_>) -> Safety {
     if view.is_secret {
         return Safety::default();
@@ -90,7 +90,7 @@ pub fn safety(view: &View<'_>) -> Safety {
     let quorums = view.setup().quorums();
     let is_voted = depiction(view.setup()).style().summary != Summary::Decision;
     let chosen = if is_voted { choices(view) } else { decisions(view) };
-    let chosen_words = if is_voted { chosen_words(view) } else { decided_words(&chosen) };
+    let chosen_words = if is_voted { chosen_summary(view) } else { decisions_summary(&chosen) };
     Safety {
         choice_holds: properties.iter().all(|row| row.holds || row.key == Property::OneLeader.key()),
         several_lead: view.world.leaders().len() > 1,
@@ -99,18 +99,18 @@ pub fn safety(view: &View<'_>) -> Safety {
         prospects: prospects(view),
         no_prospects: no_prospects(view),
         chosen_words,
-        leaders_words: view.setup().cluster().elects().then(|| leaders_words(view)),
-        quorum_words: quorums.map(quorum_words).unwrap_or_default(),
+        leaders_words: view.setup().cluster().elects().then(|| leaders_summary(view)),
+        quorum_words: quorums.map(quorum_summary).unwrap_or_default(),
         may_miss: quorums.is_some_and(|quorums| !quorums.meet()),
         standstill: standstill(view),
-        meeting: meeting(view),
+        meeting: quorum_intersection(view),
     }
 }
 
-/// A summary of the chosen values. Empty for protocols without voting.
-fn chosen_words(view: &View<'_>) -> String {
+/// Summarizes the chosen values. Empty for protocols without voting.
+fn chosen_summary(view: &View<'_>) -> String {
     if depiction(view.setup()).style().summary == Summary::Slots {
-        return slots_words(view);
+        return slots_summary(view);
     }
     let mut values: Vec<&Value> = Vec::new();
     for choice in view.world.ledger().chosen.iter() {
@@ -130,15 +130,15 @@ fn chosen_words(view: &View<'_>) -> String {
     }
 }
 
-/// For how many slots something is chosen, in a few words.
-fn slots_words(view: &View<'_>) -> String {
+/// Summarizes how many slots have a chosen value.
+fn slots_summary(view: &View<'_>) -> String {
     let pages = view.world.ledger().slots.pages();
     let count = pages.filter(|page| !page.chosen.is_empty()).count();
     say("chosen-slots", &[("count", u32::try_from(count).unwrap_or(u32::MAX).into())])
 }
 
-/// A summary of the decisions.
-fn decided_words(decided: &[Choosing]) -> String {
+/// Summarizes the decisions.
+fn decisions_summary(decided: &[Choosing]) -> String {
     match decided {
         [] => say("decided-nothing", &[]),
         [one] => one.words.clone(),
@@ -146,8 +146,8 @@ fn decided_words(decided: &[Choosing]) -> String {
     }
 }
 
-/// Who leads, in a few words.
-fn leaders_words(view: &View<'_>) -> String {
+/// Summarizes which nodes lead.
+fn leaders_summary(view: &View<'_>) -> String {
     let leaders = view.world.leaders();
     let nodes = view.notation().nodes(leaders.iter());
     say("leaders", &[("count", leaders.len().into()), ("nodes", nodes.into())])
@@ -226,10 +226,10 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
         Verdict::SeveralLead(leaders) => {
             say("broken-one-leader", &[("nodes", notation.nodes(leaders.iter()).into())])
         }
-        Verdict::NoPrefix(a, b) => no_prefix_words(&notation, property, a, b),
-        Verdict::TwoValues(breach) | Verdict::Unsafe(breach) => number_words(&notation, property, breach),
-        Verdict::SlotBroken(breach) => slot_broken_words(&notation, breach),
-        Verdict::NoOrder(place) => no_order_words(view, *place),
+        Verdict::NoPrefix(a, b) => no_prefix_text(&notation, property, a, b),
+        Verdict::TwoValues(breach) | Verdict::Unsafe(breach) => ballot_violation_text(&notation, property, breach),
+        Verdict::SlotBroken(breach) => slot_violation_text(&notation, breach),
+        Verdict::NoOrder(place) => no_order_text(view, *place),
         Verdict::Diverged(a, b, after) => {
             let nodes = notation.nodes([*a, *b].into_iter());
             say("broken-same-state", &[("nodes", nodes.into()), ("count", (*after).into())])
@@ -237,18 +237,18 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
     }
 }
 
-/// That two proposals must not both be.
-fn number_words(notation: &Notation<'_>, property: Property, breach: &NumberBreach) -> String {
-    let words = |proposal| match breach.slot {
+/// Describes two proposals that conflict.
+fn ballot_violation_text(notation: &Notation<'_>, property: Property, breach: &NumberBreach) -> String {
+    let describe = |proposal| match breach.slot {
         Some(slot) => notation.pvalue_of(slot, proposal),
         None => notation.proposal(proposal),
     };
-    let args = [("a", Arg::from(words(&breach.proposal))), ("b", words(&breach.other).into())];
+    let args = [("a", Arg::from(describe(&breach.proposal))), ("b", describe(&breach.other).into())];
     say(&format!("broken-{}", property.key()), &args)
 }
 
-/// That something else was accepted for a slot than what was chosen.
-fn slot_broken_words(notation: &Notation<'_>, breach: &SlotBreach) -> String {
+/// Describes a proposal accepted in a slot for which a different value was chosen.
+fn slot_violation_text(notation: &Notation<'_>, breach: &SlotBreach) -> String {
     let args = [
         ("chosen", Arg::from(notation.pvalue_of(breach.slot, &breach.chosen))),
         ("accepted", notation.pvalue_of(breach.slot, &breach.accepted).into()),
@@ -256,8 +256,8 @@ fn slot_broken_words(notation: &Notation<'_>, breach: &SlotBreach) -> String {
     say("broken-slot-agreement", &args)
 }
 
-/// That an answer fits to no order: whose, to what, and what it was.
-fn no_order_words(view: &View<'_>, place: usize) -> String {
+/// Describes a reply that fits no linearization: its client, command and result.
+fn no_order_text(view: &View<'_>, place: usize) -> String {
     let Some(call) = view.world.ledger().calls.get(place) else { return String::new() };
     let result = call.answer.as_ref().map(|(result, _)| result.to_string()).unwrap_or_default();
     let args = [
@@ -269,8 +269,8 @@ fn no_order_words(view: &View<'_>, place: usize) -> String {
     say("broken-linearizable", &args)
 }
 
-/// That neither of two states is a prefix of the other, and who is in them, or was told them.
-fn no_prefix_words(
+/// Describes two states of which neither is a prefix of the other, and the nodes that hold or observed them.
+fn no_prefix_text(
     notation: &Notation<'_>,
     property: Property,
     a: &(Sequence, NodeId),
@@ -295,11 +295,11 @@ fn wait_args(notation: &Notation<'_>, waiting: NodeSet, away: NodeSet) -> [(&'st
     ]
 }
 
-/// The decisions and the nodes that made them, for protocols that decide without a quorum.
+/// Returns the decisions and the nodes that made them, for protocols that decide without a quorum.
 fn decisions(view: &View<'_>) -> Vec<Choosing> {
     let notation = view.notation();
     let ledger = view.world.ledger();
-    let words = |outcome: Outcome| {
+    let decision = |outcome: Outcome| {
         let nodes: NodeSet = ledger.deciders(outcome).collect();
         let key = match outcome {
             Outcome::Commit => "decided-commit",
@@ -309,20 +309,20 @@ fn decisions(view: &View<'_>) -> Vec<Choosing> {
             say(key, &[("nodes", notation.nodes(nodes.iter()).into()), ("count", nodes.len().into())]);
         (!nodes.is_empty()).then(|| Choosing { words, slot: outcome_slot(outcome) })
     };
-    [Outcome::Commit, Outcome::Abort].into_iter().filter_map(words).collect()
+    [Outcome::Commit, Outcome::Abort].into_iter().filter_map(decision).collect()
 }
 
 fn choices(view: &View<'_>) -> Vec<Choosing> {
     let notation = view.notation();
-    let words = |choice: &crate::sim::Choice| Choosing {
-        words: choice_words(&notation, choice),
+    let describe = |choice: &crate::sim::Choice| Choosing {
+        words: choice_text(&notation, choice),
         slot: value_slot(view.world, &choice.proposal.value),
     };
     let chosen = &view.world.ledger().chosen;
-    chosen.iter().skip(chosen.len().saturating_sub(CHOICES_MAX)).map(words).collect()
+    chosen.iter().skip(chosen.len().saturating_sub(CHOICES_MAX)).map(describe).collect()
 }
 
-fn quorum_words(quorums: Quorums) -> String {
+fn quorum_summary(quorums: Quorums) -> String {
     let (promise, accept, of) = (quorums.promise, quorums.accept, quorums.voters.len());
     let both = [("promise", promise.into()), ("accept", accept.into()), ("of", of.into())];
     match (quorums.meet(), promise == accept) {
@@ -332,7 +332,7 @@ fn quorum_words(quorums: Quorums) -> String {
     }
 }
 
-/// Why nothing can be chosen for now, if that is so: too few of those who vote are up, or together, or nobody proposes.
+/// Explains why no value can currently be chosen: too few voters are up or connected, or there is no proposer.
 fn standstill(view: &View<'_>) -> Option<Standstill> {
     let (lack, need) = lack(view.world)?;
     let (cause, have) = match lack {
@@ -348,15 +348,16 @@ fn standstill(view: &View<'_>) -> Option<Standstill> {
     })
 }
 
-/// The heart of the safety argument, drawn from the run: the first choice's quorum, the promises of the highest
-/// number that went on to phase 2, and who is in both.
-fn meeting(view: &View<'_>) -> Option<Meeting> {
+/// Illustrates the core of the safety argument: the intersection of the first choice's quorum with the promise quorum
+/// of the highest ballot that reached phase 2.
+fn quorum_intersection(view: &View<'_>) -> Option<Meeting> {
     let notation = view.notation();
     let ledger = view.world.ledger();
     let choice = ledger.chosen.get(0).filter(|choice| choice.slot.is_none())?;
     let (leader, promises) =
         ledger.led.iter().max_by(|(a, _), (b, _)| view.setup().numbering().compare(**a, **b))?;
-    // A number's own promises and acceptances always meet; what counts is a later number that had to find out.
+    // A ballot's own two quorums always intersect. The argument concerns a later ballot, which must discover the
+    // choice.
     if *leader == choice.proposal.ballot {
         return None;
     }

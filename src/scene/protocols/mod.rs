@@ -1,4 +1,4 @@
-//! Everything in the pictures that depends on the protocol, with one folder for each.
+//! Protocol-specific display code, with one folder per protocol.
 
 pub(crate) mod attempts;
 pub(crate) mod bank;
@@ -12,19 +12,19 @@ use super::stage::card::{CardBuilder, Line};
 use super::stage::refusals::Refusal;
 use crate::protocol::{Role, Rule, Setup};
 
-/// How to draw one cluster. No method has a default, so a new protocol must answer them all.
+/// The display of a protocol. No method has a default, so a new protocol must implement them all.
 pub(crate) trait Depiction {
     fn style(&self) -> Style;
 
-    /// The headline and the lines of a node's card.
+    /// Returns the headline and lines of a node's card.
     fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>);
 
-    /// The space that a role's cards need, given the width of the longest value.
+    /// Returns the space that a role's cards need, given the width of the longest value.
     fn text_size(&self, role: Role, value: f32) -> TextSize;
 
     fn pseudocode(&self) -> Pseudocode;
 
-    /// Why the node refused a message, if this rule is a refusal.
+    /// Returns the reason why the node refused a message, if this rule is a refusal.
     fn refusal(&self, rule: &Rule) -> Option<Refusal>;
 }
 
@@ -47,7 +47,7 @@ pub(crate) struct Style {
     pub has_self_messages: bool,
     /// Whether the acceptors' column title names the lines of cards that are too narrow for labels.
     pub has_acceptor_legend: bool,
-    /// The message that counts served requests, if costs are shown.
+    /// The catalogue key for the number of requests served, if costs are shown.
     pub served_key: Option<&'static str>,
 }
 
@@ -60,7 +60,7 @@ pub(crate) enum Summary {
     Decision,
 }
 
-/// How the log grid labels and colours its entries.
+/// The way the log grid labels and colours its entries.
 #[derive(PartialEq, Eq)]
 pub(crate) enum LogStyle {
     /// Every entry has a ballot.

@@ -1,5 +1,5 @@
-//! Places the cards: a column per role, or a ring of equal nodes. It picks the largest type at which none overlap.
-//! Lengths in constants are pixels at unit 1.
+//! Places the cards in a column per role, or in a ring if all nodes are peers. It picks the largest font size at which
+//! no cards overlap. Lengths in constants are pixels at unit 1.
 
 use super::card::{card_size, role_key};
 use super::frame::Frame;
@@ -9,7 +9,7 @@ use crate::scene::protocols::depiction;
 use crate::scene::{Column, Point, Rect, Size, View};
 use crate::text::say;
 
-/// The stage's header, which does not scale.
+/// The height of the stage's header, which does not scale.
 const HEADER: f32 = 40.0;
 const MARGIN: f32 = 8.0;
 const COLUMN_TITLE: f32 = 20.0;
@@ -19,26 +19,26 @@ pub(crate) const BUTTON: f32 = 20.0;
 const LOOP: f32 = 26.0;
 const FLAT_HEIGHT: f32 = 26.0;
 
-/// The units of 24, 13 and 12 px type.
+/// The units that give 24, 13 and 12 px text.
 const UNIT_PROJECTOR: f32 = 1.85;
 const UNIT_LAPTOP: f32 = 1.0;
 const UNIT_PHONE: f32 = 0.93;
 
-/// A stage this wide gets projector type even when a question leaves it little height.
+/// A stage this wide uses the projector font size even when a question leaves it little height.
 const PROJECTOR_WIDTH: f32 = 1150.0;
 
 /// One way to lay out the stage.
 #[derive(Clone, Copy)]
 struct Style {
     unit: f32,
-    /// The least space between columns.
+    /// The minimum space between columns.
     gap: f32,
     is_narrow: bool,
     /// Whether acceptors take one line each, and a ring is squeezed into rows.
     is_dense: bool,
 }
 
-/// The styles to try, best first.
+/// Returns the styles to try, best first.
 fn styles(size: Size) -> impl Iterator<Item = Style> {
     let down = |from: f32, to: f32| {
         std::iter::successors(Some(from), |unit| Some(unit * 0.98)).take_while(move |unit| *unit > to)
@@ -46,7 +46,7 @@ fn styles(size: Size) -> impl Iterator<Item = Style> {
     let style = |unit, gap, is_narrow, is_dense| Style { unit, gap, is_narrow, is_dense };
     let largest = ((size.width * size.height).sqrt() / 390.0 - 0.56).min(4.8);
     let roomy = move |from, to| down(from, to).map(move |unit| style(unit, 76.0, false, false));
-    // Gaps give way before the type falls below each of these sizes.
+    // Shrink the gaps before letting the font fall below each of these sizes.
     let projected = [56.0, 30.0]
         .map(|gap| style(UNIT_PROJECTOR, gap, false, false))
         .into_iter()
@@ -63,7 +63,7 @@ fn styles(size: Size) -> impl Iterator<Item = Style> {
         .chain(down(UNIT_PHONE, 0.4).map(move |unit| style(unit, 16.0, size.width < 620.0, true)))
 }
 
-/// The shown nodes of one role.
+/// The visible nodes of one role.
 struct Group {
     role: Role,
     nodes: Vec<NodeId>,
@@ -79,7 +79,7 @@ impl Group {
         Size { width: width * style.unit, height: height * style.unit }
     }
 
-    /// A card's height with the space below it.
+    /// Returns a card's height plus the space below it.
     fn pitch(&self, style: Style) -> f32 {
         let acts = !matches!(self.role, Role::Acceptor | Role::Learner | Role::Participant | Role::Replica);
         self.card(style).height + style.unit * if acts { BUTTON } else { 5.0 }
@@ -99,7 +99,7 @@ impl Frame {
             setup.cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect();
         let attempt = |style| Arrangement::new(setup, &groups, size, style);
         let best = styles(size).map(attempt).find(|it| it.fits).or_else(|| styles(size).last().map(attempt));
-        let Arrangement { style, rects, columns, .. } = best.expect("there is a style");
+        let Arrangement { style, rects, columns, .. } = best.expect("there is at least one style");
         Frame {
             unit: style.unit,
             is_narrow: style.is_narrow,
@@ -158,7 +158,7 @@ impl Arrangement {
 
     fn columns(&mut self, groups: &[Group], area: Rect) {
         let style = self.style;
-        // Most messages fly to and from the acceptors.
+        // Most messages go to or from the acceptors, so they get a wider gap.
         let weight = |group: &Group| if group.role == Role::Acceptor && !style.is_narrow { 1.5 } else { 1.0 };
         let weights: f32 = groups.iter().skip(1).map(weight).sum();
         let free = area.width - groups.iter().map(|group| group.card(style).width).sum::<f32>();
@@ -216,10 +216,10 @@ impl Arrangement {
     }
 }
 
-/// The sine and cosine of a fraction of a turn. A Taylor series gives the same result on every machine.
+/// Returns the sine and cosine of a fraction of a turn. A Taylor series gives the same result on every platform.
 #[expect(clippy::cast_possible_truncation, reason = "between -1 and 1")]
 fn sin_cos(turn: f64) -> (f32, f32) {
-    // Beyond half a turn the series would take its time.
+    // The series converges slowly beyond half a turn.
     let turn = if turn > 0.5 { turn - 1.0 } else { turn };
     let x = std::f64::consts::TAU * turn;
     let (mut sin, mut cos, mut term) = (0.0, 0.0, 1.0);
@@ -240,13 +240,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sines_are_those_of_the_library() {
+    fn sin_cos_matches_std() {
         for part in -24..=72 {
             let turn = f64::from(part) / 96.0;
             let (sin, cos) = sin_cos(turn);
-            let (right_sin, right_cos) = (std::f64::consts::TAU * turn).sin_cos();
+            let (std_sin, std_cos) = (std::f64::consts::TAU * turn).sin_cos();
             let is_near = |a: f32, b: f64| (f64::from(a) - b).abs() < 1e-7;
-            assert!(is_near(sin, right_sin) && is_near(cos, right_cos), "{turn}: {sin}, {cos}");
+            assert!(is_near(sin, std_sin) && is_near(cos, std_cos), "{turn}: {sin}, {cos}");
         }
     }
 }

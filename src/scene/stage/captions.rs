@@ -6,23 +6,23 @@ use super::{TOKEN, edges};
 use crate::scene::{Pill, PillState, Point, Rect, Stage};
 use crate::sim::MsgId;
 
-/// A label that would be covered by more than this share is left out. Its token still has a tooltip.
+/// The largest fraction of a label that may be covered before it is omitted. Its token still has a tooltip.
 const COVERED_MAX: f32 = 0.12;
 
 /// The label of one or more tokens.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Caption {
-    /// The token that it stands beside.
+    /// The message whose token the label is next to.
     pub id: MsgId,
-    /// What it says.
+    /// The label's text.
     pub text: String,
-    /// Where it stands.
+    /// The label's bounds.
     pub rect: Rect,
 }
 
 impl Stage {
-    /// Places the labels clear of cards, tokens and each other. The newest messages choose first.
+    /// Places the labels clear of cards, tokens and each other, newest message first.
     pub fn captions(&self) -> Vec<Caption> {
         let size = TOKEN * self.unit;
         let mut rest: Vec<&Pill> = self

@@ -11,64 +11,64 @@ pub(crate) use super::card_size::card_size;
 /// A node's card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
-    /// The node.
+    /// The node's ID.
     pub node: NodeId,
-    /// Its role.
+    /// The node's role.
     pub role: Role,
-    /// Its name.
+    /// The node's display name.
     pub name: String,
-    /// What stands beside the name: what a proposer wants.
+    /// The text beside the name, such as the value that a proposer wants.
     pub headline: String,
-    /// Its state, line by line.
+    /// The node's state, line by line.
     pub lines: Vec<Line>,
-    /// The palette slot of the ballot owner that it obeys: itself for a proposer.
+    /// The palette index of the promised ballot's owner, or of the node itself if it is a proposer.
     pub owner: Option<usize>,
-    /// Whether it is down.
+    /// Whether the node is down.
     pub is_down: bool,
-    /// Whether the last step happened to it.
+    /// Whether the last step took place at this node.
     pub is_active: bool,
-    /// The palette slot of the chosen value that it helped choose.
+    /// The palette index of the value that the node helped choose.
     pub chose: Option<usize>,
-    /// Everything on the card as one sentence, for screen readers.
+    /// The card's content as one sentence, for screen readers.
     pub spoken: String,
 }
 
 /// A line of a card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// What it is.
+    /// The field's name.
     pub label: String,
-    /// What it holds; empty if the rest says it.
+    /// The field's value as text. Empty if the pill or dots show it.
     pub text: String,
     /// A value, drawn as a pill.
     pub value: Option<ValuePill>,
-    /// Answers counted, drawn as dots.
+    /// A count of replies, drawn as dots.
     pub dots: Option<Dots>,
-    /// Whether the last step changed it.
+    /// Whether the last step changed the field.
     pub is_changed: bool,
 }
 
-/// A value with its place in the palette.
+/// A value and its palette index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValuePill {
-    /// The value.
+    /// The value's text.
     pub text: String,
-    /// Its place in the palette.
+    /// The value's palette index.
     pub slot: usize,
 }
 
-/// Answers counted towards a quorum.
+/// A count of replies towards a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dots {
-    /// Answers so far.
+    /// The number of replies so far.
     pub have: u32,
-    /// The quorum.
+    /// The quorum size.
     pub need: u32,
-    /// How many could answer.
+    /// The number of nodes that could reply.
     pub of: u32,
 }
 
-/// A node's card.
+/// Builds a node's card.
 pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let (world, notation) = (view.world, view.notation());
     let role = view.setup().role(node);
@@ -85,10 +85,10 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     if chose.is_some() {
         state = format!("{state}. {}", say("card-chose", &[]));
     }
-    let role_word = say(role_key(role), &[]);
+    let role_name = say(role_key(role), &[]);
     let spoken = say(
         "card-spoken",
-        &[("role", role_word.into()), ("name", name.clone().into()), ("state", state.into())],
+        &[("role", role_name.into()), ("name", name.clone().into()), ("state", state.into())],
     );
     Card {
         node,
@@ -104,7 +104,7 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     }
 }
 
-/// The catalogue key of a role.
+/// Returns the catalogue key of a role.
 pub(crate) fn role_key(role: Role) -> &'static str {
     match role {
         Role::Proposer => "role-proposer",
@@ -158,7 +158,7 @@ impl CardBuilder<'_> {
         self.field(FieldKey::Leads) == Some(&FieldValue::Flag(true))
     }
 
-    /// A field on a line of its own: a value as a pill, a count as dots, all else as text.
+    /// Builds a line for one field, showing a value as a pill, a count as dots and anything else as text.
     pub(crate) fn plain_line(&self, key: FieldKey, label: String, value: &FieldValue) -> Line {
         let line = self.line(key, label);
         match value {

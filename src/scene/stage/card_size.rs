@@ -6,7 +6,7 @@ use crate::protocol::{Role, Setup};
 use crate::scene::Size;
 use crate::scene::protocols::{TextSize, depiction};
 
-/// Longer values end in an ellipsis; the inspector shows them whole.
+/// The maximum width of a value. Longer values are truncated, and the inspector shows them in full.
 const VALUE_WIDTH_MAX: f32 = 90.0;
 
 pub(crate) fn card_size(setup: &Setup, role: Role, is_narrow: bool) -> Size {

@@ -51,7 +51,7 @@ pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
 }
 
 impl Stage {
-    /// Whether a card has room for all its text, going by estimated text widths.
+    /// Whether all of a card's text fits, based on estimated text widths.
     pub fn has_room_for(&self, PlacedCard { card, rect }: &PlacedCard) -> bool {
         let room = rect.width / self.unit - PADDING_X + 0.5;
         let mut widths = card.lines.iter().map(line_width).chain([head_width(card)]);

@@ -7,7 +7,7 @@ use crate::protocol::{Link, NodeId, NodeSet};
 use crate::scene::View;
 use crate::sim::Packet;
 
-/// Where the cards stand.
+/// The positions of the cards.
 pub(crate) struct Frame {
     pub unit: f32,
     pub is_narrow: bool,
@@ -20,7 +20,7 @@ pub(crate) struct Frame {
 }
 
 impl Frame {
-    /// The area of a card and its button.
+    /// Returns the bounds of a card and its button.
     pub(crate) fn with_button(&self, node: NodeId) -> Rect {
         let rect = self.rects[node.index()];
         Rect {
@@ -29,8 +29,8 @@ impl Frame {
         }
     }
 
-    /// Where a message between two nodes starts and ends: at the facing edges of the cards, requests and answers
-    /// a little apart.
+    /// Returns the end points of a message between two nodes. They lie on the facing edges of the cards, with the two
+    /// directions slightly apart.
     pub(crate) fn ends(&self, from: NodeId, to: NodeId) -> (Point, Point) {
         if from == to {
             return self.loop_ends(from);
@@ -51,7 +51,8 @@ impl Frame {
         (edge(a, rightwards), edge(b, !rightwards))
     }
 
-    /// Between cards of one column: from edge to edge of neighbours, and past the cards that stand between others.
+    /// Routes a message within a column: edge to edge between adjacent cards, and otherwise around the cards in
+    /// between.
     fn within_column(&self, a: Rect, b: Rect) -> (Point, Point) {
         let down = if a.y < b.y { 1.0 } else { -1.0 };
         let is_between = |rect: &&Rect| is_column(**rect, a) && (rect.y - a.y) * (rect.y - b.y) < 0.0;
@@ -65,7 +66,7 @@ impl Frame {
         (Point { x, y: y(a, down) }, Point { x, y: y(b, -down) })
     }
 
-    /// Straight from card to card, a little to the left of the way.
+    /// Routes a message straight from card to card, offset slightly to the left of its direction.
     fn chord(&self, a: Rect, b: Rect) -> (Point, Point) {
         let (from, to) = (a.centre(), b.centre());
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -76,7 +77,7 @@ impl Frame {
         (edge_towards(a, from, to), edge_towards(b, to, from))
     }
 
-    /// What a node sends itself passes by outside of the ring.
+    /// Routes a node's message to itself around the outside of the ring.
     fn loop_ends(&self, node: NodeId) -> (Point, Point) {
         let rect = self.rects[node.index()];
         #[expect(clippy::cast_precision_loss, reason = "at most 9 servers")]
@@ -109,13 +110,13 @@ impl Frame {
     }
 }
 
-/// Whether two cards stand above each other.
+/// Whether two cards are in the same column.
 fn is_column(a: Rect, b: Rect) -> bool {
     (a.x - b.x).abs() < 1.0
 }
 
-/// Where the way from a point on a card to one elsewhere leaves the card.
-#[expect(clippy::float_cmp, reason = "only straight up or across is nothing to divide by")]
+/// Returns the point where the line from `from`, inside a card, to `to` leaves the card.
+#[expect(clippy::float_cmp, reason = "only an exactly vertical or horizontal line would divide by zero")]
 fn edge_towards(rect: Rect, from: Point, to: Point) -> Point {
     let share = |from: f32, to: f32, begin: f32, length: f32| {
         let edge = if to < from { begin } else { begin + length };

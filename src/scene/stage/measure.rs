@@ -1,6 +1,6 @@
 //! Estimates of text sizes, so that layout needs no browser.
 
-/// The approximate width in pixels of text in a 13 px sans-serif font. It errs on the wide side.
+/// Estimates the width in pixels of text in a 13 px sans-serif font, erring on the wide side.
 pub(crate) fn text_width(text: &str) -> f32 {
     let width = |c| match c {
         ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' => 3.7,
@@ -13,7 +13,7 @@ pub(crate) fn text_width(text: &str) -> f32 {
     text.chars().map(width).sum()
 }
 
-/// A small count as a factor for lengths.
+/// Converts a small count to a factor for lengths.
 pub(crate) fn count(number: usize) -> f32 {
     f32::from(u16::try_from(number).unwrap_or(u16::MAX))
 }

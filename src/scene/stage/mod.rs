@@ -38,115 +38,115 @@ pub struct Size {
     pub height: f32,
 }
 
-/// The stage.
+/// The layout of the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stage {
-    /// Its size.
+    /// The stage's size.
     pub size: Size,
-    /// How large type is drawn; 1 is 13 px for a card's text.
+    /// The text scale, where 1 is 13 px for a card's text.
     pub unit: f32,
-    /// Whether there is so little room that labels shorten and cards keep to the essential.
+    /// Whether space is so tight that labels are shortened and cards show only the essentials.
     pub is_narrow: bool,
-    /// Whether cards are so flat that their lines stand side by side.
+    /// Whether acceptors' cards are flattened, with their lines side by side.
     pub is_flat: bool,
-    /// The columns.
+    /// The column headings.
     pub columns: Vec<Column>,
-    /// The cards.
+    /// The cards of the visible nodes.
     pub cards: Vec<PlacedCard>,
-    /// The links.
+    /// The links between visible nodes.
     pub wires: Vec<Wire>,
-    /// The lines of messages in flight.
+    /// The arrows of the messages in flight.
     pub arrows: Vec<Arrow>,
-    /// The messages.
+    /// The message tokens.
     pub pills: Vec<Pill>,
-    /// How many messages are in flight that there is no room to draw.
+    /// The number of in-flight messages that are omitted for lack of space.
     pub hidden: usize,
 }
 
 /// A column of nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Column {
-    /// Its title.
+    /// The column's title.
     pub title: String,
-    /// Where its middle is.
+    /// The x coordinate of the column's centre.
     pub x: f32,
 }
 
-/// A card and where it stands.
+/// A card and its position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlacedCard {
-    /// The card.
+    /// The card's content.
     pub card: Card,
-    /// Where it stands.
+    /// The card's bounds.
     pub rect: Rect,
 }
 
 /// A link between two cards.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wire {
-    /// The link.
+    /// The link that the wire represents.
     pub link: Link,
-    /// One end.
+    /// The end at the lower-numbered node.
     pub from: Point,
-    /// The other end.
+    /// The end at the higher-numbered node.
     pub to: Point,
-    /// Whether it is cut.
+    /// Whether the link is cut.
     pub is_cut: bool,
 }
 
-/// The line along which a message flies.
+/// The line along which a message travels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Arrow {
-    /// The message.
+    /// The message's ID.
     pub id: MsgId,
-    /// Its kind.
+    /// The message's kind.
     pub kind: MessageKind,
-    /// Where it starts.
+    /// The start of the line, at the sender.
     pub from: Point,
-    /// Where it points.
+    /// The tip of the arrow, at the receiver.
     pub to: Point,
 }
 
 /// A message's token.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pill {
-    /// The message.
+    /// The message's ID.
     pub id: MsgId,
-    /// Its kind.
+    /// The message's kind.
     pub kind: MessageKind,
-    /// What it says.
+    /// The message's label.
     pub label: String,
-    /// The same where there is little room.
+    /// A shorter label for tight spaces.
     pub short: String,
-    /// The whole of it for screen readers: kind, content, from, to, state.
+    /// A full description for screen readers: kind, content, sender, receiver and state.
     pub spoken: String,
-    /// Where it stands.
+    /// The token's position.
     pub at: Point,
-    /// Where it came from, if the last step sent it and nobody has come back to that.
+    /// The start of the token's animation, if the last step sent the message and the user has not stepped back.
     pub start: Option<Point>,
-    /// What has become of it.
+    /// The message's delivery state.
     pub state: PillState,
-    /// Whether it was made by duplication.
+    /// Whether the message is a duplicate.
     pub is_copy: bool,
-    /// The palette slot of the ballot's owner.
+    /// The palette index of the ballot's owner.
     pub owner: usize,
 }
 
-/// What has become of a message.
+/// The delivery state of a message on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PillState {
-    /// It is on its way.
+    /// In flight.
     Flying,
-    /// It is held back.
+    /// Held.
     Held,
-    /// The last step delivered it.
+    /// Delivered by the last step.
     Arrived,
-    /// The last step lost it.
+    /// Lost in the last step.
     Lost,
 }
 
 impl Stage {
-    /// Where the menu of something on the stage is to stand: below it, or above where there is no room.
+    /// Returns the position of a target's menu: below the target, or above it if there is no room.
     pub fn menu_place(&self, target: Target) -> Option<Point> {
         let (x, top, bottom) = match target {
             Target::Message(id) => {
@@ -172,15 +172,15 @@ impl Stage {
 /// The width and height of a message's token at unit 1.
 pub(super) const TOKEN: f32 = 24.0;
 
-/// More messages than this are not drawn, only listed: nobody could read them.
+/// The maximum number of tokens to draw. More would be illegible, so the rest are only listed.
 const PILLS_MAX: usize = 60;
-/// More copies of one message than this would only hide each other.
+/// The maximum number of copies of one message to draw. More would only hide each other.
 const COPIES_MAX: usize = 2;
 
-/// Longer names of kinds are left out of short labels, whose colour tells the kind as well.
+/// The longest kind name that a short label includes. The label's colour also shows the kind.
 const SHORT_KIND_MAX: usize = 4;
 
-/// The stage of a view, laid out for a size.
+/// Lays out the stage for a view at the given size.
 pub fn stage(view: &View<'_>, size: Size) -> Stage {
     let frame = Frame::new(view, size);
     let cards: Vec<PlacedCard> = view
@@ -189,13 +189,13 @@ pub fn stage(view: &View<'_>, size: Size) -> Stage {
         .collect();
     let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
     let wires = links.map(|link| frame.wire(view, link)).collect();
-    let mut shown = drawn(view);
+    let mut shown = messages_to_draw(view);
     let is_wanted = |packet: &&Rc<Packet>| view.shows(packet.from, packet.to);
     let wanted = view.world.in_flight().iter().filter(is_wanted).count();
-    let mut pills = resting(view, &frame, size, &shown);
+    let mut pills = in_flight_pills(view, &frame, size, &shown);
     keep_legible(&mut pills, &frame);
     shown.retain(|packet| pills.iter().any(|pill| pill.id == packet.id));
-    pills.extend(gone(view, &frame));
+    pills.extend(finished_pills(view, &frame));
     if view.is_back {
         for pill in &mut pills {
             pill.start = None;
@@ -206,7 +206,7 @@ pub fn stage(view: &View<'_>, size: Size) -> Stage {
         unit: frame.unit,
         is_narrow: frame.is_narrow,
         is_flat: frame.is_flat,
-        columns: titled(view, &frame, &cards),
+        columns: titled_columns(view, &frame, &cards),
         cards,
         wires,
         arrows: shown.iter().map(|packet| frame.arrow(packet)).collect(),
@@ -215,8 +215,8 @@ pub fn stage(view: &View<'_>, size: Size) -> Stage {
     }
 }
 
-/// The columns. Where cards are too narrow to name what stands on their lines, the acceptors' title does.
-fn titled(view: &View<'_>, frame: &Frame, cards: &[PlacedCard]) -> Vec<Column> {
+/// Returns the columns. If cards are too narrow for field names, the acceptors' title lists those names instead.
+fn titled_columns(view: &View<'_>, frame: &Frame, cards: &[PlacedCard]) -> Vec<Column> {
     let mut columns = frame.columns.clone();
     if (frame.is_narrow || frame.is_flat) && depiction(view.setup()).style().has_acceptor_legend {
         for column in &mut columns {
@@ -231,8 +231,8 @@ fn titled(view: &View<'_>, frame: &Frame, cards: &[PlacedCard]) -> Vec<Column> {
     columns
 }
 
-/// Leaves out the messages whose tokens lie more than a sixth below older ones: they are listed, and come to sight when the
-/// others have arrived.
+/// Removes the tokens of which older tokens cover more than a sixth. Their messages are still listed, and reappear once
+/// the others have arrived.
 fn keep_legible(pills: &mut Vec<Pill>, frame: &Frame) {
     let mut kept: Vec<Rect> = Vec::new();
     pills.retain(|pill| {
@@ -246,8 +246,8 @@ fn keep_legible(pills: &mut Vec<Pill>, frame: &Frame) {
     });
 }
 
-/// The messages that are drawn: not more than can be read, and of the copies of one message not more than a few.
-fn drawn<'a>(view: &View<'a>) -> Vec<&'a Rc<Packet>> {
+/// Selects the messages to draw, up to `PILLS_MAX` in total and `COPIES_MAX` per message.
+fn messages_to_draw<'a>(view: &View<'a>) -> Vec<&'a Rc<Packet>> {
     let mut shown: Vec<&Rc<Packet>> = Vec::new();
     for packet in view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to)) {
         let is_same = |other: &&&Rc<Packet>| {
@@ -260,28 +260,28 @@ fn drawn<'a>(view: &View<'a>) -> Vec<&'a Rc<Packet>> {
     shown
 }
 
-fn resting(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>]) -> Vec<Pill> {
-    let wish = |packet: &&Rc<Packet>| {
+fn in_flight_pills(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>]) -> Vec<Pill> {
+    let request = |packet: &&Rc<Packet>| {
         let (from, to) = frame.ends(packet.from, packet.to);
         Wish { from, to, width: TOKEN * frame.unit, height: TOKEN * frame.unit }
     };
-    let wishes: Vec<Wish> = shown.iter().map(wish).collect();
+    let requests: Vec<Wish> = shown.iter().map(request).collect();
     let obstacles: Vec<Rect> = view.shown().map(|node| frame.with_button(node)).chain(edges(size)).collect();
-    let places = place(&wishes, &obstacles, OR_BESIDE);
+    let places = place(&requests, &obstacles, OR_BESIDE);
     let sent = view.step.map(|step| &step.sent[..]).unwrap_or_default();
-    let mut pills: Vec<Pill> = shown.iter().map(|packet| draft(view, frame, packet)).collect();
+    let mut pills: Vec<Pill> = shown.iter().map(|packet| unplaced_pill(view, frame, packet)).collect();
     for (index, at) in places.iter().enumerate() {
         let packet = shown[index];
         pills[index].at = *at;
         if sent.iter().any(|fresh| fresh.id == packet.id) {
             let original = packet.copy_of.and_then(|id| shown.iter().position(|other| other.id == id));
-            pills[index].start = Some(original.map_or(wishes[index].from, |original| places[original]));
+            pills[index].start = Some(original.map_or(requests[index].from, |original| places[original]));
         }
     }
     pills
 }
 
-/// The areas that labels must avoid: the header and everything outside the stage.
+/// Returns the areas that labels must avoid: the header and everything outside the stage.
 pub(super) fn edges(size: Size) -> [Rect; 4] {
     const FAR: f32 = 1000.0;
     let Size { width, height } = size;
@@ -294,8 +294,8 @@ pub(super) fn edges(size: Size) -> [Rect; 4] {
     ]
 }
 
-/// The messages that the last step took out of flight, where they ended.
-fn gone(view: &View<'_>, frame: &Frame) -> Vec<Pill> {
+/// Returns tokens for the messages that the last step delivered or lost, at their final positions.
+fn finished_pills(view: &View<'_>, frame: &Frame) -> Vec<Pill> {
     let Some(step) = view.step else { return Vec::new() };
     let mut pills = Vec::new();
     if let Some(packet) = step.consumed.as_ref().filter(|packet| view.shows(packet.from, packet.to)) {
@@ -305,7 +305,7 @@ fn gone(view: &View<'_>, frame: &Frame) -> Vec<Pill> {
             (_, Some(Notice::LostAtCrashedNode)) => (PillState::Lost, 1.0),
             _ => (PillState::Arrived, 1.0),
         };
-        pills.push(Pill { at: from.towards(to, share), state, ..draft(view, frame, packet) });
+        pills.push(Pill { at: from.towards(to, share), state, ..unplaced_pill(view, frame, packet) });
     }
     for packet in step.lost.iter().filter(|packet| view.shows(packet.from, packet.to)) {
         let (from, to) = frame.ends(packet.from, packet.to);
@@ -313,13 +313,13 @@ fn gone(view: &View<'_>, frame: &Frame) -> Vec<Pill> {
             at: from.towards(to, 0.4),
             start: Some(from),
             state: PillState::Lost,
-            ..draft(view, frame, packet)
+            ..unplaced_pill(view, frame, packet)
         });
     }
     pills
 }
 
-fn draft(view: &View<'_>, frame: &Frame, packet: &Packet) -> Pill {
+fn unplaced_pill(view: &View<'_>, frame: &Frame, packet: &Packet) -> Pill {
     let notation = view.notation();
     let label = notation.message(&packet.message);
     let (mut short, kind) = (notation.short_content(&packet.message), view.terms.kind(packet.message.kind()));

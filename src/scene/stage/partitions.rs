@@ -10,14 +10,14 @@ use crate::scene::{Point, Size, Stage};
 pub struct Region {
     /// The nodes on this side.
     pub nodes: Vec<NodeId>,
-    /// The polygons that make up its area, one per node.
+    /// The polygons that make up the region, one per node.
     pub cells: Vec<Vec<Point>>,
-    /// Its borders with the regions before it.
+    /// The region's borders with earlier regions.
     pub borders: Vec<(Point, Point)>,
 }
 
 impl Stage {
-    /// The sides of the partition; empty if the network is connected. Clients belong to no side.
+    /// Returns the sides of the partition. Empty if the network is connected. Clients belong to no side.
     pub fn regions(&self) -> Vec<Region> {
         let sides = self.components(false);
         if sides.len() == self.components(true).len() {
@@ -71,7 +71,7 @@ fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> {
     polygon.iter().copied().zip(polygon.iter().copied().cycle().skip(1))
 }
 
-/// The part of a convex polygon that is at least as near to `own` as to `other`.
+/// Returns the part of a convex polygon that is at least as near to `own` as to `other`.
 fn clip(polygon: &[Point], own: Point, other: Point) -> Vec<Point> {
     let middle = own.towards(other, 0.5);
     let beyond = |at: Point| (at.x - middle.x) * (other.x - own.x) + (at.y - middle.y) * (other.y - own.y);

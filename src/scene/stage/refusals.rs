@@ -7,7 +7,7 @@ use crate::sim::{History, Step};
 use crate::text::{Notation, say};
 use std::cmp::Ordering;
 
-/// A reason stays on a node until its next step, but for no more steps than this.
+/// The maximum number of steps for which a reason stays on a node. The node's next step also clears it.
 const STEPS_SHOWN: usize = 30;
 
 pub(crate) enum Refusal {
@@ -20,7 +20,7 @@ pub(crate) enum Refusal {
     NotAdopted,
 }
 
-/// The reason that a node gave for refusing the last message it received, such as "8 < 9".
+/// Returns the reason why a node refused the last message it received, such as "8 < 9".
 pub fn last_refusal(history: &History, view: &View<'_>, node: NodeId) -> Option<String> {
     let recent = history.line()[..=history.position()].iter().rev().take(STEPS_SHOWN);
     let step =
@@ -30,7 +30,7 @@ pub fn last_refusal(history: &History, view: &View<'_>, node: NodeId) -> Option<
 
 pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<String> {
     step.rules.iter().find_map(|(_, rule)| {
-        let word = match depiction(notation.setup).refusal(rule)? {
+        let key = match depiction(notation.setup).refusal(rule)? {
             Refusal::Outranked => return comparison(notation, &rule.facts()),
             Refusal::Stale => "refusal-stale",
             Refusal::Late => "refusal-late",
@@ -39,7 +39,7 @@ pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<String> {
             Refusal::OutOfOrder => "refusal-out-of-order",
             Refusal::NotAdopted => "refusal-not-adopted",
         };
-        Some(say(word, &[]))
+        Some(say(key, &[]))
     })
 }
 

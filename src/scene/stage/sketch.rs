@@ -11,24 +11,24 @@ use crate::text::say;
 /// The character widths of a card's fields and name, in pixels at unit 1.
 const FIELD: f32 = 6.95;
 const NAME: f32 = 7.4;
-/// The height of a card's line, and of its head.
+/// The heights of a card's lines and of its header.
 const LINE: f32 = 18.6;
 const HEAD: f32 = 19.0;
-/// Longer names of nodes are cut.
-const NAME_LETTERS: f32 = 16.0;
-/// Cards that are lower have their lines side by side.
+/// The maximum length of a node's name, in characters.
+const NAME_CHARS_MAX: f32 = 16.0;
+/// The minimum height of a card with stacked lines. Shorter cards show their lines side by side.
 const TALL_MIN: f32 = 40.0;
 /// The gap between the parts of a line.
 const GAP: f32 = 5.5;
 
-/// The stage as a drawing.
+/// Converts the stage to a drawing.
 pub fn stage_sketch(stage: &Stage) -> Drawing {
     let mut pen = Pen { unit: stage.unit, parts: Vec::new() };
     for (from, to) in stage.regions().into_iter().flat_map(|region| region.borders) {
         pen.add(Shape::Line(from, to), Ink::Lost);
     }
     stage.wires.iter().for_each(|wire| pen.wire(wire));
-    for pill in stage.pills.iter().filter(|pill| is_there(pill)) {
+    for pill in stage.pills.iter().filter(|pill| is_in_flight(pill)) {
         pen.arrow(stage, pill);
     }
     for column in &stage.columns {
@@ -36,7 +36,7 @@ pub fn stage_sketch(stage: &Stage) -> Drawing {
         pen.text(at, Anchor::Middle, &column.title, Ink::Quiet);
     }
     stage.cards.iter().for_each(|placed| pen.card(placed));
-    stage.pills.iter().filter(|pill| is_there(pill)).for_each(|pill| pen.token(pill));
+    stage.pills.iter().filter(|pill| is_in_flight(pill)).for_each(|pill| pen.token(pill));
     for caption in stage.captions() {
         let at = Point { y: caption.rect.centre().y + 4.0 * stage.unit, ..caption.rect.centre() };
         pen.text(at, Anchor::Middle, &caption.text, Ink::Label);
@@ -49,28 +49,28 @@ pub fn stage_sketch(stage: &Stage) -> Drawing {
     Drawing { size: stage.size, unit: stage.unit, window: None, parts: pen.parts }
 }
 
-/// What the last step delivered or lost is on the page only to be seen going.
-fn is_there(pill: &Pill) -> bool {
+/// Whether a token is in flight. Delivered and lost tokens exist only for the page's exit animation.
+fn is_in_flight(pill: &Pill) -> bool {
     matches!(pill.state, PillState::Flying | PillState::Held)
 }
 
-/// Truncates text to `letters` characters and marks the cut.
-fn fitted(words: &str, letters: f32) -> String {
+/// Truncates text to `max_chars` characters, ending it with an ellipsis.
+fn truncated(text: &str, max_chars: f32) -> String {
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
         reason = "a small number, not negative"
     )]
-    let most = letters.max(1.0) as usize;
-    if words.chars().count() <= most {
-        return words.to_owned();
+    let most = max_chars.max(1.0) as usize;
+    if text.chars().count() <= most {
+        return text.to_owned();
     }
-    words.chars().take(most - 1).chain(['…']).collect()
+    text.chars().take(most - 1).chain(['…']).collect()
 }
 
-fn letters(words: &str) -> f32 {
-    #[expect(clippy::cast_precision_loss, reason = "words are short")]
-    let count = words.chars().count() as f32;
+fn char_count(text: &str) -> f32 {
+    #[expect(clippy::cast_precision_loss, reason = "labels are short")]
+    let count = text.chars().count() as f32;
     count
 }
 
@@ -85,8 +85,8 @@ impl Pen {
         self.parts.last_mut().expect("just added")
     }
 
-    fn text(&mut self, at: Point, anchor: Anchor, words: &str, ink: Ink) {
-        self.add(Shape::Text(at, anchor, words.to_owned()), ink);
+    fn text(&mut self, at: Point, anchor: Anchor, text: &str, ink: Ink) {
+        self.add(Shape::Text(at, anchor, text.to_owned()), ink);
     }
 
     fn wire(&mut self, wire: &Wire) {
@@ -149,7 +149,7 @@ impl Pen {
         if rect.height < TALL_MIN * unit { self.flat(card, inner) } else { self.tall(card, inner) }
     }
 
-    /// The head above, the lines below it.
+    /// Draws a card with its header above its lines.
     fn tall(&mut self, card: &Card, inner: Rect) {
         let unit = self.unit;
         let head = HEAD * unit;
@@ -164,15 +164,15 @@ impl Pen {
         }
     }
 
-    /// All on one line: there is no room for more.
+    /// Draws a card on a single line.
     fn flat(&mut self, card: &Card, inner: Rect) {
-        let name = letters(&card.name) * NAME;
+        let name = char_count(&card.name) * NAME;
         let name = (name + 8.0) * self.unit;
         self.head(card, Rect { width: if card.is_down { inner.width } else { name }, ..inner }, true);
         if card.is_down {
             return;
         }
-        // A number and a value want twice the room of a number.
+        // A ballot with a value needs twice the space of a ballot alone.
         let weight = |line: &Line| if line.value.is_some() || line.dots.is_some() { 2.0 } else { 1.0 };
         let weights: f32 = card.lines.iter().map(weight).sum();
         let mut x = inner.x + name;
@@ -187,9 +187,9 @@ impl Pen {
         let unit = self.unit;
         let base = rect.centre().y + 4.6 * unit;
         let mut x = rect.x;
-        let name = fitted(&card.name, NAME_LETTERS);
+        let name = truncated(&card.name, NAME_CHARS_MAX);
         self.text(Point { x, y: base }, Anchor::Start, &name, Ink::CardName);
-        x += letters(&name) * NAME * unit;
+        x += char_count(&name) * NAME * unit;
         let mut end = rect.x + rect.width;
         if card.is_down {
             self.text(Point { x: end, y: base }, Anchor::End, &say("card-down", &[]), Ink::DownText);
@@ -203,50 +203,50 @@ impl Pen {
         }
         if !card.headline.is_empty() && !is_flat {
             let from = x + 8.0 * unit;
-            let words = fitted(&card.headline, (end - from) / (NAME * unit));
-            self.text(Point { x: from, y: base }, Anchor::Start, &words, Ink::CardName);
+            let text = truncated(&card.headline, (end - from) / (NAME * unit));
+            self.text(Point { x: from, y: base }, Anchor::Start, &text, Ink::CardName);
         }
     }
 
-    /// Dots, name and count, what the field holds, and on the right its value.
+    /// Draws a line's dots, label and text, with its value on the right.
     fn line(&mut self, card: &Card, line: &Line, rect: Rect, is_brief: bool) {
         let (unit, each) = (self.unit, FIELD * self.unit);
         let base = rect.centre().y + 4.0 * unit;
         if line.is_changed {
             let (x, width) = (rect.x - 4.0 * unit, rect.width + 6.0 * unit);
-            let ground = Rect { x, width, y: rect.centre().y - 9.0 * unit, height: 18.0 * unit };
-            self.add(Shape::Rect(ground, 4.0 * unit), Ink::Fresh);
+            let background = Rect { x, width, y: rect.centre().y - 9.0 * unit, height: 18.0 * unit };
+            self.add(Shape::Rect(background, 4.0 * unit), Ink::Fresh);
         }
         let (mut x, mut end) = (rect.x, rect.x + rect.width);
         if let Some(value) = &line.value {
             let room = if line.text.is_empty() { rect.width } else { rect.width * 0.55 };
-            let words = fitted(&value.text, (room - 10.0 * unit) / each);
-            let width = letters(&words) * each + 10.0 * unit;
+            let text = truncated(&value.text, (room - 10.0 * unit) / each);
+            let width = char_count(&text) * each + 10.0 * unit;
             let pill = Rect { x: end - width, width, y: rect.centre().y - 8.0 * unit, height: 16.0 * unit };
             self.add(Shape::Rect(pill, 8.0 * unit), Ink::Value(value.slot)).title.clone_from(&value.text);
             let at = Point { x: pill.centre().x, y: base };
-            self.text(at, Anchor::Middle, &words, Ink::ValueText);
+            self.text(at, Anchor::Middle, &text, Ink::ValueText);
             end = pill.x - GAP * unit;
         }
         if let Some(dots) = line.dots {
             x = self.dots(card, dots, Point { x, y: rect.centre().y });
         }
-        let holds = &line.text;
-        let behind = if holds.is_empty() { 0.0 } else { letters(holds) * each + GAP * unit };
-        let room = (end - x - behind) / each;
-        let least = letters(&line.label);
+        let content = &line.text;
+        let content_width = if content.is_empty() { 0.0 } else { char_count(content) * each + GAP * unit };
+        let room = (end - x - content_width) / each;
+        let least = char_count(&line.label);
         if !line.label.is_empty() && room >= least && !(is_brief && line.dots.is_some()) {
-            let words = fitted(&line.label, room);
-            self.text(Point { x, y: base }, Anchor::Start, &words, Ink::CardLabel);
-            x += letters(&words) * each + GAP * unit;
+            let text = truncated(&line.label, room);
+            self.text(Point { x, y: base }, Anchor::Start, &text, Ink::CardLabel);
+            x += char_count(&text) * each + GAP * unit;
         }
-        if !holds.is_empty() {
-            let words = fitted(holds, (end - x) / each + 0.5);
-            self.text(Point { x, y: base }, Anchor::Start, &words, Ink::CardText);
+        if !content.is_empty() {
+            let text = truncated(content, (end - x) / each + 0.5);
+            self.text(Point { x, y: base }, Anchor::Start, &text, Ink::CardText);
         }
     }
 
-    /// A dot for each that could answer; returns where what follows may begin.
+    /// Draws a dot for each node that could reply. Returns the x coordinate for the next element.
     fn dots(&mut self, card: &Card, dots: Dots, at: Point) -> f32 {
         let (unit, radius) = (self.unit, 3.8 * self.unit);
         let mut x = at.x + radius;

@@ -5,31 +5,31 @@ use crate::scene::{Marks, Target, View, spoken};
 use crate::sim::{History, Mark, MomentId};
 use crate::text::Terms;
 
-/// A step in words.
+/// A description of one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JournalRow {
-    /// Its place on the line.
+    /// The step's position on the current branch.
     pub at: usize,
-    /// The moment it led to.
+    /// The moment that the step led to.
     pub moment: MomentId,
-    /// What it was, from afar.
+    /// The step's category.
     pub mark: Mark,
-    /// What happened.
+    /// The sentences that describe the step.
     pub words: String,
-    /// The message it was about, if it was about one.
+    /// The message that the step acted on, if any.
     pub target: Option<Target>,
-    /// The messages that it sent.
+    /// The messages that the step sent.
     pub sent: Vec<Target>,
 }
 
 impl JournalRow {
-    /// Whether a message lights up here that it was about or sent: so one that is still in flight does, too.
+    /// Whether the highlighted message is one that this step acted on or sent. This includes messages still in flight.
     pub fn is_lit(&self, marks: Marks) -> bool {
         self.target.iter().chain(&self.sent).any(|&target| marks.lights(target))
     }
 }
 
-/// The steps of a stretch of the line, in order.
+/// Describes the steps in a range of the current branch, in order.
 pub fn journal(history: &History, terms: Terms, stretch: Stretch) -> Vec<JournalRow> {
     let last = history.line().len() - 1;
     let row = |at: usize| {

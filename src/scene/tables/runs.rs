@@ -8,63 +8,63 @@ use crate::text::{Arg, Terms, say};
 /// The tree of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Runs {
-    /// The branches, each followed by those that leave it.
+    /// The branches, each followed by the branches that fork from it.
     pub rows: Vec<RunRow>,
-    /// How many more branches there are than rows.
+    /// The number of branches omitted from `rows`.
     pub hidden: usize,
-    /// The moment that is looked at.
+    /// The moment at the cursor.
     pub cursor: MomentId,
-    /// Its name, or nothing.
+    /// The name of the moment at the cursor. Empty if it has none.
     pub cursor_name: String,
 }
 
 /// A branch: a path from its fork to its leaf.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "each is shown in a way of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent, and each is shown differently")]
 pub struct RunRow {
     /// The branch's first unshared moment, used for naming and deletion.
     pub head: MomentId,
     /// The branch's last moment, used for navigation and comparison.
     pub leaf: MomentId,
-    /// How many forks lie between it and the first branch.
+    /// The number of forks between this branch and the first one.
     pub level: usize,
-    /// Its name, or nothing.
+    /// The branch's name. Empty if it has none.
     pub name: String,
-    /// How it begins, in words.
+    /// A description of the branch's first step.
     pub words: String,
-    /// Where it is from and how long, in words: "from step 3, 12 steps".
+    /// The branch's start and length, such as "from step 3, 12 steps".
     pub extent: String,
-    /// Whether the cursor is on a moment of its own.
+    /// Whether the cursor is on one of the branch's unshared moments.
     pub is_here: bool,
-    /// Whether the line goes through it: what step, back and the scrubber move along.
+    /// Whether the current path, which the playback controls and the scrubber follow, passes through this branch.
     pub is_on_line: bool,
-    /// The places in the palette of the values chosen at its end.
+    /// The palette indices of the values chosen by the end of the branch.
     pub chosen: Vec<usize>,
-    /// How it ends, in words; nothing if nothing is chosen or broken.
+    /// A description of the final state. Empty if no value is chosen and no property is violated.
     pub ending: String,
-    /// Whether a property is broken at its end.
+    /// Whether a property is violated at the end of the branch.
     pub is_broken: bool,
-    /// Whether it has anything that can be deleted: the only branch has not.
+    /// Whether the branch can be deleted. A history's only branch cannot.
     pub can_delete: bool,
-    /// Its moments that have names, but for the first one.
+    /// The branch's named moments, excluding its first moment.
     pub named: Vec<NamedMoment>,
 }
 
-/// A moment that somebody has named.
+/// A moment that the user has named.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamedMoment {
-    /// The moment.
+    /// The moment's ID.
     pub moment: MomentId,
-    /// How many steps led to it.
+    /// The number of steps that led to the moment.
     pub step: usize,
-    /// Its name.
+    /// The name that the user gave it.
     pub name: String,
 }
 
-/// More branches than this are not shown: nobody reads them, and a step must stay quick.
+/// The maximum number of branches to show, which keeps the list readable and steps fast.
 const ROWS_MAX: usize = 40;
 
-/// The tree of runs of a history.
+/// Builds the tree of runs for a history.
 pub fn runs(history: &History, terms: Terms) -> Runs {
     let here = history.head_of(history.cursor());
     let mut branches: Vec<Branch> = Vec::new();
@@ -75,13 +75,14 @@ pub fn runs(history: &History, terms: Terms) -> Runs {
     let named: Vec<MomentId> = history.names().map(|(moment, _)| history.head_of(moment)).collect();
     let mut rows: Vec<RunRow> = Vec::new();
     for branch in &branches {
-        // One place is kept for the branch that is looked at. Where somebody has named a moment, there is always a way back.
+        // Reserve a row for the cursor's branch. Branches with named moments are always shown, so that they stay
+        // reachable.
         let has_here = branch.head == here || rows.iter().any(|row| row.is_here);
         if rows.len() + usize::from(!has_here) >= ROWS_MAX && !named.contains(&branch.head) {
             continue;
         }
         let fork = history.moment(branch.head).parent.map(|fork| history.head_of(fork));
-        // A branch whose own branch is not shown stands at the margin.
+        // A branch whose parent is not shown is not indented.
         let from = rows.iter().position(|row| Some(row.head) == fork);
         let level = from.map_or(0, |from| rows[from].level + 1);
         let after =
@@ -121,7 +122,7 @@ fn row(history: &History, terms: Terms, branch: Branch, level: usize, here: Mome
         leaf,
         level,
         name: history.name(head).unwrap_or_default().to_owned(),
-        words: step_words(history, terms, head),
+        words: step_text(history, terms, head),
         extent: say(if first == 0 { "runs-first" } else { "runs-extent" }, &args),
         is_here: head == here,
         is_on_line: history.is_on_line(head),
@@ -133,8 +134,8 @@ fn row(history: &History, terms: Terms, branch: Branch, level: usize, here: Mome
     }
 }
 
-/// What led to a moment, in a few words.
-fn step_words(history: &History, terms: Terms, id: MomentId) -> String {
+/// Briefly describes the step that led to a moment.
+fn step_text(history: &History, terms: Terms, id: MomentId) -> String {
     let moment = history.moment(id);
     match (&moment.step, moment.parent) {
         (Some(step), Some(parent)) => event_words(&history.moment(parent).world, terms, &step.event),
@@ -142,47 +143,47 @@ fn step_words(history: &History, terms: Terms, id: MomentId) -> String {
     }
 }
 
-/// What the branch of a moment is called: its name, or how it begins.
+/// Returns the title of a moment's branch: its name, or else a description of its first step.
 pub(crate) fn run_title(history: &History, terms: Terms, id: MomentId) -> String {
     let head = history.head_of(id);
-    history.name(head).map_or_else(|| step_words(history, terms, head), str::to_owned)
+    history.name(head).map_or_else(|| step_text(history, terms, head), str::to_owned)
 }
 
 /// Two runs side by side.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SideBySide {
-    /// What each of the two is called.
+    /// The titles of the two runs.
     pub titles: [String; 2],
-    /// What they have in common, in words.
+    /// A description of the steps that the runs share.
     pub common: String,
-    /// What happened after the fork, step by step.
+    /// The steps after the fork.
     pub rows: Vec<PairRow>,
-    /// How many more steps there are than rows.
+    /// The number of steps omitted from `rows`.
     pub hidden: usize,
-    /// Whether they agree again, in words.
+    /// A description of whether the runs converge again.
     pub agreement: String,
 }
 
-/// A step of two runs side by side.
+/// One step of two runs, side by side.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PairRow {
-    /// Which step it is, counted from 1 at the start.
+    /// The step number, counted from 1 at the start of the run.
     pub step: usize,
-    /// What happened in each, and the moment it led to; none where a run has ended.
+    /// The resulting moment and a description of the step in each run, or `None` if that run has ended.
     pub sides: [Option<(MomentId, String)>; 2],
-    /// Whether it is the first difference.
+    /// Whether this is the first step at which the runs differ.
     pub is_first: bool,
 }
 
-/// More steps than this are not shown.
+/// The maximum number of steps to show.
 const PAIRS_MAX: usize = 60;
 
-/// The runs that lead to two moments, side by side.
+/// Compares the runs that lead to two moments.
 pub fn side_by_side(history: &History, terms: Terms, a: MomentId, b: MomentId) -> SideBySide {
     let found = compare(history, a, b);
     let common = history.depth(found.ancestor);
     let length = found.left.len().max(found.right.len());
-    let side = |path: &[MomentId], at: usize| path.get(at).map(|&id| (id, step_words(history, terms, id)));
+    let side = |path: &[MomentId], at: usize| path.get(at).map(|&id| (id, step_text(history, terms, id)));
     let row = |at: usize| PairRow {
         step: common + at + 1,
         sides: [side(&found.left, at), side(&found.right, at)],

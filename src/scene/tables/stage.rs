@@ -11,69 +11,69 @@ use crate::text::say;
 /// The stage as a table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Table {
-    /// The nodes, those of one role together.
+    /// The nodes, grouped by role.
     pub groups: Vec<NodeGroup>,
-    /// The messages in flight, the oldest first.
+    /// The messages in flight, oldest first.
     pub messages: Vec<MessageLine>,
-    /// How many more are in flight than are listed.
+    /// The number of in-flight messages omitted from `messages`.
     pub hidden: usize,
 }
 
-/// Nodes of one role: they have the same fields.
+/// Nodes with the same role and the same fields.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeGroup {
-    /// The role.
+    /// The role that the nodes share.
     pub role: Role,
-    /// What they are called together.
+    /// The group's title.
     pub title: String,
-    /// The names of their fields, in the deck's terms.
+    /// The field names, in the deck's terms.
     pub fields: Vec<String>,
-    /// The nodes.
+    /// One row per node.
     pub nodes: Vec<NodeLine>,
 }
 
-/// A node.
+/// A node's row.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeLine {
-    /// The node.
+    /// The node's ID.
     pub node: NodeId,
-    /// Its name.
+    /// The node's display name.
     pub name: String,
-    /// Whether it is down.
+    /// Whether the node is down.
     pub is_down: bool,
-    /// What its fields hold, and whether the last step changed that.
+    /// Each field's value, and whether the last step changed it.
     pub cells: Vec<(String, bool)>,
-    /// What can be done with it.
+    /// The actions available on the node.
     pub offers: Vec<Offer>,
 }
 
-/// A message in flight.
+/// The row for an in-flight message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageLine {
-    /// The message.
+    /// The message's ID.
     pub id: MsgId,
-    /// Its kind.
+    /// The message's kind.
     pub kind: MessageKind,
-    /// What it says.
+    /// The message's label.
     pub label: String,
-    /// From whom.
+    /// The sender's name.
     pub from: String,
-    /// To whom.
+    /// The receiver's name.
     pub to: String,
-    /// Whether it is held back.
+    /// Whether the message is held.
     pub is_held: bool,
-    /// Whether it was made by duplication.
+    /// Whether the message is a duplicate.
     pub is_copy: bool,
-    /// Everything in one sentence, to tell its buttons from those of others.
+    /// A full description, which lets screen reader users tell this row's buttons from the others.
     pub spoken: String,
-    /// What can be done with it.
+    /// The actions available on the message.
     pub offers: Vec<Offer>,
 }
 
-/// More messages than this are counted, not listed: each line has four buttons.
+/// The maximum number of messages to list, since each row has four buttons. The rest are only counted.
 const MESSAGES_MAX: usize = 60;
 
-/// The stage of a view as a table.
+/// Builds the table form of the stage for a view.
 pub fn table(view: &View<'_>) -> Table {
     let mut groups: Vec<NodeGroup> = Vec::new();
     for node in view.shown() {

@@ -17,11 +17,12 @@ impl Pen<'_> {
             end => end.at(),
         };
         self.begin(16, flight.id.0 as usize, rest);
-        // Whether a message has arrived only its receiver knows, and who had an answer; that one is on its way, nobody.
+        // Only the receiver, or a node that got its reply, knows that a message arrived. No node knows that one is in
+        // flight.
         let has_arrived = matches!(flight.end, End::Arrived(at) if !flight.is_pending && self.knows_step(at));
-        let is_fate_known = self.diagram.knowledge.is_none() || has_arrived;
-        let is_sending_known = is_fate_known || (self.sees(flight.from) && self.knows_step(flight.sent));
-        self.is_unknown = !is_fate_known;
+        let is_outcome_known = self.diagram.knowledge.is_none() || has_arrived;
+        let is_sending_known = is_outcome_known || (self.sees(flight.from) && self.knows_step(flight.sent));
+        self.is_unknown = !is_outcome_known;
         let from = point(self.x(flight.sent), self.y(flight.from));
         let goal = self.y(flight.to);
         let (tip, course) = self.tip(flight, from, goal);
@@ -41,20 +42,20 @@ impl Pen<'_> {
             self.text(point(at.x + 3.0, at.y), Anchor::Start, "×2", Ink::Copy);
         }
         self.is_unknown = !is_sending_known;
-        if is_sending_known && !is_fate_known {
-            // As long for all, whatever has become of them.
+        if is_sending_known && !is_outcome_known {
+            // All stubs have the same length, so that they do not reveal the outcome.
             let end = from.towards(tip, (STUB / distance(from, tip).max(1.0)).min(1.0));
             self.add(Shape::Line(from, end), Ink::Flight(flight.kind, Course::Done));
         }
-        self.words(flight);
+        self.label(flight);
     }
 
-    /// Where a message's line ends, and how it is drawn up to there.
+    /// Returns the end point of a message's line and its style.
     pub(in crate::scene::diagram) fn tip(&self, flight: &Flight, from: Point, goal: f32) -> (Point, Course) {
         let towards = |x: f32, share: f32| point(x, from.y + (goal - from.y) * share);
         let open = if flight.is_held { Course::Held } else { Course::Pending };
         match flight.end {
-            // On its way: it ends at the moment that is looked at, the nearer to its goal the longer it has flown.
+            // An in-flight message ends at the cursor, and approaches its receiver as it ages.
             _ if flight.is_pending => {
                 let age = self.x(self.diagram.now) - from.x;
                 let share = (0.3 + age / (age + 6.0 * self.metrics.column) * 0.5).min(0.8);
@@ -75,14 +76,14 @@ impl Pen<'_> {
         let base = point(tip.x - ux * 8.0, tip.y - uy * 8.0);
         let wing = |side: f32| point(base.x - uy * 3.6 * side, base.y + ux * 3.6 * side);
         if flight.is_pending || flight.end.at().is_none() {
-            // An open end: it has not arrived.
+            // An open arrowhead shows that the message has not arrived.
             self.add(Shape::Bend([wing(1.0), tip, wing(-1.0)]), Ink::Flight(flight.kind, Course::Tip));
         } else {
             self.add(Shape::Polygon(vec![tip, wing(1.0), wing(-1.0)]), Ink::Head(flight.kind));
         }
     }
 
-    /// A stroke across the end of a lost message.
+    /// Draws strokes across the end of a lost message.
     fn strike(&mut self, from: Point, tip: Point) {
         let (dx, dy) = (tip.x - from.x, tip.y - from.y);
         let length = distance(from, tip).max(1.0);
@@ -92,15 +93,15 @@ impl Pen<'_> {
         self.add(Shape::Line(point(back.x - nx, back.y - ny), point(back.x + nx, back.y + ny)), Ink::Lost);
     }
 
-    /// What a message says, above the lane of its sender, where there is room.
-    fn words(&mut self, flight: &Flight) {
+    /// Draws a message's label next to its sender's lane, if there is room.
+    fn label(&mut self, flight: &Flight) {
         // A message sent before the visible range would show only the end of its label.
-        if flight.repeats || !self.has_words || flight.sent < self.diagram.from {
+        if flight.repeats || !self.has_labels || flight.sent < self.diagram.from {
             return;
         }
         let x = self.x(flight.sent) + 4.0;
         let width = self.metrics.width_of(&flight.label);
-        let end = &mut self.words_end[flight.from];
+        let end = &mut self.label_ends[flight.from];
         if x < *end {
             return;
         }

@@ -1,4 +1,4 @@
-//! How an attempt without ballots is drawn.
+//! The display of the early consensus attempts, which have no ballots.
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::attempts::{Config, Rule};
@@ -17,7 +17,7 @@ impl Depiction for Config {
     }
 
     fn card(&self, builder: &CardBuilder<'_>, _: Role) -> (String, Vec<Line>) {
-        (builder.wish(), builder.server_lines())
+        (builder.server_headline(), builder.server_lines())
     }
 
     fn text_size(&self, _: Role, value: f32) -> TextSize {

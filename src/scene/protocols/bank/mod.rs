@@ -1,4 +1,4 @@
-//! How the replicated bank account is drawn.
+//! The display of the replicated bank account.
 
 use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::bank::{Config, Order, Rule};

@@ -6,7 +6,7 @@ use crate::scene::stage::card::{CardBuilder, Line, ValuePill};
 use crate::text::state_word;
 
 impl CardBuilder<'_> {
-    /// The state of an atomic commitment; a decision is drawn as a pill, since it does not change any more.
+    /// Returns the line for a node's commit state. A decision is drawn as a pill because it is final.
     pub(crate) fn state_line(&self) -> Line {
         let line = self.line(FieldKey::State, self.view.terms.field(FieldKey::State));
         match self.field(FieldKey::State) {
@@ -21,7 +21,8 @@ impl CardBuilder<'_> {
         }
     }
 
-    /// The state, and the answers to what was asked last: votes, or acknowledgements once there was a pre-commit.
+    /// Returns the coordinator's state and the replies to its latest request: votes, or acknowledgements after a
+    /// pre-commit.
     pub(crate) fn coordinator_lines(&self) -> Vec<Line> {
         let has_acks = matches!(self.field(FieldKey::Acks), Some(FieldValue::Count(count)) if count.have > 0);
         let is_pre_committed =
@@ -31,12 +32,13 @@ impl CardBuilder<'_> {
         vec![self.state_line(), answers]
     }
 
-    /// The state and the vote or, once it has asked for the decision, who knows it as little.
+    /// Returns a participant's state and vote. Once it has polled for the decision, the number of undecided peers
+    /// replaces the vote.
     pub(crate) fn participant_lines(&self) -> Vec<Line> {
-        let doubts =
+        let has_undecided_peers =
             matches!(self.field(FieldKey::Undecided), Some(FieldValue::Count(count)) if count.have > 0);
-        let key = if doubts { FieldKey::Undecided } else { FieldKey::Vote };
-        // As text: a participant has no colour of its own in which dots could be drawn.
+        let key = if has_undecided_peers { FieldKey::Undecided } else { FieldKey::Vote };
+        // Use text, because a participant has no colour in which to draw dots.
         let text = self.field(key).map(|value| self.view.notation().value(value)).unwrap_or_default();
         vec![self.state_line(), Line { text, ..self.line(key, self.view.terms.field(key)) }]
     }

@@ -1,4 +1,4 @@
-//! How atomic commitment is drawn.
+//! The display of atomic commitment.
 
 pub(crate) mod cards;
 

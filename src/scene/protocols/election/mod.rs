@@ -1,4 +1,4 @@
-//! How leader election is drawn.
+//! The display of leader election.
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::election::{Config, Drives, Rule};
@@ -17,7 +17,7 @@ impl Depiction for Config {
     }
 
     fn card(&self, builder: &CardBuilder<'_>, _: Role) -> (String, Vec<Line>) {
-        (builder.wish(), builder.server_lines())
+        (builder.server_headline(), builder.server_lines())
     }
 
     fn text_size(&self, _: Role, value: f32) -> TextSize {

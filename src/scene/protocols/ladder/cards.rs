@@ -4,19 +4,19 @@ use crate::protocol::{FieldKey, FieldValue, NodeState};
 use crate::scene::stage::card::{CardBuilder, Line};
 use crate::text::{say, state_word};
 
-/// A state with more commands is shown by its length.
+/// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;
 
 impl CardBuilder<'_> {
-    /// A server's role, unless it is a follower.
-    pub(crate) fn duty(&self) -> String {
+    /// Returns a server's role, or an empty string for a follower.
+    pub(crate) fn role_headline(&self) -> String {
         match self.field(FieldKey::State) {
             Some(FieldValue::State(state)) if *state != NodeState::Follower => state_word(*state),
             _ => String::new(),
         }
     }
 
-    /// Its round, or its state if there are no rounds; then the promises or requests that it is waiting on.
+    /// Returns a server's round (or its state, if there are no rounds), followed by its promises or pending requests.
     pub(crate) fn ladder_lines(&self) -> Vec<Line> {
         let state = || match self.field(FieldKey::Sigma)? {
             state @ FieldValue::Sequence(it) if it.len() <= COMMANDS_SHOWN => {
@@ -26,7 +26,7 @@ impl CardBuilder<'_> {
         };
         let is_campaigning =
             self.dots(FieldKey::Promises).is_some_and(|dots| (1..dots.need).contains(&dots.have))
-                && !self.duty().is_empty();
+                && !self.role_headline().is_empty();
         let waiting = if is_campaigning {
             self.labelled(FieldKey::Promises, "card-promises")
         } else {
@@ -46,18 +46,18 @@ impl CardBuilder<'_> {
         Some(Line { text, ..self.line(FieldKey::Pending, self.label("card-pending")) })
     }
 
-    /// The request that a client waits for, and the last answers that it got.
+    /// Returns a client's outstanding request and its most recent replies.
     pub(crate) fn client_lines(&self) -> Vec<Line> {
         let mut lines = Vec::new();
         if let Some(FieldValue::Value(Some(_))) = self.field(FieldKey::WaitsFor) {
             lines.extend(self.labelled(FieldKey::WaitsFor, "card-waits-for"));
         }
         if let Some(FieldValue::Seen(seen)) = self.field(FieldKey::Seen) {
-            for sight in &seen[seen.len().saturating_sub(2 - lines.len())..] {
-                let text = if sight.0.len() <= COMMANDS_SHOWN {
-                    self.view.notation().value(&FieldValue::Seen(vec![sight.clone()]))
+            for observation in &seen[seen.len().saturating_sub(2 - lines.len())..] {
+                let text = if observation.0.len() <= COMMANDS_SHOWN {
+                    self.view.notation().value(&FieldValue::Seen(vec![observation.clone()]))
                 } else {
-                    say("card-done", &[("count", sight.0.len().into())])
+                    say("card-done", &[("count", observation.0.len().into())])
                 };
                 lines.push(Line { text, ..self.line(FieldKey::Seen, self.view.terms.field(FieldKey::Seen)) });
             }

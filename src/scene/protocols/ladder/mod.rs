@@ -1,4 +1,4 @@
-//! How the ladder to Multi-Paxos is drawn.
+//! The display of the ladder from a single server to Multi-Paxos.
 
 pub(crate) mod cards;
 pub(crate) mod neighbour;
@@ -23,7 +23,7 @@ impl Depiction for Config {
     fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
         match role {
             Role::Client => (String::new(), builder.client_lines()),
-            Role::Server => (builder.duty(), builder.ladder_lines()),
+            Role::Server => (builder.role_headline(), builder.ladder_lines()),
             _ => unreachable!("this protocol has no {role:?}"),
         }
     }

@@ -4,50 +4,50 @@
 
 use crate::protocol::ladder::Rung;
 use crate::protocol::{FieldKey, MessageKind, NodeId, Setup};
-use crate::scene::panels::rules::{changed_lines, changes};
+use crate::scene::panels::rules::{changed_lines, base_protocol};
 use crate::text::{Terms, say};
 
-/// A rung as the ladder shows it.
+/// A row in the overview of the ladder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RungRow {
-    /// Which one.
+    /// The rung that the row describes.
     pub rung: Rung,
-    /// Its key, by which the sandbox opens it.
+    /// The protocol key that opens the rung in the sandbox.
     pub key: &'static str,
-    /// Its number from the bottom, counted from 1.
+    /// The rung's position from the bottom, starting at 1.
     pub number: usize,
-    /// What it is called.
+    /// The rung's name.
     pub title: String,
-    /// The slides of the deck that it is about.
+    /// The deck's slides that cover the rung.
     pub slides: &'static str,
-    /// What it changes.
+    /// The change that the rung makes.
     pub adds: String,
-    /// Which problem that solves.
+    /// The problem that the change solves.
     pub fixes: String,
     /// The rung's remaining weakness or cost.
     pub breaks: String,
-    /// Whether clients can't be contradicted, as long as nothing fails that it does not claim to survive.
+    /// Whether clients always see consistent results under the faults that the rung claims to tolerate.
     pub is_safe: bool,
-    /// The kinds of messages that it has and the rung that it changes has not, as the deck calls them.
+    /// The message kinds that the rung adds to its base protocol, in the deck's terms.
     pub messages: Vec<String>,
-    /// The same for what a server keeps.
+    /// The server fields that the rung adds to its base protocol, in the deck's terms.
     pub fields: Vec<String>,
-    /// What changes in the pseudo-code.
+    /// The changes to the pseudo-code.
     pub code: Vec<CodeChange>,
 }
 
 /// A line of pseudo-code that a rung adds or removes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CodeChange {
-    /// The line.
+    /// The line's text.
     pub text: &'static str,
-    /// Whether it is added.
+    /// Whether the line is added rather than removed.
     pub is_new: bool,
 }
 
-/// The slides of every rung, and whether clients are safe on it. The faults that a rung claims to survive are the deck's;
-/// waiting for learns with two servers counts on a failure detector that is never wrong, which the deck itself takes back.
-const KNOWN: [(&str, bool); Rung::ALL.len()] = [
+/// Each rung's slides, and whether it is safe for clients under the faults that the deck claims it tolerates. Waiting
+/// for learns with two servers relies on a perfect failure detector, an assumption that the deck later withdraws.
+const SLIDES_AND_SAFETY: [(&str, bool); Rung::ALL.len()] = [
     ("4", true),
     ("6 to 8", false),
     ("10 to 12", false),
@@ -69,11 +69,11 @@ const KNOWN: [(&str, bool); Rung::ALL.len()] = [
     ("90 to 92", true),
 ];
 
-/// The rungs, from the lowest.
+/// Returns a row for each rung, lowest first.
 pub fn rungs() -> Vec<RungRow> {
-    let rows = Rung::ALL.into_iter().zip(KNOWN).enumerate();
+    let rows = Rung::ALL.into_iter().zip(SLIDES_AND_SAFETY).enumerate();
     rows.map(|(place, ((key, rung), (slides, is_safe)))| {
-        let before = changes(key).map(Parts::of).unwrap_or_default();
+        let before = base_protocol(key).map(Parts::of).unwrap_or_default();
         let parts = Parts::of(key).without(&before);
         let code = changed_lines(key).into_iter().map(|(text, is_new)| CodeChange { text, is_new });
         RungRow {
@@ -94,7 +94,7 @@ pub fn rungs() -> Vec<RungRow> {
     .collect()
 }
 
-/// What a cluster is made of: the kinds of messages that are sent in it, and the fields that a server has.
+/// A protocol's message kinds and server fields.
 #[derive(Default)]
 struct Parts {
     kinds: Vec<MessageKind>,

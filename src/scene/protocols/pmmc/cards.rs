@@ -5,7 +5,7 @@ use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::say;
 
 impl CardBuilder<'_> {
-    /// A replica's next slots, and the state of its application.
+    /// Returns the lines for a replica's next slots and its application state.
     pub(crate) fn log_lines(&self) -> Vec<Line> {
         let number = |key| self.field(key).map(|value| self.view.notation().value(value)).unwrap_or_default();
         let text = say(
@@ -30,21 +30,21 @@ impl CardBuilder<'_> {
         Some(Line { text, ..self.line(FieldKey::Store, String::new()) })
     }
 
-    /// Says that a leader is active.
+    /// Returns the headline that marks an active leader, or an empty string.
     pub(crate) fn leader_status(&self) -> String {
         if self.leads() { self.label("card-active") } else { String::new() }
     }
 
     pub(crate) fn leader_lines(&self) -> Vec<Line> {
         let ballot = self.labelled(FieldKey::Promised, "grid-ballot");
-        [ballot, self.answers_line(), self.labelled(FieldKey::Silence, "card-silence")]
+        [ballot, self.replies_line(), self.labelled(FieldKey::Silence, "card-silence")]
             .into_iter()
             .flatten()
             .collect()
     }
 
-    /// The answers to a leader's scout, or to its oldest commander.
-    fn answers_line(&self) -> Option<Line> {
+    /// Returns the line that counts the replies to a leader's scout or oldest commander.
+    fn replies_line(&self) -> Option<Line> {
         let Setup::Pmmc(config) = self.view.setup() else { return None };
         let of = u32::from(config.acceptors);
         let line = |key, label, missing: NodeSet, need| Line {

@@ -5,7 +5,7 @@ use crate::scene::illustration::{Illustration, Pen};
 use crate::scene::stage::place::{Point, Rect};
 use crate::text::{Arg, say};
 
-/// The most ballots that count for each bar but the last, which counts more than the last of these.
+/// The inclusive upper bounds of the histogram's buckets, in ballots. A final bucket counts all larger values.
 pub const ELECTION_BOUNDS: [u32; 5] = [3, 4, 6, 9, 15];
 
 /// Histograms over 1,000 seeds of the ballots needed to decide the first command, for leaders that retry immediately
@@ -13,18 +13,18 @@ pub const ELECTION_BOUNDS: [u32; 5] = [3, 4, 6, 9, 15];
 /// `tests/protocol/pmmc/election.rs` checks the counts.
 pub const ELECTION_COUNTS: [[u32; 6]; 2] = [[85, 162, 273, 227, 151, 102], [1000, 0, 0, 0, 0, 0]];
 
-/// The chart.
+/// Draws the histograms in [`ELECTION_COUNTS`] as a bar chart.
 pub fn election_chart() -> Illustration {
     const BASE: f32 = 116.0;
     const HEIGHT: f32 = 78.0;
     const PITCH: f32 = 48.0;
     let mut pen = Pen::default();
     let legend = [say("figure-office-at-once", &[]), say("figure-office-ping", &[])];
-    for (series, (counts, words)) in ELECTION_COUNTS.iter().zip(legend).enumerate() {
+    for (series, (counts, label)) in ELECTION_COUNTS.iter().zip(legend).enumerate() {
         let (shift, x) = if series == 0 { (0.0, 2.0) } else { (19.0, 168.0) };
         let ink = || Ink::Promise(series);
         pen.add(Shape::Rect(Rect { x, y: 4.0, width: 12.0, height: 12.0 }, 2.0), ink());
-        pen.text(Point { x: x + 18.0, y: 14.0 }, Anchor::Start, words, Ink::LaneName(Some(series)));
+        pen.text(Point { x: x + 18.0, y: 14.0 }, Anchor::Start, label, Ink::LaneName(Some(series)));
         let mut left = 10.0;
         for &count in counts {
             #[expect(clippy::cast_precision_loss, reason = "at most a thousand")]
@@ -39,12 +39,12 @@ pub fn election_chart() -> Illustration {
     let mut left = 10.0;
     for (place, bound) in ELECTION_BOUNDS.iter().map(Some).chain([None]).enumerate() {
         let from = place.checked_sub(1).map_or(1, |before| ELECTION_BOUNDS[before] + 1);
-        let words = match bound {
+        let label = match bound {
             Some(&to) if to == from => to.to_string(),
             Some(to) => format!("{from}–{to}"),
             None => format!("{from}+"),
         };
-        pen.text(Point { x: left + 18.0, y: BASE + 15.0 }, Anchor::Middle, words, Ink::CardName);
+        pen.text(Point { x: left + 18.0, y: BASE + 15.0 }, Anchor::Middle, label, Ink::CardName);
         left += PITCH;
     }
     pen.text(

@@ -1,4 +1,4 @@
-//! How Paxos Made Moderately Complex is drawn.
+//! The display of Paxos Made Moderately Complex.
 
 pub(crate) mod cards;
 pub(crate) mod election_chart;

@@ -7,7 +7,7 @@ use crate::text::{Arg, say};
 impl CardBuilder<'_> {
     pub(crate) fn proposer_lines(&self) -> Vec<Line> {
         let notation = self.view.notation();
-        let number = self.field(FieldKey::Number).map(|value| notation.value(value)).unwrap_or_default();
+        let ballot = self.field(FieldKey::Number).map(|value| notation.value(value)).unwrap_or_default();
 
         let phase = match self.field(FieldKey::Phase) {
             Some(FieldValue::Phase(phase)) => *phase,
@@ -18,7 +18,7 @@ impl CardBuilder<'_> {
             _ => None,
         };
         let mut lines = vec![Line {
-            text: number,
+            text: ballot,
             value: proposing,
             ..self.line(FieldKey::Number, self.label("card-number"))
         }];
@@ -76,7 +76,7 @@ impl CardBuilder<'_> {
         lines
     }
 
-    /// What a server proposes, if it does, and what it keeps as an acceptor.
+    /// Returns the lines for a server's current proposal, if any, and its acceptor state.
     pub(crate) fn server_lines(&self) -> Vec<Line> {
         let mut lines: Vec<Line> = self.silence_line().into_iter().chain(self.proposing_line()).collect();
         for (key, label) in [(FieldKey::Promised, "card-promised"), (FieldKey::Accepted, "card-accepted")] {
@@ -87,8 +87,8 @@ impl CardBuilder<'_> {
         lines
     }
 
-    /// What a server wants, if anything, or else that it leads.
-    pub(crate) fn wish(&self) -> String {
+    /// Returns a server's headline: the value that it wants to propose, or else whether it leads.
+    pub(crate) fn server_headline(&self) -> String {
         match self.field(FieldKey::Wants) {
             Some(FieldValue::Value(Some(_))) => self.wants(),
             _ if self.leads() => self.label("card-leads"),
@@ -96,13 +96,13 @@ impl CardBuilder<'_> {
         }
     }
 
-    /// The time since an electing process last heard from a higher-ranked one.
+    /// Returns the line for the time since a process last received a message from a higher-ranked one.
     fn silence_line(&self) -> Option<Line> {
         let dots = self.dots(FieldKey::Silence)?;
-        let has_wish = matches!(self.field(FieldKey::Wants), Some(FieldValue::Value(Some(_))));
+        let has_value = matches!(self.field(FieldKey::Wants), Some(FieldValue::Value(Some(_))));
         let line = self.line(
             FieldKey::Silence,
-            self.label(if has_wish && self.leads() { "card-leads" } else { "card-silence" }),
+            self.label(if has_value && self.leads() { "card-leads" } else { "card-silence" }),
         );
         Some(Line {
             dots: Some(dots),
@@ -111,7 +111,7 @@ impl CardBuilder<'_> {
         })
     }
 
-    /// A proposal under way on one line: its number, its value, the answers to it.
+    /// Returns one line for the current proposal: its ballot, value and replies.
     fn proposing_line(&self) -> Option<Line> {
         let Some(FieldValue::Phase(phase)) = self.field(FieldKey::Phase) else { return None };
         let (counts, label) = match phase {
@@ -120,15 +120,15 @@ impl CardBuilder<'_> {
             Phase::Preparing => (FieldKey::Promises, "card-prepares"),
             Phase::Accepting | Phase::Chosen => (FieldKey::Acceptances, "card-prepares"),
         };
-        let number = self.field(FieldKey::Number).map(|number| self.view.notation().value(number));
+        let ballot = self.field(FieldKey::Number).map(|ballot| self.view.notation().value(ballot));
         let value = match self.field(FieldKey::Proposing) {
             Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
             _ => None,
         };
-        // A value beside the dots says by itself that it is proposed, and there is little room.
+        // Omit the label to save space when the value already shows that a proposal is in progress.
         let label = if value.is_some() { String::new() } else { say(label, &[]) };
         Some(Line {
-            text: number.unwrap_or_default(),
+            text: ballot.unwrap_or_default(),
             value,
             dots: self.dots(counts),
             ..self.line(counts, label)

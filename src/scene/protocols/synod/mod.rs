@@ -1,4 +1,4 @@
-//! How single-decree Paxos is drawn.
+//! The display of single-decree Paxos.
 
 mod cards;
 pub(crate) mod prospects;
@@ -26,7 +26,7 @@ impl Depiction for Config {
             Role::Proposer => (builder.wants(), builder.proposer_lines()),
             Role::Acceptor => (String::new(), builder.acceptor_lines()),
             Role::Learner => (String::new(), builder.learner_lines()),
-            Role::Server => (builder.wish(), builder.server_lines()),
+            Role::Server => (builder.server_headline(), builder.server_lines()),
             _ => unreachable!("this protocol has no {role:?}"),
         }
     }

@@ -5,42 +5,43 @@ use crate::protocol::{NodeSet, Value};
 use crate::scene::{View, value_slot};
 use crate::text::{Arg, say};
 
-/// Whether a value can become chosen.
+/// An explanation of whether a value can still be chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProspectRow {
-    /// The value, and why it can or can't.
+    /// A sentence that names the value and gives the reason.
     pub words: String,
-    /// Whether it is chosen or can become so.
+    /// Whether the value is chosen or can still be chosen.
     pub is_open: bool,
-    /// The value's place in the palette; none for a value that nobody has named.
+    /// The value's palette index, or `None` for the row about any other value.
     pub slot: Option<usize>,
 }
 
-/// Why nothing is said of any value although single-decree Paxos runs; empty where something is.
+/// Explains why prospects are unavailable in this run of single-decree Paxos. Empty if they are available.
 pub fn no_prospects(view: &View<'_>) -> String {
     let rule = missing_rule(view.world.setup());
-    let words = |rule| say("prospects-none", &[("rule", say(&format!("cluster-switch-{rule}"), &[]).into())]);
-    rule.map(words).unwrap_or_default()
+    let explain = |rule| say("prospects-none", &[("rule", say(&format!("cluster-switch-{rule}"), &[]).into())]);
+    rule.map(explain).unwrap_or_default()
 }
 
-/// The prospects of all values; none where it is not single-decree Paxos that runs, or a rule is missing.
+/// Returns the prospects of all values. Empty if the protocol is not single-decree Paxos or a required rule is
+/// disabled.
 pub fn prospects(view: &View<'_>) -> Vec<ProspectRow> {
     let Some(answer) = choosable(view.world) else { return Vec::new() };
     let of_value = |(value, prospect): &(Value, Prospect)| ProspectRow {
-        words: words(view, value.as_str(), prospect),
+        words: describe(view, value.as_str(), prospect),
         is_open: prospect.is_open(),
         slot: Some(value_slot(view.world, value)),
     };
     let mut rows: Vec<ProspectRow> = answer.values.iter().map(of_value).collect();
     rows.extend(answer.any.map(|prospect| ProspectRow {
-        words: words(view, &say("prospect-any", &[]), &prospect),
+        words: describe(view, &say("prospect-any", &[]), &prospect),
         is_open: true,
         slot: None,
     }));
     rows
 }
 
-fn words(view: &View<'_>, value: &str, prospect: &Prospect) -> String {
+fn describe(view: &View<'_>, value: &str, prospect: &Prospect) -> String {
     let notation = view.notation();
     let names = |nodes: NodeSet| Arg::from(notation.nodes(nodes.iter()));
     let value = ("value", Arg::from(value.to_owned()));
@@ -69,6 +70,6 @@ fn words(view: &View<'_>, value: &str, prospect: &Prospect) -> String {
         }
         Prospect::Free(promises) => say("prospect-free", &[value, ("nodes", names(*promises))]),
         Prospect::NoAdoption => say("prospect-no-adoption", &[value]),
-        Prospect::Bound(hiders) => say("prospect-bound", &[value, ("nodes", names(*hiders))]),
+        Prospect::Bound(blockers) => say("prospect-bound", &[value, ("nodes", names(*blockers))]),
     }
 }

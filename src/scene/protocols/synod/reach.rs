@@ -1,26 +1,26 @@
-//! The answer to "Can this state happen?" in words.
+//! Explains the answer to "Can this state happen?".
 
 use crate::check::{Impossibility, Obstacle, ReachError, Reachability, VoteTable, reach};
 use crate::sim::History;
 use crate::text::{Notation, Terms, node_label, say};
 
-/// An explained answer.
+/// A reachability verdict with its explanation.
 #[non_exhaustive]
 pub struct ReachView {
     /// The run that leads to the table, if it is reachable.
     pub run: Option<History>,
     /// A sentence for each ballot of the run, or the reason why there is none.
     pub explanation: Vec<String>,
-    /// For a reachable table: each majority, and what a new proposer must send after its promises.
+    /// For a reachable table, each majority and the value that a new proposer must send after its promises.
     pub quorums: Vec<(String, String)>,
 }
 
-/// Answers for a table such as `1:x - 3:y`. The error is a sentence for the user.
+/// Checks whether a vote table such as `1:x - 3:y` is reachable. The error is a message for the user.
 pub fn reach_view(text: &str) -> Result<ReachView, String> {
-    let table: VoteTable = text.parse().map_err(error_words)?;
-    Ok(match reach(&table).map_err(error_words)? {
+    let table: VoteTable = text.parse().map_err(error_text)?;
+    Ok(match reach(&table).map_err(error_text)? {
         Reachability::Unreachable(obstacle) => {
-            ReachView { run: None, explanation: vec![obstacle_words(&table, &obstacle)], quorums: Vec::new() }
+            ReachView { run: None, explanation: vec![obstacle_text(&table, &obstacle)], quorums: Vec::new() }
         }
         Reachability::Reachable(run) => {
             let quorums = table.quorums().into_iter().map(|(members, highest)| {
@@ -53,7 +53,7 @@ fn ballots(table: &VoteTable, run: &History) -> Vec<String> {
     sentences.collect()
 }
 
-fn obstacle_words(table: &VoteTable, obstacle: &Obstacle) -> String {
+fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> String {
     let vote = table.votes()[obstacle.acceptor].as_ref().expect("an obstacle is a vote");
     let cause = match &obstacle.cause {
         Impossibility::SameBallot(other) => say("reach-same-ballot", &[("node", acceptor(*other).into())]),
@@ -76,7 +76,7 @@ fn obstacle_words(table: &VoteTable, obstacle: &Obstacle) -> String {
     )
 }
 
-fn error_words(error: ReachError) -> String {
+fn error_text(error: ReachError) -> String {
     match error {
         ReachError::Cell(text) => {
             say("reach-bad-cell", &[("text", text.into()), ("max", VoteTable::BALLOT_MAX.into())])

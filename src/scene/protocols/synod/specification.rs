@@ -12,41 +12,41 @@ use crate::scene::panels::rules::lines_of;
 use crate::sim::{Event, History};
 use crate::text::{Arg, Notation, Terms, say};
 
-/// The specification at a moment of a run of single-decree Paxos.
+/// The specification panel at one moment of a single-decree Paxos run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SpecSheet {
     /// The lines of the specification's text.
     pub lines: Vec<SpecLine>,
-    /// What the last step was, in a sentence.
+    /// A sentence that describes the last step.
     pub taken: String,
-    /// Whether the specification allows it.
+    /// Whether the specification allows the last step.
     pub is_allowed: bool,
-    /// What the variables hold, each with its name.
+    /// The name and value of each variable.
     pub variables: Vec<(&'static str, String)>,
-    /// The actions that some event takes now, each with the first of these events.
+    /// The actions that an enabled event would take, each with the first such event.
     pub enabled: Vec<(String, Event)>,
-    /// The others that the specification allows, each with the reason why no event takes it.
+    /// The other actions that the specification allows, each with the reason why no event takes it.
     pub idle: Vec<(String, String)>,
 }
 
 /// A line of the specification.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SpecLine {
-    /// The line.
+    /// The line's text.
     pub text: &'static str,
-    /// Whether it belongs to the action of the last step.
+    /// Whether the line belongs to the last step's action.
     pub is_lit: bool,
-    /// Whether it is the conjunct that the last step breaks.
+    /// Whether the line is the conjunct that the last step violates.
     pub is_broken: bool,
-    /// What it came to, where it says something about this step.
+    /// The line's evaluated value, if it is relevant to the last step.
     pub note: String,
 }
 
-/// What stands on a line, and what it came to.
+/// A fragment that identifies a line, and the line's evaluated value.
 type Note = (&'static str, String);
 
-/// The specification beside the moment that is looked at; none where no single-decree Paxos runs, or the text is
-/// not here yet.
+/// Builds the specification panel at the cursor. Returns `None` if the protocol is not single-decree Paxos or the
+/// specification has not loaded.
 pub fn spec_sheet(history: &History, terms: Terms) -> Option<SpecSheet> {
     let world = history.world();
     let Setup::Synod(config) = &**world.setup() else { return None };
@@ -57,13 +57,13 @@ pub fn spec_sheet(history: &History, terms: Terms) -> Option<SpecSheet> {
         (Some(Ok(taken)), Some(before)) => (definition(taken), writer.notes(taken, before), None),
         (Some(Err(breach)), Some(before)) => {
             let action = attempted(before, &now);
-            (action, Vec::new(), action.and_then(|action| broken_line(action, *breach)))
+            (action, Vec::new(), action.and_then(|action| violated_line(action, *breach)))
         }
         _ => (None, Vec::new(), None),
     };
-    let mut lines = lit(action, breach);
+    let mut lines = highlighted_lines(action, breach);
     if lines.is_empty() {
-        // The page has not fetched it yet.
+        // The specification has not been fetched yet.
         return None;
     }
     for (text, note) in notes {
@@ -74,7 +74,7 @@ pub fn spec_sheet(history: &History, terms: Terms) -> Option<SpecSheet> {
         }
     }
     let has_decided = !world.ledger().chosen.is_empty();
-    // What was sent stays sent, and so do votes: Stays can't be broken by a run.
+    // Messages and votes are never retracted, so no run can violate `Stays`.
     let assertions = [
         ("Consistency ==", if now.is_consistent(config) { "spec-holds" } else { "spec-violated" }),
         ("Stays ==", "spec-stays"),
@@ -89,8 +89,8 @@ pub fn spec_sheet(history: &History, terms: Terms) -> Option<SpecSheet> {
     let (taken_now, enabled): (Vec<Taken>, Vec<_>) = enabled_actions(world, &now)
         .into_iter()
         .filter_map(|(taken, events)| {
-            let words = writer.action(&taken);
-            Some((taken, (words, events.into_iter().next()?)))
+            let label = writer.action(&taken);
+            Some((taken, (label, events.into_iter().next()?)))
         })
         .unzip();
     let idle = idle_actions(world, &now, &taken_now).into_iter();
@@ -109,7 +109,7 @@ pub fn spec_sheet(history: &History, terms: Terms) -> Option<SpecSheet> {
     })
 }
 
-/// The states of the specification before and after the last step; before the first step there is none before.
+/// Returns the specification's states before and after the last step. The first is `None` at the start of a run.
 fn states(history: &History) -> Option<(Option<SpecState>, SpecState)> {
     let line = &history.line()[..=history.position()];
     let mut now = SpecState::start(&history.moment(line[0]).world)?;
@@ -125,7 +125,7 @@ fn states(history: &History) -> Option<(Option<SpecState>, SpecState)> {
     Some((before, now))
 }
 
-/// The name in the text of the action that a step took.
+/// Returns the name of the definition for the action that a step took.
 fn definition(taken: &Taken) -> Option<&'static str> {
     match taken {
         Taken::Stutter => None,
@@ -136,7 +136,7 @@ fn definition(taken: &Taken) -> Option<&'static str> {
     }
 }
 
-/// The name of the action that a step which is none would have been, by the message that it sent.
+/// Infers the action that a forbidden step attempted from the message that it sent.
 fn attempted(before: &SpecState, now: &SpecState) -> Option<&'static str> {
     let message = now.msgs.iter().find(|message| !before.msgs.contains(*message))?;
     Some(match message {
@@ -147,8 +147,8 @@ fn attempted(before: &SpecState, now: &SpecState) -> Option<&'static str> {
     })
 }
 
-/// What stands on the line of the conjunct that a step breaks.
-fn broken_line(action: &str, breach: Breach) -> Option<&'static str> {
+/// Returns a fragment of the line that holds the violated conjunct.
+fn violated_line(action: &str, breach: Breach) -> Option<&'static str> {
     match (breach, action) {
         (Breach::NothingToAnswer, "Phase1b") => Some("m.type = \"1a\""),
         (Breach::NothingToAnswer, _) => Some("m.type = \"2a\""),
@@ -175,8 +175,8 @@ fn breach_key(breach: Breach) -> &'static str {
     }
 }
 
-/// The text, with the lines of an action lit, and of these the one on which something stands broken.
-fn lit(action: Option<&str>, broken: Option<&str>) -> Vec<SpecLine> {
+/// Returns the specification's lines, highlighting those of `action` and marking the one that contains `broken`.
+fn highlighted_lines(action: Option<&str>, broken: Option<&str>) -> Vec<SpecLine> {
     let mut is_within = false;
     let line = |text: &'static str| {
         // A definition ends where the next one, or a comment, begins.
@@ -196,7 +196,7 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// A ballot: the natural number, and the proposal number that it stands for if that looks otherwise.
+    /// Formats a ballot as a natural number, followed by its usual notation if that differs.
     fn ballot(&self, natural: Natural) -> String {
         match self.config.numbering {
             Numbering::Pairs | Numbering::Named => {
@@ -219,7 +219,7 @@ impl Writer<'_> {
         format!("{{{}}}", names.join(", "))
     }
 
-    /// An action with its parameters, as TLA+ writes it.
+    /// Formats an action and its parameters in TLA+ syntax.
     fn action(&self, taken: &Taken) -> String {
         match taken {
             Taken::Stutter => "UNCHANGED vars".to_owned(),
@@ -238,7 +238,7 @@ impl Writer<'_> {
         }
     }
 
-    /// Why no event takes an action.
+    /// Explains why no event takes an action.
     fn reason(&self, why: Idle) -> String {
         let of = |key: &str, id: NodeId| say(key, &[("node", self.notation.node(id).into())]);
         match why {
@@ -257,7 +257,7 @@ impl Writer<'_> {
         }
     }
 
-    /// What the conjuncts came to that allowed a step.
+    /// Evaluates the conjuncts that allowed a step.
     fn notes(&self, taken: &Taken, before: &SpecState) -> Vec<Note> {
         let promised = |acceptor: NodeId| number(before.max_bal.get(acceptor.index()).copied().flatten());
         match taken {
@@ -269,14 +269,14 @@ impl Writer<'_> {
                 let reported = before.max_vote.get(acceptor.index()).cloned().flatten();
                 vec![
                     ("m.bal > maxBal[a]", format!("{ballot} > {}", promised(*acceptor))),
-                    ("mbal |-> maxVBal[a]", vote_words(reported.as_ref())),
+                    ("mbal |-> maxVBal[a]", vote_text(reported.as_ref())),
                 ]
             }
             Taken::Phase2a { ballot, value, quorum, highest } => {
                 let none_yet = say("spec-none-yet", &[("ballot", ballot.to_string().into())]);
                 let shown = match highest {
                     None => ("\\/ Votes(Q, b) = {}", say("spec-no-votes", &[])),
-                    Some(vote) => ("m.mval = v", format!("{value}, {}", vote_words(Some(vote)))),
+                    Some(vote) => ("m.mval = v", format!("{value}, {}", vote_text(Some(vote)))),
                 };
                 vec![
                     ("~ \\E m \\in msgs", none_yet),
@@ -290,11 +290,11 @@ impl Writer<'_> {
         }
     }
 
-    /// What the variables hold.
+    /// Formats the value of each variable.
     fn variables(&self, state: &SpecState) -> Vec<(&'static str, String)> {
-        let of_each = |words: &dyn Fn(usize) -> String| {
+        let of_each = |value_of: &dyn Fn(usize) -> String| {
             let names = self.config.acceptor_ids().enumerate();
-            let each = names.map(|(index, id)| format!("{} {}", self.notation.node(id), words(index)));
+            let each = names.map(|(index, id)| format!("{} {}", self.notation.node(id), value_of(index)));
             each.collect::<Vec<_>>().join(", ")
         };
         let vote = |index: usize| state.max_vote.get(index).and_then(Option::as_ref);
@@ -325,7 +325,7 @@ fn number(natural: Option<Natural>) -> String {
     natural.map_or("-1".to_owned(), |natural| natural.to_string())
 }
 
-fn vote_words(vote: Option<&Vote>) -> String {
+fn vote_text(vote: Option<&Vote>) -> String {
     let (ballot, value) = vote.map_or(("-1".to_owned(), "None".to_owned()), |(ballot, value)| {
         (ballot.to_string(), value.to_string())
     });

@@ -1,4 +1,4 @@
-//! Why a ballot carries its value: the safety argument of Paxos, applied to one ballot.
+//! Explains a ballot's value by applying the safety argument of Paxos to that ballot.
 
 use super::records::Record;
 use crate::protocol::{NodeId, NodeSet, Proposal};
@@ -7,15 +7,15 @@ use crate::text::{Arg, say};
 
 pub(super) struct Argument<'a> {
     record: &'a Record,
-    /// The highest vote that the promise quorum reported, and who reported it.
+    /// The highest vote that the promise quorum reported, and the acceptor that reported it.
     highest: Option<(NodeId, &'a Proposal)>,
     earlier: Option<Intersection<'a>>,
 }
 
-/// Where the promise quorum meets an earlier ballot's quorum.
+/// The intersection of the promise quorum with an earlier ballot's quorum.
 struct Intersection<'a> {
     record: &'a Record,
-    /// Whether that quorum chose a value. Otherwise it is the earlier ballot's promise quorum.
+    /// Whether the earlier ballot chose a value. If not, the intersection is with its promise quorum.
     is_chosen: bool,
     shared: NodeSet,
 }
@@ -42,7 +42,7 @@ impl<'a> Argument<'a> {
         Argument { record, highest, earlier }
     }
 
-    /// The parts that a cell plays in the argument.
+    /// Returns the roles that a cell plays in the argument.
     pub fn roles(&self, record: &Record, node: NodeId) -> Vec<String> {
         let is_vote =
             |vote: &Proposal| vote.ballot == record.ballot && Some(&vote.value) == record.value.as_ref();

@@ -35,7 +35,7 @@ pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindo
         notes: match &table.argument {
             Some(argument) => argument.sentences(view),
             None if records.is_empty() => vec![say("grid-no-ballots", &[])],
-            None => records.iter().rev().find_map(|record| table.fate(record)).into_iter().collect(),
+            None => records.iter().rev().find_map(|record| table.outcome_note(record)).into_iter().collect(),
         },
         earlier: (first > 0).then(|| first.saturating_sub(length)),
         later: (first + length < records.len()).then_some(first + length),
@@ -66,7 +66,7 @@ impl Table<'_> {
         };
         GridRow {
             name,
-            status: if is_chosen { CellState::Chosen.word() } else { String::new() },
+            status: if is_chosen { CellState::Chosen.label() } else { String::new() },
             value: record.value.as_ref().map(|value| pill(view, value)),
             owner: Some(owner_slot(record.ballot)),
             ballot: (!view.is_secret).then_some(record.id),
@@ -82,7 +82,7 @@ impl Table<'_> {
         let plain = |state: CellState, step| GridCell {
             state,
             step: Some(step),
-            lines: vec![state.word()],
+            lines: vec![state.label()],
             ..GridCell::default()
         };
         let has_voted = |world: &World| record.voters(world).contains(node);
@@ -96,15 +96,15 @@ impl Table<'_> {
                 CellState::Closed,
                 step_that_made(self.history, |world| is_closed(world, record, node)),
             );
-            cell.lines.splice(0..0, promised.map(|_| CellState::Promised.word()));
+            cell.lines.splice(0..0, promised.map(|_| CellState::Promised.label()));
             cell
         } else {
             promised.map(|&step| plain(CellState::Promised, step)).unwrap_or_default()
         }
     }
 
-    /// Says that a ballot is chosen, or that it no longer can be.
-    fn fate(&self, record: &Record) -> Option<String> {
+    /// Returns a note if a ballot is chosen or can no longer be chosen.
+    fn outcome_note(&self, record: &Record) -> Option<String> {
         let (world, notation) = (self.view.world, self.view.notation());
         let ballot = ("ballot", notation.ballot(record.ballot).into());
         if record.is_chosen(world) && !self.view.is_secret {

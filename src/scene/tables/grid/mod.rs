@@ -11,7 +11,7 @@ use crate::scene::{Dots, ValuePill, View, value_slot};
 use crate::sim::History;
 use crate::text::say;
 
-/// Which table a protocol has.
+/// The kind of table that a protocol has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum GridKind {
@@ -22,7 +22,7 @@ pub enum GridKind {
 }
 
 impl GridKind {
-    /// `None` for a protocol with neither a log nor ballots.
+    /// Returns the kind of table for a cluster, or `None` if its protocol has neither a log nor ballots.
     pub fn of(setup: &Setup) -> Option<Self> {
         let has_ballots = setup.quorums().is_some() && setup.numbering() != Numbering::Unnumbered;
         setup.first_slot().map(|_| GridKind::Log).or(has_ballots.then_some(GridKind::Ballots))
@@ -34,7 +34,7 @@ impl GridKind {
     }
 }
 
-/// Which part of a table to show. The default follows the run.
+/// The part of a table to show. The default follows the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct GridWindow {
@@ -42,7 +42,7 @@ pub struct GridWindow {
     pub first: Option<usize>,
     /// The ballot to explain; see [`GridRow::ballot`].
     pub selected: Option<usize>,
-    /// How many slots or ballots to show.
+    /// The number of slots or ballots to show.
     pub length: Option<usize>,
 }
 
@@ -50,17 +50,17 @@ pub struct GridWindow {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Grid {
-    /// Which of the two it is.
+    /// The kind of table.
     pub kind: GridKind,
     /// The column headers, starting with the one above the row headers.
     pub columns: Vec<String>,
-    /// The rows.
+    /// The rows, from top to bottom.
     pub rows: Vec<GridRow>,
     /// Sentences to show below the table.
     pub notes: Vec<String>,
-    /// Where the previous page starts, if there is one.
+    /// The start of the previous page, if there is one.
     pub earlier: Option<usize>,
-    /// Where the next page starts, if there is one.
+    /// The start of the next page, if there is one.
     pub later: Option<usize>,
 }
 
@@ -70,41 +70,41 @@ pub struct Grid {
 pub struct GridRow {
     /// The row header.
     pub name: String,
-    /// A word below it, such as "down" or "chosen".
+    /// The status below the header, such as "down" or "chosen".
     pub status: String,
     /// A ballot's value.
     pub value: Option<ValuePill>,
-    /// The colour of a ballot's proposer.
+    /// The palette index of a ballot's proposer.
     pub owner: Option<usize>,
     /// Identifies a ballot that can be explained.
     pub ballot: Option<usize>,
-    /// The cells.
+    /// The cells, from left to right.
     pub cells: Vec<GridCell>,
 }
 
-/// One cell. Its text says everything that its colour does.
+/// A table cell. Its text conveys everything that its colour does.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct GridCell {
-    /// How it is drawn.
+    /// The state, which determines the cell's style.
     pub state: CellState,
     /// The command or value.
     pub value: Option<ValuePill>,
-    /// Short lines below the value: the state, the ballot, its part in an argument.
+    /// Short lines below the value: the state, the ballot and the cell's role in an argument.
     pub lines: Vec<String>,
     /// The votes so far.
     pub votes: Option<Dots>,
-    /// The step that filled it.
+    /// The step that filled the cell.
     pub step: Option<usize>,
-    /// Why it stands out.
+    /// The reason for highlighting the cell, if any.
     pub emphasis: Option<Emphasis>,
 }
 
-/// How a cell is drawn.
+/// The state of a cell, which determines its style.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum CellState {
-    /// Nothing is there.
+    /// No entry.
     #[default]
     Empty,
     /// Empty, although a later slot is filled.
@@ -115,18 +115,18 @@ pub enum CellState {
     Promised,
     /// A higher promise rules out a vote.
     Closed,
-    /// Accepted.
+    /// The node accepted the entry.
     Accepted,
-    /// The node knows that it is chosen.
+    /// The node has learned that the entry is chosen.
     Learned,
-    /// Executed.
+    /// The node executed the entry.
     Executed,
-    /// Chosen.
+    /// A quorum accepted the entry.
     Chosen,
 }
 
 impl CellState {
-    /// Its name in style sheets.
+    /// The name used in style sheets.
     pub fn key(self) -> &'static str {
         match self {
             CellState::Empty => "empty",
@@ -141,24 +141,25 @@ impl CellState {
         }
     }
 
-    fn word(self) -> String {
+    fn label(self) -> String {
         say(&format!("cell-{}", self.key()), &[])
     }
 }
 
-/// Why a cell stands out.
+/// The reason for highlighting a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Emphasis {
-    /// It is the last one that changed.
+    /// The cell changed most recently.
     Latest,
     /// The entry contradicts its slot's decision.
     Conflict,
-    /// It explains the selected ballot's value.
+    /// The cell explains the selected ballot's value.
     Evidence,
 }
 
-/// The protocol's table at the history's cursor. While a question is open, it shows stored state and no conclusions.
+/// Builds the protocol's table at the history's cursor. While a question is open, it shows only stored state and no
+/// conclusions.
 pub fn grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
     let mut grid = match GridKind::of(view.setup())? {
         GridKind::Log => slots::log_grid(history, view, window)?,
@@ -179,7 +180,8 @@ fn pill(view: &View<'_>, value: &Value) -> ValuePill {
     ValuePill { text: value.to_string(), slot: value_slot(view.world, value) }
 }
 
-/// A step that made `holds` true, given that it is true now. It is the first one unless a crash has undone it in between.
+/// Returns a step that made `holds` true, given that it is true at the cursor. This is the first such step unless a
+/// crash undid it in between.
 fn step_that_made(history: &History, holds: impl Fn(&crate::sim::World) -> bool) -> usize {
     history.line()[..history.position()].partition_point(|&id| !holds(&history.moment(id).world))
 }

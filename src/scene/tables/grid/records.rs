@@ -6,7 +6,7 @@ use crate::sim::{History, Packet, World};
 /// One ballot. A ballot that was wrongly used for two values has two records.
 #[derive(Clone)]
 pub(super) struct Record {
-    /// Counts the records in the order in which they appeared.
+    /// The record's index in order of first appearance.
     pub id: usize,
     pub ballot: Ballot,
     pub value: Option<Value>,
@@ -17,7 +17,7 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// Who has ever voted for it.
+    /// Returns the acceptors that have ever voted for this ballot and value.
     pub fn voters(&self, world: &World) -> NodeSet {
         let ballot = world.setup().numbering().canonical(self.ballot);
         let votes =
@@ -30,7 +30,7 @@ impl Record {
     }
 }
 
-/// The ballots up to the cursor, lowest first.
+/// Returns the ballots up to the cursor, lowest first.
 pub(super) fn records(history: &History) -> Vec<Record> {
     let mut records: Vec<Record> = Vec::new();
     for (at, &id) in history.line()[..=history.position()].iter().enumerate() {

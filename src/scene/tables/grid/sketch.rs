@@ -1,4 +1,4 @@
-//! A grid as a drawing, for export.
+//! Converts a grid to a drawing for export.
 
 use super::{CellState, Emphasis, Grid, GridCell};
 use crate::scene::stage::measure::{count, text_width};
@@ -9,7 +9,7 @@ const LINE: f32 = 16.0;
 const GAP: f32 = 8.0;
 
 impl GridCell {
-    /// The votes so far in words, such as "2 of 3 votes".
+    /// Formats the votes so far, such as "2 of 3 votes".
     pub fn tally(&self) -> Option<String> {
         self.votes.map(|votes| say("grid-votes", &[("have", votes.have.into()), ("need", votes.need.into())]))
     }
@@ -70,7 +70,7 @@ impl Grid {
 
 fn draw_cell(parts: &mut Vec<Part>, cell: &GridCell, rect: Rect, owner: Option<usize>) {
     let colour = cell.value.as_ref().map_or(0, |value| value.slot);
-    let (ground, text) = match cell.state {
+    let (background, text) = match cell.state {
         CellState::Learned | CellState::Executed | CellState::Chosen => (Ink::Value(colour), Ink::ValueText),
         CellState::Accepted => (Ink::Chosen(colour), Ink::CardText),
         CellState::Promised => (Ink::Card(owner), Ink::CardText),
@@ -80,11 +80,11 @@ fn draw_cell(parts: &mut Vec<Part>, cell: &GridCell, rect: Rect, owner: Option<u
     };
     let outline =
         cell.emphasis.map(|emphasis| if emphasis == Emphasis::Conflict { Ink::Lost } else { Ink::Active });
-    parts.extend([ground].into_iter().chain(outline).map(|ink| Part::new(Shape::Rect(rect, GAP), ink)));
+    parts.extend([background].into_iter().chain(outline).map(|ink| Part::new(Shape::Rect(rect, GAP), ink)));
     parts.extend(lines(rect.centre(), cell.texts(), text));
 }
 
-/// Lines of text, centred on a point.
+/// Returns lines of text centred on a point.
 fn lines(centre: Point, texts: Vec<String>, ink: Ink) -> impl Iterator<Item = Part> {
     let top = centre.y - LINE * (count(texts.len()) / 2.0 - 0.75);
     texts.into_iter().enumerate().map(move |(at, text)| {

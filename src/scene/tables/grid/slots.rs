@@ -10,14 +10,14 @@ use crate::text::say;
 
 const SLOTS_SHOWN: usize = 4;
 
-/// Commands take turns with the palette's colours.
+/// The number of colours that commands cycle through.
 const COLOURS: usize = 6;
 
 pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
     let setup = view.setup();
     let nodes: Vec<NodeId> = view.shown().filter(|&node| setup.role(node) != Role::Client).collect();
     let (start, length) = (setup.first_slot()? as usize, window.length.unwrap_or(SLOTS_SHOWN));
-    // One past the last used slot is shown too.
+    // Also show the slot after the last used one.
     let end = nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 2).max().unwrap_or(0);
     let first = window.first.or(active_slot(view)).unwrap_or(end).min(end.saturating_sub(length)).max(start);
     let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();
@@ -31,7 +31,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     let mut rows: Vec<GridRow> = nodes.iter().map(row).collect();
     if setup.quorums().is_some() && !view.is_secret {
         let cells = slots.iter().map(|&slot| cells.outcome(slot).unwrap_or_default()).collect();
-        rows.push(GridRow { name: CellState::Chosen.word(), cells, ..GridRow::default() });
+        rows.push(GridRow { name: CellState::Chosen.label(), cells, ..GridRow::default() });
     }
     let header = if setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
     let headers = slots.iter().map(|slot| say(header, &[("slot", slot.to_string().into())]));
@@ -45,7 +45,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     })
 }
 
-/// The slot that the last step was about.
+/// Returns the slot that the last step concerned.
 fn active_slot(view: &View<'_>) -> Option<usize> {
     let step = view.step?;
     let of_message = step.consumed.iter().chain(&step.sent).find_map(|packet| packet.message.index());
@@ -81,7 +81,7 @@ impl Cells<'_> {
         GridCell {
             state,
             value: Some(self.pill(&held.command)),
-            lines: [state.word()]
+            lines: [state.label()]
                 .into_iter()
                 .chain(held.ballot.and_then(|ballot| self.ballot(ballot)))
                 .collect(),
@@ -110,7 +110,7 @@ impl Cells<'_> {
         if node.has_passed(slot) {
             GridCell { lines: vec![say("grid-discarded", &[])], ..GridCell::default() }
         } else if needs_slot && slot < node.last_slot() && !self.view.is_secret {
-            GridCell { state: CellState::Gap, lines: vec![CellState::Gap.word()], ..GridCell::default() }
+            GridCell { state: CellState::Gap, lines: vec![CellState::Gap.label()], ..GridCell::default() }
         } else {
             GridCell::default()
         }
@@ -125,7 +125,7 @@ impl Cells<'_> {
             || entries.any(|it| it.status >= Status::Learned && it.command != *command)
     }
 
-    /// A slot's chosen value, or else the votes in its highest ballot.
+    /// Returns the cell for a slot's chosen value, or else for the votes in its highest ballot.
     fn outcome(&self, slot: u32) -> Option<GridCell> {
         let page = self.view.world.ledger().slots.page(slot)?;
         if let Some(first) = page.chosen.first() {
