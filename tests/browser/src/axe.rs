@@ -1,4 +1,4 @@
-//! Accessibility faults, found by axe-core.
+//! Accessibility checks with axe-core.
 
 use std::fmt;
 use std::fs;
@@ -8,16 +8,16 @@ use serde_json::Value;
 
 use crate::{Browser, Scheme, Session};
 
-/// A fault that makes the page harder to use, or keeps people from it.
+/// A violation of an accessibility rule.
 #[derive(Debug)]
 pub struct Violation {
     /// axe's name for the rule, such as `button-name`.
     pub rule: String,
-    /// From `minor` to `critical`.
+    /// The severity, from `minor` to `critical`.
     pub impact: String,
-    /// What is wrong.
+    /// A description of the violated rule.
     pub help: String,
-    /// Selectors of the elements.
+    /// The selectors of the offending elements.
     pub elements: Vec<String>,
 }
 
@@ -28,7 +28,7 @@ impl fmt::Display for Violation {
 }
 
 impl Session {
-    /// The faults of the page as it stands.
+    /// Returns the accessibility violations in the current state of the page.
     pub async fn axe(&self) -> Result<Vec<Violation>> {
         const RUN: &str = "const done = arguments[0];
             axe.run(document, { resultTypes: ['violations'] })
@@ -36,7 +36,7 @@ impl Session {
         if self.evaluate("window.axe === undefined").await? == Value::Bool(true) {
             let path = std::env::var_os("PAXOSCOPE_AXE");
             let path = path
-                .context("PAXOSCOPE_AXE names no axe-core; run the browser tests with `cargo xtask test`")?;
+                .context("PAXOSCOPE_AXE is not set; run the browser tests with `cargo xtask test`")?;
             let source =
                 fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
             self.client.execute(&source, Vec::new()).await?;
@@ -47,23 +47,24 @@ impl Session {
         Ok(violations.iter().map(violation).collect())
     }
 
-    /// Checks that the page as it stands has no fault. Colours that fade are no colours to be judged, so it waits for them.
-    pub async fn has_no_fault(&self, what: &str) -> Result<()> {
+    /// Checks that the page has no accessibility violations. Waits for animations first, because contrast cannot be
+    /// measured while colours fade.
+    pub async fn check_accessibility(&self, label: &str) -> Result<()> {
         self.wait_until("document.getAnimations().every(animation => animation.playState !== 'running')")
             .await?;
-        let faults: Vec<String> = self.axe().await?.iter().map(ToString::to_string).collect();
-        ensure!(faults.is_empty(), "{what}: {faults:#?}");
+        let violations: Vec<String> = self.axe().await?.iter().map(ToString::to_string).collect();
+        ensure!(violations.is_empty(), "{label}: {violations:#?}");
         Ok(())
     }
 
-    /// The same in both schemes of colours, where the browser can be told of them.
-    pub async fn has_no_fault_in_light_and_dark(&self, what: &str) -> Result<()> {
+    /// Checks accessibility in both colour schemes, or only in the current one if the browser cannot emulate them.
+    pub async fn check_light_and_dark(&self, label: &str) -> Result<()> {
         if self.browser == Browser::WebKit {
-            return self.has_no_fault(what).await;
+            return self.check_accessibility(label).await;
         }
         for scheme in [Scheme::Dark, Scheme::Light] {
             self.prefer_scheme(scheme).await?;
-            self.has_no_fault(&format!("{what}, {}", scheme.name())).await?;
+            self.check_accessibility(&format!("{label}, {}", scheme.name())).await?;
         }
         Ok(())
     }

@@ -22,12 +22,12 @@ pub enum Browser {
     Chromium,
     /// Firefox.
     Firefox,
-    /// `WebKit`, as Debian packages it; on Linux only. What Safari is made of.
+    /// `WebKit`, Safari's engine, as packaged by Debian. Linux only.
     WebKit,
 }
 
 impl Browser {
-    /// The browser that `PAXOSCOPE_BROWSER` names; Chromium if it is unset.
+    /// Returns the browser named by `PAXOSCOPE_BROWSER`, or Chromium if the variable is unset.
     pub fn from_environment() -> Result<Self> {
         match env::var("PAXOSCOPE_BROWSER").as_deref() {
             Ok("chromium") | Err(env::VarError::NotPresent) => Ok(Self::Chromium),
@@ -37,8 +37,8 @@ impl Browser {
         }
     }
 
-    /// What is asked of the driver for a new session. Only Chromium takes more arguments.
-    pub(crate) fn capabilities(self, profile: &TempDir, more: &[&str]) -> Value {
+    /// Returns the capabilities to request for a new session. Only Chromium uses the extra arguments.
+    pub(crate) fn capabilities(self, profile: &TempDir, extra: &[&str]) -> Value {
         const ALWAYS: [&str; 8] = [
             "--headless=new",
             "--disable-gpu",
@@ -49,16 +49,16 @@ impl Browser {
             "--disable-component-update",
             "--disable-sync",
         ];
-        let time_limits = json!({ "pageLoad": 30_000, "script": 30_000 });
+        let timeouts = json!({ "pageLoad": 30_000, "script": 30_000 });
         match self {
             Self::Chromium => {
                 let profile = format!("--user-data-dir={}", profile.path().join("profile").display());
-                let mut arguments: Vec<&str> = [&ALWAYS, more, &[&profile]].concat();
+                let mut arguments: Vec<&str> = [&ALWAYS, extra, &[&profile]].concat();
                 // Chromium refuses to use its sandbox as root.
                 let is_root = Command::new("id").arg("-u").output().is_ok_and(|id| id.stdout == b"0\n");
                 arguments.extend(is_root.then_some("--no-sandbox"));
                 json!({
-                    "timeouts": time_limits,
+                    "timeouts": timeouts,
                     "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
                     "goog:chromeOptions": { "args": arguments },
                 })
@@ -67,10 +67,11 @@ impl Browser {
                 let mut options = json!({
                     "args": ["-headless"],
                     "prefs": {
-                        // No experiments: they change what is tested, and complain when they cannot be fetched.
+                        // Disable experiments: they change the browser under test, and log errors when they cannot be
+                        // fetched.
                         "app.normandy.enabled": false,
                         "app.shield.optoutstudies.enabled": false,
-                        // What the page sends to its console goes to the driver's output.
+                        // Forward the page's console to the driver's output.
                         "devtools.console.stdout.content": true,
                         "devtools.console.stdout.chrome": false,
                     },
@@ -78,38 +79,38 @@ impl Browser {
                 if let Some(binary) = env::var_os("PAXOSCOPE_FIREFOX") {
                     options["binary"] = binary.to_string_lossy().into();
                 }
-                json!({ "timeouts": time_limits, "moz:firefoxOptions": options })
+                json!({ "timeouts": timeouts, "moz:firefoxOptions": options })
             }
-            // The driver finds the browser that it came with.
-            Self::WebKit => json!({ "timeouts": time_limits }),
+            // The driver locates its bundled browser.
+            Self::WebKit => json!({ "timeouts": timeouts }),
         }
     }
 
     fn command(self) -> Command {
-        let named =
-            |variable, otherwise: &str| env::var_os(variable).unwrap_or_else(|| OsString::from(otherwise));
+        let executable =
+            |variable, fallback: &str| env::var_os(variable).unwrap_or_else(|| OsString::from(fallback));
         match self {
             Self::Chromium => {
-                let mut command = Command::new(named("PAXOSCOPE_CHROMEDRIVER", "chromedriver"));
+                let mut command = Command::new(executable("PAXOSCOPE_CHROMEDRIVER", "chromedriver"));
                 command.arg("--port=0");
                 command
             }
             Self::Firefox => {
-                let mut command = Command::new(named("PAXOSCOPE_GECKODRIVER", "geckodriver"));
-                // System access lets a session emulate dark mode; Firefox has no other way for it.
+                let mut command = Command::new(executable("PAXOSCOPE_GECKODRIVER", "geckodriver"));
+                // Firefox can only emulate dark mode with system access.
                 command.args(["--port", "0", "--websocket-port", "0", "--allow-system-access"]);
                 command
             }
             Self::WebKit => {
                 let mut command = Command::new("sh");
-                command.args(["-c", ON_A_SCREEN, "webkit"]);
+                command.args(["-c", WEBKIT_SCRIPT, "webkit"]);
                 command
             }
         }
     }
 
-    /// The port in a line that the driver prints when it is ready.
-    fn port_in(self, line: &str) -> Option<u16> {
+    /// Parses the port from the line that the driver prints when it is ready.
+    fn parse_port(self, line: &str) -> Option<u16> {
         let (_, rest) = match self {
             Self::Chromium => line.split_once("started successfully on port ")?,
             Self::Firefox | Self::WebKit => line.split_once("Listening on 127.0.0.1:")?,
@@ -118,9 +119,9 @@ impl Browser {
     }
 }
 
-/// `WebKit` needs a screen, so it gets one that nobody sees. Its driver wants to be told a port; if that is taken, it ends,
-/// and the next try has another.
-const ON_A_SCREEN: &str = r#"
+/// Starts `WebKit`'s driver on a virtual display. The driver needs an explicit port. If that port is taken, the driver
+/// exits and the next attempt picks another.
+const WEBKIT_SCRIPT: &str = r#"
     Xvfb -displayfd 5 -screen 0 1920x1200x24 -nolisten tcp 5>"$TMPDIR/screen" &
     until [ -s "$TMPDIR/screen" ]; do sleep 0.1; done
     port=$((20000 + $$ % 12000))
@@ -128,10 +129,10 @@ const ON_A_SCREEN: &str = r#"
     exec env DISPLAY=":$(cat "$TMPDIR/screen")" WebKitWebDriver --port="$port"
 "#;
 
-/// Starts a program, given after the folder that it writes to, and waits until the standard input ends. Then it ends all
-/// that came of the program: the browser, whose id the first line may say, and whatever is in this group of processes.
-/// So nothing outlives this process, however it ends.
-const GUARDED: &str = r#"
+/// Runs a program, given after its temporary folder, until standard input closes. Then kills the program, the browser
+/// (whose process ID may be the first line of input) and the rest of the process group. Nothing therefore outlives this
+/// process, however it exits.
+const WATCHDOG_SCRIPT: &str = r#"
     "$@" & program=$!
     read -r browser
     while read -r line; do :; done
@@ -141,15 +142,16 @@ const GUARDED: &str = r#"
     kill -KILL 0
 "#;
 
-/// A running driver. It and its browser end when this is dropped, also while a test panics, and with this process.
+/// A running driver. The driver and its browser are killed when this is dropped, even during a panic, or when this
+/// process exits.
 pub(crate) struct Driver {
-    /// Where it listens.
+    /// The port that the driver listens on.
     pub port: u16,
-    /// The lines that it and its browser have printed.
+    /// The output of the driver and its browser.
     pub lines: Arc<Mutex<Vec<String>>>,
     process: Child,
     session: Option<RunningSession>,
-    /// Holds everything that driver and browser write; removed at the end.
+    /// The temporary folder of the driver and its browser, removed on drop.
     pub folder: TempDir,
 }
 
@@ -159,8 +161,7 @@ struct RunningSession {
 }
 
 impl Driver {
-    /// Starts a driver on a free port. Between finding one that is free and taking it, somebody else may have taken it:
-    /// then the driver ends, and another is started.
+    /// Starts a driver on a free port. Retries if the driver exits because another process took the port first.
     pub(crate) fn start(browser: Browser) -> Result<Self> {
         const TRIES: usize = 4;
         (1..TRIES).find_map(|_| Self::start_once(browser).ok()).map_or_else(|| Self::start_once(browser), Ok)
@@ -181,21 +182,21 @@ impl Driver {
         })?;
         let lines = Arc::default();
         let (port_sender, port) = mpsc::channel();
-        follow(process.stderr.take(), &lines, |_| ());
-        follow(process.stdout.take(), &lines, move |line| {
-            if let Some(port) = browser.port_in(line) {
+        collect_output(process.stderr.take(), &lines, |_| ());
+        collect_output(process.stdout.take(), &lines, move |line| {
+            if let Some(port) = browser.parse_port(line) {
                 port_sender.send(port).ok();
             }
         });
         // From here on dropping `driver` ends the process.
         let mut driver = Self { port: 0, lines, process, session: None, folder };
         driver.port = wait_for_port(&port, &driver)?;
-        driver.wait_until_it_listens()?;
+        driver.wait_until_listening()?;
         Ok(driver)
     }
 
-    /// `WebKit`'s is told its port, and listens a moment later.
-    fn wait_until_it_listens(&mut self) -> Result<()> {
+    /// Waits until the port accepts connections. `WebKit`'s port is printed shortly before its driver binds it.
+    fn wait_until_listening(&mut self) -> Result<()> {
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, self.port));
         for _ in 0..300 {
             if TcpStream::connect_timeout(&address, Duration::from_secs(1)).is_ok() {
@@ -203,29 +204,29 @@ impl Driver {
             }
             thread::sleep(Duration::from_millis(100));
         }
-        bail!("the driver does not listen on port {}", self.port)
+        bail!("the driver is not listening on port {}", self.port)
     }
 
-    /// Remembers the session, so that it can be ended.
-    pub(crate) fn started_session(&mut self, id: String, browser_process: Option<u64>) {
+    /// Records the session, so that it can be ended on drop.
+    pub(crate) fn set_session(&mut self, id: String, browser_process: Option<u64>) {
         if let (Some(input), Some(process)) = (&mut self.process.stdin, browser_process) {
             writeln!(input, "{process}").ok();
         }
         self.session = Some(RunningSession { id, browser_process });
     }
 
-    /// Where it listens, and the session that it has.
+    /// Returns the driver's URL and its session ID, if any.
     pub(crate) fn address(&self) -> (String, Option<&str>) {
         let id = self.session.as_ref().map(|session| session.id.as_str());
         (format!("http://127.0.0.1:{}", self.port), id)
     }
 
-    /// The process of the browser, if the driver tells.
+    /// The browser's process ID, if the driver reports it.
     pub(crate) fn browser_process(&self) -> Option<u64> {
         self.session.as_ref().and_then(|session| session.browser_process)
     }
 
-    /// Asks the driver to end the session; without the async runtime, which may be gone already.
+    /// Asks the driver to end the session. Uses blocking I/O, because the async runtime may already have shut down.
     fn end_session(&self, id: &str) -> std::io::Result<bool> {
         let limit = Duration::from_secs(5);
         let mut stream =
@@ -245,7 +246,7 @@ impl Drop for Driver {
             && !self.end_session(&session.id).unwrap_or(false)
             && let Some(browser) = session.browser_process
         {
-            end_process(browser);
+            kill_process(browser);
         }
         drop(self.process.stdin.take());
         if cfg!(not(unix)) {
@@ -255,17 +256,17 @@ impl Drop for Driver {
     }
 }
 
-/// A command that does not outlive this process, and leaves nothing in the folder that it writes to.
+/// Wraps a command so that it does not outlive this process and its temporary folder is removed.
 #[cfg(unix)]
 fn guarded(command: &Command, folder: &Path) -> Command {
     let mut guarded = Command::new("sh");
-    guarded.args(["-c", GUARDED]).arg(folder).arg(command.get_program()).args(command.get_args());
-    // A group of their own, which Ctrl+C does not reach: the end of this process does.
+    guarded.args(["-c", WATCHDOG_SCRIPT]).arg(folder).arg(command.get_program()).args(command.get_args());
+    // A separate process group does not receive Ctrl+C, so the script survives to clean up when this process exits.
     std::os::unix::process::CommandExt::process_group(&mut guarded, 0);
     guarded
 }
 
-/// Windows has no shell for it.
+/// Returns the command unwrapped, because Windows has no POSIX shell.
 #[cfg(not(unix))]
 fn guarded(command: &Command, _: &Path) -> Command {
     let mut plain = Command::new(command.get_program());
@@ -273,7 +274,7 @@ fn guarded(command: &Command, _: &Path) -> Command {
     plain
 }
 
-fn end_process(id: u64) {
+fn kill_process(id: u64) {
     let mut command = if cfg!(windows) { Command::new("taskkill") } else { Command::new("kill") };
     let id = id.to_string();
     let arguments: &[&str] = if cfg!(windows) { &["/F", "/T", "/PID", &id] } else { &["-KILL", &id] };
@@ -283,12 +284,12 @@ fn end_process(id: u64) {
 fn wait_for_port(port: &Receiver<u16>, driver: &Driver) -> Result<u16> {
     port.recv_timeout(Duration::from_secs(30)).ok().with_context(|| {
         let lines = driver.lines.lock().map(|lines| lines.join("\n")).unwrap_or_default();
-        format!("the driver did not say where it listens; it said:\n{lines}")
+        format!("the driver did not report its port; its output was:\n{lines}")
     })
 }
 
-/// Keeps what a driver prints; a pipe that nobody empties would block it.
-fn follow(
+/// Collects a driver's output on a background thread. An unread pipe would block the driver.
+fn collect_output(
     pipe: Option<impl Read + Send + 'static>,
     lines: &Arc<Mutex<Vec<String>>>,
     mut on_line: impl FnMut(&str) + Send + 'static,
@@ -311,11 +312,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn port_is_read_from_what_the_driver_prints() {
+    fn port_is_parsed_from_driver_output() {
         let chromium = "ChromeDriver was started successfully on port 40213.";
-        assert_eq!(Browser::Chromium.port_in(chromium), Some(40213));
+        assert_eq!(Browser::Chromium.parse_port(chromium), Some(40213));
         let firefox = "1763708000000\tgeckodriver\tINFO\tListening on 127.0.0.1:4444";
-        assert_eq!(Browser::Firefox.port_in(firefox), Some(4444));
-        assert_eq!(Browser::Firefox.port_in(chromium), None);
+        assert_eq!(Browser::Firefox.parse_port(firefox), Some(4444));
+        assert_eq!(Browser::Firefox.parse_port(chromium), None);
     }
 }

@@ -1,4 +1,4 @@
-//! Typing on the page, as a user does.
+//! Keyboard input.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ impl Session {
         self.hold(chord, Duration::ZERO).await
     }
 
-    /// Presses a key or a chord and releases it after some time, in which the driver does nothing else.
+    /// Holds a key or chord for the given time, during which the driver is idle.
     pub async fn hold(&self, chord: &str, time: Duration) -> Result<()> {
         let keys = parse(chord)?;
         let mut actions = KeyActions::new("keyboard".to_owned());
@@ -32,7 +32,7 @@ impl Session {
 }
 
 fn parse(chord: &str) -> Result<Vec<char>> {
-    // A plus sign at the end is a key of its own.
+    // A trailing plus sign is the plus key.
     let (names, last) = match chord.strip_suffix('+') {
         Some(rest) => (rest.strip_suffix('+').unwrap_or_default(), "+"),
         None => chord.rsplit_once('+').unwrap_or(("", chord)),
@@ -40,11 +40,11 @@ fn parse(chord: &str) -> Result<Vec<char>> {
     names.split('+').filter(|name| !name.is_empty()).chain([last]).map(key).collect()
 }
 
-/// The character that `WebDriver` has for a key (section 17.4.2 of its standard).
+/// Returns the `WebDriver` code point for a key (section 17.4.2 of the standard).
 fn key(name: &str) -> Result<char> {
-    let mut letters = name.chars();
-    if let (Some(letter), None) = (letters.next(), letters.next()) {
-        return Ok(letter);
+    let mut characters = name.chars();
+    if let (Some(character), None) = (characters.next(), characters.next()) {
+        return Ok(character);
     }
     Ok(match name {
         "Space" => ' ',
@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn chords_are_read_in_order() {
+    fn chords_are_parsed_in_order() {
         assert_eq!(parse("d").unwrap(), ['d']);
         assert_eq!(parse("Shift+ArrowRight").unwrap(), ['\u{e008}', '\u{e014}']);
         assert_eq!(parse("+").unwrap(), ['+']);

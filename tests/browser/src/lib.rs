@@ -1,6 +1,7 @@
 //! Drives the built page in real browsers: tests, screenshots, measurements.
 //!
-//! [`PageServer`] serves the page and notes what is asked of it; [`Session`] is one browser in which nobody has been. Both read their settings from the environment, which `cargo xtask` fills in.
+//! [`PageServer`] serves the page and records its requests, and [`Session`] is a browser with no stored state. Both
+//! read their settings from environment variables that `cargo xtask` sets.
 
 mod axe;
 mod driver;

@@ -1,4 +1,4 @@
-//! What went wrong in the page, and what it asked of the network.
+//! The page's console errors and network requests.
 
 use std::time::Duration;
 
@@ -7,9 +7,10 @@ use serde_json::{Value, json};
 
 use crate::{Browser, Session};
 
-/// `WebKit`'s driver hands out no log and prints nothing, so the page's server puts this before everything else in it. That an observer
-/// of sizes hears of one in the next picture only is no error, and no browser's console says so.
-pub(crate) const NOTE_ERRORS: &str = "<script>{
+/// A script that records errors, which the server injects at the start of the page because `WebKit`'s driver gives no
+/// access to the console. It ignores the `ResizeObserver` loop notice, which only reports a notification deferred to
+/// the next frame and appears in no browser's console.
+pub(crate) const RECORD_ERRORS: &str = "<script>{
     const errors = window.paxoscopeErrors = [];
     const tell = console.error;
     console.error = (...what) => { errors.push(what.join(' ')); tell.apply(console, what); };
@@ -27,10 +28,10 @@ const WEBKIT_REQUESTS: &str = "(() => {
 })()";
 
 impl Session {
-    /// Forgets what the session before has left in the browser: its settings, errors and requests.
-    pub(crate) async fn forget(&self) -> Result<()> {
+    /// Clears the settings, errors and requests left by the previous session.
+    pub(crate) async fn reset(&self) -> Result<()> {
         match self.browser {
-            // A tab that a driver opens has not got the focus.
+            // A tab opened by the driver does not have the focus.
             Browser::Chromium => drop(self.devtools("Page.bringToFront", json!({})).await?),
             Browser::Firefox => self.reset_firefox_preferences().await?,
             Browser::WebKit => {}
@@ -40,25 +41,25 @@ impl Session {
         Ok(())
     }
 
-    /// The errors since the last call: uncaught ones, rejected promises and what was sent to `console.error`. In Chromium also
-    /// what the page warns of.
+    /// Returns the errors since the last call: uncaught exceptions, rejected promises and `console.error` calls. In
+    /// Chromium this includes the page's warnings.
     pub async fn console_errors(&self) -> Result<Vec<String>> {
         match self.browser {
             Browser::Chromium => self.chromium_errors().await,
             Browser::Firefox => self.firefox_errors().await,
-            Browser::WebKit => self.noted("window.paxoscopeErrors?.splice(0) ?? []").await,
+            Browser::WebKit => self.recorded("window.paxoscopeErrors?.splice(0) ?? []").await,
         }
     }
 
-    /// A list of texts that the page itself has.
-    async fn noted(&self, expression: &str) -> Result<Vec<String>> {
-        let noted = self.evaluate(expression).await?;
-        Ok(noted.as_array().context("what is noted is a list")?.iter().map(text).collect())
+    /// Evaluates an expression that yields a list of strings recorded in the page.
+    async fn recorded(&self, expression: &str) -> Result<Vec<String>> {
+        let recorded = self.evaluate(expression).await?;
+        Ok(recorded.as_array().context("the recorded entries are not a list")?.iter().map(text).collect())
     }
 
     async fn chromium_errors(&self) -> Result<Vec<String>> {
         let entries = self.post("se/log", json!({ "type": "browser" })).await?;
-        let entries = entries.as_array().context("the log is a list")?;
+        let entries = entries.as_array().context("the log is not a list")?;
         let is_ours = |entry: &&Value| {
             entry["level"] == "SEVERE" || entry["level"] == "WARNING" && entry["source"] == "console-api"
         };
@@ -66,8 +67,8 @@ impl Session {
         Ok(severe.map(|entry| text(&entry["message"])).collect())
     }
 
-    /// Firefox hands out no log. Its own error console has what was thrown or rejected, but not what a page sends to
-    /// `console.error`; that it prints, and the driver passes it on.
+    /// Collects errors from two sources, because Firefox exposes no log. Its error console has exceptions and rejected
+    /// promises, while `console.error` calls appear in the driver's output.
     async fn firefox_errors(&self) -> Result<Vec<String>> {
         const THROWN: &str = "const messages = Services.console.getMessageArray();
             Services.console.reset();
@@ -75,31 +76,31 @@ impl Session {
                 .filter(message => message instanceof Ci.nsIScriptError && !(message.flags & Ci.nsIScriptError.warningFlag))
                 .filter(error => error.sourceName.startsWith('http'))
                 .map(error => `${error.sourceName}:${error.lineNumber} ${error.errorMessage}`);";
-        // Errors travel from the page's process by themselves.
+        // Errors arrive asynchronously from the content process.
         tokio::time::sleep(Duration::from_millis(300)).await;
-        let thrown = self.in_firefox_itself(THROWN, Vec::new()).await?;
-        let thrown = thrown.as_array().context("the errors are a list")?.iter().map(text);
-        let lines = self.driver.lines.lock().expect("no thread panics with the lines in its hands");
-        let mut seen = self.lines_seen.lock().expect("no thread panics with the number in its hands");
+        let thrown = self.execute_privileged(THROWN, Vec::new()).await?;
+        let thrown = thrown.as_array().context("the errors are not a list")?.iter().map(text);
+        let lines = self.driver.lines.lock().expect("the lock is not poisoned");
+        let mut seen = self.lines_seen.lock().expect("the lock is not poisoned");
         let new = lines.iter().skip(std::mem::replace(&mut *seen, lines.len()));
         Ok(thrown.chain(new.filter(|line| is_console_error(line)).cloned()).collect())
     }
 
-    /// Runs a script with Firefox's own rights, not the page's.
-    pub(crate) async fn in_firefox_itself(&self, script: &str, arguments: Vec<Value>) -> Result<Value> {
+    /// Runs a script in Firefox's privileged (chrome) context.
+    pub(crate) async fn execute_privileged(&self, script: &str, arguments: Vec<Value>) -> Result<Value> {
         self.post("moz/context", json!({ "context": "chrome" })).await?;
         let result = self.client.execute(script, arguments).await;
         self.post("moz/context", json!({ "context": "content" })).await?;
         Ok(result?)
     }
 
-    /// The addresses outside an origin that the page has asked for since the last call.
+    /// Returns the URLs outside `origin` that the page has requested since the last call.
     pub async fn requests_outside(&self, origin: &str) -> Result<Vec<String>> {
         let all = match self.browser {
             Browser::Chromium => self.chromium_requests().await?,
             Browser::Firefox => self.firefox_requests().await?,
-            // What this page has asked for; nobody tells of one that was there before it.
-            Browser::WebKit => self.noted(WEBKIT_REQUESTS).await?,
+            // `WebKit` reports only the current page's requests.
+            Browser::WebKit => self.recorded(WEBKIT_REQUESTS).await?,
         };
         Ok(all.into_iter().filter(|address| is_outside(address, origin)).collect())
     }
@@ -107,7 +108,7 @@ impl Session {
     async fn chromium_requests(&self) -> Result<Vec<String>> {
         let entries = self.post("se/log", json!({ "type": "performance" })).await?;
         let mut addresses = Vec::new();
-        for entry in entries.as_array().context("the log is a list")? {
+        for entry in entries.as_array().context("the log is not a list")? {
             let event: Value = serde_json::from_str(entry["message"].as_str().unwrap_or_default())?;
             let event = &event["message"];
             match event["method"].as_str() {
@@ -119,7 +120,7 @@ impl Session {
         Ok(addresses)
     }
 
-    /// Has Firefox note every request that a page makes. Its timing entries would come late and only for some.
+    /// Makes Firefox record every request from a page. Its resource timing entries are late and incomplete.
     pub(crate) async fn watch_firefox_requests(&self) -> Result<()> {
         const WATCH: &str = "window.paxoscopeRequests = [];
             Services.obs.addObserver(channel => {
@@ -128,23 +129,24 @@ impl Session {
                     window.paxoscopeRequests.push(channel.URI.spec);
                 }
             }, 'http-on-modify-request');";
-        self.in_firefox_itself(WATCH, Vec::new()).await.map(drop)
+        self.execute_privileged(WATCH, Vec::new()).await.map(drop)
     }
 
     async fn firefox_requests(&self) -> Result<Vec<String>> {
         let addresses =
-            self.in_firefox_itself("return window.paxoscopeRequests.splice(0)", Vec::new()).await?;
-        Ok(addresses.as_array().context("the requests are a list")?.iter().map(text).collect())
+            self.execute_privileged("return window.paxoscopeRequests.splice(0)", Vec::new()).await?;
+        Ok(addresses.as_array().context("the requests are not a list")?.iter().map(text).collect())
     }
 }
 
-/// Firefox's own modules print their name first, and a colon; what a page says is in quotes.
+/// Whether a line of Firefox's output is a `console.error` call from the page. Firefox's own modules print their name
+/// and a colon, whereas the page's strings are quoted.
 fn is_console_error(line: &str) -> bool {
     let is_module = |rest: &str| rest.ends_with(':') && !rest.starts_with('"') && !rest.contains(' ');
     line.strip_prefix("console.error: ").is_some_and(|rest| !is_module(rest))
 }
 
-/// Whether an address is on the network at all, and not below the origin.
+/// Whether `address` is a network URL outside `origin`.
 fn is_outside(address: &str, origin: &str) -> bool {
     let is_network = ["http:", "https:", "ws:", "wss:"].iter().any(|scheme| address.starts_with(scheme));
     let is_inside = address.strip_prefix(origin).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
@@ -160,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_of_firefox_itself_are_not_those_of_the_page() {
+    fn firefox_internal_errors_are_ignored() {
         for (line, expected) in [
             ("console.error: \"panicked at src/main.rs:\"", true),
             ("console.error: ({})", true),
@@ -172,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn another_port_or_host_is_outside() {
+    fn other_port_or_host_is_outside_the_origin() {
         for (address, expected) in [
             ("http://127.0.0.1:40/a.js", false),
             ("http://127.0.0.1:40", false),

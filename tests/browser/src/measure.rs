@@ -1,4 +1,4 @@
-//! How busy and how quick the page is. Chromium only, since no other browser tells.
+//! Measures the page's load and responsiveness. Only Chromium exposes the necessary metrics.
 
 use std::time::Duration;
 
@@ -13,57 +13,58 @@ use crate::{Browser, PageServer, Session, Viewport};
 pub struct Start {
     /// The route, such as `#/`.
     pub route: &'static str,
-    /// What is done there before measuring.
+    /// The steps to perform before measuring.
     pub steps: &'static [Step],
 }
 
-/// How much the page does over a time.
+/// The page's activity over a period.
 #[derive(Debug)]
 pub struct Activity {
-    /// Milliseconds per second that the main thread works, by its own clock: what other programs take is not counted.
+    /// The main thread's CPU time in milliseconds per second, which excludes time taken by other programs.
     pub busy_ms: f64,
     /// Calls of `requestAnimationFrame` per second.
     pub frames_requested: f64,
     /// Layouts per second.
     pub layouts: f64,
-    /// Recalculations of style per second.
+    /// Style recalculations per second.
     pub style_recalculations: f64,
-    /// Animations that run at the end.
+    /// The number of animations still running at the end.
     pub animations: u64,
 }
 
-/// How evenly pictures follow each other.
+/// The frame rate and the longest frame over a period.
 #[derive(Debug)]
 pub struct Frames {
-    /// How many there are in a second.
+    /// Frames per second.
     pub per_second: f64,
-    /// The longest time from one to the next, in milliseconds.
+    /// The longest gap between two frames, in milliseconds.
     pub longest_ms: f64,
 }
 
-/// Milliseconds from a key press to the first picture that answers it, and to the one after that, which has all that is drawn
-/// later. In a browser that waits for no display ([`measured`]) this is all that a person waits for, but for the display.
+/// The milliseconds from a key press to the first frame that responds, and to the second, which includes deferred
+/// rendering. With the frame rate limit off (see [`start_session`]), this is the whole delay that a user perceives,
+/// apart from the display's.
 #[derive(Debug)]
 pub struct Latency {
-    /// To the first picture.
+    /// The time to the first frame.
     pub first: Spread,
-    /// To the second.
+    /// The time to the second frame.
     pub second: Spread,
 }
 
-/// How times are spread, in milliseconds.
+/// Summary statistics of a set of timings, in milliseconds.
 #[derive(Debug)]
 pub struct Spread {
-    /// Half of them are at most this.
+    /// The median.
     pub median_ms: f64,
-    /// 95 of 100 are.
+    /// The 95th percentile.
     pub p95_ms: f64,
-    /// All are.
+    /// The maximum.
     pub max_ms: f64,
 }
 
 impl Spread {
-    /// How these are spread; nothing if there are none.
+    /// Summarizes the samples, or returns `None` if there are none.
     pub fn of(mut samples: Vec<f64>) -> Option<Self> {
         samples.sort_by(f64::total_cmp);
         let percentile =
@@ -72,8 +73,9 @@ impl Spread {
     }
 }
 
-/// Counts requested frames, and times keys: from the event's own time stamp to the first task after the next frame, when
-/// that has been handed to the compositor; and the same after what the page does as soon as that picture is there.
+/// Counts requested frames and times key presses. The first timing runs from the event's timestamp to the first task
+/// after the next frame, when that frame has been handed to the compositor. The second also covers the work that the
+/// page defers until then.
 const PROBE: &str = "
     const request = window.requestAnimationFrame.bind(window);
     const probe = window.paxoscopeProbe = { frames: 0, latencies: [] };
@@ -89,13 +91,13 @@ const PROBE: &str = "
         setTimeout(() => picture(() => probe.latencies.push([first, performance.now() - timeStamp])));
     }), true);";
 
-/// Whoever asks the page whether it is done takes time from it, on its own thread and on a small machine's few cores, and so
-/// does the driver after every command: a key is held until its pictures have come.
-const ALONE: Duration = Duration::from_millis(80);
+/// How long a key is held, so that its frames are drawn undisturbed. Polling the page, and the driver's work after each
+/// command, would compete for the page's thread and for a small machine's few cores.
+const HOLD_TIME: Duration = Duration::from_millis(80);
 
-/// Starts a browser in which measurements can be made. One that is to be timed draws as soon as there is something to draw;
-/// any other 60 times a second.
-pub async fn measured(is_timed: bool) -> Result<Session> {
+/// Starts a browser for measurements. If `is_timed`, it draws frames as soon as they are ready instead of 60 times a
+/// second.
+pub async fn start_session(is_timed: bool) -> Result<Session> {
     let arguments: &[&str] = if is_timed { &["--disable-frame-rate-limit"] } else { &[] };
     let session = Session::start_with(Browser::Chromium, arguments).await?;
     session.resize(Viewport { width: 1440, height: 900 }).await?;
@@ -103,30 +105,30 @@ pub async fn measured(is_timed: bool) -> Result<Session> {
     Ok(session)
 }
 
-/// Prepares a session for measuring; once, before anything is loaded.
+/// Installs the probe and enables metrics. Must be called once, before any page is loaded.
 async fn prepare(session: &Session) -> Result<()> {
     session.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": PROBE })).await?;
     session.devtools("Performance.enable", json!({ "timeDomain": "threadTicks" })).await?;
     Ok(())
 }
 
-/// Milliseconds from the beginning of a visit until something of the page is seen.
+/// Returns the milliseconds from the start of navigation to the first contentful paint.
 pub async fn first_paint(session: &Session, server: &PageServer, route: &str) -> Result<f64> {
     session.open(&server.url(&format!("/{route}"))).await?;
     let entry = "performance.getEntriesByName('first-contentful-paint')[0]";
     session.wait_until(entry).await?;
-    session.evaluate(&format!("{entry}.startTime")).await?.as_f64().context("a time is a number")
+    session.evaluate(&format!("{entry}.startTime")).await?.as_f64().context("the time is not a number")
 }
 
-/// Measures what the page does by itself: while it plays, or while it should be at rest.
+/// Measures the page's activity without input, during playback or while idle.
 pub async fn activity(
     session: &Session,
     server: &PageServer,
     start: Start,
     time: Duration,
 ) -> Result<Activity> {
-    go(session, server, start).await?;
-    // What opening the page left behind is not what it does.
+    set_up(session, server, start).await?;
+    // Let the work caused by loading the page finish first.
     tokio::time::sleep(Duration::from_millis(500)).await;
     let before = Metrics::read(session).await?;
     tokio::time::sleep(time).await;
@@ -139,20 +141,20 @@ pub async fn activity(
         frames_requested: (after.frames_requested - before.frames_requested) / seconds,
         layouts: (after.layouts - before.layouts) / seconds,
         style_recalculations: (after.style_recalculations - before.style_recalculations) / seconds,
-        animations: animations.as_u64().context("a count is a number")?,
+        animations: animations.as_u64().context("the count is not a number")?,
     })
 }
 
-/// Measures how evenly pictures follow each other while the page is in motion.
+/// Measures the frame rate and the longest frame during playback.
 pub async fn frames(session: &Session, server: &PageServer, start: Start, time: Duration) -> Result<Frames> {
-    const NOTE: &str = "const note = at => { paxoscopeFrames.push(at); requestAnimationFrame(note); };
+    const RECORD_FRAMES: &str = "const note = at => { paxoscopeFrames.push(at); requestAnimationFrame(note); };
         window.paxoscopeFrames = [];
         requestAnimationFrame(note);";
-    go(session, server, start).await?;
-    session.client.execute(NOTE, Vec::new()).await?;
+    set_up(session, server, start).await?;
+    session.client.execute(RECORD_FRAMES, Vec::new()).await?;
     tokio::time::sleep(time).await;
     let times = session.evaluate("paxoscopeFrames").await?;
-    let times: Vec<f64> = serde_json::from_value(times).context("times are numbers")?;
+    let times: Vec<f64> = serde_json::from_value(times).context("the times are not numbers")?;
     let [first, .., last] = times[..] else { bail!("there were no frames") };
     let count = u32::try_from(times.len() - 1)?;
     Ok(Frames {
@@ -161,7 +163,7 @@ pub async fn frames(session: &Session, server: &PageServer, start: Start, time: 
     })
 }
 
-/// Measures how quickly the page answers keys in turn, pressed a number of times with a pause before each.
+/// Measures input latency by pressing `keys` in turn, `presses` times in total, with a pause before each.
 pub async fn latency(
     session: &Session,
     server: &PageServer,
@@ -169,24 +171,24 @@ pub async fn latency(
     keys: &[&str],
     (presses, pause): (usize, Duration),
 ) -> Result<Latency> {
-    go(session, server, start).await?;
-    // Keys that were pressed on the way here are not what is measured.
+    set_up(session, server, start).await?;
+    // Discard the samples from the setup steps.
     session.evaluate("paxoscopeProbe.latencies.splice(0).length").await?;
     for press in 1..=presses {
         tokio::time::sleep(pause).await;
-        session.hold(keys[press % keys.len()], ALONE).await?;
+        session.hold(keys[press % keys.len()], HOLD_TIME).await?;
         session.wait_until(&format!("paxoscopeProbe.latencies.length >= {press}")).await?;
     }
     let samples = session.evaluate("paxoscopeProbe.latencies").await?;
-    let samples = samples.as_array().context("a list")?;
-    let spread = |place: usize| {
-        let times = samples.iter().filter_map(|sample| sample[place].as_f64()).collect();
+    let samples = samples.as_array().context("the samples are not a list")?;
+    let spread = |index: usize| {
+        let times = samples.iter().filter_map(|sample| sample[index].as_f64()).collect();
         Spread::of(times).context("no key was pressed")
     };
     Ok(Latency { first: spread(0)?, second: spread(1)? })
 }
 
-async fn go(session: &Session, server: &PageServer, start: Start) -> Result<()> {
+async fn set_up(session: &Session, server: &PageServer, start: Start) -> Result<()> {
     session.open(&server.url(&format!("/{}", start.route))).await?;
     session.perform(start.steps).await
 }
@@ -202,8 +204,8 @@ struct Metrics {
 impl Metrics {
     async fn read(session: &Session) -> Result<Self> {
         let frames = session.evaluate("paxoscopeProbe.frames").await?;
-        let answer = session.devtools("Performance.getMetrics", json!({})).await?;
-        let metrics = answer["metrics"].as_array().context("metrics are a list")?;
+        let response = session.devtools("Performance.getMetrics", json!({})).await?;
+        let metrics = response["metrics"].as_array().context("the metrics are not a list")?;
         let value = |name: &str| {
             let metric = metrics.iter().find(|metric| metric["name"] == name);
             metric

@@ -1,4 +1,4 @@
-//! Mouse and finger, moved to a place and pressed there, as a user does.
+//! Mouse and touch input.
 
 use anyhow::{Context, Result};
 use fantoccini::elements::Element;
@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 use crate::Session;
 
-/// What points.
+/// A pointing device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pointer {
     /// A mouse.
     Mouse,
-    /// A finger.
+    /// A finger on a touch screen.
     Finger,
 }
 
@@ -25,13 +25,13 @@ impl Pointer {
 }
 
 impl Session {
-    /// Presses the middle of an element, wherever it is by now, if nothing else lies there.
+    /// Clicks or taps the centre of an element at its current position. Fails if another element covers it.
     pub async fn press_on(&self, pointer: Pointer, element: &Element) -> Result<()> {
-        let (x, y) = self.middle_of(element).await?;
+        let (x, y) = self.centre_of(element).await?;
         self.press_at(pointer, x, y).await
     }
 
-    /// Presses a place of the viewport, in CSS pixels.
+    /// Clicks or taps a point in the viewport, given in CSS pixels.
     pub async fn press_at(&self, pointer: Pointer, x: f64, y: f64) -> Result<()> {
         let press = json!([
             { "type": "pointerMove", "x": x, "y": y, "duration": 0 },
@@ -43,7 +43,7 @@ impl Session {
 
     /// Moves the mouse over an element.
     pub async fn hover(&self, element: &Element) -> Result<()> {
-        let (x, y) = self.middle_of(element).await?;
+        let (x, y) = self.centre_of(element).await?;
         self.point(Pointer::Mouse, json!([{ "type": "pointerMove", "x": x, "y": y, "duration": 0 }])).await
     }
 
@@ -55,9 +55,9 @@ impl Session {
         self.settle().await
     }
 
-    /// The middle of an element that lies in view, in whole pixels. It must be seen there, and stand still. What a bar at the
-    /// window's edge covers is scrolled away from there, as anybody would.
-    async fn middle_of(&self, element: &Element) -> Result<(f64, f64)> {
+    /// Scrolls an element into view, waits for its animations and returns its centre in whole pixels. If a bar at the
+    /// window's edge covers the element, scrolls it to the middle of the window. Fails if it is still covered.
+    async fn centre_of(&self, element: &Element) -> Result<(f64, f64)> {
         const SCRIPT: &str = "const [element, done] = arguments;
             const places = ['nearest', 'center'];
             const show = () => element.scrollIntoView({ block: places.shift(), behavior: 'instant' });

@@ -1,4 +1,4 @@
-//! Browsers that outlive a test. Starting one takes longer than most tests do, so the next test gets it, emptied.
+//! A pool of browsers. Starting a browser takes longer than most tests, so each one is reset and reused.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::{Mutex, MutexGuard};
@@ -6,29 +6,29 @@ use std::thread;
 
 use crate::driver::{Browser, Driver};
 
-/// The browsers that no test has now. They end with this process (see [`Driver`]).
+/// The idle browsers. They exit with this process (see [`Driver`]).
 static FREE: Mutex<Vec<(Browser, Driver)>> = Mutex::new(Vec::new());
 
 fn free() -> MutexGuard<'static, Vec<(Browser, Driver)>> {
-    FREE.lock().expect("no thread panics with the list in its hands")
+    FREE.lock().expect("the lock is not poisoned")
 }
 
-/// A driver with its browser, for as long as a session lasts.
+/// A driver and its browser, borrowed for the duration of a session.
 pub(crate) struct Loan {
     browser: Browser,
-    /// There until this is dropped.
+    /// Always `Some` until the loan is dropped.
     driver: Option<Driver>,
-    /// Whether another test may have it afterwards.
+    /// Whether the driver returns to the pool afterwards.
     pub is_shared: bool,
 }
 
 impl Loan {
-    /// Of a driver that was just started, for one session only.
+    /// Wraps a newly started driver, which by default does not return to the pool.
     pub(crate) fn new(browser: Browser, driver: Driver) -> Self {
         Self { browser, driver: Some(driver), is_shared: false }
     }
 
-    /// Of a driver whose last test is over.
+    /// Takes an idle driver for this browser from the pool, if there is one.
     pub(crate) fn take(browser: Browser) -> Option<Self> {
         let mut free = free();
         let at = free.iter().position(|(other, _)| *other == browser)?;
@@ -38,7 +38,7 @@ impl Loan {
 }
 
 impl Drop for Loan {
-    /// After a panic nobody knows what state the browser is in, so it ends.
+    /// Returns a shared driver to the pool. After a panic the browser's state is unknown, so it is closed instead.
     fn drop(&mut self) {
         if let Some(driver) = self.driver.take()
             && self.is_shared

@@ -9,25 +9,26 @@ use serde_json::{Value, json};
 use crate::{Browser, Session};
 
 impl Session {
-    /// The elements of a role with their accessible names, in the order of the document; hidden ones left out.
+    /// Returns the visible elements with this role and their accessible names, in document order.
     pub async fn all_by_role(&self, role: &str) -> Result<Vec<(String, Element)>> {
         self.named(self.candidates(None, role, "").await?).await
     }
 
-    /// The one element with this role and accessible name.
+    /// Returns the only element with this role and accessible name.
     pub async fn by_role(&self, role: &str, name: &str) -> Result<Element> {
         self.one_by_role(None, role, name).await
     }
 
-    /// The one element with this role and accessible name within another one.
+    /// Returns the only element inside `parent` with this role and accessible name.
     pub async fn by_role_in(&self, parent: &Element, role: &str, name: &str) -> Result<Element> {
         self.one_by_role(Some(parent), role, name).await
     }
 
-    /// Clicks the one element with this role and accessible name.
+    /// Clicks the only element with this role and accessible name.
     pub async fn click(&self, role: &str, name: &str) -> Result<()> {
         let element = self.by_role(role, name).await?;
-        // Drivers scroll to what is outside of the window, not to what lies in it below a bar. WebKit's does not click at the edge.
+        // Drivers scroll to elements outside the window, but not to those under a bar. WebKit's cannot click at the
+        // window's edge.
         let block = if self.browser == Browser::WebKit { "center" } else { "nearest" };
         let script = "arguments[0].scrollIntoView({ block: arguments[1] })";
         self.client.execute(script, vec![serde_json::to_value(&element)?, json!(block)]).await?;
@@ -35,18 +36,18 @@ impl Session {
         Ok(())
     }
 
-    /// The role that the browser presents an element with.
+    /// Returns an element's computed role.
     pub async fn role_of(&self, element: &Element) -> Result<String> {
         self.computed(element, "role").await
     }
 
-    /// The name that the browser presents an element with.
+    /// Returns an element's computed accessible name.
     pub async fn name_of(&self, element: &Element) -> Result<String> {
         self.computed(element, "label").await
     }
 
     async fn one_by_role(&self, parent: Option<&Element>, role: &str, name: &str) -> Result<Element> {
-        // On a busy machine what the last key or tap brings may be a moment late.
+        // On a busy machine, the effect of the last key press or tap may be slightly delayed.
         const TRIES: usize = 60;
         let mut matching = self.all_named(parent, role, name).await?;
         for _ in 0..TRIES {
@@ -70,16 +71,16 @@ impl Session {
     async fn all_named(&self, parent: Option<&Element>, role: &str, name: &str) -> Result<Vec<Element>> {
         let mut matching = Vec::new();
         for (found, element) in self.named(self.candidates(parent, role, name).await?).await? {
-            if self.is_presented(&element, &found, role, name).await? {
+            if self.has_role_and_name(&element, &found, role, name).await? {
                 matching.push(element);
             }
         }
         Ok(matching)
     }
 
-    /// Whether a browser presents an element in this role and by this name. `WebKit` adds what is in a field to the label around it,
-    /// and has other words for some fields.
-    async fn is_presented(&self, element: &Element, found: &str, role: &str, name: &str) -> Result<bool> {
+    /// Whether an element, whose computed name is `found`, has this role and name. `WebKit` appends a field's value to
+    /// its enclosing label, and reports different roles for some fields.
+    async fn has_role_and_name(&self, element: &Element, found: &str, role: &str, name: &str) -> Result<bool> {
         // WebKit omits the space at which a line wraps.
         let is_wrapped = found.len() < name.len() && found.replace(' ', "") == name.replace(' ', "");
         let Some(rest) = found.strip_prefix(name).or(is_wrapped.then_some("")) else { return Ok(false) };
@@ -87,12 +88,12 @@ impl Session {
         if self.browser == Browser::WebKit && is_field {
             return Ok(rest.is_empty() || rest.starts_with(' '));
         }
-        // An element that only looks like a region to a selector is none to those who can't see it.
+        // Matching the selector is not enough: assistive technology sees only the computed role.
         Ok(rest.is_empty() && self.role_of(element).await? == role)
     }
 
-    /// The visible elements that may have a role and a name. The browser is asked for the name of each, one by one;
-    /// those that can't have it are left out first, since a page may hold hundreds.
+    /// Returns the visible elements that might have this role and name. Computing a name takes one request per element
+    /// and a page may have hundreds, so a script filters them first.
     async fn candidates(&self, parent: Option<&Element>, role: &str, name: &str) -> Result<Vec<Element>> {
         const SCRIPT: &str = "const [selector, name, parent] = arguments;
             const squeeze = text => (text ?? '').replace(/\\s+/g, '');
@@ -106,11 +107,11 @@ impl Session {
                 .filter(element => hints(element).some(hint => squeeze(hint).includes(squeeze(name))));";
         let parent = parent.map_or(Ok(Value::Null), serde_json::to_value)?;
         let found = self.client.execute(SCRIPT, vec![json!(selector(role)), json!(name), parent]).await?;
-        let Value::Array(found) = found else { bail!("the elements are a list") };
-        // An element is sent as an object with one entry: its id, under a name that the standard fixes.
+        let Value::Array(found) = found else { bail!("the elements are not a list") };
+        // An element is serialized as an object with one entry: its ID, under a key fixed by the standard.
         let element = |sent: &Value| {
             let id = sent.as_object().and_then(|entries| entries.values().next()).and_then(Value::as_str);
-            let id = ElementRef::from(id.context("an element has an id")?.to_owned());
+            let id = ElementRef::from(id.context("an element has no ID")?.to_owned());
             Ok(Element::from_element_id(self.client.clone(), id))
         };
         found.iter().map(element).collect()
@@ -124,15 +125,15 @@ impl Session {
         Ok(named)
     }
 
-    async fn computed(&self, element: &Element, what: &str) -> Result<String> {
-        let found = self.get(format!("element/{}/computed{what}", &*element.element_id())).await?;
+    async fn computed(&self, element: &Element, property: &str) -> Result<String> {
+        let found = self.get(format!("element/{}/computed{property}", &*element.element_id())).await?;
         Ok(found.as_str().unwrap_or_default().trim().to_owned())
     }
 }
 
-/// The elements that can have a role: those that have it by their nature, and those that are given it.
+/// Returns a selector for the elements that may have this role, implicitly or explicitly.
 fn selector(role: &str) -> String {
-    let natural = match role {
+    let implicit = match role {
         "banner" => "header",
         "button" => "button:not([role]), input[type=button], input[type=submit], summary",
         "link" => "a[href]:not([role])",
@@ -155,6 +156,6 @@ fn selector(role: &str) -> String {
         "table" => "table",
         _ => "",
     };
-    let given = format!("[role={role}]");
-    if natural.is_empty() { given } else { format!("{natural}, {given}") }
+    let explicit = format!("[role={role}]");
+    if implicit.is_empty() { explicit } else { format!("{implicit}, {explicit}") }
 }

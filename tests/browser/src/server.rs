@@ -1,5 +1,5 @@
-//! A static file server for the built page, of the plainest kind: what works here works on any host. It sends the headers that
-//! `docs/deploy.md` shows, so whatever is tested is tested under that policy.
+//! A minimal static file server for the built page, so that anything that works here works on any host. It sends the
+//! headers from `docs/deploy.md`, so every test runs under that policy.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -21,9 +21,9 @@ use tokio::task::JoinHandle;
 use tower_http::services::ServeDir;
 
 use crate::Browser;
-use crate::log::NOTE_ERRORS;
+use crate::log::RECORD_ERRORS;
 
-/// Where the page is served a second time, to show that it runs from any path.
+/// A second path at which the page is served, to test that it runs from any path.
 pub const SUB_PATH: &str = "/any/sub/path/";
 
 const DEPLOY: &str = include_str!("../../../docs/deploy.md");
@@ -32,31 +32,31 @@ type Paths = Arc<Mutex<Vec<String>>>;
 
 /// Serves the page at `/` and at `/any/sub/path/` until it is dropped.
 pub struct PageServer {
-    /// The address without a path, such as `http://127.0.0.1:4000`.
+    /// The URL without a path, such as `http://127.0.0.1:4000`.
     pub origin: String,
     paths: Paths,
     task: JoinHandle<()>,
-    end: Option<oneshot::Sender<()>>,
+    shutdown: Option<oneshot::Sender<()>>,
 }
 
 impl PageServer {
-    /// Serves the folder that `PAXOSCOPE_DIST` names.
+    /// Serves the folder named by `PAXOSCOPE_DIST`.
     pub async fn start() -> Result<Self> {
         let Some(folder) = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from) else {
-            bail!("PAXOSCOPE_DIST names no built page; run the browser tests with `cargo xtask test`");
+            bail!("PAXOSCOPE_DIST is not set; run the browser tests with `cargo xtask test`");
         };
         if !folder.join("index.html").is_file() {
-            bail!("{} holds no index.html; run `cargo xtask test`, which builds the page", folder.display());
+            bail!("{} contains no index.html; run `cargo xtask test`, which builds the page", folder.display());
         }
         Self::serve(&folder).await
     }
 
-    /// Serves a folder.
+    /// Serves the page in `folder`.
     pub async fn serve(folder: &Path) -> Result<Self> {
         Self::serve_with(folder, &[]).await
     }
 
-    /// Serves a folder, and others below paths of their own.
+    /// Serves the page in `folder`, and each of the other folders under its own path.
     pub async fn serve_with(folder: &Path, others: &[(&str, PathBuf)]) -> Result<Self> {
         let listener = new_origin().await.context("cannot listen on 127.0.0.1")?;
         let origin = format!("http://{}", listener.local_addr()?);
@@ -69,51 +69,51 @@ impl PageServer {
             routes = routes.nest_service(path, ServeDir::new(other));
         }
         let routes = routes
-            .layer(middleware::from_fn_with_state(Arc::clone(&paths), note_path))
-            .layer(middleware::from_fn_with_state(Browser::from_environment()?, add_notes))
-            // Browsers ask every server for this, whatever the page says; its absence is no fault of the page.
+            .layer(middleware::from_fn_with_state(Arc::clone(&paths), record_path))
+            .layer(middleware::from_fn_with_state(Browser::from_environment()?, inject_error_recorder))
+            // Browsers request this from every server, so a 404 would not be the page's error.
             .route("/favicon.ico", get(async || StatusCode::NO_CONTENT));
-        let (end, ended) = oneshot::channel::<()>();
+        let (shutdown, shutdown_signal) = oneshot::channel::<()>();
         let task = tokio::spawn(async move {
             let serving = axum::serve(listener, routes).with_graceful_shutdown(async {
-                ended.await.ok();
+                shutdown_signal.await.ok();
             });
             if let Err(error) = serving.await {
                 eprintln!("the page is no longer served: {error}");
             }
         });
-        Ok(Self { origin, paths, task, end: Some(end) })
+        Ok(Self { origin, paths, task, shutdown: Some(shutdown) })
     }
 
-    /// Ends the server, with all connections that browsers keep: from here on there is no network for the page.
+    /// Stops the server and closes its open connections, which leaves the page offline.
     pub async fn stop(&mut self) -> Result<()> {
-        if let Some(end) = self.end.take() {
-            end.send(()).ok();
+        if let Some(shutdown) = self.shutdown.take() {
+            shutdown.send(()).ok();
         }
         tokio::time::timeout(Duration::from_secs(10), &mut self.task)
             .await
-            .context("a connection stays open")??;
+            .context("a connection is still open")??;
         Ok(())
     }
 
-    /// The address of a path, which begins with a slash.
+    /// Returns the URL for `path`, which must start with a slash.
     pub fn url(&self, path: &str) -> String {
         format!("{}{path}", self.origin)
     }
 
-    /// The paths that were asked for since the last call.
+    /// Returns the paths requested since the last call.
     pub fn take_paths(&self) -> Vec<String> {
-        std::mem::take(&mut self.paths.lock().expect("no thread panics with the list in its hands"))
+        std::mem::take(&mut self.paths.lock().expect("the lock is not poisoned"))
     }
 }
 
-/// Listens on a port where no server of this process has been: browsers keep what a page stored there.
+/// Binds a port that this process has not used before, because browsers keep storage per origin.
 async fn new_origin() -> Result<TcpListener> {
     static USED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     loop {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
         let port = listener.local_addr()?.port();
-        if USED.lock().expect("no thread panics with the set in its hands").insert(port) {
+        if USED.lock().expect("the lock is not poisoned").insert(port) {
             return Ok(listener);
         }
     }
@@ -125,40 +125,40 @@ impl Drop for PageServer {
     }
 }
 
-/// Has the page note its own errors where the browser does not. Who does not ask for a page first, as its service worker, gets the file
-/// as it is.
-async fn add_notes(State(browser): State<Browser>, request: Request, next: Next) -> Response {
-    let is_visit =
+/// Injects the error recorder into pages served to `WebKit`. Requests that do not ask for HTML first, such as the
+/// service worker's, get the file unchanged.
+async fn inject_error_recorder(State(browser): State<Browser>, request: Request, next: Next) -> Response {
+    let is_navigation =
         request.headers().get(ACCEPT).is_some_and(|kinds| kinds.as_bytes().starts_with(b"text/html"));
     let response = next.run(request).await;
     let is_page =
         response.headers().get(CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
-    if browser != Browser::WebKit || !is_visit || !is_page || response.status() != StatusCode::OK {
+    if browser != Browser::WebKit || !is_navigation || !is_page || response.status() != StatusCode::OK {
         return response;
     }
     match to_bytes(response.into_body(), usize::MAX).await {
         Ok(page) => {
             let page = String::from_utf8_lossy(&page);
             let start = page.find('>').map_or(0, |end| end + 1);
-            Html(format!("{}{NOTE_ERRORS}{}", &page[..start], &page[start..])).into_response()
+            Html(format!("{}{RECORD_ERRORS}{}", &page[..start], &page[start..])).into_response()
         }
         Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()).into_response(),
     }
 }
 
-async fn note_path(State(paths): State<Paths>, request: Request, next: Next) -> Response {
-    paths.lock().expect("no thread panics with the list in its hands").push(request.uri().path().to_owned());
+async fn record_path(State(paths): State<Paths>, request: Request, next: Next) -> Response {
+    paths.lock().expect("the lock is not poisoned").push(request.uri().path().to_owned());
     next.run(request).await
 }
 
 type Headers = Vec<(HeaderName, HeaderValue)>;
 
-/// The headers that the document shows: the lines of its block in the language `http`.
+/// Parses the headers in the `http` code block of `docs/deploy.md`.
 fn headers() -> Result<Headers> {
     let block = DEPLOY.split_once("```http\n").and_then(|(_, rest)| rest.split_once("```"));
-    let (block, _) = block.context("docs/deploy.md shows no headers")?;
+    let (block, _) = block.context("docs/deploy.md lists no headers")?;
     let header = |line: &str| {
-        let (name, value) = line.split_once(": ").with_context(|| format!("`{line}` is no header"))?;
+        let (name, value) = line.split_once(": ").with_context(|| format!("`{line}` is not a header"))?;
         Ok((name.parse()?, value.parse()?))
     };
     block.lines().map(header).collect()

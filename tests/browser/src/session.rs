@@ -1,4 +1,4 @@
-//! One browser with a fresh profile.
+//! A browser session: starting it, navigating and waiting.
 
 use std::sync::Mutex;
 use std::time::Duration;
@@ -14,59 +14,59 @@ use url::Url;
 use crate::driver::{Browser, Driver};
 use crate::pool::Loan;
 
-/// How long anything may take that a user would wait for.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// The timeout when waiting for an element or a condition.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A browser, driven through `WebDriver`. It ends when this is dropped.
+/// A browser controlled through `WebDriver`. Dropping it closes the browser or returns it to the pool.
 pub struct Session {
-    /// Which browser it is.
+    /// The kind of browser.
     pub browser: Browser,
-    /// For everything that has no helper here.
+    /// The `WebDriver` client, for operations that have no helper method.
     pub client: Client,
     pub(crate) driver: Loan,
-    /// How many lines of the driver's output have been searched for errors.
+    /// The number of lines of the driver's output already searched for errors.
     pub(crate) lines_seen: Mutex<usize>,
     /// The media features that are emulated in Chromium.
     pub(crate) media: tokio::sync::Mutex<Vec<(String, String)>>,
 }
 
 impl Session {
-    /// Gives the browser that `PAXOSCOPE_BROWSER` names, as if nobody had used it: one that an earlier test has left if
-    /// there is one. What a page stores is its origin's, and no [`PageServer`](crate::PageServer) has that of another.
+    /// Returns a clean session in the browser named by `PAXOSCOPE_BROWSER`, reusing an idle browser if there is one.
+    /// Storage is isolated, because every [`PageServer`](crate::PageServer) has its own origin.
     pub async fn start() -> Result<Self> {
         let browser = Browser::from_environment()?;
         while let Some(loan) = Loan::take(browser) {
-            if let Ok(session) = Self::take_over(browser, loan).await {
+            if let Ok(session) = Self::reuse(browser, loan).await {
                 return Ok(session);
             }
         }
         let mut session = Self::start_in(browser).await?;
-        // Without a shell nobody would end it.
+        // Only the Unix watchdog script can kill a pooled browser when this process exits.
         session.driver.is_shared = cfg!(unix);
         Ok(session)
     }
 
-    /// Starts a browser that nobody else has, before or after.
+    /// Starts a new browser that is never shared with another session.
     pub async fn start_in(browser: Browser) -> Result<Self> {
         Self::start_with(browser, &[]).await
     }
 
-    /// The same with more arguments, which only Chromium takes.
+    /// Like [`Self::start_in`], with extra command-line arguments, which only Chromium uses.
     pub async fn start_with(browser: Browser, arguments: &[&str]) -> Result<Self> {
         let mut driver = Driver::start(browser)?;
         let Value::Object(capabilities) = browser.capabilities(&driver.folder, arguments) else {
-            bail!("capabilities are an object");
+            bail!("the capabilities are not an object");
         };
         let mut builder = ClientBuilder::new(HttpConnector::new());
         let client = builder.capabilities(capabilities).connect(&driver.address().0).await;
         let client = client.with_context(|| format!("cannot start {browser:?}"))?;
-        // The driver ends the session, or keeps it for others.
+        // The `Driver` decides whether to end the session or keep it for reuse.
         client.persist().await?;
         let id = client.session_id().await?.context("the driver gave the session no id")?;
         let process = client.capabilities().and_then(|all| {
             all.get("goog:processID").or_else(|| all.get("moz:processID")).and_then(Value::as_u64)
         });
-        driver.started_session(id, process);
+        driver.set_session(id, process);
         let session = Self::new(browser, client, Loan::new(browser, driver));
         if browser == Browser::Firefox {
             session.watch_firefox_requests().await?;
@@ -78,10 +78,10 @@ impl Session {
         Self { browser, client, driver, lines_seen: Mutex::new(0), media: tokio::sync::Mutex::default() }
     }
 
-    /// Goes on in a browser in which another session was: in a new tab, with all that was open closed.
-    async fn take_over(browser: Browser, driver: Loan) -> Result<Self> {
+    /// Reuses a pooled browser: opens a new tab, closes all others and resets its state.
+    async fn reuse(browser: Browser, driver: Loan) -> Result<Self> {
         let (address, id) = driver.address();
-        let id = id.context("a browser is shared when its session has begun")?;
+        let id = id.context("the pooled browser has no session")?;
         let client = Client::with_existing_session(&address, id, HttpConnector::new()).await?;
         client.persist().await?;
         let session = Self::new(browser, client, driver);
@@ -94,13 +94,13 @@ impl Session {
             client.close_window().await?;
         }
         client.switch_to_window(new).await?;
-        session.forget().await?;
+        session.reset().await?;
         Ok(session)
     }
 
-    /// Loads an address anew and waits until the page stands, with what the address asks for.
+    /// Loads `url` from scratch and waits until the page has rendered its route.
     pub async fn open(&self, url: &str) -> Result<()> {
-        // Another hash alone would not load anything.
+        // Changing only the hash would not reload the page.
         self.client.goto("about:blank").await?;
         self.client.goto(url).await.with_context(|| format!("cannot load {url}"))?;
         self.wait_until("document.querySelector('main')").await?;
@@ -115,15 +115,15 @@ impl Session {
         Ok(())
     }
 
-    /// Goes to another route of the page that is open, such as `#/lessons`.
+    /// Navigates the open page to another route, such as `#/lessons`.
     pub async fn goto_route(&self, route: &str) -> Result<()> {
         self.client.execute("location.hash = arguments[0]", vec![json!(route)]).await?;
         self.settle().await
     }
 
-    /// Waits until an element is there.
+    /// Waits for an element that matches `selector`, and returns it.
     pub async fn wait_for(&self, selector: &str) -> Result<fantoccini::elements::Element> {
-        let found = self.client.wait().at_most(PATIENCE).for_element(Locator::Css(selector)).await;
+        let found = self.client.wait().at_most(TIMEOUT).for_element(Locator::Css(selector)).await;
         found.with_context(|| format!("no element matches `{selector}`"))
     }
 
@@ -136,9 +136,9 @@ impl Session {
             }
             Ok(())
         };
-        match tokio::time::timeout(PATIENCE, check).await {
+        match tokio::time::timeout(TIMEOUT, check).await {
             Ok(result) => result,
-            Err(_) => bail!("`{expression}` did not become true within {} s", PATIENCE.as_secs()),
+            Err(_) => bail!("`{expression}` did not become true within {} s", TIMEOUT.as_secs()),
         }
     }
 
@@ -173,12 +173,12 @@ impl Session {
         bail!("the page does not settle: {obstacle}")
     }
 
-    /// The value of a JavaScript expression.
+    /// Evaluates a JavaScript expression.
     pub async fn evaluate(&self, expression: &str) -> Result<Value> {
         Ok(self.client.execute(&format!("return ({expression})"), Vec::new()).await?)
     }
 
-    /// The process of the browser, if the driver tells.
+    /// The browser's process ID, if the driver reports it.
     pub fn browser_process(&self) -> Option<u64> {
         self.driver.browser_process()
     }
@@ -189,19 +189,19 @@ impl Session {
         self.post("goog/cdp/execute", body).await.with_context(|| format!("{command} failed"))
     }
 
-    /// Sends a command that is in no standard, by the path behind the session's own.
+    /// Sends a POST command to a path relative to the session's URL.
     pub(crate) async fn post(&self, path: &str, body: Value) -> Result<Value> {
         let command = Endpoint { method: Method::POST, path: path.to_owned(), body: Some(body) };
         Ok(self.client.issue_cmd(command).await?)
     }
 
-    /// Asks for something by the path behind the session's own.
+    /// Sends a GET command to a path relative to the session's URL.
     pub(crate) async fn get(&self, path: String) -> Result<Value> {
         Ok(self.client.issue_cmd(Endpoint { method: Method::GET, path, body: None }).await?)
     }
 }
 
-/// A command that fantoccini does not know.
+/// A `WebDriver` command that fantoccini does not provide.
 #[derive(Debug)]
 struct Endpoint {
     method: Method,

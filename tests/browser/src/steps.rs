@@ -1,4 +1,4 @@
-//! What a user does to bring the page into a state, as data.
+//! Scripted user actions that bring the page into a given state.
 
 use std::time::Duration;
 
@@ -6,21 +6,21 @@ use anyhow::Result;
 
 use crate::Session;
 
-/// One thing a user does.
+/// A user action.
 #[derive(Clone, Copy, Debug)]
 pub enum Step {
     /// Presses a key or chord; see [`Session::press`].
     Press(&'static str),
     /// Clicks the element with this role and accessible name.
     Click(&'static str, &'static str),
-    /// Runs a script, for what a user could do but not in reasonable time.
+    /// Runs a script, for actions that would take too long through the interface.
     Script(&'static str),
-    /// Waits, in milliseconds.
+    /// Waits for this many milliseconds.
     Wait(u64),
 }
 
 impl Session {
-    /// Does the steps, each after the one before has been drawn.
+    /// Performs the steps in order, waiting for the page to render after each.
     pub async fn perform(&self, steps: &[Step]) -> Result<()> {
         for step in steps {
             match *step {

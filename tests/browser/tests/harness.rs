@@ -1,19 +1,19 @@
-//! The harness itself: it must see what goes wrong, and leave nothing behind.
+//! Tests that the harness detects failures and cleans up after itself.
 
 use anyhow::{Context, Result};
 use fantoccini::Locator;
 use paxoscope_browser::{PageServer, Scheme, Session, Viewport};
 use serde_json::json;
 
-async fn opened() -> Result<(PageServer, Session)> {
+async fn open_home() -> Result<(PageServer, Session)> {
     let server = PageServer::start().await?;
     let session = Session::start().await?;
     session.open(&server.url("/")).await?;
     Ok((server, session))
 }
 
-/// A page that allows scripts within itself and asks whom it likes, unlike ours.
-async fn plain() -> Result<(tempfile::TempDir, PageServer, Session)> {
+/// Opens a blank page served without the content security policy, so it allows inline scripts and any request.
+async fn open_blank_page() -> Result<(tempfile::TempDir, PageServer, Session)> {
     let folder = tempfile::tempdir()?;
     std::fs::write(folder.path().join("index.html"), "<!doctype html><title>Plain</title><body></body>")?;
     let server = PageServer::serve_with(folder.path(), &[("/plain", folder.path().to_owned())]).await?;
@@ -23,10 +23,10 @@ async fn plain() -> Result<(tempfile::TempDir, PageServer, Session)> {
 }
 
 #[tokio::test]
-async fn errors_of_every_kind_are_seen() -> Result<()> {
-    let (_folder, _server, session) = plain().await?;
+async fn errors_of_every_kind_are_reported() -> Result<()> {
+    let (_folder, _server, session) = open_blank_page().await?;
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
-    for (script, mark) in [
+    for (script, marker) in [
         ("console.error('told the console')", "told the console"),
         (
             "const s = document.createElement('script'); s.text = 'throw new Error(\"thrown\")'; document.body.append(s)",
@@ -39,15 +39,15 @@ async fn errors_of_every_kind_are_seen() -> Result<()> {
     ] {
         session.client.execute(script, Vec::new()).await?;
         let errors = session.console_errors().await?;
-        assert!(errors.iter().any(|error| error.contains(mark)), "{mark} is not in {errors:?}");
-        assert_eq!(session.console_errors().await?, Vec::<String>::new(), "{mark} is told once");
+        assert!(errors.iter().any(|error| error.contains(marker)), "{marker} is not in {errors:?}");
+        assert_eq!(session.console_errors().await?, Vec::<String>::new(), "{marker} is reported only once");
     }
     Ok(())
 }
 
 #[tokio::test]
-async fn requests_to_elsewhere_are_seen() -> Result<()> {
-    let (_folder, server, session) = plain().await?;
+async fn cross_origin_requests_are_recorded() -> Result<()> {
+    let (_folder, server, session) = open_blank_page().await?;
     let elsewhere = PageServer::start().await?;
     let url = elsewhere.url("/index.html");
     let script = "fetch(arguments[0], { mode: 'no-cors' }).finally(() => arguments[1]())";
@@ -58,8 +58,8 @@ async fn requests_to_elsewhere_are_seen() -> Result<()> {
 
 #[tokio::test]
 async fn keys_and_clicks_reach_the_page() -> Result<()> {
-    // Not ours, which would open its help and cover the button.
-    let (_folder, _server, session) = plain().await?;
+    // The real page would open its help dialog and cover the button.
+    let (_folder, _server, session) = open_blank_page().await?;
     let script = "window.heard = [];
         addEventListener('keydown', event => heard.push((event.shiftKey && event.key.length > 1 ? 'Shift+' : '') + event.key));
         const button = document.createElement('button');
@@ -72,16 +72,16 @@ async fn keys_and_clicks_reach_the_page() -> Result<()> {
         session.press(chord).await?;
     }
     session.click("button", "Deliver").await?;
-    let heard = session.evaluate("heard.filter(one => one !== 'Shift+Shift')").await?;
-    assert_eq!(heard, json!(["ArrowRight", "d", "?", " ", "Shift+Tab", "click"]));
-    let refusal = session.click("button", "Drop").await.unwrap_err().to_string();
-    assert!(refusal.contains("no button named `Drop`") && refusal.contains("\"Deliver\""), "{refusal}");
+    let events = session.evaluate("heard.filter(one => one !== 'Shift+Shift')").await?;
+    assert_eq!(events, json!(["ArrowRight", "d", "?", " ", "Shift+Tab", "click"]));
+    let error = session.click("button", "Drop").await.unwrap_err().to_string();
+    assert!(error.contains("no button named `Drop`") && error.contains("\"Deliver\""), "{error}");
     Ok(())
 }
 
 #[tokio::test]
-async fn window_has_the_size_and_the_colours_asked_for() -> Result<()> {
-    let (_server, session) = opened().await?;
+async fn window_has_the_size_and_scheme_requested() -> Result<()> {
+    let (_server, session) = open_home().await?;
     for viewport in [Viewport { width: 1440, height: 900 }, Viewport { width: 800, height: 600 }] {
         session.resize(viewport).await?;
     }
@@ -98,17 +98,17 @@ async fn window_has_the_size_and_the_colours_asked_for() -> Result<()> {
 }
 
 #[tokio::test]
-async fn accessibility_faults_are_seen() -> Result<()> {
-    let (_server, session) = opened().await?;
+async fn accessibility_faults_are_detected() -> Result<()> {
+    let (_server, session) = open_home().await?;
     session.client.execute("document.body.append(document.createElement('button'))", Vec::new()).await?;
-    let faults = session.axe().await?;
-    assert!(faults.iter().any(|fault| fault.rule == "button-name"), "{faults:?}");
+    let violations = session.axe().await?;
+    assert!(violations.iter().any(|violation| violation.rule == "button-name"), "{violations:?}");
     Ok(())
 }
 
 #[tokio::test]
-async fn routes_change_without_loading() -> Result<()> {
-    let (server, session) = opened().await?;
+async fn route_change_makes_no_requests() -> Result<()> {
+    let (server, session) = open_home().await?;
     server.take_paths();
     session.goto_route("#/nowhere").await?;
     session.wait_until("location.hash === '#/nowhere'").await?;
@@ -117,27 +117,27 @@ async fn routes_change_without_loading() -> Result<()> {
     Ok(())
 }
 
-/// A browser must be gone after its session, however that ended.
+/// The browser must exit even if its session ends in a panic.
 #[cfg(unix)]
 #[tokio::test]
 async fn no_browser_outlives_a_test_that_panics() -> Result<()> {
     let (sender, receiver) = tokio::sync::oneshot::channel();
     let test = tokio::spawn(async move {
-        let session = Session::start().await.expect("a browser");
+        let session = Session::start().await.expect("the browser starts");
         sender.send(session.browser_process()).ok();
         panic!("this panic is part of the test");
     });
     let process =
-        receiver.await?.context("the driver does not say which process the browser is")?.to_string();
+        receiver.await?.context("the driver does not report the browser's process")?.to_string();
     assert!(test.await.is_err());
-    let is_there = || {
+    let is_running = || {
         std::process::Command::new("kill").args(["-0", &process]).output().is_ok_and(|o| o.status.success())
     };
     for _ in 0..50 {
-        if !is_there() {
+        if !is_running() {
             return Ok(());
         }
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
     }
-    panic!("process {process} is still there");
+    panic!("process {process} is still running");
 }

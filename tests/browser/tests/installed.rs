@@ -34,7 +34,7 @@ async fn every_command_works_in_any_folder() -> Result<()> {
 
     let mut server = command("serve --port 0 --no-open").stdout(Stdio::piped()).spawn()?;
     let mut line = String::new();
-    BufReader::new(server.stdout.as_mut().context("a pipe")?).read_line(&mut line)?;
+    BufReader::new(server.stdout.as_mut().context("stdout is not piped")?).read_line(&mut line)?;
     let result =
         step_the_duel(line.split(' ').find(|word| word.starts_with("http")).unwrap_or_default()).await;
     server.kill()?;

@@ -1,5 +1,4 @@
-//! The same seed gives the same run here and in the browser: the page's own sentences, step by step, against those
-//! of the core that is compiled for this machine.
+//! Checks that a seed gives the same run natively and in the browser, by comparing the status text at each step.
 
 use anyhow::Result;
 use paxoscope::scene::{View, spoken};
@@ -12,20 +11,20 @@ use std::rc::Rc;
 const SEED: u64 = 4711;
 const STEPS: usize = 120;
 
-/// What is said at each step of the run, on this machine.
+/// Returns the status text for each step of the run, computed natively.
 fn sentences() -> Vec<String> {
     let mut history = History::new(Rc::new(default_cluster()));
     let schedule = RandomSchedule::stormy(SEED);
     let mut sentences = Vec::new();
     while sentences.len() < STEPS {
         let Some(event) = schedule.next(history.world()) else { break };
-        history.act(&event).expect("a schedule chooses what is enabled");
+        history.act(&event).expect("the scheduler picks an enabled event");
         sentences.push(spoken(&View::of(&history, Terms::Standard)));
     }
     sentences
 }
 
-/// Sets a form's field as a person does, and tells the page.
+/// Returns a script that sets a form field and dispatches its change event.
 fn set(selector: &str, value: &str) -> String {
     format!(
         "(() => {{ const field = document.querySelector('{selector}'); field.value = '{value}'; \
@@ -34,7 +33,7 @@ fn set(selector: &str, value: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_seed_gives_the_same_run_on_this_machine_and_in_the_browser() -> Result<()> {
+async fn seed_gives_the_same_run_natively_and_in_the_browser() -> Result<()> {
     let server = PageServer::start().await?;
     let session = Session::start().await?;
     session.prefer_details(&server).await?;
@@ -44,12 +43,12 @@ async fn a_seed_gives_the_same_run_on_this_machine_and_in_the_browser() -> Resul
     session.evaluate(&set(".schedule input[inputmode=numeric]", &SEED.to_string())).await?;
     session.settle().await?;
     let expected = sentences();
-    assert!(expected.len() > 60, "the run is long enough to mean something");
+    assert!(expected.len() > 60, "the run is too short for a meaningful comparison");
     for (index, sentence) in expected.iter().enumerate() {
         session.press("ArrowRight").await?;
         session.settle().await?;
-        let said = session.evaluate("document.querySelector('body > p[role=status]').textContent").await?;
-        assert_eq!(said.as_str(), Some(sentence.as_str()), "step {}", index + 1);
+        let status = session.evaluate("document.querySelector('body > p[role=status]').textContent").await?;
+        assert_eq!(status.as_str(), Some(sentence.as_str()), "step {}", index + 1);
     }
     Ok(())
 }

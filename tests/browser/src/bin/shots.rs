@@ -1,5 +1,5 @@
-//! Takes a picture of every screen, in every size, light and dark: `shots FOLDER [NAME…]`. The name `ends` stands for the
-//! last step of every lesson, which is taken only if it is asked for.
+//! Takes a screenshot of every screen at every size, in light and dark: `shots FOLDER [NAME…]`. The name `ends` selects
+//! the last step of every lesson, which is not captured by default.
 
 use std::fs;
 use std::path::PathBuf;
@@ -8,14 +8,14 @@ use anyhow::{Context, Result};
 use paxoscope_browser::steps::Step;
 use paxoscope_browser::{Browser, PageServer, Scheme, Session, Viewport};
 
-/// Something worth a picture. A new one is a new row in [`SCREENS`].
+/// A screen to capture. To add one, add a row to [`SCREENS`].
 #[derive(Clone, Copy)]
 struct Screen<'a> {
-    /// The first part of the file's name.
+    /// The prefix of the file name.
     name: &'a str,
     /// The route, such as `#/`.
     route: &'a str,
-    /// What is done there before the picture is taken.
+    /// The steps to perform before the screenshot.
     steps: &'static [Step],
 }
 
@@ -166,7 +166,7 @@ const SCREENS: &[Screen<'static>] = &[
     Screen {
         name: "speaker",
         route: "#/lesson/duel/9",
-        // A window of its own would not be in the picture; a frame hears the page as well.
+        // A separate window would not appear in the screenshot, and a frame receives the same messages from the page.
         steps: &[
             Step::Press("f"),
             Step::Script(
@@ -221,7 +221,7 @@ async fn main() -> Result<()> {
     let mut arguments = std::env::args_os().skip(1);
     let folder = PathBuf::from(arguments.next().context("usage: shots FOLDER [NAME…]")?);
     let names: Vec<String> = arguments.map(|name| name.to_string_lossy().into_owned()).collect();
-    fs::create_dir_all(&folder).with_context(|| format!("cannot make {}", folder.display()))?;
+    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let server = PageServer::start().await?;
     let mut count = 0;
     let ends = if names.iter().any(|name| name == "ends") { ends()? } else { Vec::new() };
@@ -230,16 +230,16 @@ async fn main() -> Result<()> {
     let screens: Vec<Screen<'_>> = SCREENS.iter().filter(is_wanted).copied().chain(ends).collect();
     for screen in &screens {
         for scheme in [Scheme::Light, Scheme::Dark] {
-            // A browser of its own, so that nothing the page stores shows up in the next picture.
+            // Use a fresh browser, so that stored state does not leak into the next screenshot.
             let session = Session::start_in(Browser::Chromium).await?;
             session.prefer_scheme(scheme).await?;
-            // Pictures of things in motion would differ every time.
+            // Animations would make the screenshots nondeterministic.
             session.prefer_reduced_motion().await?;
             for viewport in VIEWPORTS {
                 let file =
                     format!("{}-{}x{}-{}.png", screen.name, viewport.width, viewport.height, scheme.name());
                 let picture =
-                    take(&session, &server, screen, *viewport).await.with_context(|| file.clone())?;
+                    capture(&session, &server, screen, *viewport).await.with_context(|| file.clone())?;
                 fs::write(folder.join(&file), picture).with_context(|| format!("cannot write {file}"))?;
                 println!("{file}");
                 count += 1;
@@ -250,7 +250,7 @@ async fn main() -> Result<()> {
     Ok(())
 }
 
-/// The last step of every lesson: the file's name and the route.
+/// Returns the file name and route for the last step of every lesson.
 fn ends() -> Result<Vec<(String, String)>> {
     let end = |lesson: &std::rc::Rc<paxoscope::lesson::Lesson>| {
         let slug = &lesson.slug;
@@ -260,7 +260,7 @@ fn ends() -> Result<Vec<(String, String)>> {
     paxoscope::lesson::library().iter().map(end).collect()
 }
 
-async fn take(
+async fn capture(
     session: &Session,
     server: &PageServer,
     screen: &Screen<'_>,

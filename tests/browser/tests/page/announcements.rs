@@ -4,9 +4,9 @@ use anyhow::{Result, ensure};
 
 use crate::support::{Visit, visit};
 
-/// Notes what live regions say, as a screen reader does: the whole region, once for all that changes at once. Of a region that
-/// has only just come nobody hears a word.
-const LISTEN: &str = "void (() => {
+/// Records live-region announcements as a screen reader makes them: the whole region, once per batch of changes. A
+/// region that was just inserted is not announced.
+const RECORD_ANNOUNCEMENTS: &str = "void (() => {
     window.heard = [];
     const region = node => (node.closest ? node : node.parentElement)?.closest('[aria-live], [role=status], [role=alert], output');
     new MutationObserver(changes => {
@@ -18,43 +18,43 @@ const LISTEN: &str = "void (() => {
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
 })()";
 
-/// Presses a key and says what is heard then.
-async fn hear(page: &Visit, key: &str) -> Result<Vec<String>> {
+/// Presses a key and returns the resulting announcements.
+async fn announcements_after(page: &Visit, key: &str) -> Result<Vec<String>> {
     page.evaluate("void heard.splice(0)").await?;
     page.key(key).await?;
     page.list("heard").await
 }
 
 #[tokio::test]
-async fn a_step_is_one_announcement_here_before_a_hall_and_in_a_frame() -> Result<()> {
+async fn step_is_announced_once_in_every_mode() -> Result<()> {
     visit("#/", async |page| {
-        for way in ["", "f", "?embed"] {
-            let query = if way == "f" { "" } else { way };
+        for mode in ["", "f", "?embed"] {
+            let query = if mode == "f" { "" } else { mode };
             page.open(&page.server.url(&format!("/{query}#/lesson/two-proposers/1"))).await?;
             page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
-            // What makes questions is fetched before anybody listens: that is announced, too.
+            // Open a question before recording starts, because loading the question generator is also announced.
             page.keys(&["q", "Escape"]).await?;
-            if way == "f" {
+            if mode == "f" {
                 page.key("f").await?;
             }
-            page.evaluate(LISTEN).await?;
+            page.evaluate(RECORD_ANNOUNCEMENTS).await?;
             let part = "The acceptors promise. Watch each acceptor record (8,A) as its promised ballot, shown as highest proposed.";
-            assert_eq!(hear(page, "ArrowRight").await?, [part], "a part begins, {way}");
-            let step = hear(page, "ArrowRight").await?;
-            ensure!(step.len() == 1 && step[0].starts_with("top receives prepare (8,A)"), "{way}: {step:?}");
-            let asked = hear(page, "q").await?;
+            assert_eq!(announcements_after(page, "ArrowRight").await?, [part], "start of a part, {mode}");
+            let step = announcements_after(page, "ArrowRight").await?;
+            ensure!(step.len() == 1 && step[0].starts_with("top receives prepare (8,A)"), "{mode}: {step:?}");
+            let question = announcements_after(page, "q").await?;
             ensure!(
-                asked.len() == 1 && asked[0].starts_with("Predict: What does mid do"),
-                "{way}: {asked:?}"
+                question.len() == 1 && question[0].starts_with("Predict: What does mid do"),
+                "{mode}: {question:?}"
             );
-            ensure!(asked[0].contains(" 1: ") && asked[0].contains(" 2: "), "with its answers: {asked:?}");
-            assert_eq!(hear(page, "Escape").await?, Vec::<String>::new(), "{way}");
+            ensure!(question[0].contains(" 1: ") && question[0].contains(" 2: "), "the answers are missing: {question:?}");
+            assert_eq!(announcements_after(page, "Escape").await?, Vec::<String>::new(), "{mode}");
             page.key("q").await?;
-            let told = hear(page, "1").await?;
-            ensure!(told.len() == 1 && told[0].starts_with("mid receives prepare (8,A)"), "{way}: {told:?}");
+            let feedback = announcements_after(page, "1").await?;
+            ensure!(feedback.len() == 1 && feedback[0].starts_with("mid receives prepare (8,A)"), "{mode}: {feedback:?}");
             ensure!(
-                told[0].contains("Right.") || told[0].contains("Not quite. The answer is "),
-                "{way}: {told:?}"
+                feedback[0].contains("Right.") || feedback[0].contains("Not quite. The answer is "),
+                "{mode}: {feedback:?}"
             );
         }
         Ok(())
@@ -62,28 +62,28 @@ async fn a_step_is_one_announcement_here_before_a_hall_and_in_a_frame() -> Resul
     .await
 }
 
-/// Two copies of a message that are lost are two steps, which sound the same.
+/// Dropping two copies of a message gives two steps with identical announcements.
 #[tokio::test]
-async fn the_same_sentence_again_is_heard_again() -> Result<()> {
+async fn identical_announcement_is_repeated() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("1").await?;
         page.click_in("In flight", "button", "prepare (1,A), A to A₁").await?;
         page.key("u").await?;
-        page.evaluate(LISTEN).await?;
-        assert_eq!(hear(page, "x").await?, ["prepare (1,A) from A to A₁ is lost."]);
+        page.evaluate(RECORD_ANNOUNCEMENTS).await?;
+        assert_eq!(announcements_after(page, "x").await?, ["prepare (1,A) from A to A₁ is lost."]);
         page.click_in("In flight", "button", "prepare (1,A), A to A₁, a duplicate").await?;
-        assert_eq!(hear(page, "x").await?, ["prepare (1,A) from A to A₁ is lost."]);
+        assert_eq!(announcements_after(page, "x").await?, ["prepare (1,A) from A to A₁ is lost."]);
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn an_answer_keeps_the_focus_and_says_whether_it_is_right() -> Result<()> {
+async fn answer_keeps_focus_and_is_marked_right_or_wrong() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         page.evaluate("void document.querySelector('.quiz button').focus()").await?;
         page.key("Enter").await?;
-        page.is_at("#/lesson/two-proposers/21").await?;
+        page.wait_for_hash("#/lesson/two-proposers/21").await?;
         assert_eq!(page.focus().await?, "1 It accepts: ballot 8 was prepared first wrong");
         let group = page.by_role("group", "Question").await?;
         let names =
@@ -97,22 +97,22 @@ async fn an_answer_keeps_the_focus_and_says_whether_it_is_right() -> Result<()> 
             "{}",
             group.text().await?
         );
-        // What can't be pressed any more leaves its keys to the page.
+        // The page's shortcuts still work while the disabled answer button has the focus.
         page.key("Space").await?;
         page.wait_until("Number(location.hash.split('/').pop()) > 21").await
     })
     .await
 }
 
-/// What has the focus, as far as it tells where one is.
-const PLACE: &str =
+/// The text of the focused heading or table header, or else the focused element's tag name.
+const FOCUS: &str =
     "(focused => focused.matches('h1, th') ? focused.textContent : focused.tagName)(document.activeElement)";
 
 #[tokio::test]
-async fn another_page_is_heard_by_its_heading() -> Result<()> {
+async fn navigation_focuses_the_new_heading() -> Result<()> {
     visit("#/lesson/two-proposers/12", async |page| {
-        assert_eq!(page.words(PLACE).await?, "BODY", "the first page the browser announces");
-        // While the screen is not full yet, F fills it again and ends nothing.
+        assert_eq!(page.eval_text(FOCUS).await?, "BODY", "the browser announces the first page itself");
+        // Disable full screen: until the transition completes, F requests it again instead of leaving the presentation.
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         for (key, heading) in [
             ("e", "Single-decree Paxos"),
@@ -122,18 +122,18 @@ async fn another_page_is_heard_by_its_heading() -> Result<()> {
             ("o", "Paxos, one message at a time"),
         ] {
             page.key(key).await?;
-            page.wait_until(&format!("{PLACE} === {}", serde_json::json!(heading))).await?;
+            page.wait_until(&format!("{FOCUS} === {}", serde_json::json!(heading))).await?;
         }
         page.click("link", "Sandbox").await?;
         page.wait_until("document.activeElement.matches('.workbench h1')").await?;
         page.goto_route("#/glossary/quorum").await?;
-        page.wait_until(&format!("{PLACE}.startsWith('quorum')")).await
+        page.wait_until(&format!("{FOCUS}.startsWith('quorum')")).await
     })
     .await
 }
 
 #[tokio::test]
-async fn a_question_that_is_put_away_leaves_the_focus_at_the_next_step() -> Result<()> {
+async fn closing_a_question_focuses_the_step_button() -> Result<()> {
     visit("#/lesson/duel/1", async |page| {
         page.key("q").await?;
         page.evaluate("void document.querySelector('.quiz-close').focus()").await?;

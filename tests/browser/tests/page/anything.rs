@@ -1,19 +1,20 @@
-//! Whatever is pressed, in whatever order: the page goes on.
+//! A monkey test: the page must survive any sequence of inputs.
 
 use anyhow::{Result, ensure};
 use fastrand::Rng;
 use paxoscope::lesson::{index, starts};
 
-use crate::modes::PLACES;
+use crate::modes::ROUTES;
 use crate::support::{Visit, visit};
 
-/// What is pressed: steps most of all, and every letter but that of the speaker's window, which would have to be closed.
+/// The keys to press, weighted towards stepping. `s` is omitted, because it opens the speaker's window, which would
+/// have to be closed.
 const KEYS: &str = "ArrowRight ArrowRight ArrowRight ArrowLeft ArrowUp ArrowDown PageDown PageUp Home End Space Enter Escape Tab \
     Tab Backspace Delete Control+z Control+Shift+z a b c d e f g h i j k l m n o p q r t u v w x y z \
     0 1 2 3 4 5 6 7 8 9 ? , . - / [ ]";
 
-/// Presses the one of all that can be pressed that a number says, writes into it, or chooses from it. Behind an open dialog
-/// nobody can press anything.
+/// Picks a control by number and clicks it, types into it or selects an option. While a modal dialog is open, only its
+/// controls are candidates.
 const PRESS: &str = "(number => {
     const all = [...(document.querySelector(':modal') ?? document)
         .querySelectorAll('button, a[href], input, select, textarea, summary, [data-target], .lane-name')]
@@ -33,22 +34,22 @@ const PRESS: &str = "(number => {
     return `${one.tagName} ${one.ariaLabel ?? one.textContent.trim().slice(0, 40)}`;
 })";
 
-fn somewhere(random: &mut Rng) -> String {
-    let known = match random.u8(..4) {
-        0 => return PLACES[random.usize(..PLACES.len())].to_owned(),
+fn random_route(random: &mut Rng) -> String {
+    let routes = match random.u8(..4) {
+        0 => return ROUTES[random.usize(..ROUTES.len())].to_owned(),
         1 => starts().map(|start| format!("#/start/{}", start.slug)).collect::<Vec<_>>(),
         _ => index().map(|lesson| format!("#/lesson/{}/{}", lesson.slug, random.u8(..12))).collect(),
     };
-    known[random.usize(..known.len())].clone()
+    routes[random.usize(..routes.len())].clone()
 }
 
-/// Does anything, and says what it was.
-async fn do_anything(page: &Visit, random: &mut Rng) -> Result<String> {
+/// Performs a random action and returns its description.
+async fn random_action(page: &Visit, random: &mut Rng) -> Result<String> {
     match random.u8(..100) {
         0..5 => {
-            let place = somewhere(random);
-            page.evaluate(&format!("void (location.hash = '{place}')")).await?;
-            Ok(place)
+            let route = random_route(random);
+            page.evaluate(&format!("void (location.hash = '{route}')")).await?;
+            Ok(route)
         }
         5 => {
             page.evaluate("void history.back()").await?;
@@ -60,26 +61,26 @@ async fn do_anything(page: &Visit, random: &mut Rng) -> Result<String> {
             page.press(key).await?;
             Ok(key.to_owned())
         }
-        _ => page.words(&format!("{PRESS}({})", random.u32(..))).await,
+        _ => page.eval_text(&format!("{PRESS}({})", random.u32(..))).await,
     }
 }
 
-/// `PAXOSCOPE_PRESSES` says how much is pressed; the same number presses the same.
+/// `PAXOSCOPE_PRESSES` sets both the number of inputs and the seed.
 #[tokio::test]
-async fn whatever_is_pressed_the_page_goes_on() -> Result<()> {
+async fn page_survives_random_input() -> Result<()> {
     let presses = std::env::var("PAXOSCOPE_PRESSES").ok().and_then(|it| it.parse().ok()).unwrap_or(600);
     visit("#/sandbox", async |page| {
         let mut random = Rng::with_seed(presses);
-        let mut done = Vec::new();
+        let mut actions = Vec::new();
         for _ in 0..presses {
-            done.push(do_anything(page, &mut random).await?);
-            let is_well = page.holds("!document.querySelector('.panic')").await?;
-            // Firefox takes its time to say.
-            let said = if done.len().is_multiple_of(25) { page.console_errors().await? } else { Vec::new() };
-            let latest = &done[done.len().saturating_sub(40)..];
+            actions.push(random_action(page, &mut random).await?);
+            let is_alive = page.holds("!document.querySelector('.panic')").await?;
+            // Reading Firefox's console is slow, so check it only every 25 inputs.
+            let errors = if actions.len().is_multiple_of(25) { page.console_errors().await? } else { Vec::new() };
+            let latest = &actions[actions.len().saturating_sub(40)..];
             ensure!(
-                is_well && said.is_empty(),
-                "broken by the last of these: {latest:#?}\nconsole: {said:?}"
+                is_alive && errors.is_empty(),
+                "the page failed after these inputs: {latest:#?}\nconsole: {errors:?}"
             );
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! Writing a lesson in the page.
+//! The lesson editor.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Browser;
@@ -6,7 +6,7 @@ use paxoscope_browser::Browser;
 use crate::share::drop_file;
 use crate::support::visit;
 
-/// A lesson as somebody has it on their disk.
+/// The source of a minimal lesson.
 pub const TEA: &str = "---
 title: Tea
 deck: none
@@ -26,17 +26,17 @@ expect A1: promised = 1
 ```
 ";
 
-/// Waits until the address brings the lesson along, at this stop.
-pub async fn is_at_own(page: &crate::support::Visit, stop: usize) -> Result<()> {
+/// Waits until the URL holds a custom lesson at the given stop.
+pub async fn wait_for_own_lesson(page: &crate::support::Visit, stop: usize) -> Result<()> {
     let end = if stop == 0 { String::new() } else { format!("\\/{stop}") };
     page.wait_until(&format!("/^#\\/own\\/[^/]+{end}$/.test(location.hash)")).await?;
     page.settle().await
 }
 
-async fn has_written(page: &crate::support::Visit, words: &str) -> Result<()> {
+async fn wait_for_editor_message(page: &crate::support::Visit, text: &str) -> Result<()> {
     page.wait_until(&format!(
         "document.querySelector('.own-mistake')?.textContent.includes({})",
-        serde_json::json!(words)
+        serde_json::json!(text)
     ))
     .await
 }
@@ -49,17 +49,17 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
         }
         page.key("l").await?;
         page.click("button", "Record as a lesson").await?;
-        is_at_own(page, 0).await?;
-        has_written(page, "The lesson runs without errors").await?;
+        wait_for_own_lesson(page, 0).await?;
+        wait_for_editor_message(page, "The lesson runs without errors").await?;
         page.key("PageDown").await?;
-        is_at_own(page, 1).await?;
-        // Who types pages through the file.
+        wait_for_own_lesson(page, 1).await?;
+        // PageDown in the editor scrolls the source and does not step the lesson.
         page.evaluate("document.querySelector('.own-source').focus()").await?;
         page.key("PageDown").await?;
         page.evaluate("document.activeElement.blur()").await?;
         page.key("PageDown").await?;
-        is_at_own(page, 2).await?;
-        // A mistake is told with its place, and the run stays.
+        wait_for_own_lesson(page, 2).await?;
+        // An error is reported with its position, and the run stays on screen.
         page.evaluate(
             "(() => { const field = document.querySelector('.own-source');
                 field.value = field.value.replace('```run', '```figure');
@@ -69,7 +69,7 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
         page.wait_until("/^\\d+:\\d+: /.test(document.querySelector('.own-mistake')?.textContent)").await?;
         ensure!(
             page.holds("document.querySelectorAll('.card').length > 3").await?,
-            "the stage is still there"
+            "the stage has disappeared"
         );
         page.evaluate(
             "(() => { const field = document.querySelector('.own-source');
@@ -81,7 +81,7 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
         page.click("button", "Link").await?;
         let link = page.wait_for(".own-link").await?.prop("value").await?.unwrap_or_default();
         ensure!(link.contains("#/own/"), "{link}");
-        // The address follows a little later.
+        // The URL is updated after a short delay.
         page.wait_until(&format!("{}.includes(location.hash.split('/')[2])", serde_json::json!(link)))
             .await?;
         page.client.refresh().await?;
@@ -94,26 +94,26 @@ async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> 
 }
 
 #[tokio::test]
-async fn lesson_is_put_on_paper_part_by_part() -> Result<()> {
+async fn lesson_prints_one_section_per_part() -> Result<()> {
     visit("#/lesson/duel/9", async |page| {
         page.evaluate("void (document.querySelector('.workbench').wasHere = true)").await?;
         page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
         page.wait_until("document.querySelectorAll('.paper section').length === 10").await?;
-        // A browser that prints does not wait, so what draws the steps is fetched while the page stands still.
+        // Printing must log no warning, except about a resource that it needs immediately.
         let warnings = page.console_errors().await?;
         ensure!(warnings.iter().all(|warning| warning.contains("needed at once")), "{warnings:?}");
         ensure!(
             page.holds("document.querySelectorAll('.paper .paired svg').length >= 8").await?,
-            "a diagram for each part in which something happens"
+            "each part with steps should have a diagram"
         );
         page.evaluate("dispatchEvent(new Event('afterprint'))").await?;
         page.wait_until("!document.querySelector('.paper')").await?;
         ensure!(
             page.holds("document.querySelector('.workbench').wasHere").await?,
-            "the screen stays as it is"
+            "printing should not re-create the workbench"
         );
-        page.is_at("#/lesson/duel/9").await?;
-        // What stands on the screen would be three sheets. WebKit's driver can't print.
+        page.wait_for_hash("#/lesson/duel/9").await?;
+        // Printing just the screen would give three pages. WebKit's driver cannot print.
         if page.browser != Browser::WebKit {
             let sheets = page.print_lesson().await?;
             ensure!(sheets >= 5, "{sheets} sheets");
@@ -133,11 +133,11 @@ async fn lesson_is_put_on_paper_part_by_part() -> Result<()> {
     .await
 }
 
-/// The browser's own Print takes what stands there once nothing is left to do at once, however slow the computer is: here every
-/// look at the clock takes it 20 ms.
+/// The browser's Print command captures the page as soon as the microtasks have run, however slow the computer is. Here
+/// every clock reading advances the time by 20 ms.
 #[tokio::test]
-async fn slow_computer_prints_every_step_too() -> Result<()> {
-    const SLOWLY: &str = "const done = arguments[0];
+async fn slow_computer_prints_every_step() -> Result<()> {
+    const PRINT_WITH_SLOW_CLOCK: &str = "const done = arguments[0];
         const now = Date.now;
         let late = 0;
         Date.now = () => now() + (late += 20);
@@ -149,46 +149,47 @@ async fn slow_computer_prints_every_step_too() -> Result<()> {
                 steps[0]?.lastChild.data, steps.at(-1)?.lastChild.data]);
         })();";
     visit("#/lesson/first-minute", async |page| {
-        let seen = page.client.execute_async(SLOWLY, Vec::new()).await?;
+        let printed = page.client.execute_async(PRINT_WITH_SLOW_CLOCK, Vec::new()).await?;
         let [first, last] = [
             "1. A prepares 1: it asks every acceptor for a promise.",
             "13. L receives success 1 foo from A. L learns foo.",
         ];
-        assert_eq!(seen, serde_json::json!([13, 13, first, last]));
+        assert_eq!(printed, serde_json::json!([13, 13, first, last]));
         Ok(())
     })
     .await
 }
 
-/// The longest lesson has hundreds of steps: nine of them share a page. (To make a file of it would take a driver too long.)
+/// The longest lesson has hundreds of steps, printed nine to a page. The test makes no PDF, because the driver would
+/// take too long.
 #[tokio::test]
-async fn longest_lesson_is_put_on_paper_step_by_step() -> Result<()> {
+async fn longest_lesson_prints_every_step() -> Result<()> {
     visit("#/lesson/election", async |page| {
         page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
         page.wait_until("document.querySelector('.paper section:last-of-type .strip > li')").await?;
         let numbers =
             "[...document.querySelectorAll('.strip > li')].map(step => parseInt(step.lastChild.data))";
-        let is_each = format!("{numbers}.every((number, index) => number === index + 1)");
-        ensure!(page.holds(&is_each).await?, "a step is left out");
+        let is_consecutive = format!("{numbers}.every((number, index) => number === index + 1)");
+        ensure!(page.holds(&is_consecutive).await?, "a step is missing");
         let count = page.evaluate(&format!("{numbers}.length")).await?.as_u64().unwrap_or_default();
         ensure!(count > 200, "{count} steps");
         let is_small = "document.querySelectorAll('.strip:not([data-many=true])').length === 0";
-        ensure!(page.holds(is_small).await?, "four on a page");
+        ensure!(page.holds(is_small).await?, "expected nine steps per page, not four");
         Ok(())
     })
     .await
 }
 
-/// A page of A4 on its side has room for 28 steps.
+/// A landscape A4 page fits 28 steps.
 #[tokio::test]
-async fn long_part_is_put_on_paper_in_pieces_that_fit() -> Result<()> {
+async fn long_diagram_is_split_to_fit_the_printed_page() -> Result<()> {
     visit("#/sandbox", async |page| {
         let tea = TEA.replace("expect A1: promised = 1\n", &"crash A2\nrestart A2\n".repeat(30));
         drop_file(page, "tea.md", tea).await?;
-        is_at_own(page, 0).await?;
+        wait_for_own_lesson(page, 0).await?;
         page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
         page.wait_until("document.querySelectorAll('.paper .paired').length === 3").await?;
-        // An A4 page on its side is 1010 px wide, and the names of nodes have 100 of them.
+        // A landscape A4 page is 1010 px wide, of which the node names take 100.
         let widths =
             "[...document.querySelectorAll('.paper .paired-plot')].map(plot => parseFloat(plot.style.width))";
         let widest = page.evaluate(&format!("Math.max(...{widths})")).await?;
@@ -199,20 +200,20 @@ async fn long_part_is_put_on_paper_in_pieces_that_fit() -> Result<()> {
 }
 
 #[tokio::test]
-async fn lesson_file_that_is_dropped_is_run() -> Result<()> {
+async fn dropped_lesson_file_opens_and_plays() -> Result<()> {
     visit("#/sandbox", async |page| {
         drop_file(page, "tea.md", TEA).await?;
-        is_at_own(page, 0).await?;
+        wait_for_own_lesson(page, 0).await?;
         page.shows("Lesson", "Is there tea?").await?;
         page.key("ArrowRight").await?;
-        page.says("A prepares 1").await?;
-        is_at_own(page, 1).await
+        page.wait_for_status("A prepares 1").await?;
+        wait_for_own_lesson(page, 1).await
     })
     .await
 }
 
 #[tokio::test]
-async fn draft_that_cannot_be_stored_gets_a_warning() -> Result<()> {
+async fn unsaved_draft_shows_a_warning() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
         page.keys(&["ArrowRight", "l"]).await?;
@@ -224,7 +225,7 @@ async fn draft_that_cannot_be_stored_gets_a_warning() -> Result<()> {
 }
 
 #[tokio::test]
-async fn math_and_tables_are_typeset_and_an_error_leads_to_its_line() -> Result<()> {
+async fn math_and_tables_render_and_errors_link_to_their_line() -> Result<()> {
     let source = TEA.replace(
         "```run",
         "$n < \\frac{a}{2} \\text{<img src=x>}$ <i>raw</i>\n\n| a |\n|-|\n| 1 |\n\n```run",
@@ -241,10 +242,10 @@ async fn math_and_tables_are_typeset_and_an_error_leads_to_its_line() -> Result<
             it.value = it.value.replace('A prepares', 'Z prepares');
             it.dispatchEvent(new InputEvent('input', { bubbles: true }))";
         page.client.execute(edit, Vec::new()).await?;
-        has_written(page, "Z prepares").await?;
+        wait_for_editor_message(page, "Z prepares").await?;
         page.click_in("Lesson", "button", "Go to line 20").await?;
         let selected = "(it => it.value.slice(it.selectionStart, it.selectionEnd))(document.activeElement)";
-        assert_eq!(page.words(selected).await?.trim(), "Z prepares 1");
+        assert_eq!(page.eval_text(selected).await?.trim(), "Z prepares 1");
         Ok(())
     })
     .await

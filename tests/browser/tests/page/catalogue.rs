@@ -1,16 +1,16 @@
-//! The catalogue: lessons open from it and play to their end, and a search finds its way through it.
+//! The catalogue: opening lessons, playing them to the end, and searching.
 
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::{Action, AppState, Page, Progress};
 use paxoscope::lesson::{decks, index};
 use paxoscope::share::{Route, write_route};
 
-use crate::overview::has_text;
+use crate::overview::wait_for_text;
 use crate::support::{Visit, visit};
 
-/// Notes every text that the catalogue of words did not have, or could not fill in, in whatever is drawn from now on. Only
-/// what has changed is looked at: the whole page at every step would take longer than all the lessons.
-const WATCH_WORDS: &str = r"window.missing = new Set();
+/// Records every missing translation and unfilled placeholder rendered from now on. It inspects only changed nodes,
+/// because scanning the whole page at each step would take longer than playing the lessons.
+const WATCH_MISSING_TEXT: &str = r"window.missing = new Set();
     const look = text => text?.match(/\[[a-z]+(-[a-z0-9]+)+\]|\{ ?\$/g)?.forEach(text => missing.add(text));
     look(document.body.innerHTML);
     new MutationObserver(changes => changes.forEach(change => {
@@ -18,8 +18,9 @@ const WATCH_WORDS: &str = r"window.missing = new Set();
         look(change.type === 'attributes' ? change.target.getAttribute(change.attributeName) : change.target.data);
     })).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });";
 
-/// Presses keys one after the other, each once the page has done what the one before it asked for. Nothing is painted meanwhile:
-/// thousands of pictures would take minutes. (Other tests step lessons with the keyboard itself, and look.)
+/// Dispatches keys in turn, each after the page has handled the previous one. The page is hidden meanwhile, because
+/// painting thousands of frames would take minutes. Other tests step through lessons with real key presses and check
+/// the rendering.
 const PRESS: &str = "const [keys, done] = arguments;
     const { port1, port2 } = new MessageChannel();
     document.body.hidden = true;
@@ -30,15 +31,15 @@ const PRESS: &str = "const [keys, done] = arguments;
     };
     port2.postMessage(null)";
 
-/// The keys that lead from a lesson's beginning to its end, with the first answer to every question; and the address of
-/// its end. The page's own core says where there is a question.
-fn way_through(slug: &str) -> Result<(Vec<&'static str>, String)> {
+/// Returns the keys that play a lesson to its end, picking the first answer to every question, and the final route. It
+/// runs the page's reducer natively to find the questions.
+fn keys_to_end(slug: &str) -> Result<(Vec<&'static str>, String)> {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop: 0 }));
     let mut keys = Vec::new();
     loop {
         let Page::Lesson(page) = &state.page else {
-            anyhow::bail!("{slug} is no lesson: {:?}", state.problem)
+            anyhow::bail!("{slug} is not a lesson: {:?}", state.problem)
         };
         let (key, action) = if page.waits_for_answer() {
             ("1", Action::Choose(1))
@@ -55,13 +56,13 @@ fn way_through(slug: &str) -> Result<(Vec<&'static str>, String)> {
 /// Goes home and follows the link to a deck's page.
 async fn open_deck(page: &Visit, key: &str) -> Result<()> {
     page.key("o").await?;
-    page.is_at("#/").await?;
+    page.wait_for_hash("#/").await?;
     page.wait_for(&format!(".home a[href='#/deck/{key}']")).await?.click().await?;
     page.wait_for(".chapters").await?;
-    page.is_at(&format!("#/deck/{key}")).await
+    page.wait_for_hash(&format!("#/deck/{key}")).await
 }
 
-/// Evaluates a list of texts on every deck's page and joins the results.
+/// Evaluates a string list expression on every deck's page and concatenates the results.
 async fn list_in_all_decks(page: &Visit, expression: &str) -> Result<Vec<String>> {
     let mut all = Vec::new();
     for key in decks().iter().map(|deck| deck.key).chain(["none"]) {
@@ -73,44 +74,44 @@ async fn list_in_all_decks(page: &Visit, expression: &str) -> Result<Vec<String>
 
 /// Opens a lesson by its link in the catalogue and plays it to its end. Returns how many questions were answered.
 async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
-    let (keys, end) = way_through(slug)?;
+    let (keys, end) = keys_to_end(slug)?;
     open_deck(page, deck).await?;
     let link = page.wait_for(&format!(".home a[href='#/lesson/{slug}/0']")).await?;
     link.click().await?;
-    page.is_at(&format!("#/lesson/{slug}/0")).await?;
-    // The address is there before the lesson: what is typed meanwhile is for the catalogue.
+    page.wait_for_hash(&format!("#/lesson/{slug}/0")).await?;
+    // The URL changes before the lesson renders, and keys pressed in between would go to the catalogue.
     page.wait_for(".lesson .steps").await?;
     page.client.execute_async(PRESS, vec![serde_json::json!(keys)]).await?;
-    page.is_at(&end).await?;
-    page.says("").await?;
+    page.wait_for_hash(&end).await?;
+    page.wait_for_status("").await?;
     let parts = "[...document.querySelectorAll('.lesson .steps button')]";
     ensure!(
         page.holds(&format!("{parts}.at(-1).getAttribute('aria-current') === 'step'")).await?,
-        "the last part"
+        "the last part is not the current one"
     );
     let is_over = "['lesson “', 'nothing left to do'].some(end => document.querySelector('.next-step').textContent.includes(end))";
-    ensure!(page.holds(is_over).await?, "something is left to do");
+    ensure!(page.holds(is_over).await?, "the lesson is not finished");
     ensure!(
         page.holds("!document.querySelector('.quiz button:not([aria-disabled])')").await?,
         "a question is still open"
     );
     let missing = page.list("[...window.missing]").await?;
-    ensure!(missing.is_empty(), "words are missing: {missing:?}");
+    ensure!(missing.is_empty(), "missing translations: {missing:?}");
     let errors = page.console_errors().await?;
     ensure!(errors.is_empty(), "{errors:?}");
     Ok(keys.iter().filter(|key| **key == "1").count())
 }
 
 #[tokio::test]
-async fn every_chapter_opens_from_the_catalogue_and_plays_by_key() -> Result<()> {
+async fn every_chapter_opens_and_plays_to_the_end() -> Result<()> {
     visit("#/", async |page| {
-        page.client.execute(WATCH_WORDS, Vec::new()).await?;
+        page.client.execute(WATCH_MISSING_TEXT, Vec::new()).await?;
         let links = "[...document.querySelectorAll('.deck a')].map(link => link.getAttribute('href'))";
         let listed = list_in_all_decks(page, links).await?;
         let listed: Vec<&str> = listed.iter().filter_map(|link| link.strip_prefix("#/lesson/")).collect();
         assert_eq!(listed.len(), index().count(), "{listed:?}");
         let mut questions = 0;
-        // The reducer tests play all lessons. Here, the first of each chapter shows that they are drawn.
+        // The reducer tests play all lessons, so the first of each chapter is enough to test the rendering.
         let mut sample: Vec<_> = index().collect();
         sample.dedup_by_key(|entry| (entry.deck, entry.chapter));
         for entry in &sample {
@@ -124,20 +125,20 @@ async fn every_chapter_opens_from_the_catalogue_and_plays_by_key() -> Result<()>
     .await
 }
 
-/// The titles that the catalogue shows.
+/// Returns the lesson titles shown in the catalogue.
 async fn titles(page: &Visit) -> Result<Vec<String>> {
     page.list("[...document.querySelectorAll('.lesson-title')].map(title => title.textContent)").await
 }
 
-async fn status_is(page: &Visit, words: &str) -> Result<()> {
+async fn check_search_status(page: &Visit, expected: &str) -> Result<()> {
     let status = "document.querySelector('.search [role=status]').textContent";
-    let said = page.words(status).await?;
-    ensure!(said.contains(words), "the search says `{said}` and not `{words}`");
+    let actual = page.eval_text(status).await?;
+    ensure!(actual.contains(expected), "expected `{expected}` in the search status `{actual}`");
     Ok(())
 }
 
 #[tokio::test]
-async fn search_finds_lessons_by_key_as_one_types() -> Result<()> {
+async fn search_filters_lessons_while_typing() -> Result<()> {
     visit("#/", async |page| {
         let course = titles(page).await?;
         page.key("/").await?;
@@ -151,9 +152,9 @@ async fn search_finds_lessons_by_key_as_one_types() -> Result<()> {
         );
         page.fill("Search lessons and scenarios", "r-ex2").await?;
         assert_eq!(titles(page).await?, ["Competing proposers and value adoption"]);
-        status_is(page, "One lesson and no scenario found.").await?;
+        check_search_status(page, "One lesson and no scenario found.").await?;
         page.fill("Search lessons and scenarios", "zebra").await?;
-        status_is(page, "No results for “zebra”.").await?;
+        check_search_status(page, "No results for “zebra”.").await?;
         assert_eq!(titles(page).await?, Vec::<String>::new());
         page.key("Escape").await?;
         assert_eq!(titles(page).await?, course);
@@ -161,19 +162,19 @@ async fn search_finds_lessons_by_key_as_one_types() -> Result<()> {
         page.key("Enter").await?;
         page.wait_until("location.hash.startsWith('#/lesson/')").await?;
         page.client.back().await?;
-        page.is_at("#/").await?;
-        status_is(page, "found.").await
+        page.wait_for_hash("#/").await?;
+        check_search_status(page, "found.").await
     })
     .await
 }
 
 #[tokio::test]
-async fn catalogue_has_the_decks_their_chapters_and_the_starts() -> Result<()> {
+async fn catalogue_lists_decks_chapters_and_scenarios() -> Result<()> {
     visit("#/", async |page| {
         for deck in decks() {
             open_deck(page, deck.key).await?;
-            assert_eq!(page.words("document.querySelector('main h1').textContent").await?, deck.title);
-            let byline = page.words("document.querySelector('main .lead').textContent").await?;
+            assert_eq!(page.eval_text("document.querySelector('main h1').textContent").await?, deck.title);
+            let byline = page.eval_text("document.querySelector('main .lead').textContent").await?;
             ensure!(byline.contains(deck.by), "{byline}");
         }
         let chapters: Vec<&str> =
@@ -188,8 +189,8 @@ async fn catalogue_has_the_decks_their_chapters_and_the_starts() -> Result<()> {
         let mut fails = list_in_all_decks(page, marks).await?;
         page.key("o").await?;
         page.wait_for(".home a[href='#/scenarios']").await?.click().await?;
-        has_text(page, ".what-if", "A majority crashes").await?;
-        has_text(page, ".what-if", "Nine acceptors, split 3–3–3").await?;
+        wait_for_text(page, ".what-if", "A majority crashes").await?;
+        wait_for_text(page, ".what-if", "Nine acceptors, split 3–3–3").await?;
         fails.extend(page.list(marks).await?);
         ensure!(fails.contains(&"violates: 3 Durability (liveness)".to_owned()), "{fails:?}");
         Ok(())

@@ -1,18 +1,18 @@
-//! Checking every schedule: what is found, what is said, and what one can try. `search.rs` has who does the work.
+//! The checker panel: verdicts, challenges and experiments. `search.rs` tests the worker that runs the search.
 
 use anyhow::{Result, ensure};
 
-use crate::overview::{has_text, press};
-use crate::search::verdict_says;
+use crate::overview::{wait_for_text, press};
+use crate::search::wait_for_verdict;
 use crate::support::visit;
 
 #[tokio::test]
-async fn shortest_run_is_found_shown_and_played_by_key_and_click() -> Result<()> {
+async fn shortest_counterexample_is_found_and_played() -> Result<()> {
     visit("#/sandbox?protocol=attempt-2", async |page| {
         page.key("k").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Violated in 6 steps (shortest run)").await?;
-        // It plays by itself, and again when it is asked to.
+        wait_for_verdict(page, "Violated in 6 steps (shortest run)").await?;
+        // The counterexample plays automatically, and again on request.
         let is_at_end = "document.querySelector('[aria-label=\"Transport\"]').textContent.includes('6 / 6')";
         page.wait_until(is_at_end).await?;
         page.shows("Safety", "Both Withdraw $20 and Deposit $10 were chosen").await?;
@@ -25,43 +25,43 @@ async fn shortest_run_is_found_shown_and_played_by_key_and_click() -> Result<()>
 }
 
 #[tokio::test]
-async fn verdict_says_whether_everything_was_looked_at() -> Result<()> {
+async fn verdict_reports_whether_the_search_was_exhaustive() -> Result<()> {
     visit("#/sandbox?protocol=paxos", async |page| {
         page.click("button", "Check").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "No violation found within these bounds").await?;
-        verdict_says(page, "Warning: no run chose a value.").await?;
+        wait_for_verdict(page, "No violation found within these bounds").await?;
+        wait_for_verdict(page, "Warning: no run chose a value.").await?;
         page.evaluate(
             "(() => { const field = [...document.querySelectorAll('.check .field input')].at(-2);
                 field.value = '1'; field.dispatchEvent(new Event('change', { bubbles: true })); })()",
         )
         .await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped at the step limit").await
+        wait_for_verdict(page, "Stopped at the step limit").await
     })
     .await
 }
 
-/// One of six steps is taken, so five are left. Then something else is looked for.
+/// After one of the counterexample's six steps, five remain. The test then switches to another goal.
 #[tokio::test]
-async fn search_goes_on_from_here_says_its_figures_and_looks_for_what_is_chosen() -> Result<()> {
+async fn search_starts_mid_run_reports_statistics_and_changes_goal() -> Result<()> {
     visit("#/sandbox?protocol=attempt-2", async |page| {
         page.key("ArrowRight").await?;
         page.key("k").await?;
         page.click("button", "From here").await?;
-        verdict_says(page, "Violated in 5 steps (shortest run)").await?;
-        verdict_says(page, "steps deep5states queued0MB of memory").await?;
+        wait_for_verdict(page, "Violated in 5 steps (shortest run)").await?;
+        wait_for_verdict(page, "steps deep5states queued0MB of memory").await?;
         let goal = page.by_role("combobox", "Look for").await?;
         goal.select_by_label("a value being chosen").await?;
         page.settle().await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Chosen in ").await
+        wait_for_verdict(page, "Chosen in ").await
     })
     .await
 }
 
 #[tokio::test]
-async fn bad_bounds_are_refused_in_words() -> Result<()> {
+async fn invalid_bound_is_rejected_with_a_message() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("k").await?;
         page.evaluate(
@@ -79,7 +79,7 @@ async fn bad_bounds_are_refused_in_words() -> Result<()> {
     .await
 }
 
-/// Does what the hint says: a step that is offered under these very words, or the message that it has selected.
+/// Follows the hint: clicks the step with the same label, or else delivers the message that the hint selected.
 const DO_HINT: &str = "(() => {
     const [, event] = document.querySelector('.hint').textContent.match(/^Next: (.*)\\. After that/);
     const step = [...document.querySelectorAll('.rows button')].find(button => button.textContent === event);
@@ -87,14 +87,14 @@ const DO_HINT: &str = "(() => {
 })()";
 
 #[tokio::test]
-async fn challenge_is_met_by_hints_alone_and_that_is_kept() -> Result<()> {
+async fn hints_solve_a_challenge_and_the_score_is_saved() -> Result<()> {
     const TILE: &str = r##".tile[href="#/challenges/two-truths"]"##;
     visit("#/challenges", async |page| {
-        has_text(page, TILE, "Two truths").await?;
+        wait_for_text(page, TILE, "Two truths").await?;
         press(page, TILE).await?;
         page.wait_until("location.hash.startsWith('#/sandbox?')").await?;
         page.client.refresh().await?;
-        has_text(page, ".task", "Two truths").await?;
+        wait_for_text(page, ".task", "Two truths").await?;
         page.settle().await?;
         let left = ["5 steps are left", "4 steps are left", "3 steps are left", "2 steps are left"];
         for left in left.into_iter().chain(["one step is left", "the goal is reached"]) {
@@ -103,45 +103,45 @@ async fn challenge_is_met_by_hints_alone_and_that_is_kept() -> Result<()> {
                 .await?;
             page.evaluate(DO_HINT).await?;
         }
-        has_text(page, ".task", "Reached in 6 steps.").await?;
+        wait_for_text(page, ".task", "Reached in 6 steps.").await?;
         page.open(&page.server.url("/#/challenges")).await?;
-        has_text(page, TILE, "your best: 6 steps").await
+        wait_for_text(page, TILE, "your best: 6 steps").await
     })
     .await
 }
 
 #[tokio::test]
-async fn impossible_challenge_is_met_by_its_certificate() -> Result<()> {
+async fn impossible_challenge_is_solved_by_a_proof() -> Result<()> {
     const TILE: &str = r##".tile[href="#/challenges/two-orders"]"##;
     visit("#/challenges", async |page| {
-        has_text(page, TILE, "proved impossible").await?;
+        wait_for_text(page, TILE, "proved impossible").await?;
         press(page, TILE).await?;
-        has_text(page, ".task", "Two orders").await?;
+        wait_for_text(page, ".task", "Two orders").await?;
         page.click("button", "Check from the start").await?;
-        has_text(page, ".task .hint", "the goal is unreachable").await?;
-        has_text(page, ".task", "you have seen the proof").await
+        wait_for_text(page, ".task .hint", "the goal is unreachable").await?;
+        wait_for_text(page, ".task", "you have seen the proof").await
     })
     .await
 }
 
 #[tokio::test]
-async fn rule_that_is_switched_off_breaks_as_soon_as_it_says() -> Result<()> {
+async fn experiment_fails_in_the_advertised_number_of_steps() -> Result<()> {
     const TILE: &str = r##".tile[href="#/experiments/minority-quorums"]"##;
     visit("#/experiments", async |page| {
-        has_text(page, TILE, "violation in 10 steps").await?;
+        wait_for_text(page, TILE, "violation in 10 steps").await?;
         press(page, TILE).await?;
-        has_text(page, ".task", "Minority quorums").await?;
+        wait_for_text(page, ".task", "Minority quorums").await?;
         page.settle().await?;
         page.shows("Network", "quorums 1 and 1 of 3 need not intersect!").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Violated in 10 steps (shortest run)").await
+        wait_for_verdict(page, "Violated in 10 steps (shortest run)").await
     })
     .await
 }
 
-/// Which values can still become chosen stands in the region Safety, at every step.
+/// The Safety region lists the values that can still be chosen, at every step.
 #[tokio::test]
-async fn what_can_still_be_chosen_is_shown_and_changes_with_the_run() -> Result<()> {
+async fn choosable_values_update_with_the_run() -> Result<()> {
     visit("#/lesson/two-proposers/0", async |page| {
         page.shows("Safety", "Can still be chosen").await?;
         for value in ["foo", "bar", "any other value"] {
@@ -159,9 +159,9 @@ async fn what_can_still_be_chosen_is_shown_and_changes_with_the_run() -> Result<
 async fn standard_check_is_described_and_completes() -> Result<()> {
     visit("#/sandbox?protocol=multi-paxos", async |page| {
         page.key("k").await?;
-        has_text(page, ".preset", "Cluster: 3 servers.").await?;
+        wait_for_text(page, ".preset", "Cluster: 3 servers.").await?;
         page.click("button", "Run the standard check").await?;
-        has_text(page, ".preset-verdict", "Some changed leader and filled 2 slots.").await
+        wait_for_text(page, ".preset-verdict", "Some changed leader and filled 2 slots.").await
     })
     .await
 }
@@ -171,7 +171,7 @@ async fn standard_check_finds_a_bug_that_needs_five_servers() -> Result<()> {
     visit("#/sandbox?protocol=multi-paxos&executed=overwritten", async |page| {
         page.key("k").await?;
         page.click("button", "Run the standard check").await?;
-        has_text(page, ".preset-verdict", "5 servers. No single step can be removed").await
+        wait_for_text(page, ".preset-verdict", "5 servers. No single step can be removed").await
     })
     .await
 }
@@ -180,7 +180,7 @@ async fn standard_check_finds_a_bug_that_needs_five_servers() -> Result<()> {
 async fn experiment_is_checked_from_its_prepared_opening() -> Result<()> {
     visit("#/experiments/overwritten-slot", async |page| {
         page.click("button", "Check from the opening").await?;
-        verdict_says(page, "Violated in 9 steps (shortest run)").await
+        wait_for_verdict(page, "Violated in 9 steps (shortest run)").await
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! The form of the sandbox's cluster.
+//! The sandbox's cluster settings form.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Pointer;
@@ -15,19 +15,19 @@ async fn acceptors(page: &Visit) -> Result<usize> {
 }
 
 #[tokio::test]
-async fn another_cluster_starts_a_new_run_and_undo_brings_the_old_one_back() -> Result<()> {
+async fn cluster_change_starts_a_new_run_and_can_be_undone() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.keys(&["1", "ArrowRight"]).await?;
-        let said = page.status().await?;
+        let before = page.status().await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         assert_eq!(page.focus().await?, "More acceptors");
-        page.says("Nothing has happened yet").await?;
+        page.wait_for_status("Nothing has happened yet").await?;
         assert_eq!(acceptors(page).await?, 5);
         page.shows("Network", "quorum 3 of 5").await?;
         page.wait_until("location.hash.includes('acceptors=5')").await?;
         page.keys(&["Control+z", "Control+z"]).await?;
-        page.says(&said).await?;
+        page.wait_for_status(&before).await?;
         assert_eq!(acceptors(page).await?, 3);
         page.shows("In flight", "In flight · 3").await?;
         page.shows("Network", "quorum 2 of 3").await
@@ -36,17 +36,17 @@ async fn another_cluster_starts_a_new_run_and_undo_brings_the_old_one_back() -> 
 }
 
 #[tokio::test]
-async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
+async fn invalid_setting_shows_an_error_and_keeps_the_run() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.keys(&["1", "ArrowRight"]).await?;
-        let said = page.status().await?;
+        let before = page.status().await?;
         page.fill("Promise quorum", "9").await?;
         page.key("Tab").await?;
         page.shows("Lesson", "The quorum size must be between 1 and the number of acceptors, not 9.").await?;
         let button = page.by_role("button", "Start a new run").await?;
-        ensure!(!button.is_enabled().await?, "a bad cluster can't be started");
+        ensure!(!button.is_enabled().await?, "an invalid cluster should disable the button");
         page.key("Enter").await?;
-        assert_eq!(page.status().await?, said);
+        assert_eq!(page.status().await?, before);
         assert_eq!(acceptors(page).await?, 3);
         page.fill("Promise quorum", "").await?;
         page.key("Tab").await?;
@@ -55,14 +55,14 @@ async fn bad_value_is_named_and_the_run_goes_on() -> Result<()> {
         page.fill_element(&wants, &"x".repeat(25)).await?;
         page.key("Tab").await?;
         page.shows("Lesson", "A value must have 1 to 24 printable characters.").await?;
-        assert_eq!(page.status().await?, said);
+        assert_eq!(page.status().await?, before);
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn quorums_that_do_not_meet_are_applied_with_a_warning() -> Result<()> {
+async fn disjoint_quorums_are_applied_with_a_warning() -> Result<()> {
     const WARNING: &str = "These quorums need not intersect: two different values can be chosen.";
     visit(SANDBOX, async |page| {
         page.click_in("Lesson", "button", "More acceptors").await?;
@@ -74,14 +74,14 @@ async fn quorums_that_do_not_meet_are_applied_with_a_warning() -> Result<()> {
         page.shows("Network", "2 of 4").await?;
         page.shows("Lesson", WARNING).await?;
         let warning = page.wait_for(".warning").await?;
-        ensure!(warning.is_displayed().await?, "the warning is seen");
+        ensure!(warning.is_displayed().await?, "the warning should be visible");
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn two_values_are_chosen_where_quorums_do_not_meet() -> Result<()> {
+async fn disjoint_quorums_choose_two_values() -> Result<()> {
     visit("#/sandbox?acceptors=4&quorums=2,2&learners=0&eager=yes", async |page| {
         page.keys(&["1", "2"]).await?;
         for message in [
@@ -114,12 +114,12 @@ async fn open_chart(page: &Visit) -> Result<()> {
 }
 
 #[tokio::test]
-async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
+async fn quorum_chart_marks_safe_sizes_and_applies_them() -> Result<()> {
     visit(SANDBOX, async |page| {
         open_chart(page).await?;
         let cells =
             "[...document.querySelectorAll('.quorums td button')].map(cell => cell.textContent).join('')";
-        assert_eq!(page.words(cells).await?, "✗✗✓✗✓✓✓✓✓");
+        assert_eq!(page.eval_text(cells).await?, "✗✗✓✗✓✓✓✓✓");
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.wait_until(&format!("{cells} === '✗✗✗✓✗✗✓✓✗✓✓✓✓✓✓✓'")).await?;
         page.click("button", "2 promises and 2 acceptances: not safe, the quorums may be disjoint").await?;
@@ -132,10 +132,10 @@ async fn chart_of_quorums_says_which_are_safe_and_sets_them() -> Result<()> {
 }
 
 #[tokio::test]
-async fn unticked_rule_applies_at_once_and_reaches_the_verdict() -> Result<()> {
+async fn disabled_rule_applies_immediately_and_appears_in_the_verdict() -> Result<()> {
     const RULE: &str = "Adopt the value of the highest-numbered proposal";
     let switch = format!("{RULE} a proposer adopts the value its quorum reports");
-    let verdict = |words: &str| format!("document.querySelector('.verdict').textContent.includes('{words}')");
+    let verdict = |text: &str| format!("document.querySelector('.verdict').textContent.includes('{text}')");
     visit(SANDBOX, async |page| {
         page.evaluate("document.querySelectorAll('.cluster details').forEach(it => { it.open = true; })")
             .await?;
@@ -143,7 +143,7 @@ async fn unticked_rule_applies_at_once_and_reaches_the_verdict() -> Result<()> {
         page.shows("Network", &format!("Switched off: {RULE}")).await?;
         page.key("Control+z").await?;
         page.hides("Network", "Switched off").await?;
-        ensure!(page.by_role("switch", &switch).await?.is_selected().await?, "undo ticks it again");
+        ensure!(page.by_role("switch", &switch).await?.is_selected().await?, "undo should re-enable the rule");
         page.click("switch", &switch).await?;
         page.key("k").await?;
         page.click("button", "Check from the start").await?;

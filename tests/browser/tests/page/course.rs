@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use paxoscope::lesson::{Judgement, PracticeRole, exercise};
 
-use crate::overview::{LAPTOP, has_text, press};
+use crate::overview::{LAPTOP, wait_for_text, press};
 use crate::support::{PHONE, first_visit};
 
 #[tokio::test]
@@ -12,15 +12,15 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
         page.resize(LAPTOP).await?;
         ensure!(page.holds("document.querySelector('main').scrollHeight <= 2 * innerHeight").await?);
         press(page, ".duel > p > .solid").await?;
-        has_text(page, ".duel > p", "Ballot 3").await?;
+        wait_for_text(page, ".duel > p", "Ballot 3").await?;
         press(page, ".duel > p > .line").await?;
-        has_text(page, ".duel > p", "gets foo chosen").await
+        wait_for_text(page, ".duel > p", "gets foo chosen").await
     })
     .await
 }
 
 #[tokio::test]
-async fn the_course_runs_from_start_to_finish_on_a_phone() -> Result<()> {
+async fn course_runs_to_the_end_on_a_phone() -> Result<()> {
     first_visit("#/", async |page| {
         page.resize(PHONE).await?;
         press(page, ".hero .starts .solid").await?;
@@ -32,16 +32,16 @@ async fn the_course_runs_from_start_to_finish_on_a_phone() -> Result<()> {
             }
             page.press("ArrowRight").await?;
         }
-        has_text(page, "main table", "AppendEntries").await?;
+        wait_for_text(page, "main table", "AppendEntries").await?;
         press(page, "main a[href='#/learn']").await?;
-        has_text(page, ".path", "10 of 10 finished").await?;
-        page.has_no_fault_in_light_and_dark("the course").await
+        wait_for_text(page, ".path", "10 of 10 finished").await?;
+        page.check_light_and_dark("the course").await
     })
     .await
 }
 
 #[tokio::test]
-async fn an_unsafe_answer_plays_its_counterexample() -> Result<()> {
+async fn unsafe_answer_plays_its_counterexample() -> Result<()> {
     let (seed, question, answer) = (1..20)
         .find_map(|seed| {
             let exercise = exercise(PracticeRole::Proposer, seed);
@@ -53,12 +53,12 @@ async fn an_unsafe_answer_plays_its_counterexample() -> Result<()> {
         })
         .unwrap();
     first_visit(&format!("#/practice/proposer/{seed}"), async |page| {
-        has_text(page, ".quiz", &question).await?;
+        wait_for_text(page, ".quiz", &question).await?;
         press(page, &format!(".quiz button:nth-of-type({answer})")).await?;
-        has_text(page, ".feedback", "Unsafe").await?;
+        wait_for_text(page, ".feedback", "Unsafe").await?;
         page.wait_until("!document.querySelector('.replay-step button')").await?;
         page.wait_for(".replay-step [data-holds=false]").await?;
-        page.has_no_fault_in_light_and_dark("an exercise").await?;
+        page.check_light_and_dark("an exercise").await?;
         press(page, ".exercise .solid").await?;
         page.wait_until("!document.querySelector('.feedback p')").await
     })
@@ -66,13 +66,13 @@ async fn an_unsafe_answer_plays_its_counterexample() -> Result<()> {
 }
 
 #[tokio::test]
-async fn the_back_button_leads_from_a_challenge_to_the_list() -> Result<()> {
+async fn back_button_returns_to_the_challenge_list() -> Result<()> {
     first_visit("#/challenges", async |page| {
         press(page, ".tile").await?;
         page.wait_for(".task").await?;
         page.client.back().await?;
-        has_text(page, "main h1", "Challenges").await?;
-        page.has_no_fault_in_light_and_dark("the challenges").await
+        wait_for_text(page, "main h1", "Challenges").await?;
+        page.check_light_and_dark("the challenges").await
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! The page in a frame of another.
+//! Embedding the page in another page.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,9 +10,9 @@ use crate::author::TEA;
 use crate::share::drop_file;
 use crate::support::visit;
 
-/// The page in a frame of a deck of slides, as `examples/reveal` shows it.
+/// Uses the slide deck in `examples/reveal`.
 #[tokio::test]
-async fn fragments_of_slides_drive_the_page_in_a_frame() -> Result<()> {
+async fn slide_fragments_drive_the_embedded_page() -> Result<()> {
     drive_deck("/deck/deck.html").await
 }
 
@@ -35,7 +35,7 @@ async fn drive_deck(path: &str) -> Result<()> {
     session.client.goto(&server.url(path)).await?;
     session.wait_for(".reveal.ready").await?;
     let frame = "document.querySelector('iframe').contentDocument";
-    let is_at = async |step: &str| {
+    let wait_for_step = async |step: &str| {
         session
             .wait_until(&format!(
                 "{frame}.querySelector('.hall-dots .visually-hidden')?.textContent.startsWith('{step} / ')"
@@ -55,12 +55,12 @@ async fn drive_deck(path: &str) -> Result<()> {
         if !key.is_empty() {
             session.press(key).await?;
         }
-        is_at(step).await?;
+        wait_for_step(step).await?;
     }
     // Leaving the slide unloads a lazy frame.
     session.press("ArrowRight").await?;
     session.press("ArrowLeft").await?;
-    is_at("18").await.context("after returning to the slide")?;
+    wait_for_step("18").await.context("after returning to the slide")?;
     session
         .evaluate("void addEventListener('focus', () => { window.hasKeys = true; }, { once: true })")
         .await?;
@@ -68,38 +68,38 @@ async fn drive_deck(path: &str) -> Result<()> {
     session.wait_for(".hall").await?.click().await?;
     session.client.enter_parent_frame().await?;
     if session.browser == Browser::Firefox {
-        // It tells nobody of that.
+        // Firefox fires no focus event here.
         tokio::time::sleep(std::time::Duration::from_millis(500)).await;
     } else {
         session
             .wait_until("window.hasKeys")
             .await
-            .context("after a click into the frame the slides take the keys back")?;
+            .context("the slides should regain the focus after a click in the frame")?;
     }
     session.press("ArrowLeft").await?;
-    is_at("14").await.context("after a click into the frame")?;
+    wait_for_step("14").await.context("after a click in the frame")?;
     ensure!(
         session.evaluate("localStorage.getItem('paxoscope.progress.1')").await?.is_null(),
-        "what is done in a frame is not kept"
+        "a frame should not store progress"
     );
     ensure!(
         session.evaluate(&format!("{frame}.querySelector('.banner, .side, .transport') === null")).await?
             == true,
-        "a frame has no chrome"
+        "a frame should have no banner, sidebar or transport"
     );
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
     Ok(())
 }
 
-/// A page that notes all that the frame in it tells.
-const AROUND: &str = "<!doctype html><title>A course</title>FRAME
+/// A host page that records every message from its frame.
+const HOST_PAGE: &str = "<!doctype html><title>A course</title>FRAME
     <script>
         window.told = [];
         addEventListener('message', event => told.push({ ...event.data, origin: event.origin }));
         window.say = message => frames[0].postMessage({ to: 'paxoscope', ...message }, '*');
     </script>";
 
-/// What Moodle writes for a resource that is embedded (`resourcelib_embed_general` in its `lib/resourcelib.php`).
+/// Moodle's markup for an embedded resource (`resourcelib_embed_general` in its `lib/resourcelib.php`).
 const RESOURCE: &str = "<div class='resourcecontent resourcegeneral'>
         <iframe id='resourceobject' src='PAGE' title='The duel' width=900 height=600>
             Click on <a href='PAGE'>PAGE</a> to open the resource.
@@ -107,38 +107,39 @@ const RESOURCE: &str = "<div class='resourcecontent resourcegeneral'>
     </div>";
 
 #[tokio::test]
-async fn page_of_another_origin_drives_the_frame_and_is_told_of_every_step() -> Result<()> {
-    let session = driven(RESOURCE).await?;
+async fn cross_origin_host_drives_the_frame_and_receives_each_step() -> Result<()> {
+    let session = drive_from_host(RESOURCE).await?;
     session.client.enter_frame(0).await?;
     session.wait_for(".hall").await?;
     ensure!(
         session.evaluate("document.querySelector('.banner, .side, .transport') === null").await? == true,
-        "chrome"
+        "a frame should have no banner, sidebar or transport"
     );
     let link = "document.querySelector('.hall-tools a').href.endsWith('#/lesson/duel/0')";
-    ensure!(session.evaluate(link).await? == true, "the link to a window of its own leads to this very step");
+    ensure!(session.evaluate(link).await? == true, "the new-window link should open the current step");
     Ok(())
 }
 
-/// As some learning platforms write it, and old versions of Moodle.
+/// Some learning platforms, including old versions of Moodle, embed pages with `<object>`.
 #[tokio::test]
-async fn an_object_is_as_good_as_a_frame() -> Result<()> {
-    driven("<object type=text/html width=900 height=600 data=PAGE></object>").await.map(drop)
+async fn object_element_works_like_an_iframe() -> Result<()> {
+    drive_from_host("<object type=text/html width=900 height=600 data=PAGE></object>").await.map(drop)
 }
 
-/// Has a page of another origin step through a lesson in such a frame, and leaves it open at the lesson's start.
-async fn driven(frame: &str) -> Result<Session> {
+/// Embeds the page with the markup `frame` in a host of another origin, and steps through a lesson from the host.
+/// Leaves the lesson at its start.
+async fn drive_from_host(frame: &str) -> Result<Session> {
     let page = PageServer::start().await?;
     let folder = tempfile::tempdir()?;
     let course = folder.path().join("course.html");
-    fs::write(&course, AROUND.replace("FRAME", frame).replace("PAGE", &page.url("/?embed#/lesson/duel/0")))?;
+    fs::write(&course, HOST_PAGE.replace("FRAME", frame).replace("PAGE", &page.url("/?embed#/lesson/duel/0")))?;
     let session = Session::start().await?;
-    // Slides on a lecturer's own disk: no server's policy applies to them.
+    // A local file, like a lecturer's slides, has no content security policy.
     session.client.goto(&format!("file://{}", course.display())).await?;
-    let is_told =
-        async |what: &str| session.wait_until(&format!("told.at(-1)?.{what}")).await.context(what.to_owned());
-    is_told("at === 0").await?;
-    for (message, what) in [
+    let wait_for_report =
+        async |condition: &str| session.wait_until(&format!("told.at(-1)?.{condition}")).await.context(condition.to_owned());
+    wait_for_report("at === 0").await?;
+    for (message, condition) in [
         ("{ do: 'next' }", "at === 1"),
         ("{ do: 'goto', at: 7 }", "address === '#/lesson/duel/7'"),
         ("{ do: 'prev' }", "at === 6"),
@@ -148,7 +149,7 @@ async fn driven(frame: &str) -> Result<Session> {
         ("{ do: 'key', key: 'PageDown' }", "at === 0"),
     ] {
         session.evaluate(&format!("void say({message})")).await?;
-        is_told(what).await.with_context(|| message.to_owned())?;
+        wait_for_report(condition).await.with_context(|| message.to_owned())?;
     }
     session.settle().await?;
     let before = session.evaluate("told.length").await?;
@@ -156,13 +157,13 @@ async fn driven(frame: &str) -> Result<Session> {
     session.wait_until(&format!("told.length > {before} && told.at(-1).at === 0")).await.context("state")?;
     ensure!(
         session.evaluate(&format!("told.every(one => one.origin === '{}')", page.origin)).await? == true,
-        "who told"
+        "a message came from an unexpected origin"
     );
     Ok(session)
 }
 
 #[tokio::test]
-async fn only_a_parameters_name_selects_a_mode() -> Result<()> {
+async fn mode_is_selected_by_parameter_name_only() -> Result<()> {
     visit("#/", async |page| {
         for (query, is_presenting) in [
             ("utm_source=embedded_link", false),
@@ -180,7 +181,7 @@ async fn only_a_parameters_name_selects_a_mode() -> Result<()> {
 }
 
 #[tokio::test]
-async fn opener_of_another_origin_hears_nothing_of_a_dropped_lesson() -> Result<()> {
+async fn dropped_lesson_does_not_leak_to_a_cross_origin_opener() -> Result<()> {
     const OPENER: &str = "<!doctype html><title>A course</title><button>Open</button><script>
         window.told = '';
         addEventListener('message', event => { told += JSON.stringify(event.data); });

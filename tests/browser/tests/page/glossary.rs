@@ -1,4 +1,4 @@
-//! Terms explain themselves wherever they are mentioned, and lead to the glossary.
+//! Glossary terms in the text: their pop-up definitions and links to the glossary.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Pointer;
@@ -25,7 +25,7 @@ async fn terms_are_marked_once_and_never_in_headings_code_or_buttons() -> Result
         }
         let wrong = "[...document.querySelectorAll(':is(h1, h2, h3, code, pre, button) .term')].map(term => term.outerHTML)";
         assert_eq!(page.list(wrong).await?, Vec::<String>::new());
-        // A question has them, and so has what explains its answer.
+        // Questions and their explanations also mark terms.
         page.goto_route("#/lesson/attempt-2/8").await?;
         page.wait_for(".quiz-question .term[data-term=chosen]").await?;
         page.goto_route("#/lesson/two-proposers/20").await?;
@@ -37,7 +37,7 @@ async fn terms_are_marked_once_and_never_in_headings_code_or_buttons() -> Result
 }
 
 #[tokio::test]
-async fn pointer_and_focus_show_what_a_term_means_and_it_leads_to_the_glossary_and_back() -> Result<()> {
+async fn term_shows_its_definition_and_links_to_the_glossary() -> Result<()> {
     visit("#/lesson/two-proposers/9", async |page| {
         let chosen = term(page, "Safety", "chosen").await?;
         page.hover(&chosen).await?;
@@ -50,33 +50,33 @@ async fn pointer_and_focus_show_what_a_term_means_and_it_leads_to_the_glossary_a
         ensure!(
             page.holds(&format!("{accepted}.getAttribute('aria-description').includes('A value is chosen')"))
                 .await?,
-            "it is heard"
+            "the definition should be available to screen readers"
         );
         page.key("Enter").await?;
-        page.is_at("#/glossary/accepted").await?;
+        page.wait_for_hash("#/glossary/accepted").await?;
         page.wait_until("document.querySelector('[data-lit=true] th').textContent.startsWith('accepted')")
             .await?;
-        let words = "[...document.querySelectorAll('[data-lit=true] td')].map(cell => cell.textContent)";
-        let mut words = page.list(words).await?;
-        words.sort_unstable();
-        assert_eq!(words, ["ACCEPTED", "Accepted", "Lrn", "accepted", "p2b"]);
+        let cells = "[...document.querySelectorAll('[data-lit=true] td')].map(cell => cell.textContent)";
+        let mut synonyms = page.list(cells).await?;
+        synonyms.sort_unstable();
+        assert_eq!(synonyms, ["ACCEPTED", "Accepted", "Lrn", "accepted", "p2b"]);
         page.client.back().await?;
-        page.is_at("#/lesson/two-proposers/9").await
+        page.wait_for_hash("#/lesson/two-proposers/9").await
     })
     .await
 }
 
 #[tokio::test]
-async fn first_tap_explains_and_the_note_leads_on() -> Result<()> {
+async fn first_tap_shows_a_definition_with_a_glossary_link() -> Result<()> {
     visit("#/lesson/two-proposers/9", async |page| {
         page.resize(PHONE).await?;
         let chosen = term(page, "Safety", "chosen").await?;
         page.press_on(Pointer::Finger, &chosen).await?;
         page.wait_until(&format!("{NOTE}.includes('A quorum has accepted')")).await?;
-        page.is_at("#/lesson/two-proposers/9").await?;
+        page.wait_for_hash("#/lesson/two-proposers/9").await?;
         let link = page.wait_for(".term-note a").await?;
         page.press_on(Pointer::Finger, &link).await?;
-        page.is_at("#/glossary/chosen").await
+        page.wait_for_hash("#/glossary/chosen").await
     })
     .await
 }

@@ -1,16 +1,16 @@
-//! The ladder: climbing it by key, the same schedule on the next rung, and the page of all rungs.
+//! The ladder: playing a rung by hand, replaying a schedule on a neighbouring rung, and the overview page.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Pointer;
 
 use crate::support::visit;
 
-/// The words of the region Safety that say what broke.
-const BROKEN: &str =
+/// The text of the violated properties in the Safety region.
+const VIOLATIONS: &str =
     "[...document.querySelectorAll('.properties [data-holds=false]')].map(row => row.textContent).join()";
 
 #[tokio::test]
-async fn two_clients_are_contradicted_by_hand() -> Result<()> {
+async fn manual_reordering_gives_two_clients_conflicting_results() -> Result<()> {
     visit("#/sandbox?protocol=two-servers", async |page| {
         for client in ["C1", "C2"] {
             page.click_on_stage(
@@ -20,13 +20,13 @@ async fn two_clients_are_contradicted_by_hand() -> Result<()> {
             let request = if client == "C1" { "Send m1" } else { "Send m2" };
             page.choose(request).await?;
         }
-        // S1 hears C1 first, S2 hears C2.
+        // S1 receives C1's request first, and S2 receives C2's.
         for (message, server) in [("m1", "S₁"), ("m2", "S₂")] {
-            let flying = page.messages().await?;
+            let in_flight = page.messages().await?;
             let name =
-                flying.iter().find(|name| name.contains(message) && name.contains(&format!("to {server}")));
+                in_flight.iter().find(|name| name.contains(message) && name.contains(&format!("to {server}")));
             let Some(name) = name else {
-                anyhow::bail!("{message} is not on its way to {server}: {flying:?}")
+                anyhow::bail!("{message} is not in flight to {server}: {in_flight:?}")
             };
             page.click_on_stage(name).await?;
             page.choose("Deliver").await?;
@@ -35,22 +35,22 @@ async fn two_clients_are_contradicted_by_hand() -> Result<()> {
             page.click_in("In flight", "button", act).await?;
         }
         for client in ["C₁", "C₂"] {
-            let flying = page.messages().await?;
-            let Some(name) = flying.iter().find(|name| name.contains(&format!("to {client}"))) else {
-                anyhow::bail!("nothing is on its way to {client}: {flying:?}")
+            let in_flight = page.messages().await?;
+            let Some(name) = in_flight.iter().find(|name| name.contains(&format!("to {client}"))) else {
+                anyhow::bail!("no message is in flight to {client}: {in_flight:?}")
             };
             page.click_on_stage(name).await?;
             page.choose("Deliver").await?;
         }
-        let broken = page.words(BROKEN).await?;
-        ensure!(broken.contains("C₁ sees σ¹, C₂ sees σ²"), "{broken}");
+        let violations = page.eval_text(VIOLATIONS).await?;
+        ensure!(violations.contains("C₁ sees σ¹, C₂ sees σ²"), "{violations}");
         page.shows("Safety", "2 requests in").await.or(page.shows("Safety", "Costs so far").await)
     })
     .await
 }
 
 #[tokio::test]
-async fn schedule_is_tried_on_the_next_rung_and_gone_on_with() -> Result<()> {
+async fn schedule_is_replayed_and_continued_on_the_next_rung() -> Result<()> {
     visit("#/lesson/accepts-reordered/17", async |page| {
         page.click_in("Space–time", "button", "Ladder").await?;
         page.shows("Space–time", "Sequence numbers, unused").await?;
@@ -60,47 +60,47 @@ async fn schedule_is_tried_on_the_next_rung_and_gone_on_with() -> Result<()> {
         page.click_in("Space–time", "button", "Above: Sequence numbers, unused").await?;
         ensure!(
             page.holds("document.querySelectorAll('.neighbour .paired').length === 2").await?,
-            "two diagrams"
+            "expected two diagrams"
         );
         page.click_in("Space–time", "button", "Continue there").await?;
         page.wait_until("location.hash.startsWith('#/sandbox?protocol=sequence-numbers')").await?;
-        // The next one up discards what came too early.
+        // The next rung discards messages that arrive out of order.
         page.shows("Space–time", "Discard out-of-order messages").await?;
         page.shows("Space–time", "not possible there").await?;
         page.key("Control+z").await?;
-        page.is_at("#/explore/accepts-reordered/17").await
+        page.wait_for_hash("#/explore/accepts-reordered/17").await
     })
     .await
 }
 
 #[tokio::test]
-async fn all_rungs_are_told_with_what_breaks_them() -> Result<()> {
+async fn ladder_page_lists_every_rung_and_its_problem() -> Result<()> {
     visit("#/deck/meling", async |page| {
         let link = page.by_role("link", "All rungs of the ladder").await?;
         page.press_on(Pointer::Mouse, &link).await?;
-        page.is_at("#/ladder").await?;
+        page.wait_for_hash("#/ladder").await?;
         page.wait_until("document.querySelectorAll('.rung').length === 19").await?;
         let rung = "document.getElementById('two-servers').textContent";
-        let words = page.words(rung).await?;
+        let text = page.eval_text(rung).await?;
         for part in
             ["Changes", "Fixes", "Remaining problem", "4 steps", "Replicas diverge without a common order"]
         {
-            ensure!(words.contains(part), "{part} is not in {words}");
+            ensure!(text.contains(part), "{part} is not in {text}");
         }
         ensure!(
             !page.holds(r"/\[[a-z]+(-[a-z0-9]+)+\]/.test(document.body.innerHTML)").await?,
-            "words are missing"
+            "missing translations"
         );
         ensure!(
             !page.holds("document.querySelector('.banner nav').textContent.includes('Share')").await?,
             "there is no run to share"
         );
-        // A failing lesson is one click away, and so is the sandbox.
+        // Each rung links to the lesson that shows its failure, and to the sandbox.
         let link = page.by_role("link", "Replicas diverge without a common order").await?;
         page.press_on(Pointer::Mouse, &link).await?;
-        page.is_at("#/lesson/whoops/0").await?;
+        page.wait_for_hash("#/lesson/whoops/0").await?;
         page.client.back().await?;
-        page.is_at("#/ladder").await?;
+        page.wait_for_hash("#/ladder").await?;
         page.client.find(fantoccini::Locator::Css("#multi-paxos .ways a:last-child")).await?.click().await?;
         page.wait_until("location.hash.startsWith('#/sandbox?protocol=multi-paxos')").await
     })
@@ -108,7 +108,7 @@ async fn all_rungs_are_told_with_what_breaks_them() -> Result<()> {
 }
 
 #[tokio::test]
-async fn many_requests_are_served_at_play_speed_and_counted() -> Result<()> {
+async fn playback_serves_and_counts_many_requests() -> Result<()> {
     visit("#/sandbox?protocol=multi-paxos&clients=3&requests=500", async |page| {
         page.keys(&["+", "+", "+", "+", "+", "+", "Space"]).await?;
         page.wait_until("/\\d\\d requests served/.test(document.querySelector('.costs')?.textContent)")

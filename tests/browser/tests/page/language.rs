@@ -1,4 +1,4 @@
-//! Another language: chosen in the middle of things, kept in the link and between visits.
+//! Switching the language, and keeping the choice in links and across visits.
 
 use std::fs;
 use std::path::PathBuf;
@@ -9,64 +9,64 @@ use paxoscope_browser::{PageServer, Session};
 use crate::support::{DESKTOP, PHONE, Visit, visit};
 
 /// Chooses a language in the banner.
-async fn choose(page: &Visit, tag: &str) -> Result<()> {
+async fn select_language(page: &Visit, tag: &str) -> Result<()> {
     page.evaluate(&format!(
         "(() => {{ const list = document.querySelector('.languages select'); list.value = '{tag}';
             list.dispatchEvent(new Event('change', {{ bubbles: true }})); }})()"
     ))
     .await?;
-    speaks(page, tag).await
+    wait_for_language(page, tag).await
 }
 
-async fn speaks(page: &Visit, tag: &str) -> Result<()> {
+async fn wait_for_language(page: &Visit, tag: &str) -> Result<()> {
     page.wait_until(&format!("document.documentElement.lang === '{tag}'")).await
 }
 
 #[tokio::test]
-async fn lesson_goes_on_in_the_language_that_is_chosen() -> Result<()> {
+async fn language_switch_keeps_the_lesson_step() -> Result<()> {
     visit("#/lesson/duel/15", async |page| {
         page.key("ArrowRight").await?;
         page.shows("Lesson", "A enters phase 2").await?;
         let cards = "[...document.querySelectorAll('.card .card-text')].map(text => text.textContent)
             .filter(text => /\\d/.test(text))";
         let before = page.list(cards).await?;
-        choose(page, "de").await?;
-        page.is_at("#/lesson/duel/16?lang=de").await?;
+        select_language(page, "de").await?;
+        page.wait_for_hash("#/lesson/duel/16?lang=de").await?;
         page.wait_until(
             "document.querySelector('.lesson')?.textContent.includes('Das Accept von A geht los')",
         )
         .await?;
-        ensure!(page.list(cards).await? == before, "the run is the same");
+        ensure!(page.list(cards).await? == before, "the run should not change");
         page.transport("Schritt").await.or(page.key("ArrowRight").await)?;
-        page.is_at("#/lesson/duel/17?lang=de").await?;
-        choose(page, "en").await?;
-        page.is_at("#/lesson/duel/17?lang=en").await?;
+        page.wait_for_hash("#/lesson/duel/17?lang=de").await?;
+        select_language(page, "en").await?;
+        page.wait_for_hash("#/lesson/duel/17?lang=en").await?;
         page.shows("Lesson", "A enters phase 2").await
     })
     .await
 }
 
 #[tokio::test]
-async fn language_stays_when_the_page_is_loaded_anew_and_in_its_links() -> Result<()> {
+async fn language_persists_across_reloads_and_links() -> Result<()> {
     visit("#/", async |page| {
-        ensure!(page.holds("document.documentElement.lang === 'en'").await?, "the browser's own language");
-        ensure!(page.holds("location.hash === '' || location.hash === '#/'").await?, "nobody has chosen");
-        choose(page, "de").await?;
-        page.is_at("#/?lang=de").await?;
-        // A link of the page leads on, with one entry in the history, and the language goes with it.
+        ensure!(page.holds("document.documentElement.lang === 'en'").await?, "expected the browser's language");
+        ensure!(page.holds("location.hash === '' || location.hash === '#/'").await?, "the URL should have no language yet");
+        select_language(page, "de").await?;
+        page.wait_for_hash("#/?lang=de").await?;
+        // Following an internal link keeps the language and adds one history entry.
         let entries = page.evaluate("history.length").await?;
         page.evaluate("document.querySelector('.starts a').click()").await?;
-        page.is_at("#/lesson/course-problem/0?lang=de").await?;
+        page.wait_for_hash("#/lesson/course-problem/0?lang=de").await?;
         ensure!(
             page.evaluate("history.length").await?
                 == serde_json::Value::from(entries.as_u64().map(|n| n + 1)),
-            "one entry"
+            "expected one new history entry"
         );
         page.open(&page.server.url("/")).await?;
-        speaks(page, "de").await?;
+        wait_for_language(page, "de").await?;
         page.wait_for(".home h1").await?;
         ensure!(
-            page.words("document.querySelector('h1').textContent").await? == "Paxos, Nachricht für Nachricht"
+            page.eval_text("document.querySelector('h1').textContent").await? == "Paxos, Nachricht für Nachricht"
         );
         page.open(&page.server.url("/?again#/lesson/duel/3?lang=en")).await?;
         page.shows("Lesson", "A prepares ballot (8,A)").await
@@ -75,9 +75,9 @@ async fn language_stays_when_the_page_is_loaded_anew_and_in_its_links() -> Resul
 }
 
 #[tokio::test]
-async fn link_opens_in_its_language_and_so_do_the_links_made_there() -> Result<()> {
+async fn link_sets_the_language_and_share_links_keep_it() -> Result<()> {
     visit("#/start/pmmc-large?lang=de", async |page| {
-        speaks(page, "de").await?;
+        wait_for_language(page, "de").await?;
         page.shows("Lektion", "Alle fünf Acceptoren haben L0 gewählt.").await?;
         page.key("l").await?;
         page.wait_until("document.querySelector('dialog input[readonly]')?.value.endsWith('lang=de')").await
@@ -85,9 +85,9 @@ async fn link_opens_in_its_language_and_so_do_the_links_made_there() -> Result<(
     .await
 }
 
-/// All texts are translated, so this patches the module's index to say that one is not.
+/// All texts are translated, so this test patches the module's index to mark one as untranslated.
 #[tokio::test]
-async fn what_is_not_translated_is_shown_in_english_and_says_so() -> Result<()> {
+async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
     let folder =
         std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
     let copy = tempfile::tempdir()?;
@@ -111,17 +111,17 @@ async fn what_is_not_translated_is_shown_in_english_and_says_so() -> Result<()> 
         )
         .await?;
     let title = session.evaluate("document.querySelector('.lesson h2:not([lang])').textContent").await?;
-    ensure!(title == "Siebzehn Knoten", "what the catalogue says of it is German: {title}");
+    ensure!(title == "Siebzehn Knoten", "the title should still be German: {title}");
     Ok(())
 }
 
 #[tokio::test]
-async fn tools_and_sandbox_speak_it_too() -> Result<()> {
+async fn link_errors_use_the_selected_language() -> Result<()> {
     visit("#/sandbox?protocol=attempt-2&lang=de", async |page| {
-        speaks(page, "de").await?;
+        wait_for_language(page, "de").await?;
         page.wait_for(".sandbox").await?;
         page.evaluate("void (location.hash = '#/own/nonsense')").await?;
-        page.alerts("Dieser Link enthält keine Lektion").await
+        page.wait_for_alert("Dieser Link enthält keine Lektion").await
     })
     .await
 }
@@ -132,10 +132,10 @@ async fn german_has_no_accessibility_fault() -> Result<()> {
         ["#/?lang=de", "#/lesson/two-proposers/20?lang=de", "#/sandbox?lang=de", "#/start/pmmc-large?lang=de"]
     {
         visit(route, async |page| {
-            speaks(page, "de").await?;
+            wait_for_language(page, "de").await?;
             for viewport in [DESKTOP, PHONE] {
                 page.resize(viewport).await?;
-                page.has_no_fault(&format!("{route}, {} px wide", viewport.width)).await?;
+                page.check_accessibility(&format!("{route}, {} px wide", viewport.width)).await?;
             }
             Ok(())
         })
@@ -144,17 +144,17 @@ async fn german_has_no_accessibility_fault() -> Result<()> {
     Ok(())
 }
 
-/// No language of the page is written from right to left yet. One that is must leave pictures and notation as they are.
+/// No supported language is right-to-left yet. Adding one must not mirror pictures or notation.
 #[tokio::test]
-async fn notation_and_pictures_run_from_left_to_right_in_every_language() -> Result<()> {
+async fn notation_and_pictures_stay_left_to_right() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         page.evaluate("void (document.documentElement.dir = 'rtl')").await?;
         page.settle().await?;
-        let turned = "[...document.querySelectorAll('code, kbd, pre, svg, .canvas, .card, .pill, .row-label, input[type=range]')]
+        let mirrored = "[...document.querySelectorAll('code, kbd, pre, svg, .canvas, .card, .pill, .row-label, input[type=range]')]
             .filter(element => getComputedStyle(element).direction !== 'ltr').map(element => element.outerHTML.slice(0, 80))";
-        let turned = page.list(turned).await?;
-        ensure!(turned.is_empty(), "turned around: {turned:#?}");
-        ensure!(page.holds("getComputedStyle(document.querySelector('.lesson p')).direction === 'rtl'").await?, "prose is");
+        let mirrored = page.list(mirrored).await?;
+        ensure!(mirrored.is_empty(), "mirrored elements: {mirrored:#?}");
+        ensure!(page.holds("getComputedStyle(document.querySelector('.lesson p')).direction === 'rtl'").await?, "prose should be right-to-left");
         Ok(())
     })
     .await

@@ -1,4 +1,4 @@
-//! The lecture's second example, stepped through as a lecturer does.
+//! Stepping through a lesson, using the lecture's second example.
 
 use anyhow::{Context, Result, ensure};
 
@@ -7,8 +7,8 @@ use crate::support::{Visit, visit};
 const START: &str = "#/lesson/two-proposers/0";
 const END: &str = "#/lesson/two-proposers/53";
 
-/// What is said on the way, in this order.
-const DECISIVE: [&str; 7] = [
+/// The key status messages of the lesson, in order.
+const KEY_STATUSES: [&str; 7] = [
     "A prepares (8,A): it asks every acceptor for a promise.",
     "prepare (9,B) from B to top is lost.",
     "B has 2 promises for (9,B) (2 needed): it may send accept.",
@@ -18,32 +18,32 @@ const DECISIVE: [&str; 7] = [
     "A now has 3 acceptances of ((10,A), bar), which is already chosen.",
 ];
 
-/// Steps on with a key until the next lesson would open, and answers what is asked. Returns what was said.
+/// Presses `key` until the lesson ends, answering each question. Returns the status after every step.
 async fn step_to_the_end(page: &Visit, key: &str) -> Result<Vec<String>> {
-    let mut said = Vec::new();
+    let mut statuses = Vec::new();
     let mut questions = 0;
     for _ in 0..60 {
         page.key(key).await?;
-        said.push(page.status().await?);
+        statuses.push(page.status().await?);
         if page.holds("document.querySelector('.quiz button:not([aria-disabled])')").await? {
             page.key("2").await?;
             page.shows("Lesson", "Right.").await?;
-            // The run has answered, by its next step.
-            said.push(page.status().await?);
+            // Answering also takes the next step.
+            statuses.push(page.status().await?);
             questions += 1;
         }
-        if said.last().is_some_and(|last| last.contains("bar is chosen in ballot (9,B)")) {
-            bar_is_seen_to_be_chosen(page).await?;
+        if statuses.last().is_some_and(|last| last.contains("bar is chosen in ballot (9,B)")) {
+            check_bar_is_chosen(page).await?;
         }
         if page.holds("document.querySelector('.next-step').textContent.includes('lesson “')").await? {
             break;
         }
     }
     ensure!(questions == 2, "{questions} questions were asked");
-    Ok(said)
+    Ok(statuses)
 }
 
-async fn bar_is_seen_to_be_chosen(page: &Visit) -> Result<()> {
+async fn check_bar_is_chosen(page: &Visit) -> Result<()> {
     page.shows("Network", "bar is chosen").await?;
     page.shows("Safety", "bar is chosen").await?;
     assert_eq!(
@@ -57,8 +57,8 @@ async fn bar_is_seen_to_be_chosen(page: &Visit) -> Result<()> {
     Ok(())
 }
 
-async fn is_at_the_end(page: &Visit) -> Result<()> {
-    page.is_at(END).await?;
+async fn check_at_end(page: &Visit) -> Result<()> {
+    page.wait_for_hash(END).await?;
     page.by_role("heading", "Two ballots, one value").await?;
     page.shows("Network", "bar is chosen").await?;
     for acceptor in ["top", "mid", "bot"] {
@@ -71,10 +71,10 @@ async fn is_at_the_end(page: &Visit) -> Result<()> {
     page.shows("In flight", "No messages are in flight.").await
 }
 
-async fn is_at_the_start(page: &Visit) -> Result<()> {
-    page.is_at(START).await?;
+async fn check_at_start(page: &Visit) -> Result<()> {
+    page.wait_for_hash(START).await?;
     page.by_role("heading", "A prepares ballot (8,A)").await?;
-    page.says("Nothing has happened yet").await?;
+    page.wait_for_status("Nothing has happened yet").await?;
     page.shows("Network", "nothing chosen yet").await?;
     assert_eq!(
         page.card("acceptor top").await?,
@@ -84,46 +84,46 @@ async fn is_at_the_start(page: &Visit) -> Result<()> {
     Ok(())
 }
 
-fn was_said_in_order(said: &[String]) -> Result<()> {
-    let mut rest = said.iter();
-    for sentence in DECISIVE {
-        rest.find(|heard| heard.contains(sentence))
-            .with_context(|| format!("`{sentence}` is not in {said:#?}"))?;
+fn check_key_statuses(statuses: &[String]) -> Result<()> {
+    let mut rest = statuses.iter();
+    for sentence in KEY_STATUSES {
+        rest.find(|status| status.contains(sentence))
+            .with_context(|| format!("`{sentence}` is not in {statuses:#?}"))?;
     }
     Ok(())
 }
 
 #[tokio::test]
-async fn example_two_is_stepped_to_its_end_and_back_with_the_arrow_keys() -> Result<()> {
+async fn arrow_keys_step_to_the_end_and_back() -> Result<()> {
     visit(START, async |page| {
-        is_at_the_start(page).await?;
-        was_said_in_order(&step_to_the_end(page, "ArrowRight").await?)?;
-        is_at_the_end(page).await?;
+        check_at_start(page).await?;
+        check_key_statuses(&step_to_the_end(page, "ArrowRight").await?)?;
+        check_at_end(page).await?;
         page.key("Home").await?;
-        is_at_the_start(page).await?;
+        check_at_start(page).await?;
         page.key("End").await?;
-        is_at_the_end(page).await?;
+        check_at_end(page).await?;
         for _ in 0..53 {
             page.key("ArrowLeft").await?;
         }
-        is_at_the_start(page).await
+        check_at_start(page).await
     })
     .await
 }
 
 #[tokio::test]
-async fn example_two_is_stepped_to_its_end_with_a_lecturers_remote() -> Result<()> {
+async fn page_keys_step_to_the_end() -> Result<()> {
     visit(START, async |page| {
-        was_said_in_order(&step_to_the_end(page, "PageDown").await?)?;
-        is_at_the_end(page).await?;
+        check_key_statuses(&step_to_the_end(page, "PageDown").await?)?;
+        check_at_end(page).await?;
         page.key("PageUp").await?;
-        page.is_at("#/lesson/two-proposers/52").await
+        page.wait_for_hash("#/lesson/two-proposers/52").await
     })
     .await
 }
 
 #[tokio::test]
-async fn wrong_answer_is_explained_and_the_lesson_goes_on() -> Result<()> {
+async fn wrong_answer_is_explained_and_the_lesson_continues() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         let group = page.by_role("group", "Question").await?;
         let first = page.by_role_in(&group, "button", "1 It accepts: ballot 8 was prepared first").await?;
@@ -134,30 +134,30 @@ async fn wrong_answer_is_explained_and_the_lesson_goes_on() -> Result<()> {
         )
         .await?;
         page.shows("Lesson", "An acceptor never accepts a ballot lower than the one it has promised.").await?;
-        page.says("mid ignores accept (8,A): it promised (9,B).").await?;
-        // The button that was pressed can't be pressed again; the keys must not die with it.
+        page.wait_for_status("mid ignores accept (8,A): it promised (9,B).").await?;
+        // Shortcuts must still work after the focused answer button is disabled.
         page.key("ArrowRight").await?;
-        page.says("bot ignores accept (8,A): it promised (9,B).").await
+        page.wait_for_status("bot ignores accept (8,A): it promised (9,B).").await
     })
     .await
 }
 
 #[tokio::test]
-async fn wrong_answer_can_be_watched_coming_true() -> Result<()> {
+async fn wrong_answer_links_to_a_run_without_the_rule() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         page.key("1").await?;
-        page.is_at("#/lesson/two-proposers/21").await?;
+        page.wait_for_hash("#/lesson/two-proposers/21").await?;
         page.click("link", "Watch it happen without the rule “Keep promises”").await?;
         page.wait_until("location.hash.startsWith('#/run/')").await?;
-        page.says("bar is chosen in ballot (9,B) by mid, bot.").await?;
+        page.wait_for_status("bar is chosen in ballot (9,B) by mid, bot.").await?;
         page.client.back().await?;
-        page.is_at("#/lesson/two-proposers/21").await
+        page.wait_for_hash("#/lesson/two-proposers/21").await
     })
     .await
 }
 
 #[tokio::test]
-async fn parts_of_a_lesson_are_reached_by_list_and_by_key() -> Result<()> {
+async fn list_and_shortcuts_jump_between_parts() -> Result<()> {
     visit(START, async |page| {
         page.click_in("Lesson", "button", "A quorum chooses bar").await?;
         page.by_role("heading", "A quorum chooses bar").await?;
@@ -166,7 +166,7 @@ async fn parts_of_a_lesson_are_reached_by_list_and_by_key() -> Result<()> {
         page.keys(&["[", "["]).await?;
         page.by_role("heading", "B proposes bar").await?;
         page.key("Shift+ArrowRight").await?;
-        page.says("bar is chosen in ballot (9,B) by mid, bot.").await
+        page.wait_for_status("bar is chosen in ballot (9,B) by mid, bot.").await
     })
     .await
 }

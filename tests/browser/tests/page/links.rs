@@ -1,4 +1,4 @@
-//! Links that are cut, and networks that split.
+//! Cutting links and partitioning the network.
 
 use anyhow::{Context, Result, ensure};
 use paxoscope_browser::Pointer;
@@ -8,8 +8,8 @@ use crate::support::{Visit, visit};
 
 const SANDBOX: &str = "#/sandbox";
 
-/// A place on the first link, that between A and A₁, at which nothing else lies.
-const FREE_PLACE: &str = "(() => {
+/// Finds a point on the first link, between A and A₁, that no other element covers.
+const FREE_POINT: &str = "(() => {
     const grip = document.querySelector('.wire .grip');
     const matrix = grip.getScreenCTM();
     for (let share = 0.2; share < 0.8; share += 0.01) {
@@ -21,27 +21,27 @@ const FREE_PLACE: &str = "(() => {
     }
 })()";
 
-/// The band that shades the diagram while the network is split: what it is called, and how wide it is.
+/// The title and width of the band that shades the diagram during a partition.
 const BAND: &str = "(() => {
     const band = document.querySelector('.spacetime .ink-band');
     return { title: band?.closest('g')?.querySelector('title')?.textContent, width: band?.getBoundingClientRect().width };
 })()";
 
-async fn fold_out(page: &Visit) -> Result<()> {
+async fn expand_links(page: &Visit) -> Result<()> {
     let summary = page.wait_for(".links summary").await?;
     page.press_on(Pointer::Mouse, &summary).await
 }
 
 #[tokio::test]
-async fn what_is_sent_across_a_link_cut_on_the_stage_is_lost() -> Result<()> {
+async fn link_cut_on_the_stage_loses_messages() -> Result<()> {
     visit(SANDBOX, async |page| {
-        let place = page.evaluate(FREE_PLACE).await?;
-        let (x, y) = place[0].as_f64().zip(place[1].as_f64()).context("the link can be pointed at")?;
+        let point = page.evaluate(FREE_POINT).await?;
+        let (x, y) = point[0].as_f64().zip(point[1].as_f64()).context("the link is completely covered")?;
         page.press_at(Pointer::Mouse, x, y).await?;
         page.choose("Cut link").await?;
-        page.says("The link between A and A₁ is cut: messages sent across it from now on are lost.").await?;
+        page.wait_for_status("The link between A and A₁ is cut: messages sent across it from now on are lost.").await?;
         page.key("1").await?;
-        page.says("One message was sent across a cut link and is lost.").await?;
+        page.wait_for_status("One message was sent across a cut link and is lost.").await?;
         page.shows("In flight", "In flight · 2").await?;
         assert!(!page.messages().await?.iter().any(|name| name.contains("to A₁")));
         Ok(())
@@ -50,16 +50,16 @@ async fn what_is_sent_across_a_link_cut_on_the_stage_is_lost() -> Result<()> {
 }
 
 #[tokio::test]
-async fn links_are_cut_and_mended_in_the_inspector() -> Result<()> {
+async fn inspector_cuts_and_heals_links() -> Result<()> {
     visit(SANDBOX, async |page| {
-        fold_out(page).await?;
+        expand_links(page).await?;
         page.click_in("Inspector", "button", "cut A – A₂").await?;
-        page.says("The link between A and A₂ is cut").await?;
+        page.wait_for_status("The link between A and A₂ is cut").await?;
         page.shows("Inspector", "1 cut").await?;
         page.key("1").await?;
-        page.says("One message was sent across a cut link and is lost.").await?;
+        page.wait_for_status("One message was sent across a cut link and is lost.").await?;
         page.click_in("Inspector", "button", "heal A – A₂").await?;
-        page.says("The link between A and A₂ is healed.").await?;
+        page.wait_for_status("The link between A and A₂ is healed.").await?;
         page.hides("Inspector", "1 cut").await
     })
     .await
@@ -68,7 +68,7 @@ async fn links_are_cut_and_mended_in_the_inspector() -> Result<()> {
 #[tokio::test]
 async fn network_splits_into_groups_and_heals() -> Result<()> {
     visit(SANDBOX, async |page| {
-        fold_out(page).await?;
+        expand_links(page).await?;
         for node in ["B", "A₃"] {
             page.client.execute(
                 "const row = [...document.querySelectorAll('.groups tr')].find(row => row.cells[0].textContent === arguments[0]);
@@ -78,42 +78,42 @@ async fn network_splits_into_groups_and_heals() -> Result<()> {
             page.settle().await?;
         }
         page.click_in("Inspector", "button", "Split into these groups").await?;
-        page.says("The network splits into {A, A₁, A₂, L} and {B, A₃}.").await?;
+        page.wait_for_status("The network splits into {A, A₁, A₂, L} and {B, A₃}.").await?;
         page.key("1").await?;
-        page.says("One message was sent across a cut link and is lost.").await?;
+        page.wait_for_status("One message was sent across a cut link and is lost.").await?;
         page.key("2").await?;
-        page.says("2 messages were sent across cut links and are lost.").await?;
+        page.wait_for_status("2 messages were sent across cut links and are lost.").await?;
         page.wait_until(&format!("{BAND}.title === 'split into {{A, A₁, A₂, L}} and {{B, A₃}}'")).await?;
-        let split = page.evaluate(BAND).await?["width"].as_f64().context("a band")?;
+        let split = page.evaluate(BAND).await?["width"].as_f64().context("the diagram has no band")?;
         page.click_in("Inspector", "button", "Heal all links").await?;
-        page.says("All links are healed.").await?;
+        page.wait_for_status("All links are healed.").await?;
         page.wait_until(&format!("{BAND}.width > {split}")).await?;
         let healed = page.evaluate(BAND).await?;
         page.key("1").await?;
-        page.says("A prepares again").await?;
+        page.wait_for_status("A prepares again").await?;
         page.settle().await?;
-        assert_eq!(page.evaluate(BAND).await?, healed, "the band ends where the links work again");
+        assert_eq!(page.evaluate(BAND).await?, healed, "the band ends where the links are healed");
         page.key("ArrowLeft").await?;
-        // The button has nothing left to mend; the keys must not die with it.
+        // Shortcuts must still work when the focused button has no links left to heal.
         page.key("ArrowLeft").await?;
-        page.says("2 messages were sent across cut links and are lost.").await
+        page.wait_for_status("2 messages were sent across cut links and are lost.").await
     })
     .await
 }
 
 #[tokio::test]
-async fn one_group_is_refused_and_nothing_changes() -> Result<()> {
+async fn partition_with_one_group_is_rejected() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.key("1").await?;
-        let said = page.status().await?;
-        fold_out(page).await?;
+        let before = page.status().await?;
+        expand_links(page).await?;
         page.click_in("Inspector", "button", "Split into these groups").await?;
-        page.alerts("a partition needs at least two groups, with each node in exactly one").await?;
-        assert_eq!(page.status().await?, said);
+        page.wait_for_alert("a partition needs at least two groups, with each node in exactly one").await?;
+        assert_eq!(page.status().await?, before);
         page.key("Escape").await?;
         ensure!(
-            page.words("document.querySelector('[role=alert]').textContent").await?.is_empty(),
-            "Escape closes it"
+            page.eval_text("document.querySelector('[role=alert]').textContent").await?.is_empty(),
+            "Escape should close the alert"
         );
         Ok(())
     })

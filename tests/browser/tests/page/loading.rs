@@ -1,9 +1,9 @@
-//! The built page in a real browser.
+//! Loading the built page.
 
 use anyhow::Result;
 use paxoscope_browser::{PageServer, Session};
 
-/// Loads the page from a path and checks what holds wherever it lies.
+/// Loads the page from `path`, and checks that it logs no errors and requests nothing outside that path.
 async fn check_loads_from(path: &str) -> Result<()> {
     let server = PageServer::start().await?;
     let session = Session::start().await?;
@@ -12,9 +12,9 @@ async fn check_loads_from(path: &str) -> Result<()> {
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
     assert_eq!(session.requests_outside(&server.origin).await?, Vec::<String>::new());
     let paths = server.take_paths();
-    let strays: Vec<_> = paths.iter().filter(|asked| !asked.starts_with(path)).collect();
-    assert!(strays.is_empty(), "{strays:?} are not below {path}");
-    assert!(paths.iter().any(|asked| asked.contains(".wasm")), "{paths:?}");
+    let strays: Vec<_> = paths.iter().filter(|requested| !requested.starts_with(path)).collect();
+    assert!(strays.is_empty(), "{strays:?} are not under {path}");
+    assert!(paths.iter().any(|requested| requested.contains(".wasm")), "{paths:?}");
     Ok(())
 }
 
@@ -29,16 +29,16 @@ async fn page_loads_from_any_path() -> Result<()> {
 }
 
 #[tokio::test]
-async fn page_is_open_to_everybody() -> Result<()> {
+async fn page_is_accessible() -> Result<()> {
     let server = PageServer::start().await?;
     let session = Session::start().await?;
     session.open(&server.url("/")).await?;
-    session.has_no_fault("the page").await
+    session.check_accessibility("the page").await
 }
 
-/// What stands in `index.html` is seen until the module is there. It must not move or change then.
+/// The static markup in `index.html` is visible until the module loads, and must not move or change afterwards.
 #[tokio::test]
-async fn what_is_seen_first_stays() -> Result<()> {
+async fn static_banner_matches_the_rendered_banner() -> Result<()> {
     let server = PageServer::start().await?;
     let session = Session::start().await?;
     session.open(&server.url("/")).await?;

@@ -1,4 +1,4 @@
-//! The built page in a real browser, as a person meets it: what is seen, heard, pressed and pointed at.
+//! End-to-end tests of the built page in a real browser, with keyboard, mouse, touch and screen reader output.
 
 mod access;
 mod anything;

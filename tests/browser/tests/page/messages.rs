@@ -1,4 +1,4 @@
-//! Messages in the sandbox, moved by hand.
+//! Delivering, dropping, duplicating and holding messages in the sandbox.
 
 use anyhow::{Result, ensure};
 
@@ -10,7 +10,7 @@ const TO_A2: &str = "prepare (1,A), A to A₂";
 
 async fn prepare(page: &Visit) -> Result<()> {
     page.click_in("In flight", "button", "A prepares (1,A)").await?;
-    page.says("A prepares (1,A): it asks every acceptor for a promise.").await?;
+    page.wait_for_status("A prepares (1,A): it asks every acceptor for a promise.").await?;
     page.shows("In flight", "In flight · 3").await
 }
 
@@ -20,17 +20,17 @@ async fn message_is_dropped_and_another_duplicated_on_the_stage() -> Result<()> 
         prepare(page).await?;
         page.click_on_stage(TO_A1).await?;
         page.choose("Drop").await?;
-        page.says("prepare (1,A) from A to A₁ is lost.").await?;
+        page.wait_for_status("prepare (1,A) from A to A₁ is lost.").await?;
         page.shows("In flight", "In flight · 2").await?;
         page.click_on_stage(TO_A2).await?;
         page.choose("Duplicate").await?;
-        page.says("prepare (1,A) from A to A₂ is duplicated.").await?;
-        duplicate_carries_its_mark(page).await
+        page.wait_for_status("prepare (1,A) from A to A₂ is duplicated.").await?;
+        check_duplicate_is_marked(page).await
     })
     .await
 }
 
-async fn duplicate_carries_its_mark(page: &Visit) -> Result<()> {
+async fn check_duplicate_is_marked(page: &Visit) -> Result<()> {
     let copy = format!("{TO_A2}, a duplicate");
     for names in [page.messages().await?, page.rows().await?] {
         assert_eq!(names.iter().filter(|name| **name == copy).count(), 1, "{names:?}");
@@ -49,27 +49,27 @@ async fn duplicate_carries_its_mark(page: &Visit) -> Result<()> {
 async fn message_is_dropped_and_another_duplicated_in_the_list() -> Result<()> {
     visit(SANDBOX, async |page| {
         prepare(page).await?;
-        // The buttons of a row show when the mouse is over it.
+        // A row's buttons appear on hover.
         let list = page.region("In flight").await?;
         page.hover(&page.by_role_in(&list, "button", TO_A1).await?).await?;
         page.click_in("In flight", "button", &format!("Drop: {TO_A1}")).await?;
-        page.says("prepare (1,A) from A to A₁ is lost.").await?;
+        page.wait_for_status("prepare (1,A) from A to A₁ is lost.").await?;
         let list = page.region("In flight").await?;
         page.hover(&page.by_role_in(&list, "button", TO_A2).await?).await?;
         page.click_in("In flight", "button", &format!("Duplicate: {TO_A2}")).await?;
-        page.says("prepare (1,A) from A to A₂ is duplicated.").await?;
-        duplicate_carries_its_mark(page).await
+        page.wait_for_status("prepare (1,A) from A to A₂ is duplicated.").await?;
+        check_duplicate_is_marked(page).await
     })
     .await
 }
 
 #[tokio::test]
-async fn message_that_is_pressed_twice_is_delivered() -> Result<()> {
+async fn second_click_delivers_a_message() -> Result<()> {
     visit(SANDBOX, async |page| {
         prepare(page).await?;
         page.click_on_stage(TO_A2).await?;
         page.click_on_stage(TO_A2).await?;
-        page.says("A₂ receives prepare (1,A) from A. A₂ promises (1,A)").await?;
+        page.wait_for_status("A₂ receives prepare (1,A) from A. A₂ promises (1,A)").await?;
         assert_eq!(page.card("acceptor A₂").await?, "acceptor A₂: promised = (1,A), accepted = none");
         assert!(page.messages().await?.contains(&"promise (1,A), A₂ to A".to_owned()));
         Ok(())
@@ -83,18 +83,18 @@ async fn held_message_waits_until_it_is_released() -> Result<()> {
         prepare(page).await?;
         page.click_on_stage(TO_A1).await?;
         page.choose("Hold").await?;
-        page.says("prepare (1,A) from A to A₁ is held back.").await?;
+        page.wait_for_status("prepare (1,A) from A to A₁ is held back.").await?;
         let held = format!("{TO_A1}, held back");
         assert!(page.rows().await?.contains(&held));
         page.shows("In flight", "held").await?;
-        // Step takes the oldest message that nobody holds.
+        // Step delivers the oldest message that is not held.
         page.transport("Step").await?;
-        page.says("A₂ receives prepare (1,A) from A.").await?;
+        page.wait_for_status("A₂ receives prepare (1,A) from A.").await?;
         page.click_in("In flight", "button", &held).await?;
         page.choose("Release").await?;
-        page.says("prepare (1,A) from A to A₁ is released.").await?;
+        page.wait_for_status("prepare (1,A) from A to A₁ is released.").await?;
         page.transport("Step").await?;
-        page.says("A₁ receives prepare (1,A) from A.").await
+        page.wait_for_status("A₁ receives prepare (1,A) from A.").await
     })
     .await
 }

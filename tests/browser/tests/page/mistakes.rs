@@ -1,4 +1,4 @@
-//! Addresses that lead nowhere and values that mean harm.
+//! Invalid URLs, markup injection and panics.
 
 use anyhow::{Result, ensure};
 use paxoscope::share::write_file;
@@ -8,8 +8,8 @@ use serde_json::json;
 use crate::share::{drop_file, same_run};
 use crate::support::{Visit, visit};
 
-/// Addresses that lead nowhere, and what is said of them.
-const BROKEN: [(&str, &str); 16] = [
+/// Invalid routes and their error messages.
+const INVALID_ROUTES: [(&str, &str); 16] = [
     ("#/nowhere", "There is no page “nowhere” here."),
     ("#/%%%", "There is no page “%%%” here."),
     ("#/lesson/none/0", "There is no lesson “none”."),
@@ -31,68 +31,68 @@ const BROKEN: [(&str, &str); 16] = [
     ("#/run/2AAAAAAAA", "This link comes from a newer version of this page."),
 ];
 
-/// What somebody typed or linked must never have become an element.
-async fn nothing_is_harmed(page: &Visit) -> Result<()> {
-    ensure!(!page.holds("window.harmed").await?, "a script that was linked in has run");
+/// Checks that typed or linked markup has not become an element or run a script.
+async fn check_no_injection(page: &Visit) -> Result<()> {
+    ensure!(!page.holds("window.harmed").await?, "an injected script has run");
     ensure!(
         page.holds("document.querySelectorAll('img, iframe, body script').length === 0").await?,
-        "an element"
+        "an element was injected"
     );
     Ok(())
 }
 
-async fn nothing_sticks_out(page: &Visit) -> Result<()> {
+async fn check_no_overflow(page: &Visit) -> Result<()> {
     let widths = page.evaluate("[document.documentElement.scrollWidth, innerWidth]").await?;
     ensure!(widths[0].as_u64() <= widths[1].as_u64(), "the page is {widths} wide");
     Ok(())
 }
 
 #[tokio::test]
-async fn broken_address_is_explained_and_the_lesson_stays() -> Result<()> {
+async fn invalid_url_shows_an_error_and_keeps_the_lesson() -> Result<()> {
     visit("#/lesson/two-proposers/4", async |page| {
         page.key("ArrowRight").await?;
-        let said = page.status().await?;
-        for (route, words) in BROKEN {
+        let before = page.status().await?;
+        for (route, message) in INVALID_ROUTES {
             page.goto_route(route).await?;
-            page.alerts(words).await?;
-            assert_eq!(page.status().await?, said, "after {route}");
+            page.wait_for_alert(message).await?;
+            assert_eq!(page.status().await?, before, "after {route}");
             page.by_role("heading", "The acceptors promise").await?;
             page.click("button", "Close").await?;
         }
-        nothing_is_harmed(page).await?;
+        check_no_injection(page).await?;
         page.key("ArrowRight").await?;
-        page.is_at("#/lesson/two-proposers/6").await
+        page.wait_for_hash("#/lesson/two-proposers/6").await
     })
     .await
 }
 
 #[tokio::test]
-async fn broken_address_on_arrival_leads_home_and_is_explained() -> Result<()> {
+async fn invalid_initial_url_opens_home_with_an_error() -> Result<()> {
     visit("#/", async |page| {
-        for (route, words) in BROKEN {
+        for (route, message) in INVALID_ROUTES {
             page.open(&page.server.url(&format!("/{route}"))).await?;
-            page.alerts(words).await?;
+            page.wait_for_alert(message).await?;
             page.by_role("heading", "Paxos, one message at a time").await?;
-            nothing_is_harmed(page).await?;
+            check_no_injection(page).await?;
         }
         page.click("link", "Sandbox").await?;
-        page.says("Nothing has happened yet").await
+        page.wait_for_status("Nothing has happened yet").await
     })
     .await
 }
 
 #[tokio::test]
-async fn endless_address_is_refused_and_stays_within_the_window() -> Result<()> {
+async fn very_long_url_is_rejected_without_overflow() -> Result<()> {
     visit("#/lesson/two-proposers/4", async |page| {
-        let said = page.status().await?;
+        let before = page.status().await?;
         page.client.execute("location.hash = '#/' + 'x'.repeat(100000)", Vec::new()).await?;
-        page.alerts("There is no page").await?;
-        nothing_sticks_out(page).await?;
+        page.wait_for_alert("There is no page").await?;
+        check_no_overflow(page).await?;
         let height =
             page.evaluate("document.querySelector('[role=alert]').getBoundingClientRect().height").await?;
         ensure!(height.as_f64().is_some_and(|height| height < 300.0), "the alert is {height} px high");
         page.key("ArrowRight").await?;
-        ensure!(page.status().await? != said, "the lesson goes on");
+        ensure!(page.status().await? != before, "the lesson should still step");
         Ok(())
     })
     .await
@@ -112,14 +112,14 @@ async fn markup_in_a_linked_value_is_shown_as_text() -> Result<()> {
             page.key("ArrowRight").await?;
         }
         page.shows("Network", value).await?;
-        nothing_sticks_out(page).await?;
-        nothing_is_harmed(page).await
+        check_no_overflow(page).await?;
+        check_no_injection(page).await
     })
     .await
 }
 
 #[tokio::test]
-async fn markup_in_the_names_of_a_file_is_shown_as_text() -> Result<()> {
+async fn markup_in_an_imported_file_is_shown_as_text() -> Result<()> {
     let name = "<img src=x onerror=h()>";
     let mut run = same_run().run();
     run.names = vec![(MomentId(1), name.to_owned())];
@@ -127,11 +127,11 @@ async fn markup_in_the_names_of_a_file_is_shown_as_text() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.client.execute("window.h = () => { window.harmed = true; }", Vec::new()).await?;
         drop_file(page, "run.json", file).await?;
-        page.says(name).await?;
+        page.wait_for_status(name).await?;
         page.shows("Network", name).await?;
         page.click_in("Space–time", "button", "Runs").await?;
         page.shows("Space–time", name).await?;
-        nothing_is_harmed(page).await
+        check_no_injection(page).await
     })
     .await
 }
@@ -145,20 +145,20 @@ async fn markup_in_a_typed_value_is_shown_as_text() -> Result<()> {
         page.click_on_stage(&card).await?;
         page.fill("Ask it to propose", value).await?;
         page.click_in("Inspector", "button", "Ask").await?;
-        page.says(&format!("A is asked to propose {value}")).await?;
+        page.wait_for_status(&format!("A is asked to propose {value}")).await?;
         let wants = page.wait_for(".proposer-row input").await?;
         page.fill_element(&wants, value).await?;
         page.key("Tab").await?;
         page.wait_until(&format!("document.querySelector('.card').textContent.includes({})", json!(value)))
             .await?;
-        nothing_is_harmed(page).await
+        check_no_injection(page).await
     })
     .await
 }
 
-/// Ours this time: a browser that refuses what is drawn is a fault that nothing in the program expects.
+/// Causes a panic by making a DOM operation throw, which the program never expects.
 #[tokio::test]
-async fn a_page_that_has_stopped_says_so_and_leads_back_to_the_run() -> Result<()> {
+async fn panic_shows_a_dialog_with_a_link_to_the_run() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.keys(&["1", "2"]).await?;
         let messages = page.messages().await?;
@@ -168,7 +168,7 @@ async fn a_page_that_has_stopped_says_so_and_leads_back_to_the_run() -> Result<(
         assert_eq!(page.focus().await?, "Reload the page");
         let errors = page.console_errors().await?;
         ensure!(errors.iter().any(|error| error.contains("panicked")), "{errors:?}");
-        let link = page.words("document.querySelector('.panic a').href").await?;
+        let link = page.eval_text("document.querySelector('.panic a').href").await?;
         page.open(&link).await?;
         assert_eq!(page.messages().await?, messages);
         Ok(())

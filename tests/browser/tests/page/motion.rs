@@ -1,4 +1,4 @@
-//! Motion: little of it, none for those who ask for none, and nothing at all at rest.
+//! Animations are short and synchronized, and none run with reduced motion or while the page is idle.
 
 use anyhow::{Result, ensure};
 use paxoscope::protocol::{Act, Link, NodeId};
@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use crate::support::{Visit, visit};
 
-/// Notes every animation and transition that takes time; what only appears after a while does not move.
+/// Records every animation and transition with a duration, except `appear`, which only delays an element's appearance.
 const WATCH: &str = "window.moved = [];
     for (const kind of ['animationstart', 'transitionrun']) {
         addEventListener(kind, event => {
@@ -20,27 +20,27 @@ const WATCH: &str = "window.moved = [];
         }, true);
     }";
 
-async fn move_about(page: &Visit) -> Result<Vec<String>> {
+async fn record_animations(page: &Visit) -> Result<Vec<String>> {
     page.client.execute(WATCH, Vec::new()).await?;
     page.keys(&["1", "2", "ArrowRight", "ArrowRight", "ArrowLeft", "?", "Escape"]).await?;
     page.list("moved").await
 }
 
 #[tokio::test]
-async fn nothing_moves_for_those_who_ask_for_less_motion() -> Result<()> {
+async fn nothing_moves_with_reduced_motion() -> Result<()> {
     visit("#/sandbox", async |page| {
-        ensure!(!move_about(page).await?.is_empty(), "messages fly otherwise");
+        ensure!(!record_animations(page).await?.is_empty(), "messages should be animated by default");
         page.prefer_reduced_motion().await?;
         page.open(&page.server.url("/#/sandbox")).await?;
         page.wait_until("matchMedia('(prefers-reduced-motion: reduce)').matches").await?;
-        assert_eq!(move_about(page).await?, Vec::<String>::new());
+        assert_eq!(record_animations(page).await?, Vec::<String>::new());
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn no_motion_takes_longer_than_it_may() -> Result<()> {
+async fn animations_last_at_most_400_ms() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.client.execute(WATCH, Vec::new()).await?;
         page.keys(&["1", "2", "ArrowRight", "ArrowRight", "ArrowLeft"]).await?;
@@ -53,14 +53,15 @@ async fn no_motion_takes_longer_than_it_may() -> Result<()> {
     .await
 }
 
-/// Stretches the motion of a step to a minute, and lets no step seem to come soon after another: then nothing moves.
-const SLOWLY: &str = "document.documentElement.style.setProperty('--tween', '60s');
+/// Stretches a step's animation to a minute, and advances the clock so that steps never count as rapid, which would
+/// disable animation.
+const SLOW_MOTION: &str = "document.documentElement.style.setProperty('--tween', '60s');
     let clock = Date.now();
     window.Date.now = () => clock += 1000;";
 
-/// Holds what moves after a quarter, a half and three quarters of the minute: what each thing is, and which part of its way
-/// it has made then.
-const SHARES: &str = "const all = document.getAnimations();
+/// Pauses the animations at a quarter, a half and three quarters of the minute. Lists each moving element's state and
+/// the fraction of its path covered at those times.
+const SAMPLE_PROGRESS: &str = "const all = document.getAnimations();
     const things = [...new Set(all.map(animation => animation.effect.target))].filter(thing => thing.matches('.now, .pill'));
     const places = time => {
         for (const animation of all) {
@@ -79,18 +80,18 @@ const SHARES: &str = "const all = document.getAnimations();
     all.forEach(animation => animation.finish());
     return moved.filter((_, at) => far(from[at], to[at]) > 5);";
 
-/// The numbers behind a word.
-fn shares(moved: &str) -> Vec<f64> {
-    moved.split(' ').filter_map(|share| share.parse().ok()).collect()
+/// Parses the fractions in one entry of the result of `SAMPLE_PROGRESS`.
+fn fractions(moved: &str) -> Vec<f64> {
+    moved.split(' ').filter_map(|word| word.parse().ok()).collect()
 }
 
-/// Whether they are the same but for what browsers round to whole pixels.
+/// Whether two samples are equal, allowing for rounding to whole pixels.
 fn are_near(one: &[f64], other: &[f64]) -> bool {
     one.len() == 3 && other.len() == 3 && one.iter().zip(other).all(|(one, other)| (one - other).abs() < 0.04)
 }
 
 #[tokio::test]
-async fn stage_and_diagram_are_equally_far_at_any_moment_of_a_step() -> Result<()> {
+async fn stage_and_diagram_animations_progress_equally() -> Result<()> {
     let mut history = History::new(Rc::new(default_cluster()));
     for event in [
         Event::Cut(Link::new(NodeId(0), NodeId(2))),
@@ -98,34 +99,34 @@ async fn stage_and_diagram_are_equally_far_at_any_moment_of_a_step() -> Result<(
         Event::Deliver(MsgId(1)),
         Event::Drop(MsgId(2)),
     ] {
-        history.act(&event).expect("it is enabled");
+        history.act(&event).expect("the event is enabled");
     }
     let link = write_link(&Run::of(&history, Terms::Standard, None)).expect("short");
     visit(&link, async |page| {
         page.keys(&["ArrowLeft", "ArrowLeft", "ArrowLeft"]).await?;
-        page.client.execute(SLOWLY, Vec::new()).await?;
+        page.client.execute(SLOW_MOTION, Vec::new()).await?;
         for expected in [["flying", "lost"], ["arrived", "flying"], ["lost", "now"]] {
             page.key("ArrowRight").await?;
             // The diagram is drawn after the stage.
             page.wait_until("document.querySelector('.now').getAnimations().length > 0").await?;
-            let moved = page.client.execute(SHARES, Vec::new()).await?;
+            let moved = page.client.execute(SAMPLE_PROGRESS, Vec::new()).await?;
             let moved: Vec<String> = serde_json::from_value(moved)?;
-            for thing in expected {
-                ensure!(moved.iter().any(|moved| moved.starts_with(thing)), "nothing is {thing}: {moved:?}");
+            for state in expected {
+                ensure!(moved.iter().any(|moved| moved.starts_with(state)), "nothing is {state}: {moved:?}");
             }
-            let now = moved.iter().find(|moved| moved.starts_with("now")).map(|now| shares(now));
-            let is_with = |moved: &String| now.as_ref().is_some_and(|now| are_near(now, &shares(moved)));
-            ensure!(moved.iter().all(is_with), "{moved:?}");
+            let now = moved.iter().find(|moved| moved.starts_with("now")).map(|now| fractions(now));
+            let is_in_sync = |moved: &String| now.as_ref().is_some_and(|now| are_near(now, &fractions(moved)));
+            ensure!(moved.iter().all(is_in_sync), "{moved:?}");
         }
         Ok(())
     })
     .await
 }
 
-/// The diagram is drawn one picture after the stage; the next ones show both after the same time.
+/// The diagram renders one frame after the stage, but later frames must show both at the same elapsed time.
 #[tokio::test]
-async fn stage_and_diagram_keep_the_same_time() -> Result<()> {
-    const APART: &str = "const moving = document.getAnimations();
+async fn stage_and_diagram_animations_have_equal_elapsed_time() -> Result<()> {
+    const ELAPSED: &str = "const moving = document.getAnimations();
         const past = place => Math.min(...moving.filter(({ effect }) => effect.target.closest(place))
             .map(({ currentTime, effect }) => currentTime - effect.getTiming().delay));
         return [past('.canvas'), past('.time-plot')];";
@@ -136,8 +137,8 @@ async fn stage_and_diagram_keep_the_same_time() -> Result<()> {
                 .await?;
             page.key("ArrowRight").await?;
             tokio::time::sleep(std::time::Duration::from_millis(1200)).await;
-            let past: [f64; 2] = serde_json::from_value(page.client.execute(APART, Vec::new()).await?)?;
-            ensure!(past[0] > 0.0 && (past[0] - past[1]).abs() < 2.0, "{past:?} ms");
+            let elapsed: [f64; 2] = serde_json::from_value(page.client.execute(ELAPSED, Vec::new()).await?)?;
+            ensure!(elapsed[0] > 0.0 && (elapsed[0] - elapsed[1]).abs() < 2.0, "{elapsed:?} ms");
         }
         Ok(())
     })
@@ -145,9 +146,9 @@ async fn stage_and_diagram_keep_the_same_time() -> Result<()> {
 }
 
 #[tokio::test]
-async fn page_at_rest_does_nothing() -> Result<()> {
-    // The second is what is measured, and not waited for something else.
-    const REST: &str = "const done = arguments[0];
+async fn idle_page_runs_no_frames_timers_or_animations() -> Result<()> {
+    // The one-second delay is the measurement period, not a wait for a condition.
+    const COUNT_ACTIVITY: &str = "const done = arguments[0];
         const counts = { frames: 0, timers: 0 };
         const [frame, timeout, interval] = [requestAnimationFrame, setTimeout, setInterval];
         window.requestAnimationFrame = callback => { counts.frames += 1; return frame(callback); };
@@ -159,25 +160,26 @@ async fn page_at_rest_does_nothing() -> Result<()> {
             done([counts.frames, counts.timers, running]);
         }, 1000);";
     visit("#/sandbox", async |page| {
-        // Played for a while, and paused.
+        // Play for a while, then pause.
         page.keys(&["+", "+", "+", "1", "Space"]).await?;
-        page.says("promise").await?;
+        page.wait_for_status("promise").await?;
         page.key("Space").await?;
         page.by_role("button", "Play").await?;
         page.wait_until("document.getAnimations().every(animation => animation.playState !== 'running')")
             .await?;
-        let done = page.client.execute_async(REST, Vec::new()).await?;
-        assert_eq!(done, serde_json::json!([0, 0, 0]), "frames, timers, animations");
+        let counts = page.client.execute_async(COUNT_ACTIVITY, Vec::new()).await?;
+        assert_eq!(counts, serde_json::json!([0, 0, 0]), "frames, timers, animations");
         Ok(())
     })
     .await
 }
 
-/// A stage that is measured before the hall has its room is drawn as a strip first, and on a slow computer that is seen.
+/// If the stage is measured before the presentation layout is applied, it first renders as a thin strip, which is
+/// visible on a slow computer.
 #[tokio::test]
-async fn stage_has_its_room_from_the_first_picture() -> Result<()> {
+async fn stage_keeps_its_height_when_presentation_toggles() -> Result<()> {
     visit("#/lesson/two-proposers/12", async |page| {
-        let note = "(() => {
+        let record_heights = "(() => {
             window.heights = [];
             const look = () => {
                 heights.push(document.querySelector('.canvas')?.clientHeight ?? 999);
@@ -185,7 +187,7 @@ async fn stage_has_its_room_from_the_first_picture() -> Result<()> {
             };
             look();
         })()";
-        page.evaluate(note).await?;
+        page.evaluate(record_heights).await?;
         for key in ["f", "Escape", "f"] {
             page.key(key).await?;
             page.settle().await?;

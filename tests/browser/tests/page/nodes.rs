@@ -1,19 +1,19 @@
-//! What a node can do by itself, from the menu beside it.
+//! The actions in a node's menu.
 
 use anyhow::Result;
 
 use crate::support::visit;
 
 #[tokio::test]
-async fn proposer_prepares_again_and_its_timer_fires_by_click() -> Result<()> {
+async fn proposer_menu_prepares_again_and_fires_the_timer() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("1").await?;
         page.click_on_stage(&page.card("proposer A").await?).await?;
         page.choose("Prepare again, (3,A)").await?;
-        page.says("A prepares again, with the higher ballot (3,A)").await?;
+        page.wait_for_status("A prepares again, with the higher ballot (3,A)").await?;
         page.click_on_stage(&page.card("proposer A").await?).await?;
         page.choose("Fire").await?;
-        page.says("A times out and prepares again, with ballot (5,A)").await
+        page.wait_for_status("A times out and prepares again, with ballot (5,A)").await
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! The default layout, the grids, and moving by rounds.
+//! The default layout, the grids, and stepping by rounds.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::{Pointer, Viewport};
@@ -12,7 +12,7 @@ pub async fn press(page: &Visit, selector: &str) -> Result<()> {
     page.settle().await
 }
 
-pub async fn has_text(page: &Visit, selector: &str, text: &str) -> Result<()> {
+pub async fn wait_for_text(page: &Visit, selector: &str, text: &str) -> Result<()> {
     page.wait_until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')")).await
 }
 
@@ -38,11 +38,11 @@ async fn three_ballots_of_a_duel_take_thirteen_clicks() -> Result<()> {
         for button in clicks {
             page.click_in("Network", "button", button).await?;
         }
-        has_text(page, ".refusal", "2 < 3").await?;
-        has_text(page, ".grid-notes", "Ballot 2 can no longer").await?;
+        wait_for_text(page, ".refusal", "2 < 3").await?;
+        wait_for_text(page, ".grid-notes", "Ballot 2 can no longer").await?;
         page.key("Control+z").await?;
         assert_eq!(page.messages().await?.len(), 3);
-        page.has_no_fault_in_light_and_dark("a duel").await
+        page.check_light_and_dark("a duel").await
     })
     .await
 }
@@ -62,13 +62,13 @@ async fn keys_deliver_to_chosen_nodes_and_drop_a_round() -> Result<()> {
 }
 
 #[tokio::test]
-async fn ballot_explains_its_value_and_a_cell_leads_to_its_step() -> Result<()> {
+async fn grid_explains_a_ballot_and_jumps_to_its_step() -> Result<()> {
     first_visit("#/lesson/two-proposers/45", async |page| {
         press(page, ".grid tbody tr:last-child th button").await?;
-        has_text(page, ".grid-notes", "So A proposed bar.").await?;
-        page.has_no_fault_in_light_and_dark("a selected ballot").await?;
+        wait_for_text(page, ".grid-notes", "So A proposed bar.").await?;
+        page.check_light_and_dark("a selected ballot").await?;
         press(page, ".grid td[data-state=accepted] button").await?;
-        has_text(page, ".last-step", "top accepts").await
+        wait_for_text(page, ".last-step", "top accepts").await
     })
     .await
 }
@@ -84,7 +84,7 @@ async fn details_and_step_size_are_remembered() -> Result<()> {
         page.wait_for(".workbench").await?;
         page.settle().await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
-        has_text(page, ".place", "4 / 4").await
+        wait_for_text(page, ".place", "4 / 4").await
     })
     .await
 }
@@ -92,19 +92,19 @@ async fn details_and_step_size_are_remembered() -> Result<()> {
 #[tokio::test]
 async fn badge_opens_on_a_violation_and_a_card_opens_the_inspector() -> Result<()> {
     first_visit("#/lesson/split-brain/16", async |page| {
-        has_text(page, ".badge > p", "neither is a prefix").await?;
-        page.has_no_fault_in_light_and_dark("a split brain").await?;
+        wait_for_text(page, ".badge > p", "neither is a prefix").await?;
+        page.check_light_and_dark("a split brain").await?;
         press(page, ".card[data-role=server]").await?;
         page.shows("Inspector", "{1:").await?;
         page.key("Escape").await?;
-        has_text(page, ".grid", "conflict").await
+        wait_for_text(page, ".grid", "conflict").await
     })
     .await
 }
 
 #[tokio::test]
 async fn cards_show_all_their_text() -> Result<()> {
-    const CUT: &str = "[...document.querySelectorAll('.card :is(.card-head, .card-line, .card-text, .card-label, .card-headline, .value)')]
+    const CLIPPED: &str = "[...document.querySelectorAll('.card :is(.card-head, .card-line, .card-text, .card-label, .card-headline, .value)')]
         .filter(it => it.scrollWidth > it.clientWidth + 1).map(it => it.textContent)";
     first_visit("#/", async |page| {
         for viewport in [LAPTOP, PHONE] {
@@ -114,7 +114,7 @@ async fn cards_show_all_their_text() -> Result<()> {
             {
                 page.goto_route(&format!("#/lesson/{step}")).await?;
                 page.wait_for(".card").await?;
-                assert_eq!(page.list(CUT).await?, [""; 0], "{step} at {} px", viewport.width);
+                assert_eq!(page.list(CLIPPED).await?, [""; 0], "{step} at {} px", viewport.width);
                 ensure!(
                     page.holds("document.documentElement.scrollWidth <= innerWidth").await?,
                     "{step} scrolls sideways"

@@ -1,4 +1,4 @@
-//! Addresses: every place has one, and the browser's own buttons lead through them.
+//! URLs and browser history: reload, back and forward.
 
 use anyhow::Result;
 
@@ -8,60 +8,61 @@ use crate::support::visit;
 async fn reload_keeps_the_lesson_and_its_step() -> Result<()> {
     visit("#/lesson/two-proposers/0", async |page| {
         page.keys(&["ArrowRight", "ArrowRight", "ArrowRight"]).await?;
-        page.is_at("#/lesson/two-proposers/3").await?;
-        let said = page.status().await?;
+        page.wait_for_hash("#/lesson/two-proposers/3").await?;
+        let status = page.status().await?;
         page.client.refresh().await?;
-        page.says(&said).await?;
-        page.is_at("#/lesson/two-proposers/3").await?;
+        page.wait_for_status(&status).await?;
+        page.wait_for_hash("#/lesson/two-proposers/3").await?;
         page.key("ArrowLeft").await?;
-        page.is_at("#/lesson/two-proposers/2").await
+        page.wait_for_hash("#/lesson/two-proposers/2").await
     })
     .await
 }
 
 #[tokio::test]
-async fn back_leads_to_where_one_was() -> Result<()> {
+async fn back_and_forward_restore_the_lesson_step() -> Result<()> {
     visit("#/", async |page| {
         page.click("link", "Your first minute").await?;
         page.region("Lesson").await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
-        page.is_at("#/lesson/first-minute/2").await?;
-        let said = page.status().await?;
+        page.wait_for_hash("#/lesson/first-minute/2").await?;
+        let status = page.status().await?;
         page.click("link", "Sandbox").await?;
         page.wait_until("location.hash.startsWith('#/sandbox')").await?;
-        page.says("Nothing has happened yet").await?;
+        page.wait_for_status("Nothing has happened yet").await?;
         page.client.back().await?;
-        page.is_at("#/lesson/first-minute/2").await?;
-        page.says(&said).await?;
+        page.wait_for_hash("#/lesson/first-minute/2").await?;
+        page.wait_for_status(&status).await?;
         page.client.back().await?;
         page.wait_until("document.querySelector('main.home')").await?;
         page.by_role("heading", "Paxos, one message at a time").await?;
         page.client.forward().await?;
-        page.is_at("#/lesson/first-minute/2").await?;
-        page.says(&said).await
+        page.wait_for_hash("#/lesson/first-minute/2").await?;
+        page.wait_for_status(&status).await
     })
     .await
 }
 
 #[tokio::test]
-async fn link_leads_into_the_middle_of_a_lesson() -> Result<()> {
+async fn deep_link_opens_a_lesson_step() -> Result<()> {
     visit("#/lesson/two-proposers/31", async |page| {
-        page.is_at("#/lesson/two-proposers/31").await?;
-        let said = page.status().await?;
+        page.wait_for_hash("#/lesson/two-proposers/31").await?;
+        let status = page.status().await?;
         page.key("Home").await?;
-        page.says("Nothing has happened yet").await?;
+        page.wait_for_status("Nothing has happened yet").await?;
         for _ in 0..31 {
             page.key("ArrowRight").await?;
         }
-        assert_eq!(page.status().await?, said, "stepping leads to the same place");
+        assert_eq!(page.status().await?, status, "stepping leads to the same state");
         Ok(())
     })
     .await
 }
 
-/// The address follows a step a little later. Who goes elsewhere meanwhile, while the page is busy, must not be called back.
+/// The URL is updated shortly after a step. That update must not undo a navigation made in the meantime, while the page
+/// is busy.
 #[tokio::test]
-async fn link_followed_right_after_a_step_on_a_busy_machine_leads_there() -> Result<()> {
+async fn delayed_url_update_does_not_undo_navigation() -> Result<()> {
     visit("#/lesson/two-proposers/0", async |page| {
         let script = "const done = arguments[0];
             document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
@@ -73,34 +74,34 @@ async fn link_followed_right_after_a_step_on_a_busy_machine_leads_there() -> Res
             }, 100);";
         page.client.execute_async(script, Vec::new()).await?;
         page.wait_until("document.title.startsWith('Your first minute')").await?;
-        page.is_at("#/lesson/first-minute/2").await
+        page.wait_for_hash("#/lesson/first-minute/2").await
     })
     .await
 }
 
 #[tokio::test]
-async fn exploring_starts_where_the_lesson_is_and_returns_there() -> Result<()> {
+async fn exploring_starts_and_ends_at_the_lesson_step() -> Result<()> {
     visit("#/lesson/two-proposers/12", async |page| {
-        let said = page.status().await?;
+        let status = page.status().await?;
         page.key("e").await?;
-        page.is_at("#/explore/two-proposers/12").await?;
-        assert_eq!(page.status().await?, said);
+        page.wait_for_hash("#/explore/two-proposers/12").await?;
+        assert_eq!(page.status().await?, status);
         page.key("ArrowRight").await?;
         page.key("r").await?;
-        page.is_at("#/lesson/two-proposers/12").await?;
-        assert_eq!(page.status().await?, said);
+        page.wait_for_hash("#/lesson/two-proposers/12").await?;
+        assert_eq!(page.status().await?, status);
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn home_offers_to_go_on_with_the_lesson() -> Result<()> {
+async fn home_offers_to_continue_the_lesson() -> Result<()> {
     visit("#/lesson/two-proposers/7", async |page| {
         page.key("o").await?;
-        page.is_at("#/").await?;
+        page.wait_for_hash("#/").await?;
         page.click("link", "Continue: Competing proposers and value adoption").await?;
-        page.is_at("#/lesson/two-proposers/7").await
+        page.wait_for_hash("#/lesson/two-proposers/7").await
     })
     .await
 }

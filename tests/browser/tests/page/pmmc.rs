@@ -1,4 +1,4 @@
-//! Paxos Made Moderately Complex: a command from the client and back, and nodes that are hidden by groups.
+//! Paxos Made Moderately Complex: a command's round trip, and hiding groups of nodes.
 
 use anyhow::{Result, ensure};
 
@@ -7,7 +7,7 @@ use crate::support::visit;
 const CARDS: &str = "document.querySelectorAll('.network .card').length";
 
 #[tokio::test]
-async fn command_is_played_from_the_client_and_back() -> Result<()> {
+async fn client_command_is_decided_and_executed() -> Result<()> {
     visit("#/sandbox?protocol=pmmc&requests=1", async |page| {
         for _ in 0..80 {
             page.key("ArrowRight").await?;

@@ -9,64 +9,64 @@ use paxoscope_browser::{Session, Viewport};
 
 use crate::support::{DESKTOP, PHONE, Visit, visit};
 
-async fn place(page: &Visit) -> Result<String> {
-    page.words("document.querySelector('.hall-dots .visually-hidden, .hall-place').textContent").await
+async fn position(page: &Visit) -> Result<String> {
+    page.eval_text("document.querySelector('.hall-dots .visually-hidden, .hall-place').textContent").await
 }
 
 #[tokio::test]
-async fn remote_steps_through_a_lesson_before_a_hall() -> Result<()> {
+async fn remote_steps_through_a_presentation() -> Result<()> {
     visit("#/lesson/duel/0", async |page| {
         page.key("f").await?;
         page.wait_for(".hall").await?;
         page.wait_until("document.fullscreenElement").await?;
-        ensure!(page.holds("!document.querySelector('.banner, .side, .panel')").await?, "only the picture");
+        ensure!(page.holds("!document.querySelector('.banner, .side, .panel')").await?, "only the picture should be shown");
         let is_slim = "document.querySelector('.hall-bar').getBoundingClientRect().height <= innerHeight / 6";
-        ensure!(page.holds(is_slim).await?, "the story takes little of the picture");
+        ensure!(page.holds(is_slim).await?, "the story bar is too tall");
         page.keys(&["PageDown", "PageDown", "PageDown", "PageUp"]).await?;
-        ensure!(place(page).await? == "2 / 63", "{}", place(page).await?);
+        ensure!(position(page).await? == "2 / 63", "{}", position(page).await?);
         page.key(".").await?;
-        ensure!(page.holds("document.querySelector('.hall-blank')").await?, "the point blanks the screen");
+        ensure!(page.holds("document.querySelector('.hall-blank')").await?, "the full stop key should blank the screen");
         page.key("PageDown").await?;
-        ensure!(page.holds("!document.querySelector('.hall-blank')").await?, "a step shows it again");
-        ensure!(place(page).await? == "2 / 63", "and is not taken");
+        ensure!(page.holds("!document.querySelector('.hall-blank')").await?, "the step key should restore the screen");
+        ensure!(position(page).await? == "2 / 63", "restoring the screen should not take a step");
         page.key("v").await?;
         ensure!(
             page.holds("document.querySelector('.hall .spacetime') && !document.querySelector('.network')")
                 .await?,
-            "V: the diagram"
+            "V should show the diagram"
         );
         page.key("v").await?;
         ensure!(
             page.holds("document.querySelector('.hall .spacetime') && document.querySelector('.network')")
                 .await?,
-            "V: both"
+            "a second V should show both views"
         );
         page.key("Escape").await?;
         page.wait_for(".banner").await?;
-        page.is_at("#/lesson/duel/2").await
+        page.wait_for_hash("#/lesson/duel/2").await
     })
     .await
 }
 
 #[tokio::test]
-async fn remote_alone_begins_and_shows_an_answer_before_it_goes_on() -> Result<()> {
+async fn remote_starts_full_screen_and_reveals_answers_before_stepping() -> Result<()> {
     visit("#/", async |page| {
-        // What is asked there is about reasons, which no run shows.
+        // This question is about reasoning, so the run does not reveal its answer.
         page.open(&page.server.url("/?present#/lesson/agents/13")).await?;
         page.wait_for(".hall").await?;
         page.key("F5").await?;
         page.wait_until("document.fullscreenElement").await?;
-        for (key, at, is_told) in [
+        for (key, at, is_revealed) in [
             ("PageDown", "14 / 30", false),
             ("PageDown", "14 / 30", true),
             ("PageDown", "15 / 30", false),
             ("PageUp", "14 / 30", false),
         ] {
             page.key(key).await?;
-            ensure!(place(page).await? == at, "{key}: {}", place(page).await?);
-            let told =
+            ensure!(position(page).await? == at, "{key}: {}", position(page).await?);
+            let shows_answer =
                 "document.querySelector('.hall-question .explanation')?.textContent.startsWith('The answer is “No: one acceptor is not a quorum”.')";
-            ensure!(page.holds(told).await? == is_told, "{key}, {at}");
+            ensure!(page.holds(shows_answer).await? == is_revealed, "{key}, {at}");
         }
         page.key("Escape").await?;
         page.wait_for(".banner").await.map(drop)
@@ -75,10 +75,10 @@ async fn remote_alone_begins_and_shows_an_answer_before_it_goes_on() -> Result<(
 }
 
 #[tokio::test]
-async fn words_on_the_stage_are_large_enough_for_the_back_row() -> Result<()> {
+async fn presentation_text_meets_the_minimum_font_size() -> Result<()> {
     visit("#/lesson/duel/5", async |page| {
         page.resize(paxoscope_browser::Viewport { width: 1920, height: 1080 }).await?;
-        // The screen of a browser without a window is smaller than that, so it must not be filled.
+        // A headless browser's screen is smaller than this viewport, so disable full screen.
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         page.key("f").await?;
         page.wait_until(
@@ -90,7 +90,7 @@ async fn words_on_the_stage_are_large_enough_for_the_back_row() -> Result<()> {
         let size =
             |of: &str| format!("parseFloat(getComputedStyle(document.querySelector('.hall {of}')).fontSize)");
         page.wait_until(&format!("{} >= 24", size(".ink-label"))).await.context("the diagram")?;
-        // Side by side both are smaller.
+        // Both views are smaller when side by side.
         page.key("v").await?;
         page.wait_until(&format!("{} >= 20 && {} >= 20", size(".ink-label"), size(".card-line")))
             .await
@@ -137,13 +137,14 @@ async fn spotlight_follows_the_pointer_and_the_focus() -> Result<()> {
 }
 
 #[tokio::test]
-async fn speaker_sees_how_much_time_has_passed() -> Result<()> {
+async fn speaker_window_shows_elapsed_time() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
-        let hall = page.client.window().await?;
+        let main_window = page.client.window().await?;
         page.key("s").await?;
-        page.client.switch_to_window(other_window(page, &hall).await?).await?;
+        page.client.switch_to_window(other_window(page, &main_window).await?).await?;
         let clock = "document.getElementById('clock')?.textContent";
-        // The file itself says 0:00; the clock runs once the window's script does, and only then the page is heard.
+        // The static HTML already shows 0:00. Wait until the window's script has started the clock and connected to the
+        // page.
         page.wait_until("document.getElementById('waiting')?.hidden").await?;
         page.evaluate(
             "(clock => { const now = clock.now; clock.now = () => now() + 11 * 60_000; })(window.Date)",
@@ -152,19 +153,19 @@ async fn speaker_sees_how_much_time_has_passed() -> Result<()> {
         page.wait_until(&format!("{clock}.startsWith('11:')")).await?;
         page.click("button", "Reset timer").await?;
         page.wait_until(&format!("{clock}.startsWith('0:')")).await?;
-        page.client.switch_to_window(hall).await?;
+        page.client.switch_to_window(main_window).await?;
         Ok(())
     })
     .await
 }
 
-/// The moments of all lessons at which most is told, the longest first.
+/// Returns the routes of all lesson stops that have a story, longest story first.
 fn longest_stories() -> Vec<String> {
     let mut state = AppState::new(Progress::default());
     let mut all = Vec::new();
     for entry in index() {
         state.reduce(Action::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
-        let Page::Lesson(lesson) = &state.page else { panic!("{} is no lesson", entry.slug) };
+        let Page::Lesson(lesson) = &state.page else { panic!("{} is not a lesson", entry.slug) };
         let mut lesson = lesson.clone();
         for stop in 0..=lesson.course.last_stop() {
             lesson.go(stop);
@@ -178,8 +179,8 @@ fn longest_stories() -> Vec<String> {
     all.into_iter().map(|(_, address)| address).collect()
 }
 
-/// What of the slide nobody can read: what is cut off, and cannot be scrolled to either.
-const CUT: &str = "(words => {
+/// The number of pixels of the slide that are clipped and cannot be reached by scrolling.
+const CLIPPED: &str = "(words => {
     words.scrollTop = words.scrollHeight;
     const last = words.lastElementChild.getBoundingClientRect().bottom;
     words.scrollTop = 0;
@@ -188,9 +189,9 @@ const CUT: &str = "(words => {
     return Math.max(top - first, last - bottom, words.scrollWidth - words.clientWidth);
 })(document.querySelector('.hall-slide'))";
 
-/// A hall can't scroll. The longest stories are there, and the back row can read them.
+/// An audience cannot scroll, so even the longest stories must fit, in a font that the back row can read.
 #[tokio::test]
-async fn whole_story_is_before_the_hall_however_long_it_is() -> Result<()> {
+async fn whole_story_fits_on_the_slide() -> Result<()> {
     let stories = longest_stories();
     visit("#/lesson/duel/0", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
@@ -201,8 +202,8 @@ async fn whole_story_is_before_the_hall_however_long_it_is() -> Result<()> {
                 for language in ["en", "de"] {
                     let route = format!("{story}?lang={language}");
                     page.goto_route(&route).await?;
-                    page.is_at(&route).await?;
-                    page.wait_until(&format!("{CUT} <= 1")).await.context(route.clone())?;
+                    page.wait_for_hash(&route).await?;
+                    page.wait_until(&format!("{CLIPPED} <= 1")).await.context(route.clone())?;
                     let fits = "(words => words.scrollHeight <= words.clientHeight \
                         && parseFloat(getComputedStyle(words.firstElementChild).fontSize) >= 0.017 * innerHeight)\
                         (document.querySelector('.hall-slide'))";
@@ -224,8 +225,8 @@ async fn whole_story_can_be_read_in_a_frame() -> Result<()> {
             for story in &stories[..2] {
                 page.open(&page.server.url(&format!("/?embed{story}?lang=de"))).await?;
                 page.wait_for(".hall-story").await?;
-                page.wait_until(&format!("{CUT} <= 1")).await.context(story.clone())?;
-                page.has_no_fault(&format!("{story} in a frame")).await?;
+                page.wait_until(&format!("{CLIPPED} <= 1")).await.context(story.clone())?;
+                page.check_accessibility(&format!("{story} in a frame")).await?;
             }
         }
         page.resize(DESKTOP).await
@@ -234,7 +235,7 @@ async fn whole_story_can_be_read_in_a_frame() -> Result<()> {
 }
 
 #[tokio::test]
-async fn hall_answers_by_hands_and_by_key() -> Result<()> {
+async fn show_of_hands_survives_a_reload_and_a_key_answers() -> Result<()> {
     visit("#/lesson/duel/0", async |page| {
         page.key("f").await?;
         for _ in 0..30 {
@@ -262,12 +263,12 @@ async fn hall_answers_by_hands_and_by_key() -> Result<()> {
 }
 
 #[tokio::test]
-async fn hall_has_no_accessibility_fault() -> Result<()> {
+async fn presentation_has_no_accessibility_fault() -> Result<()> {
     visit("#/lesson/duel/0", async |page| {
         page.keys(&["f", "v", "v", "PageDown", "q"]).await?;
         for viewport in [DESKTOP, PHONE] {
             page.resize(viewport).await?;
-            page.has_no_fault_in_light_and_dark(&format!("{} px wide", viewport.width)).await?;
+            page.check_light_and_dark(&format!("{} px wide", viewport.width)).await?;
         }
         Ok(())
     })
@@ -275,74 +276,74 @@ async fn hall_has_no_accessibility_fault() -> Result<()> {
 }
 
 #[tokio::test]
-async fn speaker_is_told_what_would_follow_from_wrong_answers() -> Result<()> {
+async fn speaker_window_lists_consequences_of_wrong_answers() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
-        let hall = page.client.window().await?;
+        let main_window = page.client.window().await?;
         page.key("s").await?;
-        let speaker = other_window(page, &hall).await?;
+        let speaker = other_window(page, &main_window).await?;
         page.client.switch_to_window(speaker).await?;
         page.wait_until("document.querySelectorAll('#answers li:not([data-right=true]) p').length === 2")
             .await?;
         ensure!(
             !page.holds("document.querySelector('#answers [data-right=true] p')").await?,
-            "the right one"
+            "the correct answer should list no consequence"
         );
-        page.client.switch_to_window(hall).await?;
+        page.client.switch_to_window(main_window).await?;
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn both_windows_stay_in_step_also_when_one_is_loaded_anew() -> Result<()> {
+async fn both_windows_stay_in_sync_across_reloads() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
-        let hall = page.client.window().await?;
+        let main_window = page.client.window().await?;
         page.key("s").await?;
-        let speaker = other_window(page, &hall).await?;
-        let is_at = async |words: &str| {
-            page.wait_until(&format!("document.getElementById('place')?.textContent === '{words}'")).await
+        let speaker = other_window(page, &main_window).await?;
+        let wait_for_position = async |expected: &str| {
+            page.wait_until(&format!("document.getElementById('place')?.textContent === '{expected}'")).await
         };
         page.client.switch_to_window(speaker.clone()).await?;
-        is_at("2 / 63").await?;
+        wait_for_position("2 / 63").await?;
         page.wait_until("document.getElementById('notes').children.length === 2").await?;
         page.wait_until("document.getElementById('next').textContent.includes('deliver')").await?;
         page.press("PageDown").await?;
-        is_at("3 / 63").await?;
+        wait_for_position("3 / 63").await?;
         page.client.refresh().await?;
-        is_at("3 / 63").await?;
-        page.client.switch_to_window(hall.clone()).await?;
-        page.is_at("#/lesson/duel/3").await?;
+        wait_for_position("3 / 63").await?;
+        page.client.switch_to_window(main_window.clone()).await?;
+        page.wait_for_hash("#/lesson/duel/3").await?;
         page.client.refresh().await?;
         page.wait_for(".workbench").await?;
         page.settle().await?;
         page.key("PageDown").await?;
         page.client.switch_to_window(speaker).await?;
-        is_at("4 / 63").await?;
-        page.has_no_fault_in_light_and_dark("the speaker's window").await?;
+        wait_for_position("4 / 63").await?;
+        page.check_light_and_dark("the speaker's window").await?;
         page.client.close_window().await?;
-        page.client.switch_to_window(hall).await?;
+        page.client.switch_to_window(main_window).await?;
         Ok(())
     })
     .await
 }
 
-/// Whoever loads the page anew by accident goes on before the hall. Only the full screen needs a key again.
+/// Presentation mode survives an accidental reload. Only full screen needs another key press.
 #[tokio::test]
-async fn presenting_goes_on_when_the_page_is_loaded_anew() -> Result<()> {
+async fn presentation_survives_a_reload() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
-        let hall = page.client.window().await?;
+        let main_window = page.client.window().await?;
         page.keys(&["f", "v", "v"]).await?;
         page.wait_for(".hall[data-view=both]").await?;
         page.key("s").await?;
-        let speaker = other_window(page, &hall).await?;
-        page.client.switch_to_window(hall.clone()).await?;
+        let speaker = other_window(page, &main_window).await?;
+        page.client.switch_to_window(main_window.clone()).await?;
         page.client.refresh().await?;
         page.wait_for(".hall[data-view=both]").await?;
         page.key("PageDown").await?;
         page.client.switch_to_window(speaker).await?;
         page.wait_until("document.getElementById('place')?.textContent === '3 / 63'").await?;
         page.client.close_window().await?;
-        page.client.switch_to_window(hall).await?;
+        page.client.switch_to_window(main_window).await?;
         page.key("Escape").await?;
         page.wait_for(".workbench").await?;
         page.client.refresh().await?;
@@ -352,23 +353,23 @@ async fn presenting_goes_on_when_the_page_is_loaded_anew() -> Result<()> {
 }
 
 #[tokio::test]
-async fn buttons_of_the_hall_say_truly_what_is_on() -> Result<()> {
+async fn toolbar_buttons_report_their_pressed_state() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
         page.key("f").await?;
         let pressed = "[...document.querySelectorAll('.hall-tools button')].map(button => button.ariaPressed ?? '-').join(' ')";
-        assert_eq!(page.words(pressed).await?, "- - false false - - - false false false -");
+        assert_eq!(page.eval_text(pressed).await?, "- - false false - - - false false false -");
         page.keys(&["i", "b"]).await?;
-        assert_eq!(page.words(pressed).await?, "- - false false - - - false true true -");
+        assert_eq!(page.eval_text(pressed).await?, "- - false false - - - false true true -");
         Ok(())
     })
     .await
 }
 
-/// The second window, once it is there.
-pub async fn other_window(page: &Session, hall: &WindowHandle) -> Result<WindowHandle> {
+/// Waits for a second window to open and returns its handle.
+pub async fn other_window(page: &Session, main_window: &WindowHandle) -> Result<WindowHandle> {
     for _ in 0..100 {
         let all = page.client.windows().await?;
-        if let Some(other) = all.into_iter().find(|window| window != hall) {
+        if let Some(other) = all.into_iter().find(|window| window != main_window) {
             return Ok(other);
         }
         page.settle().await?;
@@ -376,13 +377,13 @@ pub async fn other_window(page: &Session, hall: &WindowHandle) -> Result<WindowH
     anyhow::bail!("no second window has opened")
 }
 
-/// The figure of a lesson is what its words are about. Once something happens, the stage is there again.
+/// A lesson's figure replaces the stage while the text discusses it. The stage returns with the next event.
 #[tokio::test]
-async fn figure_of_a_lesson_stands_before_the_hall() -> Result<()> {
+async fn lesson_figure_replaces_the_stage() -> Result<()> {
     visit("#/lesson/quorums/1", async |page| {
         page.key("f").await?;
-        let high = "document.querySelector('.hall-figure svg')?.getBoundingClientRect().height > 300";
-        page.wait_until(high).await?;
+        let is_tall = "document.querySelector('.hall-figure svg')?.getBoundingClientRect().height > 300";
+        page.wait_until(is_tall).await?;
         ensure!(page.holds("!document.querySelector('.hall .card')").await?);
         page.key("End").await?;
         page.wait_until("document.querySelector('.hall .card') && !document.querySelector('.hall-figure')")

@@ -1,4 +1,4 @@
-//! Who searches: a worker, which ends at once when it is told so; or, where there is none, the page's own thread.
+//! Running the search in a worker, which stops immediately on cancel, or on the main thread if no worker can start.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -11,39 +11,39 @@ const ENDLESS: &str = "#/sandbox?proposers=foo:1,bar:2,baz:3&acceptors=5&learner
 const NO_WORKERS: &str = "window.RealWorker = Worker;
     window.Worker = class { constructor() { throw new Error('no workers'); } };";
 
-/// Waits until the verdict says something.
-pub async fn verdict_says(page: &Visit, words: &str) -> Result<()> {
+/// Waits until the verdict contains `text`.
+pub async fn wait_for_verdict(page: &Visit, text: &str) -> Result<()> {
     let verdict = "document.querySelector('.verdict')?.textContent";
-    page.wait_until(&format!("{verdict}?.includes({})", json!(words))).await
+    page.wait_until(&format!("{verdict}?.includes({})", json!(text))).await
 }
 
-/// Begins the endless search, and waits until it has said how far it is.
-async fn begin(page: &Visit) -> Result<()> {
+/// Starts the endless search and waits for its first progress report.
+async fn start_search(page: &Visit) -> Result<()> {
     page.key("k").await?;
     page.click("button", "Check from the start").await?;
-    verdict_says(page, "states per second").await
+    wait_for_verdict(page, "states per second").await
 }
 
 /// Sets a bound, so that the next search ends soon.
-async fn set_bound(page: &Visit, name: &str, most: &str) -> Result<()> {
-    page.fill(name, most).await?;
+async fn set_bound(page: &Visit, name: &str, limit: &str) -> Result<()> {
+    page.fill(name, limit).await?;
     page.key("Tab").await
 }
 
-async fn says_where(page: &Visit, is_here: bool) -> Result<()> {
-    let says = "document.querySelector('.check').textContent.includes('on the main thread')";
-    page.wait_until(&format!("{says} === {is_here}")).await
+async fn wait_for_thread_notice(page: &Visit, is_main_thread: bool) -> Result<()> {
+    let has_notice = "document.querySelector('.check').textContent.includes('on the main thread')";
+    page.wait_until(&format!("{has_notice} === {is_main_thread}")).await
 }
 
 #[tokio::test]
-async fn search_goes_on_beside_the_page_and_cancelling_ends_its_worker() -> Result<()> {
+async fn search_runs_in_a_worker_that_cancel_terminates() -> Result<()> {
     visit(ENDLESS, async |page| {
-        page.note_workers("").await?;
-        begin(page).await?;
-        // The page is not waiting for it.
+        page.record_workers("").await?;
+        start_search(page).await?;
+        // The page stays responsive during the search.
         page.key("ArrowRight").await?;
-        page.says("A prepares").await?;
-        ensure!(page.holds("workers.length === 1 && !workers[0].isEnded").await?, "one worker searches");
+        page.wait_for_status("A prepares").await?;
+        ensure!(page.holds("workers.length === 1 && !workers[0].isEnded").await?, "expected one running worker");
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
         page.wait_until("workers[0].isEnded").await?;
@@ -53,64 +53,64 @@ async fn search_goes_on_beside_the_page_and_cancelling_ends_its_worker() -> Resu
 }
 
 #[tokio::test]
-async fn search_ends_when_its_memory_is_used_up() -> Result<()> {
+async fn search_stops_at_the_memory_limit() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.key("k").await?;
         set_bound(page, "memory (MB)", "4").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped at the memory limit").await?;
-        verdict_says(page, "so this is not a proof").await
+        wait_for_verdict(page, "Stopped at the memory limit").await?;
+        wait_for_verdict(page, "so this is not a proof").await
     })
     .await
 }
 
 #[tokio::test]
-async fn without_a_worker_the_search_runs_on_the_page_and_says_so() -> Result<()> {
+async fn search_falls_back_to_the_main_thread_with_a_notice() -> Result<()> {
     visit("#/sandbox?protocol=attempt-2", async |page| {
         page.client.execute(NO_WORKERS, Vec::new()).await?;
         page.key("k").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Violated in 6 steps (shortest run)").await?;
-        says_where(page, true).await
+        wait_for_verdict(page, "Violated in 6 steps (shortest run)").await?;
+        wait_for_thread_notice(page, true).await
     })
     .await
 }
 
-/// The module stays there, so it must be told to stop, and be found again.
+/// On the main thread the module outlives a search, so it must stop on request and be reusable.
 #[tokio::test]
-async fn without_a_worker_a_search_is_cancelled_and_the_next_one_begins() -> Result<()> {
+async fn main_thread_search_can_be_cancelled_and_restarted() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.client.execute(NO_WORKERS, Vec::new()).await?;
-        begin(page).await?;
+        start_search(page).await?;
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
         set_bound(page, "maximum steps", "5").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "Stopped at the step limit").await?;
+        wait_for_verdict(page, "Stopped at the step limit").await?;
 // A running search reads the clock in every slice.
 page.evaluate("void (window.readings = 0, window.Date.now = (now => () => (window.readings++, now()))(window.Date.now))").await?;
 page.settle().await?;
-ensure!(page.holds("window.readings < 3").await?, "the cancelled search goes on");
-        // Workers can be had again: so the next search has one.
+ensure!(page.holds("window.readings < 3").await?, "the cancelled search is still running");
+        // Once workers are available again, the next search uses one.
         page.client.execute("window.Worker = RealWorker", Vec::new()).await?;
         page.click("button", "Check from the start").await?;
-        says_where(page, false).await?;
-        verdict_says(page, "Stopped at the step limit").await
+        wait_for_thread_notice(page, false).await?;
+        wait_for_verdict(page, "Stopped at the step limit").await
     })
     .await
 }
 
 #[tokio::test]
-async fn crashed_search_is_reported_and_can_be_started_again() -> Result<()> {
+async fn crashed_search_is_reported_and_can_be_restarted() -> Result<()> {
     visit(ENDLESS, async |page| {
-        page.note_workers("").await?;
-        begin(page).await?;
-        says_where(page, false).await?;
+        page.record_workers("").await?;
+        start_search(page).await?;
+        wait_for_thread_notice(page, false).await?;
         page.client.execute("workers[0].dispatchEvent(new Event('error'))", Vec::new()).await?;
-        page.alerts("has stopped").await?;
+        page.wait_for_alert("has stopped").await?;
         page.wait_until("workers[0].isEnded").await?;
         page.click("button", "Check from the start").await?;
-        verdict_says(page, "states per second").await?;
+        wait_for_verdict(page, "states per second").await?;
         page.click("button", "Cancel").await
     })
     .await

@@ -1,4 +1,4 @@
-//! A run is taken away and brought back: by link, by QR code, as a file, as pictures, and by a tab that was closed.
+//! Sharing, exporting and restoring runs: links, QR codes, files, pictures and closed tabs.
 
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::{self, Action, AppState, Progress, first_sandbox};
@@ -15,8 +15,8 @@ use std::rc::Rc;
 
 use crate::support::{Visit, visit};
 
-/// Catches what the page gives the browser to save, instead of saving it.
-pub const CATCH: &str = "window.saved = [];
+/// Intercepts the page's downloads and records them in `saved`.
+pub const CAPTURE_DOWNLOADS: &str = "window.saved = [];
     const make = URL.createObjectURL;
     URL.createObjectURL = blob => { window.lastBlob = blob; return make(blob); };
     HTMLAnchorElement.prototype.click = function () {
@@ -30,7 +30,7 @@ const DRAG: &str = "const [kind, name, text] = arguments;
     data.items.add(new File([typeof text === 'number' ? 'x'.repeat(text) : text], name));
     document.body.dispatchEvent(new DragEvent(kind, { dataTransfer: data, bubbles: true, cancelable: true }));";
 
-/// Drops a file on the page: its name, and its text, or as many signs as a number says.
+/// Drops a file on the page. `text` is its content, or a number of filler characters.
 pub async fn drop_file(page: &Session, name: &str, text: impl Into<Value>) -> Result<()> {
     let text = text.into();
     page.client.execute(DRAG, vec![json!("dragover"), json!(name), json!("")]).await?;
@@ -38,18 +38,18 @@ pub async fn drop_file(page: &Session, name: &str, text: impl Into<Value>) -> Re
     Ok(())
 }
 
-/// What the page gave the browser to save last: its name and its text.
+/// Waits for `count` downloads and returns the name and content of the last.
 pub async fn saved(page: &Visit, count: usize) -> Result<(String, String)> {
     page.wait_until(&format!("saved.length === {count}")).await?;
-    Ok((page.words("saved.at(-1).name").await?, page.words("saved.at(-1).text").await?))
+    Ok((page.eval_text("saved.at(-1).name").await?, page.eval_text("saved.at(-1).text").await?))
 }
 
 pub async fn make_a_run(page: &Visit) -> Result<()> {
     page.keys(&["1", "ArrowRight", "ArrowRight"]).await?;
-    page.says("A₂ receives prepare (1,A) from A.").await
+    page.wait_for_status("A₂ receives prepare (1,A) from A.").await
 }
 
-/// The same run on this machine.
+/// Returns the run of [`make_a_run`], computed natively.
 pub fn same_run() -> app::Session {
     let mut state = AppState::new(Progress::default());
     for action in [Action::Go(first_sandbox()), Action::Choose(1), Action::Step, Action::Step] {
@@ -58,7 +58,7 @@ pub fn same_run() -> app::Session {
     state.session().expect("the sandbox has a run").clone()
 }
 
-/// What the command line exports of the same run.
+/// Returns the command line's export of [`same_run`].
 pub fn exported(wanted: Wanted) -> String {
     let (session, lanes, title) = (same_run(), Lanes::default(), say("protocol-synod", &[]));
     let subject = Subject { history: &session.history, terms: session.terms, lanes: &lanes, title: &title };
@@ -66,11 +66,11 @@ pub fn exported(wanted: Wanted) -> String {
 }
 
 #[tokio::test]
-async fn link_brings_the_same_run_and_its_code_is_read() -> Result<()> {
+async fn link_and_qr_code_restore_the_run() -> Result<()> {
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
         page.key("l").await?;
-        let link = page.words("document.querySelector('#share-link').value").await?;
+        let link = page.eval_text("document.querySelector('#share-link').value").await?;
         ensure!(link.starts_with(&page.server.origin) && link.contains("#/run/1"), "{link}");
         page.wait_for(".qr-dark").await?;
         let rows = page.list(
@@ -79,21 +79,21 @@ async fn link_brings_the_same_run_and_its_code_is_read() -> Result<()> {
         assert_eq!(read_code(&rows)?, link);
         page.key("Escape").await?;
         page.open(&link).await?;
-        page.says("A₂ receives prepare (1,A) from A.").await?;
+        page.wait_for_status("A₂ receives prepare (1,A) from A.").await?;
         page.key("ArrowLeft").await?;
-        page.says("A₁ receives prepare (1,A) from A.").await?;
-        // The address stays the link that it was.
-        page.is_at(&link[link.find('#').context("a hash")?..]).await
+        page.wait_for_status("A₁ receives prepare (1,A) from A.").await?;
+        // The URL is still the shared link.
+        page.wait_for_hash(&link[link.find('#').context("the link has no hash")?..]).await
     })
     .await
 }
 
-/// Reads a QR code from its dark runs of modules: column, row, length.
+/// Decodes a QR code from its runs of dark modules, each given as column, row and length.
 fn read_code(runs: &[String]) -> Result<String> {
     const SCALE: usize = 4;
     let runs: Vec<Vec<usize>> =
         runs.iter().map(|run| run.split(' ').filter_map(|part| part.parse().ok()).collect()).collect();
-    let size = runs.iter().map(|run| run[0] + run[2]).max().context("a code")? + 8;
+    let size = runs.iter().map(|run| run[0] + run[2]).max().context("the QR code is empty")? + 8;
     let is_dark = |x: usize, y: usize| {
         let (x, y) = ((x / SCALE).wrapping_sub(4), (y / SCALE).wrapping_sub(4));
         runs.iter().any(|run| run[1] == y && run[0] <= x && x < run[0] + run[2])
@@ -103,15 +103,15 @@ fn read_code(runs: &[String]) -> Result<String> {
     });
     let grids = image.detect_grids();
     let (_, text) =
-        grids.first().context("a code is found")?.decode().map_err(|error| anyhow::anyhow!("{error}"))?;
+        grids.first().context("no QR code was detected")?.decode().map_err(|error| anyhow::anyhow!("{error}"))?;
     Ok(text)
 }
 
 #[tokio::test]
-async fn file_is_saved_and_dropped_on_the_page_again() -> Result<()> {
+async fn saved_file_reopens_when_dropped() -> Result<()> {
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
-        page.client.execute(CATCH, Vec::new()).await?;
+        page.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;
         page.key("l").await?;
         page.click("button", "Save the run").await?;
         let (name, file) = saved(page, 1).await?;
@@ -121,63 +121,63 @@ async fn file_is_saved_and_dropped_on_the_page_again() -> Result<()> {
         page.keys(&["ArrowRight", "ArrowRight", "ArrowRight"]).await?;
         let before = page.status().await?;
         drop_file(page, "run.json", file).await?;
-        page.says("A₂ receives prepare (1,A) from A.").await?;
-        // Nothing is lost: undo brings back the run that was there.
+        page.wait_for_status("A₂ receives prepare (1,A) from A.").await?;
+        // Undo restores the previous run.
         page.key("Control+z").await?;
-        page.says(&before).await
+        page.wait_for_status(&before).await
     })
     .await
 }
 
 #[tokio::test]
-async fn link_is_copied_or_left_to_be_copied_by_hand() -> Result<()> {
+async fn link_is_copied_or_selected_for_manual_copying() -> Result<()> {
     const CLIPBOARD: &str = "const [works] = arguments;
         const writeText = text => { window.copied = text; return works ? Promise.resolve() : Promise.reject(); };
         Object.defineProperty(navigator, 'clipboard', { configurable: true, value: { writeText } });";
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
         page.key("l").await?;
-        let link = page.words("document.querySelector('#share-link').value").await?;
-        for (works, words) in [(true, "Copied."), (false, "copy it manually")] {
+        let link = page.eval_text("document.querySelector('#share-link').value").await?;
+        for (works, expected) in [(true, "Copied."), (false, "copy it manually")] {
             page.client.execute(CLIPBOARD, vec![json!(works)]).await?;
             page.click("button", "Copy").await?;
             page.wait_until(&format!(
-                "document.querySelector('dialog [role=status]').textContent.includes('{words}')"
+                "document.querySelector('dialog [role=status]').textContent.includes('{expected}')"
             ))
             .await?;
-            assert_eq!(page.words("window.copied").await?, link);
-            assert_eq!(page.words("getSelection().toString()").await?, link, "it is selected");
+            assert_eq!(page.eval_text("window.copied").await?, link);
+            assert_eq!(page.eval_text("getSelection().toString()").await?, link, "the link is selected");
         }
         Ok(())
     })
     .await
 }
 
-/// A run that somebody has as a file, too long for a link.
+/// Returns a run that is too long for a link.
 fn long_run() -> Run {
     let mut history = History::new(Rc::new(default_cluster()));
     while history.position() < 4_000 {
-        let event = Schedule::Duel.next(history.world()).expect("a duel goes on forever");
-        history.act(&event).expect("a schedule chooses what is enabled");
+        let event = Schedule::Duel.next(history.world()).expect("a duel never ends");
+        history.act(&event).expect("the scheduler picks an enabled event");
     }
     Run::of(&history, Terms::Standard, Some(Schedule::Duel))
 }
 
 #[tokio::test]
-async fn run_too_long_for_a_link_is_opened_by_the_button_and_offers_the_file() -> Result<()> {
+async fn run_too_long_for_a_link_opens_and_saves_as_a_file() -> Result<()> {
     let run = long_run();
-    let too_long = write_link(&run).expect_err("4,000 events").words();
+    let too_long = write_link(&run).expect_err("4,000 events do not fit in a link").words();
     let file = tempfile::Builder::new().suffix(".json").tempfile()?;
     std::fs::write(file.path(), write_file(&run))?;
     visit("#/sandbox", async |page| {
-        page.client.execute(CATCH, Vec::new()).await?;
+        page.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;
         page.key("l").await?;
         let input = page.wait_for("dialog input[type=file]").await?;
         input.send_keys(&file.path().to_string_lossy()).await?;
         page.wait_until("document.querySelector('.scrubber input').value === '4000'").await?;
         page.key("l").await?;
         page.shows("Link", &too_long).await?;
-        ensure!(!page.holds("document.querySelector('#share-link, .qr')").await?, "there is no link");
+        ensure!(!page.holds("document.querySelector('#share-link, .qr')").await?, "the dialog should offer no link");
         page.click("button", "Save the run").await?;
         assert_eq!(saved(page, 1).await?.1, write_file(&run));
         Ok(())
@@ -186,10 +186,10 @@ async fn run_too_long_for_a_link_is_opened_by_the_button_and_offers_the_file() -
 }
 
 #[tokio::test]
-async fn what_is_no_run_is_refused_and_the_run_stays() -> Result<()> {
+async fn invalid_file_is_rejected_and_the_run_is_kept() -> Result<()> {
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
-        for (text, words) in [
+        for (text, expected) in [
             (json!("<img src=x onerror=alert(1)>"), "line 1"),
             (json!("{}"), "not a paxoscope run"),
             (json!("{\"paxoscope\": 99}"), "newer"),
@@ -199,10 +199,10 @@ async fn what_is_no_run_is_refused_and_the_run_stays() -> Result<()> {
         ] {
             drop_file(page, "run.json", text).await?;
             page.wait_until("document.querySelector('.problem p')").await?;
-            let problem = page.words("document.querySelector('.problem').textContent").await?;
-            ensure!(problem.to_ascii_lowercase().contains(words), "{words}: {problem}");
+            let problem = page.eval_text("document.querySelector('.problem').textContent").await?;
+            ensure!(problem.to_ascii_lowercase().contains(expected), "{expected}: {problem}");
             ensure!(!page.holds("document.querySelector('.problem img')").await?);
-            page.says("A₂ receives prepare (1,A) from A.").await?;
+            page.wait_for_status("A₂ receives prepare (1,A) from A.").await?;
             page.key("Escape").await?;
         }
         Ok(())
@@ -210,7 +210,7 @@ async fn what_is_no_run_is_refused_and_the_run_stays() -> Result<()> {
     .await
 }
 
-/// Chooses something in the form for pictures.
+/// Selects an option in the picture export form, given the field's label and the option's text.
 pub const SELECT: &str = "const [label, words] = arguments;
     const field = [...document.querySelectorAll('.picture-form .field')].find(f => f.textContent.startsWith(label));
     const select = field.querySelector('select');
@@ -218,33 +218,33 @@ pub const SELECT: &str = "const [label, words] = arguments;
     select.dispatchEvent(new Event('change', { bubbles: true }));";
 
 #[tokio::test]
-async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
+async fn pictures_and_traces_export_in_every_format() -> Result<()> {
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
-        page.client.execute(CATCH, Vec::new()).await?;
+        page.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;
         page.key("l").await?;
         let mut count = 0;
         let diagram = ("the diagram", Motif::Diagram(Stretch { from: 0, to: 3 }));
         let stage = ("the network", Motif::Stage(3));
-        for ((words, motif), form_words, form, end) in [
+        for ((view, motif), format_name, form, extension) in [
             (diagram, "SVG", Form::Svg, "svg"),
             (stage, "SVG", Form::Svg, "svg"),
             (stage, "TikZ snippet", Form::Tikz, "tex"),
             (diagram, "TikZ document", Form::TikzDocument, "tex"),
             (diagram, "Mermaid", Form::Mermaid, "mmd"),
         ] {
-            page.client.execute(SELECT, vec![json!("View"), json!(words)]).await?;
-            page.client.execute(SELECT, vec![json!("Format"), json!(form_words)]).await?;
+            page.client.execute(SELECT, vec![json!("View"), json!(view)]).await?;
+            page.client.execute(SELECT, vec![json!("Format"), json!(format_name)]).await?;
             page.settle().await?;
             page.click("button", "Download").await?;
             count += 1;
             let (name, text) = saved(page, count).await?;
-            ensure!(name.ends_with(end), "{form_words}: {name}");
+            ensure!(name.ends_with(extension), "{format_name}: {name}");
             let wanted = Wanted { motif, form, theme: Theme::Light };
-            assert_eq!(text, exported(wanted), "{words} as {form_words}, byte for byte");
+            assert_eq!(text, exported(wanted), "{view} as {format_name}, byte for byte");
         }
-        for (words, motif) in [diagram, stage] {
-            page.client.execute(SELECT, vec![json!("View"), json!(words)]).await?;
+        for (view, motif) in [diagram, stage] {
+            page.client.execute(SELECT, vec![json!("View"), json!(view)]).await?;
             page.settle().await?;
             page.client.execute(SELECT, vec![json!("Format"), json!("PNG")]).await?;
             page.settle().await?;
@@ -252,10 +252,10 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
             count += 1;
             saved(page, count).await?;
             let start: Vec<u8> = serde_json::from_value(page.evaluate("saved.at(-1).start").await?)?;
-            assert_eq!(start[..8], [137, 80, 78, 71, 13, 10, 26, 10], "{words}");
-            ensure!(page.holds("saved.at(-1).size > 5000").await?, "{words}: the picture is not empty");
+            assert_eq!(start[..8], [137, 80, 78, 71, 13, 10, 26, 10], "{view}");
+            ensure!(page.holds("saved.at(-1).size > 5000").await?, "{view}: the picture looks empty");
             if let Motif::Stage(_) = motif {
-                // Two pixels for each of the picture's, as the first chunk of a PNG says.
+                // The PNG's header chunk must give twice the SVG's width and height.
                 let size = [16, 20]
                     .map(|at| start[at..at + 4].iter().fold(0, |size, &byte| size * 256 + u32::from(byte)));
                 let svg = exported(Wanted { motif, form: Form::Svg, theme: Theme::Light });
@@ -265,7 +265,7 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
         }
         let session = same_run();
         let line = Run::of_line(&session.history, session.terms, Some(session.player));
-        for (button, end, write) in [
+        for (button, extension, write) in [
             ("ITF (Apalache, Quint)", "itf.json", write_itf as fn(&Run) -> String),
             ("ShiViz", "log", write_shiviz_file),
             ("JSON events", "events.json", write_events),
@@ -273,7 +273,7 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
             page.click("button", button).await?;
             count += 1;
             let (name, text) = saved(page, count).await?;
-            ensure!(name.ends_with(end), "{name}");
+            ensure!(name.ends_with(extension), "{name}");
             assert_eq!(text, write(&line), "{button}, byte for byte");
         }
         Ok(())
@@ -282,7 +282,7 @@ async fn pictures_and_traces_are_saved_in_every_form() -> Result<()> {
 }
 
 #[tokio::test]
-async fn closed_tab_loses_nothing() -> Result<()> {
+async fn run_is_restored_after_closing_the_tab() -> Result<()> {
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
         page.keys(&["ArrowLeft", "4"]).await?;
@@ -292,11 +292,11 @@ async fn closed_tab_loses_nothing() -> Result<()> {
         let link = page.wait_for(".hero .starts a:last-child").await?;
         ensure!(link.text().await?.starts_with("Continue where you were"), "{}", link.text().await?);
         link.click().await?;
-        page.says(&status).await?;
+        page.wait_for_status(&status).await?;
         assert_eq!(
             page.evaluate("document.querySelectorAll('.scrubber .fork').length").await?,
             1,
-            "branches too"
+            "branches are also restored"
         );
         Ok(())
     })
@@ -304,14 +304,14 @@ async fn closed_tab_loses_nothing() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_run_that_the_browser_does_not_keep_is_to_be_saved_by_hand() -> Result<()> {
+async fn storage_failure_shows_a_persistent_alert() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
         page.key("1").await?;
-        page.alerts("This browser can’t store your run").await?;
-        // Whoever goes on without a look has not read it yet.
+        page.wait_for_alert("This browser can’t store your run").await?;
+        // The alert stays open after another step, because the user may not have read it.
         page.key("ArrowRight").await?;
-        page.alerts("This browser can’t store your run").await?;
+        page.wait_for_alert("This browser can’t store your run").await?;
         page.click("button", "Close").await?;
         page.wait_until("!document.querySelector('.problem p')").await
     })
@@ -319,50 +319,50 @@ async fn a_run_that_the_browser_does_not_keep_is_to_be_saved_by_hand() -> Result
 }
 
 #[tokio::test]
-async fn closed_tab_loses_no_run_that_another_one_followed() -> Result<()> {
+async fn earlier_runs_are_also_restored_after_closing_the_tab() -> Result<()> {
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
-        // Left at once, before it was kept at rest.
+        // Navigate away immediately, before the idle autosave.
         page.goto_route("#/lesson/duel/2").await?;
         page.key("2").await?;
         page.shows("Lesson", "You have left the lesson’s path.").await?;
         page.open(&page.server.url("/#/lesson/duel/2")).await?;
         page.shows("Lesson", "You have left the lesson’s path.").await?;
         page.open(&page.server.url("/#/sandbox")).await?;
-        page.says("A₂ receives prepare (1,A) from A.").await
+        page.wait_for_status("A₂ receives prepare (1,A) from A.").await
     })
     .await
 }
 
 #[tokio::test]
-async fn nothing_outside_a_nodes_past_is_shown_as_known() -> Result<()> {
+async fn knowledge_view_greys_out_events_outside_the_causal_past() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.keys(&["1", "ArrowRight", "ArrowRight"]).await?;
         page.evaluate("document.querySelector('.card[data-target=n2]').click()").await?;
         page.click_in("Inspector", "button", "What does it know?").await?;
         page.settle().await?;
         let grey = "[...document.querySelectorAll('.card[data-unknown=true] .card-name')].map(name => name.textContent)";
-        assert_eq!(page.list(grey).await?, ["A", "B", "A₂", "A₃", "L"], "what others are like nobody sees");
-        let heard = "[...document.querySelectorAll('.card-heard')].map(words => words.textContent)";
-        assert_eq!(page.list(heard).await?, ["prepare (1,A)", "unknown", "unknown", "unknown", "unknown"]);
+        assert_eq!(page.list(grey).await?, ["A", "B", "A₂", "A₃", "L"], "the state of other nodes is unknown");
+        let last_known = "[...document.querySelectorAll('.card-heard')].map(words => words.textContent)";
+        assert_eq!(page.list(last_known).await?, ["prepare (1,A)", "unknown", "unknown", "unknown", "unknown"]);
         ensure!(page.holds("!document.querySelector('.pill:not([data-unknown=true])')").await?);
         ensure!(page.holds("document.querySelectorAll('.drawing [data-unknown=true]').length > 0").await?);
         for part in [".arrow", ".row.message"] {
             let is_grey = format!("!document.querySelector('{part}:not([data-unknown=true])')");
-            ensure!(page.holds(&is_grey).await?, "{part}: whether it is still on its way nobody knows");
+            ensure!(page.holds(&is_grey).await?, "{part}: the node cannot know whether a message is still in flight");
         }
         for part in [".block", ".why", ".row:not(.message)"] {
             ensure!(page.holds(&format!("document.querySelector('{part}[data-unknown=true]')")).await?, "{part}");
         }
         for part in [".next-step b", ".track"] {
             let is_grey = format!("getComputedStyle(document.querySelector('{part}')).filter === 'grayscale(1)'");
-            ensure!(page.holds(&is_grey).await?, "{part}: what comes next, and what others did");
+            ensure!(page.holds(&is_grey).await?, "{part}: the next step and other nodes' steps should be grey");
         }
-        page.has_no_fault("what A₁ knows").await?;
+        page.check_accessibility("what A₁ knows").await?;
         page.click_in("Space–time", "button", "Log").await?;
         let steps = "[...document.querySelectorAll('.log [data-unknown=true] .log-at')].map(at => at.textContent)";
-        assert_eq!(page.list(steps).await?, ["3"], "what A₂ did");
-        page.has_no_fault("the log as A₁ knows it").await?;
+        assert_eq!(page.list(steps).await?, ["3"], "A₂'s step is unknown");
+        page.check_accessibility("the log as A₁ knows it").await?;
         page.click_in("Space–time", "button", "Diagram").await?;
         page.click_in("Inspector", "button", "What does it know?").await?;
         page.settle().await?;
@@ -375,7 +375,7 @@ async fn nothing_outside_a_nodes_past_is_shown_as_known() -> Result<()> {
 #[tokio::test]
 async fn ballot_table_is_saved_as_svg_tikz_and_png() -> Result<()> {
     visit("#/lesson/duel/20", async |page| {
-        page.client.execute(CATCH, Vec::new()).await?;
+        page.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;
         page.key("l").await?;
         page.client.execute(SELECT, vec![json!("View"), json!("Ballots")]).await?;
         for (count, (form, part)) in

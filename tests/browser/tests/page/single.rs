@@ -8,27 +8,27 @@ use paxoscope_browser::Session;
 
 use crate::author::TEA;
 use crate::presentation::other_window;
-use crate::share::{CATCH, drop_file, same_run};
+use crate::share::{CAPTURE_DOWNLOADS, drop_file, same_run};
 use crate::support::DESKTOP;
 
-/// A browser that opens the file at these routes.
-struct Opened {
+/// A browser session and the path of the single-file build.
+struct SingleFile {
     session: Session,
     file: PathBuf,
 }
 
-impl Opened {
+impl SingleFile {
     async fn start() -> Result<Self> {
         let folder =
             std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
         let file = folder.join("paxoscope.html");
-        ensure!(file.is_file(), "{} is not there", file.display());
+        ensure!(file.is_file(), "{} does not exist", file.display());
         let session = Session::start().await?;
         session.resize(DESKTOP).await?;
         Ok(Self { session, file })
     }
 
-    async fn at(&self, hash: &str) -> Result<()> {
+    async fn open(&self, hash: &str) -> Result<()> {
         self.session.client.goto("about:blank").await?;
         self.session.client.goto(&format!("file://{}{hash}", self.file.display())).await?;
         self.session.wait_until("document.querySelectorAll('.card').length > 2").await?;
@@ -38,17 +38,17 @@ impl Opened {
 }
 
 #[tokio::test]
-async fn single_file_opens_by_itself_with_lessons_pictures_and_the_checker() -> Result<()> {
-    let page = Opened::start().await?;
+async fn single_file_opens_lessons_sharing_and_the_checker() -> Result<()> {
+    let page = SingleFile::start().await?;
     let session = &page.session;
-    page.at("#/lesson/duel/2").await?;
+    page.open("#/lesson/duel/2").await?;
     session.press("PageDown").await?;
     session.wait_until("location.hash === '#/lesson/duel/3'").await?;
     session.press("l").await?;
     session.wait_until("document.querySelector('.share-body svg path')").await?;
-    let is_told = "document.querySelector('.share-body').textContent.includes('works only on this computer')";
-    ensure!(session.evaluate(is_told).await? == true, "others can't open a link to this computer");
-    page.at("#/sandbox?protocol=attempt-2").await?;
+    let has_warning = "document.querySelector('.share-body').textContent.includes('works only on this computer')";
+    ensure!(session.evaluate(has_warning).await? == true, "the dialog should warn that the link is local");
+    page.open("#/sandbox?protocol=attempt-2").await?;
     session.press("k").await?;
     let check = session.by_role("button", "Check from the start").await?;
     check.click().await?;
@@ -57,24 +57,24 @@ async fn single_file_opens_by_itself_with_lessons_pictures_and_the_checker() -> 
         .await?;
     ensure!(
         session.evaluate("document.body.textContent.includes('main thread')").await? == false,
-        "the search has a worker of its own"
+        "the search should run in a worker"
     );
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
     Ok(())
 }
 
 #[tokio::test]
-async fn single_file_speaks_german_and_saves_and_opens_runs() -> Result<()> {
-    let page = Opened::start().await?;
+async fn single_file_supports_german_and_saves_runs() -> Result<()> {
+    let page = SingleFile::start().await?;
     let session = &page.session;
-    page.at("#/lesson/duel/2?lang=de").await?;
+    page.open("#/lesson/duel/2?lang=de").await?;
     session
         .wait_until(
             "document.querySelector(':is(.lesson, .story) h2')?.textContent === 'A eröffnet mit (8,A)'",
         )
         .await?;
-    page.at("#/sandbox?lang=en").await?;
-    session.client.execute(CATCH, Vec::new()).await?;
+    page.open("#/sandbox?lang=en").await?;
+    session.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;
     for key in ["1", "ArrowRight", "ArrowRight", "l"] {
         session.press(key).await?;
     }
@@ -87,14 +87,14 @@ async fn single_file_speaks_german_and_saves_and_opens_runs() -> Result<()> {
 }
 
 #[tokio::test]
-async fn single_file_takes_in_files_and_specifies_writes_and_prints() -> Result<()> {
-    let page = Opened::start().await?;
+async fn single_file_supports_import_specification_editor_and_printing() -> Result<()> {
+    let page = SingleFile::start().await?;
     let session = &page.session;
-    let is_heard = "document.querySelector('p[role=status]').textContent";
-    page.at("#/sandbox").await?;
+    let status = "document.querySelector('p[role=status]').textContent";
+    page.open("#/sandbox").await?;
     drop_file(session, "run.json", write_file(&same_run().run())).await?;
-    session.wait_until(&format!("{is_heard}.includes('A₂ receives prepare (1,A) from A.')")).await?;
-    // With another run the regions are drawn anew.
+    session.wait_until(&format!("{status}.includes('A₂ receives prepare (1,A) from A.')")).await?;
+    // Opening another run re-renders the regions.
     session.settle().await?;
     session.wait_for(".tabs summary").await?.click().await?;
     session.click("button", "Specification").await?;
@@ -110,8 +110,8 @@ async fn single_file_takes_in_files_and_specifies_writes_and_prints() -> Result<
     session
         .wait_until("document.querySelector(':is(.lesson, .story) h2')?.textContent === 'Is there tea?'")
         .await?;
-    page.at("#/lesson/duel/2").await?;
-    // On a busy machine the lesson before it stands there for a moment longer.
+    page.open("#/lesson/duel/2").await?;
+    // On a busy machine, the previous lesson stays on screen briefly.
     session
         .wait_until(
             "(title => title && title.textContent !== 'Is there tea?')(document.querySelector(':is(.lesson, .story) h2'))",
@@ -124,28 +124,28 @@ async fn single_file_takes_in_files_and_specifies_writes_and_prints() -> Result<
 }
 
 #[tokio::test]
-async fn single_file_has_a_speakers_window_that_stays_in_step() -> Result<()> {
-    let page = Opened::start().await?;
+async fn single_file_has_a_speakers_window_that_stays_in_sync() -> Result<()> {
+    let page = SingleFile::start().await?;
     let session = &page.session;
-    page.at("#/lesson/duel/2").await?;
-    let hall = session.client.window().await?;
+    page.open("#/lesson/duel/2").await?;
+    let main_window = session.client.window().await?;
     session.press("s").await?;
-    let speaker = other_window(session, &hall).await?;
-    let is_at = async |words: &str| {
-        session.wait_until(&format!("document.getElementById('place')?.textContent === '{words}'")).await
+    let speaker = other_window(session, &main_window).await?;
+    let wait_for_position = async |expected: &str| {
+        session.wait_until(&format!("document.getElementById('place')?.textContent === '{expected}'")).await
     };
     session.client.switch_to_window(speaker.clone()).await?;
-    is_at("2 / 63").await?;
+    wait_for_position("2 / 63").await?;
     session.press("PageDown").await?;
-    is_at("3 / 63").await?;
-    session.client.switch_to_window(hall.clone()).await?;
+    wait_for_position("3 / 63").await?;
+    session.client.switch_to_window(main_window.clone()).await?;
     session.wait_until("location.hash === '#/lesson/duel/3'").await?;
     session.client.refresh().await?;
     session.wait_until("document.querySelectorAll('.card').length > 2").await?;
     session.press("PageDown").await?;
     session.client.switch_to_window(speaker).await?;
-    is_at("4 / 63").await?;
+    wait_for_position("4 / 63").await?;
     session.client.close_window().await?;
-    session.client.switch_to_window(hall).await?;
+    session.client.switch_to_window(main_window).await?;
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! The space–time diagram: seen beside the stage, and acted on.
+//! The space–time diagram: rendering, interaction and scrolling.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -20,7 +20,7 @@ async fn click_at(page: &Visit, step: usize) -> Result<()> {
 }
 
 #[tokio::test]
-async fn diagram_goes_with_the_stage_and_a_click_travels() -> Result<()> {
+async fn diagram_tracks_the_current_step_and_jumps_on_click() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.keys(&["1", "ArrowRight", "ArrowRight", "ArrowRight"]).await?;
         let after = page.evaluate(NOW).await?;
@@ -28,25 +28,25 @@ async fn diagram_goes_with_the_stage_and_a_click_travels() -> Result<()> {
         let before = page.evaluate(NOW).await?;
         assert_eq!((after.as_f64(), before.as_f64()), (Some(134.0), Some(104.0)), "30 px for each step");
         click_at(page, 1).await?;
-        page.says("A prepares (1,A)").await?;
+        page.wait_for_status("A prepares (1,A)").await?;
         click_at(page, 4).await?;
-        page.says("A₃ receives prepare (1,A) from A.").await?;
+        page.wait_for_status("A₃ receives prepare (1,A) from A.").await?;
         page.key("Control+z").await?;
-        page.says("A prepares (1,A)").await
+        page.wait_for_status("A prepares (1,A)").await
     })
     .await
 }
 
-/// A run in which everything happens that the diagram can show.
+/// The linked run contains every kind of event that the diagram can show.
 #[tokio::test]
-async fn whatever_happens_has_its_sign_in_the_diagram() -> Result<()> {
+async fn diagram_has_a_marker_for_every_event_kind() -> Result<()> {
     visit("#/run/1dwhS6YPSRgIAgMDPB2FEQEjMzIuZm3QrMzM26duFO3Cm", async |page| {
         page.wait_for(".ink-flight").await?;
         for _ in 0..4 {
             page.click_in("Space–time", "button", "Narrower steps").await?;
         }
         page.key("End").await?;
-        for sign in [
+        for marker in [
             "flight[data-state=done]",
             "flight[data-state=held]",
             "flight[data-state=lost]",
@@ -59,7 +59,7 @@ async fn whatever_happens_has_its_sign_in_the_diagram() -> Result<()> {
             "chosen",
             "value",
         ] {
-            page.wait_until(&format!("document.querySelector('.time-plot .ink-{sign}')")).await?;
+            page.wait_until(&format!("document.querySelector('.time-plot .ink-{marker}')")).await?;
         }
         Ok(())
     })
@@ -67,7 +67,7 @@ async fn whatever_happens_has_its_sign_in_the_diagram() -> Result<()> {
 }
 
 #[tokio::test]
-async fn pending_message_is_acted_on_in_the_diagram() -> Result<()> {
+async fn pending_message_can_be_dropped_or_duplicated_in_the_diagram() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("1").await?;
         assert_eq!(page.evaluate(&format!("{PENDING}.length")).await?, 3);
@@ -76,7 +76,7 @@ async fn pending_message_is_acted_on_in_the_diagram() -> Result<()> {
         page.settle().await?;
         assert_eq!(page.evaluate("document.querySelectorAll('.canvas .menu').length").await?, 0);
         page.click_in("Space–time", "button", "Drop").await?;
-        page.says("prepare (1,A) from A to A₂ is lost.").await?;
+        page.wait_for_status("prepare (1,A) from A to A₂ is lost.").await?;
         assert_eq!(
             page.evaluate("document.querySelectorAll('.ink-flight[data-state=lost]').length").await?,
             1
@@ -86,10 +86,10 @@ async fn pending_message_is_acted_on_in_the_diagram() -> Result<()> {
             2,
             "struck through twice"
         );
-        // By key: the focus on an arrow, Enter, then the key of what to do.
+        // With the keyboard: focus an arrow, press Enter, then press the action's key.
         page.evaluate(&format!("{PENDING}[0].focus()")).await?;
         page.keys(&["Enter", "u"]).await?;
-        page.says("is duplicated").await?;
+        page.wait_for_status("is duplicated").await?;
         assert_eq!(page.evaluate("document.querySelectorAll('.ink-copy').length").await?, 1);
         Ok(())
     })
@@ -97,7 +97,7 @@ async fn pending_message_is_acted_on_in_the_diagram() -> Result<()> {
 }
 
 #[tokio::test]
-async fn what_the_pointer_is_at_lights_up_everywhere() -> Result<()> {
+async fn hover_highlights_a_message_in_every_view() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("1").await?;
         let pill = page.wait_for(".pill[data-target=m1]").await?;
@@ -112,22 +112,23 @@ async fn what_the_pointer_is_at_lights_up_everywhere() -> Result<()> {
         page.wait_until("!document.querySelector('[data-lit=true]')").await?;
         page.hover(&arrow).await?;
         page.wait_until("document.querySelectorAll('[data-target=m2][data-lit=true]').length === 3").await?;
-        // The focus does the same.
+        // Focus highlights in the same way.
         page.evaluate(&format!("{PENDING}[0].focus()")).await?;
         page.wait_until("document.querySelectorAll('[data-target=m0][data-lit=true]').length === 3").await?;
-        // And in the log, for a message that has arrived.
+        // The log highlights a message that has been delivered.
         page.keys(&["ArrowRight"]).await?;
         page.click_in("Space–time", "button", "Log").await?;
         let row = page.wait_for(".log li[data-target=m0]").await?;
         page.hover(&row).await?;
         page.wait_until("document.querySelector('.log li[data-target=m0]').dataset.lit === 'true'").await?;
-        // One that was held is still on its way: from the log it lights up on the stage and in the list as well.
+        // A held message is still in flight, so hovering over its log entry also highlights it on the stage and in the
+        // list.
         page.click_on_stage("prepare (1,A), A to A₂").await?;
         page.key("h").await?;
         let row = page.wait_for(".log li[data-target=m1]").await?;
         page.hover(&row).await?;
         page.wait_until("document.querySelectorAll(':is(.pill, .row, .log li)[data-target=m1][data-lit=true]').length === 3").await?;
-        // On the stage one that is on its way: the step that sent it lights up.
+        // Hovering over a message on the stage highlights the step that sent it.
         page.hover(&page.wait_for(".pill[data-target=m1]").await?).await?;
         page.wait_until("document.querySelector('.log li[data-lit=true] .log-at')?.textContent === '1'").await
     })
@@ -135,7 +136,7 @@ async fn what_the_pointer_is_at_lights_up_everywhere() -> Result<()> {
 }
 
 #[tokio::test]
-async fn log_tells_every_step_and_goes_to_it() -> Result<()> {
+async fn log_lists_every_step_and_jumps_on_click() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.keys(&["1", "ArrowRight", "ArrowRight"]).await?;
         page.click_in("Space–time", "button", "Log").await?;
@@ -144,9 +145,9 @@ async fn log_tells_every_step_and_goes_to_it() -> Result<()> {
         assert_eq!(rows.len(), 3);
         ensure!(rows[0].starts_with("1A prepares (1,A)"), "{rows:?}");
         page.evaluate("document.querySelectorAll('.log button')[0].click()").await?;
-        page.says("A prepares (1,A)").await?;
+        page.wait_for_status("A prepares (1,A)").await?;
         assert_eq!(
-            page.words("document.querySelector('.log [aria-current]').textContent.slice(0, 3)").await?,
+            page.eval_text("document.querySelector('.log [aria-current]').textContent.slice(0, 3)").await?,
             "1A "
         );
         Ok(())
@@ -155,7 +156,7 @@ async fn log_tells_every_step_and_goes_to_it() -> Result<()> {
 }
 
 #[tokio::test]
-async fn lanes_move_and_hide_steps_widen_and_the_region_folds() -> Result<()> {
+async fn diagram_supports_lane_changes_zoom_and_collapsing() -> Result<()> {
     const NAMES: &str = "[...document.querySelectorAll('.lane-name')].map(name => name.textContent)";
     visit("#/sandbox", async |page| {
         page.keys(&["1", "ArrowRight"]).await?;
@@ -179,44 +180,44 @@ async fn lanes_move_and_hide_steps_widen_and_the_region_folds() -> Result<()> {
 }
 
 const LEFT: &str = "document.querySelector('.time-window').scrollLeft";
-const SIGHT: &str = "(() => { const now = document.querySelector('.now').getBoundingClientRect().left;
+const IS_NOW_VISIBLE: &str = "(() => { const now = document.querySelector('.now').getBoundingClientRect().left;
     const window = document.querySelector('.time-window').getBoundingClientRect();
     return now > window.left + 64 && now < window.right })()";
 
-/// Two proposers duel for 400 steps.
+/// Plays 400 steps of a duel between two proposers.
 async fn duel(page: &Visit) -> Result<()> {
     page.click("button", "Keep duelling").await?;
     page.key("Space").await?;
     let many = "for (let step = 0; step < 400; step++)
         document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))";
     page.evaluate(&format!("(() => {{ {many} }})()")).await?;
-    // WebKit answers before the page has drawn that.
+    // WebKit returns before the page has rendered the steps.
     page.wait_until(&format!("{LEFT} > 9000")).await
 }
 
 #[tokio::test]
-async fn diagram_follows_a_long_run_until_a_person_looks_elsewhere() -> Result<()> {
+async fn diagram_follows_a_long_run_until_the_user_scrolls() -> Result<()> {
     visit("#/sandbox", async |page| {
         duel(page).await?;
-        page.wait_until(SIGHT).await?;
-        // Only what is in sight is drawn: of 400 steps it would be more than 300 messages.
+        page.wait_until(IS_NOW_VISIBLE).await?;
+        // Only the visible part is drawn. All 400 steps would have more than 300 messages.
         let drawn = page.evaluate("document.querySelectorAll('.ink-flight').length").await?;
         ensure!(drawn.as_u64().is_some_and(|drawn| (10..120).contains(&drawn)), "{drawn} messages are drawn");
         page.evaluate("document.querySelector('.time-window').scrollLeft = 300").await?;
         page.wait_until("document.querySelector('.time-tools [aria-pressed]').ariaPressed === 'false'")
             .await?;
         page.key("ArrowRight").await?;
-        ensure!(page.holds(&format!("Math.abs({LEFT} - 300) < 2")).await?, "it stays where the person looks");
+        ensure!(page.holds(&format!("Math.abs({LEFT} - 300) < 2")).await?, "the diagram should stay where the user scrolled it");
         page.click_in("Space–time", "button", "Follow").await?;
-        page.wait_until(SIGHT).await
+        page.wait_until(IS_NOW_VISIBLE).await
     })
     .await
 }
 
-/// Where a step takes long the page is drawn before the diagram has been scrolled. What the browser scrolls then, since the sheet
-/// has become shorter, is no person's doing. The clock runs fast here, so that every step takes long.
+/// When a step is slow, the page renders before the diagram has scrolled. If the diagram has shrunk, the browser then
+/// scrolls it, which must not count as user input. The test speeds up the clock so that every step is slow.
 #[tokio::test]
-async fn diagram_follows_on_a_slow_machine_too() -> Result<()> {
+async fn diagram_follows_the_run_on_a_slow_machine() -> Result<()> {
     const SLOW: &str = "(() => {
         const [now, later] = [Date.now, setTimeout];
         let late = 0;
@@ -225,7 +226,7 @@ async fn diagram_follows_on_a_slow_machine_too() -> Result<()> {
     })()";
     visit("#/sandbox", async |page| {
         duel(page).await?;
-        page.wait_until(SIGHT).await?;
+        page.wait_until(IS_NOW_VISIBLE).await?;
         page.evaluate(SLOW).await?;
         for (key, left) in [("Home", "=== 0"), ("End", "> 9000"), ("Home", "=== 0")] {
             page.press(key).await?;
@@ -235,7 +236,7 @@ async fn diagram_follows_on_a_slow_machine_too() -> Result<()> {
             ensure!(
                 page.holds("document.querySelector('.time-tools [aria-pressed]').ariaPressed === 'true'")
                     .await?,
-                "it no longer follows after {key}"
+                "the diagram stopped following after {key}"
             );
         }
         Ok(())
@@ -243,9 +244,9 @@ async fn diagram_follows_on_a_slow_machine_too() -> Result<()> {
     .await
 }
 
-/// The arrows step the run, whatever has the focus.
+/// The arrow keys always step the run, so scrolling uses Shift with the page keys.
 #[tokio::test]
-async fn diagram_that_has_the_focus_is_turned_by_key() -> Result<()> {
+async fn focused_diagram_scrolls_with_the_keyboard() -> Result<()> {
     visit("#/sandbox", async |page| {
         duel(page).await?;
         let now = page.evaluate(NOW).await?;
@@ -262,24 +263,24 @@ async fn diagram_that_has_the_focus_is_turned_by_key() -> Result<()> {
     .await
 }
 
-/// At the end of a run, too: the diagram has room there for what comes next.
+/// The diagram leaves room after the last step for the next one.
 #[tokio::test]
-async fn each_step_of_a_growing_run_is_in_sight() -> Result<()> {
+async fn latest_step_of_a_growing_run_stays_visible() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.click("button", "Keep duelling").await?;
         page.key("Space").await?;
         for _ in 0..60 {
             page.key("ArrowRight").await?;
-            page.wait_until(SIGHT).await?;
+            page.wait_until(IS_NOW_VISIBLE).await?;
         }
         Ok(())
     })
     .await
 }
 
-/// Where a step takes a few pixels, a finger moves by less and by more than one.
+/// When a step is only a few pixels wide, a pan can be shorter or longer than one step.
 #[tokio::test]
-async fn a_zoomed_out_diagram_stays_where_a_person_pans_to() -> Result<()> {
+async fn zoomed_out_diagram_keeps_its_scroll_position() -> Result<()> {
     visit("#/sandbox", async |page| {
         duel(page).await?;
         for _ in 0..4 {

@@ -2,34 +2,34 @@
 
 use anyhow::{Result, ensure};
 
-use crate::search::verdict_says;
+use crate::search::wait_for_verdict;
 use crate::support::visit;
 
-const LIT: &str =
+const HIGHLIGHTED: &str =
     "[...document.querySelectorAll('.spec-line[data-lit=true]')].map(line => line.textContent.trim())";
 
 #[tokio::test]
-async fn each_step_lights_its_action_and_enabled_actions_can_be_taken() -> Result<()> {
+async fn step_highlights_its_action_and_enabled_actions_can_be_taken() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.click_in("Space–time", "button", "Specification").await?;
         page.wait_until("document.querySelector('.spec-side [role=status]')?.textContent.startsWith('No step yet')").await?;
         page.key("ArrowRight").await?;
-        page.wait_until(&format!("({LIT})[0] === 'Phase1a(b) =='")).await?;
+        page.wait_until(&format!("({HIGHLIGHTED})[0] === 'Phase1a(b) =='")).await?;
         page.evaluate("[...document.querySelectorAll('.spec-side button')].find(b => b.textContent.startsWith('Phase1b(')).click()")
             .await?;
-        page.wait_until(&format!("({LIT})[0] === 'Phase1b(a) =='")).await?;
+        page.wait_until(&format!("({HIGHLIGHTED})[0] === 'Phase1b(a) =='")).await?;
         ensure!(
-            page.holds(&format!("({LIT}).some(line => line.includes('m.bal > maxBal[a]') && line.includes('> -1'))")).await?,
-            "the conjunct says what it came to"
+            page.holds(&format!("({HIGHLIGHTED}).some(line => line.includes('m.bal > maxBal[a]') && line.includes('> -1'))")).await?,
+            "the conjunct should show its evaluated values"
         );
-        page.has_no_fault_in_light_and_dark("the specification").await
+        page.check_light_and_dark("the specification").await
     })
     .await
 }
 
 #[tokio::test]
-async fn forbidden_step_marks_its_conjunct_and_other_constructions_have_no_specification() -> Result<()> {
-    // B sends its own value although it was told of another.
+async fn forbidden_step_marks_its_conjunct_and_other_protocols_have_no_tab() -> Result<()> {
+    // B proposes its own value although a promise reported another.
     visit("#/start/adoption-refused", async |page| {
         page.click_in("Space–time", "button", "Specification").await?;
         page.key("End").await?;
@@ -55,26 +55,26 @@ async fn forbidden_step_marks_its_conjunct_and_other_constructions_have_no_speci
                 "![...document.querySelectorAll('.tabs button')].some(b => b.textContent === 'Specification')"
             )
             .await?,
-            "a tab without a page"
+            "this protocol should have no Specification tab"
         );
         Ok(())
     })
     .await
 }
 
-/// TLC finds the files by their names. The temporal assertion is searched for here.
+/// TLC requires these exact file names. The page's own checker refutes the temporal assertion.
 #[tokio::test]
 async fn specification_is_saved_for_tlc_and_its_temporal_assertion_refuted() -> Result<()> {
     visit("#/sandbox", async |page| {
-        page.note_files().await?;
+        page.record_downloads().await?;
         page.click_in("Space–time", "button", "Specification").await?;
         for name in ["Paxos.tla", "MC.tla", "MC.cfg"] {
             page.click_in("Space–time", "button", name).await?;
             page.wait_until(&format!("made.at(-1) === '{name}'")).await?;
         }
         page.click_in("Space–time", "button", "Look for a behaviour that never decides").await?;
-        verdict_says(page, "Livelock: after 6 steps, a loop of 10 steps").await?;
-        verdict_says(page, "No loop is shorter.").await
+        wait_for_verdict(page, "Livelock: after 6 steps, a loop of 10 steps").await?;
+        wait_for_verdict(page, "No loop is shorter.").await
     })
     .await
 }

@@ -1,31 +1,32 @@
-//! Starts: one click from the catalogue to a run that stands at its interesting moment.
+//! Scenarios: prepared runs that open from the catalogue at their key moment.
 
 use anyhow::Result;
 use fantoccini::Locator;
 
 use crate::support::{Visit, visit};
 
-/// Opens a start by its link, steps back and forth, reloads, and returns to the catalogue by the browser's own button.
-async fn opens(page: &Visit, slug: &str, last: &str, before: &str) -> Result<()> {
+/// Opens a scenario from its link, steps back and forth, reloads, and returns to the catalogue with the browser's back
+/// button.
+async fn check_scenario(page: &Visit, slug: &str, last: &str, before: &str) -> Result<()> {
     let link = format!(".what-if a[href='#/start/{slug}']");
-    let title = page.words(&format!("document.querySelector(\"{link} .lesson-title\").textContent")).await?;
+    let title = page.eval_text(&format!("document.querySelector(\"{link} .lesson-title\").textContent")).await?;
     page.client.find(Locator::Css(&link)).await?.click().await?;
-    page.is_at(&format!("#/start/{slug}")).await?;
+    page.wait_for_hash(&format!("#/start/{slug}")).await?;
     page.by_role("heading", &title).await?;
-    page.says(last).await?;
+    page.wait_for_status(last).await?;
     page.key("ArrowLeft").await?;
-    page.says(before).await?;
+    page.wait_for_status(before).await?;
     page.click_in("Lesson", "button", "Back to the starting point").await?;
-    page.says(last).await?;
+    page.wait_for_status(last).await?;
     page.client.refresh().await?;
-    page.is_at(&format!("#/start/{slug}")).await?;
-    page.says(last).await?;
+    page.wait_for_hash(&format!("#/start/{slug}")).await?;
+    page.wait_for_status(last).await?;
     page.client.back().await?;
-    page.is_at("#/scenarios").await
+    page.wait_for_hash("#/scenarios").await
 }
 
 #[tokio::test]
-async fn start_opens_at_its_end_and_back_shows_how_it_came_about() -> Result<()> {
+async fn scenario_opens_at_its_last_step_and_can_step_back() -> Result<()> {
     visit("#/scenarios", async |page| {
         for (slug, last, before) in [
             ("majority-crash", "A has 2 of the 3 acceptances", "A has 1 of the 3 acceptances"),
@@ -36,7 +37,7 @@ async fn start_opens_at_its_end_and_back_shows_how_it_came_about() -> Result<()>
                 "S₂ accepts green, the first value it has received",
             ),
         ] {
-            opens(page, slug, last, before).await?;
+            check_scenario(page, slug, last, before).await?;
         }
         Ok(())
     })
@@ -44,7 +45,7 @@ async fn start_opens_at_its_end_and_back_shows_how_it_came_about() -> Result<()>
 }
 
 #[tokio::test]
-async fn majority_crash_says_why_nothing_moves_and_a_restart_ends_it() -> Result<()> {
+async fn majority_crash_explains_the_stall_and_a_restart_resolves_it() -> Result<()> {
     visit("#/start/majority-crash", async |page| {
         page.shows("Safety", "Only 2 of 5 acceptors are up (3 needed)").await?;
         page.shows("Network", "2 of 5 up, 3 needed").await?;
@@ -52,7 +53,7 @@ async fn majority_crash_says_why_nothing_moves_and_a_restart_ends_it() -> Result
         let card = page.card("acceptor V").await?;
         page.click_on_stage(&card).await?;
         page.key("c").await?;
-        page.says("V restarts").await?;
+        page.wait_for_status("V restarts").await?;
         page.hides("Safety", "acceptors are up").await?;
         page.click_on_stage("accept (1,A) foo, A to V").await?;
         page.key("d").await?;
@@ -62,13 +63,13 @@ async fn majority_crash_says_why_nothing_moves_and_a_restart_ends_it() -> Result
 }
 
 #[tokio::test]
-async fn run_of_ones_own_from_a_start_survives_a_reload() -> Result<()> {
+async fn continued_scenario_survives_a_reload() -> Result<()> {
     visit("#/start/duel-begins", async |page| {
         page.key("ArrowRight").await?;
-        let said = page.status().await?;
+        let status = page.status().await?;
         page.client.refresh().await?;
-        page.is_at("#/start/duel-begins").await?;
-        page.says(&said).await?;
+        page.wait_for_hash("#/start/duel-begins").await?;
+        page.wait_for_status(&status).await?;
         page.key("o").await?;
         page.by_role("link", "Continue where you were: your run of 9 steps").await?;
         Ok(())
@@ -77,10 +78,10 @@ async fn run_of_ones_own_from_a_start_survives_a_reload() -> Result<()> {
 }
 
 #[tokio::test]
-async fn unknown_start_is_an_alert() -> Result<()> {
+async fn unknown_scenario_shows_an_alert() -> Result<()> {
     visit("#/start/nowhere", async |page| {
-        page.alerts("There is no scenario “nowhere”.").await?;
-        page.is_at("#/start/nowhere").await
+        page.wait_for_alert("There is no scenario “nowhere”.").await?;
+        page.wait_for_hash("#/start/nowhere").await
     })
     .await
 }

@@ -1,19 +1,19 @@
-//! The network as a table, for whoever does not see the picture or would rather read.
+//! The table view of the network, a text alternative to the stage.
 
 use anyhow::{Result, ensure};
 
 use crate::support::{DESKTOP, PHONE, visit};
 
-/// The messages that the table lists, with what is said of them.
+/// The label, sender and recipient of each message in the table.
 const LINES: &str = "[...document.querySelectorAll('.messages tbody tr')].map(row => \
                      [...row.cells].slice(0, 3).map(cell => cell.textContent.trim()).join(' '))";
 
 #[tokio::test]
-async fn table_says_and_does_what_the_picture_does_and_keeps_the_focus() -> Result<()> {
+async fn table_offers_the_stage_actions_and_keeps_focus() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("1").await?;
         page.key("a").await?;
-        ensure!(page.holds("!document.querySelector('.canvas')").await?, "instead of the picture");
+        ensure!(page.holds("!document.querySelector('.canvas')").await?, "the table should replace the stage");
         assert_eq!(
             page.list(LINES).await?,
             ["prepare (1,A) A A₁", "prepare (1,A) A A₂", "prepare (1,A) A A₃"]
@@ -22,19 +22,19 @@ async fn table_says_and_does_what_the_picture_does_and_keeps_the_focus() -> Resu
         let second = page.by_role_in(&network, "button", "Drop: prepare (1,A), A to A₂").await?;
         page.client.execute("arguments[0].focus()", vec![serde_json::to_value(&second)?]).await?;
         page.key("Enter").await?;
-        page.says("prepare (1,A) from A to A₂ is lost.").await?;
-        assert_eq!(page.focus().await?, "Drop: prepare (1,A), A to A₃", "the same with the next");
+        page.wait_for_status("prepare (1,A) from A to A₂ is lost.").await?;
+        assert_eq!(page.focus().await?, "Drop: prepare (1,A), A to A₃", "the focus moves to the same button in the next row");
         page.key("Enter").await?;
         assert_eq!(page.focus().await?, "Drop: prepare (1,A), A to A₁");
         let deliver = page.by_role_in(&network, "button", "Deliver: prepare (1,A), A to A₁").await?;
         deliver.click().await?;
-        page.says("A₁ receives prepare (1,A) from A.").await?;
+        page.wait_for_status("A₁ receives prepare (1,A) from A.").await?;
         ensure!(
             page.holds("document.querySelector('.tables [data-changed=true]').textContent === '(1,A)'")
                 .await?,
-            "what has changed is marked"
+            "the changed cell should be marked"
         );
-        // The steps are told in words, too.
+        // The table view also opens the log, which describes the steps in text.
         ensure!(page.holds("document.querySelector('.log [aria-current=step]')").await?, "the log is open");
         page.client.refresh().await?;
         page.wait_for(".tables").await?;
@@ -45,9 +45,9 @@ async fn table_says_and_does_what_the_picture_does_and_keeps_the_focus() -> Resu
     .await
 }
 
-/// Rows that are laid out as lines are still rows to whoever hears them.
+/// Rows keep their table roles for screen readers, even when styled as lines of text.
 #[tokio::test]
-async fn table_is_one_on_a_phone_too() -> Result<()> {
+async fn table_keeps_its_roles_on_a_phone() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.resize(PHONE).await?;
         page.keys(&["1", "a"]).await?;
@@ -58,7 +58,7 @@ async fn table_is_one_on_a_phone_too() -> Result<()> {
             (".messages tbody th", "rowheader"),
         ] {
             let element = page.wait_for(selector).await?;
-            assert_eq!(element.attr("role").await?.as_deref(), Some(role), "in every browser");
+            assert_eq!(element.attr("role").await?.as_deref(), Some(role), "the role is explicit, so it holds in every browser");
             assert_eq!(page.role_of(&element).await?, role);
         }
         page.resize(DESKTOP).await
@@ -67,14 +67,14 @@ async fn table_is_one_on_a_phone_too() -> Result<()> {
 }
 
 #[tokio::test]
-async fn table_is_there_in_frames_and_before_a_hall() -> Result<()> {
+async fn table_is_available_when_embedded_or_presenting() -> Result<()> {
     visit("#/", async |page| {
         page.open(&page.server.url("/?embed#/lesson/duel/2")).await?;
         page.click("button", "Table").await?;
         page.wait_for(".hall .tables").await?;
         for viewport in [DESKTOP, PHONE] {
             page.resize(viewport).await?;
-            page.has_no_fault(&format!("a table in a frame, {} px wide", viewport.width)).await?;
+            page.check_accessibility(&format!("a table in a frame, {} px wide", viewport.width)).await?;
         }
         page.resize(DESKTOP).await?;
         page.click("button", "Table").await?;
@@ -84,11 +84,11 @@ async fn table_is_there_in_frames_and_before_a_hall() -> Result<()> {
         ensure!(
             page.holds("getComputedStyle(document.querySelector('.table-switch')).display === 'none'")
                 .await?,
-            "a hall sees the picture"
+            "presentation mode should hide the table button"
         );
         page.key("a").await?;
         page.wait_for(".hall .tables").await?;
-        page.has_no_fault("a table before a hall").await
+        page.check_accessibility("a table in presentation mode").await
     })
     .await
 }

@@ -1,12 +1,12 @@
-//! The tour of a first visit: by mouse, by finger, by key; and never again.
+//! The first-visit tour: it works with mouse, touch and keyboard, and is shown only once.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Pointer;
 
 use crate::support::{DESKTOP, PHONE, Visit, visit};
 
-/// The middle of what the tour frames, as soon as both stand still.
-const FRAMED: &str = "const done = arguments[0];
+/// Returns the centre of the tour's highlight once all animations have finished.
+const HIGHLIGHT_CENTRE: &str = "const done = arguments[0];
     const look = () => {
         if (document.getAnimations().some(animation => animation.playState === 'running')) return requestAnimationFrame(look);
         const box = document.querySelector('.tour-frame')?.getBoundingClientRect();
@@ -14,7 +14,7 @@ const FRAMED: &str = "const done = arguments[0];
     };
     look();";
 
-/// What a hint covers of what somebody wants to see, in square pixels.
+/// The area of cards, messages and menus that the hint covers, in square pixels.
 const COVERED: &str =
     "(hint => [...document.querySelectorAll('.card, .pill:enabled, .menu')].reduce((sum, other) => {
     const [a, b] = [hint, other.getBoundingClientRect()];
@@ -23,11 +23,11 @@ const COVERED: &str =
     return sum + Math.max(width, 0) * Math.max(height, 0);
 }, 0))(document.querySelector('.hint').getBoundingClientRect())";
 
-/// Presses whatever the hints are at until there are none; returns how many there were.
+/// Clicks or taps each hint's target until the tour ends, and returns the number of hints.
 async fn follow(page: &Visit, pointer: Pointer) -> Result<usize> {
     for presses in 0..12 {
-        let place = page.client.execute_async(FRAMED, Vec::new()).await?;
-        let (Some(x), Some(y)) = (place[0].as_f64(), place[1].as_f64()) else { return Ok(presses) };
+        let point = page.client.execute_async(HIGHLIGHT_CENTRE, Vec::new()).await?;
+        let (Some(x), Some(y)) = (point[0].as_f64(), point[1].as_f64()) else { return Ok(presses) };
         let covered = page.evaluate(COVERED).await?.as_f64().unwrap_or(f64::MAX);
         ensure!(covered < 1.0, "hint {presses} covers {covered} square pixels");
         page.press_at(pointer, x.round(), y.round()).await?;
@@ -36,30 +36,30 @@ async fn follow(page: &Visit, pointer: Pointer) -> Result<usize> {
     anyhow::bail!("the tour does not end")
 }
 
-async fn has_ended(page: &Visit) -> Result<()> {
+async fn check_tour_ended(page: &Visit) -> Result<()> {
     page.wait_until("!document.querySelector('.hint')").await?;
     page.goto_route("#/lesson/first-minute/0").await?;
     page.client.refresh().await?;
-    page.says("Nothing has happened yet").await?;
-    ensure!(page.holds("!document.querySelector('.hint')").await?, "nobody is led twice");
+    page.wait_for_status("Nothing has happened yet").await?;
+    ensure!(page.holds("!document.querySelector('.hint')").await?, "the tour should not start again");
     Ok(())
 }
 
 #[tokio::test]
-async fn mouse_follows_the_hints_through_an_exchange_and_a_loss() -> Result<()> {
+async fn tour_completes_with_a_mouse() -> Result<()> {
     visit("#/", async |page| {
         page.click("link", "Your first minute").await?;
         page.wait_for(".hint").await?;
         assert_eq!(follow(page, Pointer::Mouse).await?, 6);
         page.shows("Safety", "nothing chosen yet").await?;
         page.hides("Lesson", "You have left the lesson’s path").await?;
-        has_ended(page).await
+        check_tour_ended(page).await
     })
     .await
 }
 
 #[tokio::test]
-async fn finger_follows_them_on_a_phone() -> Result<()> {
+async fn tour_completes_by_touch_on_a_phone() -> Result<()> {
     visit("#/", async |page| {
         page.resize(PHONE).await?;
         page.click("link", "Your first minute").await?;
@@ -71,9 +71,9 @@ async fn finger_follows_them_on_a_phone() -> Result<()> {
 }
 
 #[tokio::test]
-async fn enter_alone_leads_through_it() -> Result<()> {
+async fn tour_completes_with_the_enter_key() -> Result<()> {
     visit("#/lesson/first-minute/0", async |page| {
-        for said in [
+        for expected in [
             "A prepares 1",
             "",
             "A₁ receives prepare 1 from A.",
@@ -83,42 +83,42 @@ async fn enter_alone_leads_through_it() -> Result<()> {
         ] {
             ensure!(
                 page.holds("document.querySelector('.hint p').ariaLive === 'polite'").await?,
-                "it is heard"
+                "the hint should be a live region"
             );
             page.key("Enter").await?;
-            page.says(said).await?;
+            page.wait_for_status(expected).await?;
         }
-        has_ended(page).await
+        check_tour_ended(page).await
     })
     .await
 }
 
 #[tokio::test]
-async fn escape_and_a_button_skip_it_and_help_starts_it_again() -> Result<()> {
+async fn tour_can_be_skipped_and_restarted_from_help() -> Result<()> {
     visit("#/lesson/first-minute/0", async |page| {
         page.wait_for(".hint").await?;
         page.key("Escape").await?;
-        has_ended(page).await?;
+        check_tour_ended(page).await?;
         page.goto_route("#/sandbox").await?;
         page.key("?").await?;
         page.click("button", "Show me around").await?;
-        page.is_at("#/lesson/first-minute/0").await?;
+        page.wait_for_hash("#/lesson/first-minute/0").await?;
         page.click("button", "Skip").await?;
         page.settle().await?;
-        has_ended(page).await
+        check_tour_ended(page).await
     })
     .await
 }
 
-/// What comes late is put where it belongs, though what stands beside it draws nothing: Yew 0.23 loses the place, and the
-/// page with it, when its neighbour goes (see `src/ui/memo.rs`).
+/// A late-rendered element must be inserted at the right position even if its sibling renders nothing. Yew 0.23 can
+/// lose that position when the sibling is removed, which breaks the page.
 #[tokio::test]
-async fn hint_stands_behind_what_came_after_it() -> Result<()> {
+async fn tour_is_inserted_after_the_status_element() -> Result<()> {
     visit("#/lesson/first-minute/0", async |page| {
         page.wait_for(".hint").await?;
-        ensure!(page.holds("document.querySelector('body > p[role=status] ~ .tour')").await?, "in its place");
+        ensure!(page.holds("document.querySelector('body > p[role=status] ~ .tour')").await?, "the tour should follow the status element");
         page.key("Escape").await?;
-        has_ended(page).await
+        check_tour_ended(page).await
     })
     .await
 }

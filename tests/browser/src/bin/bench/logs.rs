@@ -1,4 +1,4 @@
-//! Measures checking and opening replicated logs.
+//! Benchmarks for the standard check and for opening a long run.
 
 use anyhow::{Context, Result};
 use paxoscope::share::{Run, parse_cluster, write_file};
@@ -6,7 +6,7 @@ use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
 use paxoscope_browser::{Browser, PageServer, Session};
 
-/// Starts a stopwatch that stops in the first frame in which `condition` holds, and notes the longest frame until then.
+/// Starts a timer that stops at the first frame in which `condition` holds, and records the longest frame until then.
 async fn watch(session: &Session, condition: &str) -> Result<()> {
     let script = format!(
         "const start = performance.now();
@@ -27,7 +27,7 @@ async fn result(session: &Session) -> Result<String> {
     Ok(session.evaluate("window.result").await?.as_str().unwrap_or_default().to_owned())
 }
 
-/// From the click to the verdict, with the search module and with the page's own.
+/// Times the standard check from click to verdict, with the search module and with the page's module.
 pub async fn presets(server: &PageServer, title: &str, protocols: &[&str]) -> Result<()> {
     for protocol in protocols.repeat(3) {
         for (module, script) in
@@ -46,7 +46,7 @@ pub async fn presets(server: &PageServer, title: &str, protocols: &[&str]) -> Re
     Ok(())
 }
 
-/// From dropping a Multi-Paxos run file on the page until it is shown.
+/// Measures the time from dropping a Multi-Paxos run file on the page until the run is shown.
 pub async fn import(server: &PageServer, title: &str, steps: u32) -> Result<()> {
     const PREPARE: &str = "window.dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[0]], 'run.json'))";
     let mut history = History::new(parse_cluster("protocol=multi-paxos&clients=3&requests=9999")?.into());

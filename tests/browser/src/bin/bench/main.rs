@@ -1,4 +1,4 @@
-//! Measures the page in Chromium and prints what it finds: all rows, or those whose title has the word that is given.
+//! Benchmarks the page in Chromium. An optional argument selects the rows whose title contains it.
 
 mod logs;
 
@@ -12,7 +12,7 @@ use paxoscope_browser::steps::Step;
 use paxoscope_browser::{Browser, PageServer, Session};
 use serde_json::json;
 
-/// What is measured. A new measurement is a new row in [`ROWS`].
+/// A benchmark. To add one, add a row to [`ROWS`].
 struct Row {
     title: &'static str,
     start: Start,
@@ -20,29 +20,29 @@ struct Row {
 }
 
 enum Kind {
-    /// How long the standard check takes for these protocols.
+    /// The duration of the standard check for these protocols.
     Presets(&'static [&'static str]),
-    /// How long it takes to open a run of this many steps.
+    /// The time to open a run of this many steps.
     Import(u32),
-    /// What the page does by itself in this time.
+    /// The page's activity without input, over this period.
     Activity(Duration),
-    /// How evenly pictures follow each other over this time.
+    /// The frame rate and the longest frame, over this period.
     Frames(Duration),
-    /// How soon it is seen, in so many first visits.
+    /// The time to first paint, over this many first visits.
     FirstPaint(usize),
-    /// How soon a lesson is usable over a slow connection, in this many first visits.
+    /// The time until a lesson is usable on a slow connection, over this many first visits.
     Usable(usize),
-    /// How quickly it answers these keys in turn, pressed this many times with this pause before each.
+    /// The input latency: the keys to press in turn, the number of presses and the pause before each.
     Latency(&'static [&'static str], usize, Duration),
 }
 
 const HOME: Start = Start { route: "#/", steps: &[] };
-/// The duel on the home page plays its opening by itself.
-const HOME_AT_REST: Start = Start { route: "#/", steps: &[Step::Wait(8000)] };
+/// The home page after its duel has finished autoplaying its opening.
+const HOME_IDLE: Start = Start { route: "#/", steps: &[Step::Wait(8000)] };
 
 /// Two proposers and five acceptors, whose six prepares put thirty messages in flight.
-const CROWD: &str = "#/sandbox?proposers=foo:1,bar:2&acceptors=5&learners=0";
-const THIRTY: [Step; 6] = [Step::Press("1"); 6];
+const CROWDED: &str = "#/sandbox?proposers=foo:1,bar:2&acceptors=5&learners=0";
+const SIX_PREPARES: [Step; 6] = [Step::Press("1"); 6];
 const PLAYING: [Step; 7] = {
     let mut steps = [Step::Press("1"); 7];
     steps[6] = Step::Press(" ");
@@ -54,10 +54,11 @@ const PLAYING_FAST: [Step; 8] = {
     steps
 };
 
-/// The first two offers are elections; each client that has asked leaves the third place to the next.
-const ALL_ASK: [Step; 4] = [Step::Press("3"), Step::Press("3"), Step::Press("3"), Step::Press(" ")];
+/// Makes every client send a request, then plays. The first two actions offered are elections, and the third is always
+/// the next client that has not sent one.
+const ALL_CLIENTS_REQUEST: [Step; 4] = [Step::Press("3"), Step::Press("3"), Step::Press("3"), Step::Press(" ")];
 
-/// A duel plays for ever: pressing the step key ten thousand times makes a history of ten thousand steps.
+/// A duel never ends, so every press of the step key adds a step to the history.
 const DUEL: &str = "#/sandbox?proposers=foo:1,bar:2&acceptors=5&learners=1";
 const fn long(script: &'static str) -> [Step; 5] {
     [
@@ -72,7 +73,7 @@ const LONG: [Step; 5] = long(
     "const press = new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }); \
      for (let step = 0; step < 10000; step++) document.body.dispatchEvent(press);",
 );
-const MIDDLING: [Step; 5] = long(
+const MEDIUM: [Step; 5] = long(
     "const press = new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }); \
      for (let step = 0; step < 1000; step++) document.body.dispatchEvent(press);",
 );
@@ -80,24 +81,24 @@ const SHORT: [Step; 5] = long(
     "const press = new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }); \
      for (let step = 0; step < 100; step++) document.body.dispatchEvent(press);",
 );
-/// The same with the space–time diagram folded away: the difference is what drawing it costs.
-const fn folded(steps: [Step; 5]) -> [Step; 6] {
+/// Appends a step that collapses the space–time diagram. The difference in timing is the cost of drawing the diagram.
+const fn collapsed(steps: [Step; 5]) -> [Step; 6] {
     let [first, second, third, fourth, fifth] = steps;
     [first, second, third, fourth, fifth, Step::Press("g")]
 }
-const LONG_FOLDED: [Step; 6] = folded(LONG);
-const MIDDLING_FOLDED: [Step; 6] = folded(MIDDLING);
-const SHORT_FOLDED: [Step; 6] = folded(SHORT);
+const LONG_COLLAPSED: [Step; 6] = collapsed(LONG);
+const MEDIUM_COLLAPSED: [Step; 6] = collapsed(MEDIUM);
+const SHORT_COLLAPSED: [Step; 6] = collapsed(SHORT);
 
-/// A duel that plays for ever, beside a search that takes longer than any measurement.
-const SEARCHED: &str = "#/sandbox?proposers=foo:1,bar:2,baz:3&acceptors=5&learners=3";
+/// An endless duel on a cluster whose search outlasts any measurement.
+const LARGE_CLUSTER: &str = "#/sandbox?proposers=foo:1,bar:2,baz:3&acceptors=5&learners=3";
 const DUELLING: [Step; 1] = [Step::Click("button", "Keep duelling")];
 const SEARCHING: [Step; 4] =
     [DUELLING[0], Step::Press("k"), Step::Click("button", "Check from the start"), Step::Wait(1000)];
 
 const SECONDS: Duration = Duration::from_secs(10);
-/// As fast as the page answers, as with a key held down.
-const AT_ONCE: Duration = Duration::ZERO;
+/// No pause between presses, as with a key held down.
+const NO_PAUSE: Duration = Duration::ZERO;
 
 const ROWS: &[Row] = &[
     Row {
@@ -117,20 +118,20 @@ const ROWS: &[Row] = &[
         start: Start { route: "#/lesson/duel/0", steps: &[] },
         kind: Kind::Usable(7),
     },
-    Row { title: "home, at rest", start: HOME_AT_REST, kind: Kind::Activity(Duration::from_secs(3)) },
+    Row { title: "home, at rest", start: HOME_IDLE, kind: Kind::Activity(Duration::from_secs(3)) },
     Row {
         title: "7 nodes, 30 messages, paused",
-        start: Start { route: CROWD, steps: &THIRTY },
+        start: Start { route: CROWDED, steps: &SIX_PREPARES },
         kind: Kind::Activity(Duration::from_secs(3)),
     },
     Row {
         title: "7 nodes, 30 messages, playing at 1×",
-        start: Start { route: CROWD, steps: &PLAYING },
+        start: Start { route: CROWDED, steps: &PLAYING },
         kind: Kind::Activity(SECONDS),
     },
     Row {
         title: "7 nodes, 30 messages, playing at 2×, nearly always in motion",
-        start: Start { route: CROWD, steps: &PLAYING_FAST },
+        start: Start { route: CROWDED, steps: &PLAYING_FAST },
         kind: Kind::Activity(SECONDS),
     },
     Row {
@@ -140,83 +141,83 @@ const ROWS: &[Row] = &[
     },
     Row {
         title: "17 nodes of Paxos Made Moderately Complex, all four clients asking, playing at 1×",
-        start: Start { route: "#/start/pmmc-large", steps: &ALL_ASK },
+        start: Start { route: "#/start/pmmc-large", steps: &ALL_CLIENTS_REQUEST },
         kind: Kind::Activity(Duration::from_secs(40)),
     },
     Row {
         title: "playing at 1× while a search runs beside",
-        start: Start { route: SEARCHED, steps: &SEARCHING },
+        start: Start { route: LARGE_CLUSTER, steps: &SEARCHING },
         kind: Kind::Frames(SECONDS),
     },
     Row {
         title: "the same, but no search runs beside",
-        start: Start { route: SEARCHED, steps: &DUELLING },
+        start: Start { route: LARGE_CLUSTER, steps: &DUELLING },
         kind: Kind::Frames(SECONDS),
     },
     Row {
         title: "step key, lesson",
         start: Start { route: "#/lesson/two-proposers/0", steps: &[] },
-        kind: Kind::Latency(&["ArrowRight"], 50, AT_ONCE),
+        kind: Kind::Latency(&["ArrowRight"], 50, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 10,000 steps",
         start: Start { route: DUEL, steps: &LONG },
-        kind: Kind::Latency(&["ArrowRight"], 200, AT_ONCE),
+        kind: Kind::Latency(&["ArrowRight"], 200, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 10,000 steps, the diagram folded away",
-        start: Start { route: DUEL, steps: &LONG_FOLDED },
-        kind: Kind::Latency(&["ArrowRight"], 200, AT_ONCE),
+        start: Start { route: DUEL, steps: &LONG_COLLAPSED },
+        kind: Kind::Latency(&["ArrowRight"], 200, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 1,000 steps",
-        start: Start { route: DUEL, steps: &MIDDLING },
-        kind: Kind::Latency(&["ArrowRight"], 200, AT_ONCE),
+        start: Start { route: DUEL, steps: &MEDIUM },
+        kind: Kind::Latency(&["ArrowRight"], 200, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 1,000 steps, the diagram folded away",
-        start: Start { route: DUEL, steps: &MIDDLING_FOLDED },
-        kind: Kind::Latency(&["ArrowRight"], 200, AT_ONCE),
+        start: Start { route: DUEL, steps: &MEDIUM_COLLAPSED },
+        kind: Kind::Latency(&["ArrowRight"], 200, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 100 steps",
         start: Start { route: DUEL, steps: &SHORT },
-        kind: Kind::Latency(&["ArrowRight"], 200, AT_ONCE),
+        kind: Kind::Latency(&["ArrowRight"], 200, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 100 steps, the diagram folded away",
-        start: Start { route: DUEL, steps: &SHORT_FOLDED },
-        kind: Kind::Latency(&["ArrowRight"], 200, AT_ONCE),
+        start: Start { route: DUEL, steps: &SHORT_COLLAPSED },
+        kind: Kind::Latency(&["ArrowRight"], 200, NO_PAUSE),
     },
     Row {
         title: "drawing the diagram of 10,000 steps from nothing: folded away, and unfolded",
         start: Start { route: DUEL, steps: &LONG },
-        kind: Kind::Latency(&["g"], 200, AT_ONCE),
+        kind: Kind::Latency(&["g"], 200, NO_PAUSE),
     },
     Row {
         title: "drawing the diagram of 1,000 steps from nothing: folded away, and unfolded",
-        start: Start { route: DUEL, steps: &MIDDLING },
-        kind: Kind::Latency(&["g"], 200, AT_ONCE),
+        start: Start { route: DUEL, steps: &MEDIUM },
+        kind: Kind::Latency(&["g"], 200, NO_PAUSE),
     },
     Row {
         title: "drawing the diagram of 100 steps from nothing: folded away, and unfolded",
         start: Start { route: DUEL, steps: &SHORT },
-        kind: Kind::Latency(&["g"], 200, AT_ONCE),
+        kind: Kind::Latency(&["g"], 200, NO_PAUSE),
     },
     Row {
         title: "scrub jump through 10,000 steps, to the start and to the end",
         start: Start { route: DUEL, steps: &LONG },
-        kind: Kind::Latency(&["Home", "End"], 100, AT_ONCE),
+        kind: Kind::Latency(&["Home", "End"], 100, NO_PAUSE),
     },
     Row {
         title: "scrub jump through 1,000 steps",
-        start: Start { route: DUEL, steps: &MIDDLING },
-        kind: Kind::Latency(&["Home", "End"], 100, AT_ONCE),
+        start: Start { route: DUEL, steps: &MEDIUM },
+        kind: Kind::Latency(&["Home", "End"], 100, NO_PAUSE),
     },
     Row {
         title: "scrub jump through 100 steps",
         start: Start { route: DUEL, steps: &SHORT },
-        kind: Kind::Latency(&["Home", "End"], 100, AT_ONCE),
+        kind: Kind::Latency(&["Home", "End"], 100, NO_PAUSE),
     },
     Row {
         title: "step key at the end of 10,000 steps, twice a second, every message flying",
@@ -226,15 +227,15 @@ const ROWS: &[Row] = &[
     Row {
         title: "back key at the end of 10,000 steps",
         start: Start { route: DUEL, steps: &LONG },
-        kind: Kind::Latency(&["ArrowLeft"], 200, AT_ONCE),
+        kind: Kind::Latency(&["ArrowLeft"], 200, NO_PAUSE),
     },
 ];
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
     let server = PageServer::start().await?;
-    let wanted = std::env::args().nth(1).unwrap_or_default();
-    for Row { title, start, kind } in ROWS.iter().filter(|row| row.title.contains(&wanted)) {
+    let pattern = std::env::args().nth(1).unwrap_or_default();
+    for Row { title, start, kind } in ROWS.iter().filter(|row| row.title.contains(&pattern)) {
         match *kind {
             Kind::Presets(protocols) => logs::presets(&server, title, protocols).await?,
             Kind::Import(steps) => logs::import(&server, title, steps).await?,
@@ -274,7 +275,7 @@ async fn main() -> Result<()> {
     Ok(())
 }
 
-/// Each visit in a browser of its own, which has never seen the page.
+/// Measures first paint, using a fresh browser for each visit.
 async fn first_paint(server: &PageServer, title: &str, route: &str, visits: usize) -> Result<()> {
     let mut times = Vec::new();
     for _ in 0..visits {
@@ -323,9 +324,9 @@ async fn usable(title: &str, route: &str, visits: usize) -> Result<()> {
     Ok(())
 }
 
-/// A browser that opens the full workbench, which is the more expensive layout.
+/// Starts a browser that opens the full workbench, which is the more expensive layout.
 async fn with_workbench(server: &PageServer, is_timed: bool) -> Result<Session> {
-    let session = measure::measured(is_timed).await?;
+    let session = measure::start_session(is_timed).await?;
     session.prefer_details(server).await?;
     Ok(session)
 }
