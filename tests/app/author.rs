@@ -1,4 +1,4 @@
-//! Writing lessons in the page: recorded, typed, dropped, linked.
+//! The lesson editor: recording, typing, dropping files and sharing links.
 
 use paxoscope::app::{Action, AppState, AuthorAction, Page, Problem, Progress, merge_drafts};
 use paxoscope::lesson::{Block, Inline, Item};
@@ -26,7 +26,7 @@ fn lesson(state: &AppState) -> &paxoscope::app::LessonPage {
 }
 
 #[test]
-fn what_was_done_by_hand_becomes_a_lesson_that_is_open_to_be_written() {
+fn recorded_run_opens_as_a_lesson_in_the_editor() {
     let mut state = opened("#/sandbox");
     (0..9).for_each(|_| state.reduce(Action::Step));
     let events: Vec<_> = state.session().expect("a run").history.events().cloned().collect();
@@ -41,7 +41,7 @@ fn what_was_done_by_hand_becomes_a_lesson_that_is_open_to_be_written() {
 }
 
 #[test]
-fn what_is_typed_is_played_and_a_mistake_leaves_the_lesson_that_was_sound() {
+fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(SMALL)));
     assert_eq!(lesson(&state).course.run.events.len(), 2);
@@ -50,23 +50,23 @@ fn what_is_typed_is_played_and_a_mistake_leaves_the_lesson_that_was_sound() {
     let stop = lesson(&state).stop;
     let longer = SMALL.replace("-> top", "-> top, mid");
     write(&mut state, AuthorAction::Edit(Rc::from(&*longer)));
-    assert_eq!((lesson(&state).course.run.events.len(), lesson(&state).stop), (3, stop), "the step stays");
+    assert_eq!((lesson(&state).course.run.events.len(), lesson(&state).stop), (3, stop), "the stop is unchanged");
     let broken = SMALL.replace("deliver prepare A -> top", "deliver prepare A -> nobody");
     write(&mut state, AuthorAction::Edit(Rc::from(&*broken)));
     assert!(state.author.mistake.starts_with("14:"), "{}", state.author.mistake);
     assert!(state.author.mistake.contains("nobody"), "{}", state.author.mistake);
     assert_eq!(lesson(&state).course.run.events.len(), 3);
-    assert_eq!((&*state.author.source, &state.problem), (&*broken, &None), "nothing that was typed is lost");
+    assert_eq!((&*state.author.source, &state.problem), (&*broken, &None), "the typed text is kept");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL)));
     assert_eq!((&*state.author.mistake, lesson(&state).course.run.events.len()), ("", 2));
 }
 
 #[test]
-fn a_dropped_lesson_that_is_not_sound_says_so_and_what_is_open_stays() {
+fn invalid_dropped_lesson_is_reported_and_the_open_lesson_stays() {
     let mut state = opened("#/lesson/duel/4");
     state.reduce(Action::OpenText(Rc::from("---\ntitle: x\n---\n")));
     assert!(
-        matches!(&state.problem, Some(Problem::Refused(words)) if words.starts_with("1:1: ")),
+        matches!(&state.problem, Some(Problem::Refused(message)) if message.starts_with("1:1: ")),
         "{:?}",
         state.problem
     );
@@ -74,7 +74,7 @@ fn a_dropped_lesson_that_is_not_sound_says_so_and_what_is_open_stays() {
 }
 
 #[test]
-fn a_lesson_goes_into_a_link_and_comes_out_of_it() {
+fn lesson_round_trips_through_a_link() {
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(SMALL)));
     write(&mut state, AuthorAction::Link);
@@ -82,42 +82,42 @@ fn a_lesson_goes_into_a_link_and_comes_out_of_it() {
     assert!(link.starts_with(OWN_LINK) && link.len() < 220, "{link}");
     let other = opened(&link);
     assert_eq!(lesson(&other).course.lesson.title, "Mine");
-    assert!(!other.is_writing(), "whoever follows a link reads");
+    assert!(!other.is_writing(), "a link does not open the editor");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", "Yours"))));
-    assert_eq!(state.author.link, None, "the link to what it was is no link to what it is");
+    assert_eq!(state.author.link, None, "an edit invalidates the link");
 }
 
 #[test]
-fn what_was_written_is_there_again_after_a_visit() {
+fn draft_is_restored_on_the_next_visit() {
     let mut state = AppState::new(Progress::default());
     state.author.kept = Rc::from(SMALL);
     state.reduce(Action::Go(parse_route("#/lesson/own/2").expect("an address")));
     assert_eq!((lesson(&state).course.lesson.title.as_str(), lesson(&state).stop), ("Mine", 2));
     let state = opened("#/lesson/own/0");
-    assert_eq!(state.problem, Some(Problem::NoSuchLesson("own".to_owned())), "nobody has written one here");
+    assert_eq!(state.problem, Some(Problem::NoSuchLesson("own".to_owned())), "there is no stored draft");
 }
 
 #[test]
-fn a_broken_link_is_refused_and_a_small_one_fills_no_memory() {
+fn damaged_and_oversized_lesson_links_are_refused() {
     for code in ["", "x", "AAAA", "!!!!", "7VzNchu3lqaY"] {
         assert_eq!(parse_own_link(code), None, "{code}");
         let state = opened(&format!("{OWN_LINK}{code}"));
         assert!(state.problem.is_some() || code.is_empty(), "{code}");
         assert!(matches!(state.page, Page::Home), "{code}");
     }
-    let bomb = write_own_link(&"a".repeat(5_000_000)).expect("it compresses well");
+    let bomb = write_own_link(&"a".repeat(5_000_000)).expect("repetitive text fits in a link");
     assert_eq!(parse_own_link(bomb.trim_start_matches(OWN_LINK)), None);
     let mut state = 1_u64;
-    let mut letter = |_| {
+    let mut random_char = |_| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         char::from(33 + u8::try_from((state >> 33) % 90).unwrap_or(0))
     };
-    let random: String = (0..20_000).map(&mut letter).collect();
+    let random: String = (0..20_000).map(&mut random_char).collect();
     assert_eq!(write_own_link(&random), None, "too long");
 }
 
 #[test]
-fn what_a_lesson_brings_stays_text() {
+fn html_and_script_links_in_a_lesson_stay_text() {
     let hostile = SMALL.replace("Ask.", "[x](javascript:alert(1)) & more");
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(&*hostile)));
@@ -126,11 +126,11 @@ fn what_a_lesson_brings_stays_text() {
     assert_eq!(lesson(&state).course.lesson.parts[0].items[0], Item::Prose(Block::Paragraph(vec![text])));
     let hostile = SMALL.replace("title: Mine", "title: <img src=x onerror=alert(1)>");
     state.reduce(Action::OpenText(Rc::from(&*hostile)));
-    assert_eq!(lesson(&state).course.lesson.title, "<img src=x onerror=alert(1)>", "a title is a text");
+    assert_eq!(lesson(&state).course.lesson.title, "<img src=x onerror=alert(1)>", "the title is plain text");
 }
 
-/// A page on which somebody has written a lesson of this title.
-fn written(title: &str) -> AppState {
+/// Returns a state with one draft, which has the given title.
+fn with_draft(title: &str) -> AppState {
     let mut state = opened("#/");
     state.reduce(Action::OpenText(Rc::from(SMALL)));
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", title))));
@@ -142,10 +142,10 @@ fn drafts(state: &AppState) -> Vec<&str> {
 }
 
 #[test]
-fn a_draft_is_lost_to_nothing_that_somebody_brings() {
-    let mut state = written("Tea");
+fn draft_survives_opening_other_lessons() {
+    let mut state = with_draft("Tea");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", "Green tea"))));
-    assert_eq!(drafts(&state), ["Green tea"], "an edit replaces what it was made from");
+    assert_eq!(drafts(&state), ["Green tea"], "an edit replaces its draft");
     let draft = Rc::clone(&state.author.source);
     for text in ["---\ntitle: x\n---\n", &SMALL.replace("Mine", "A friend's")] {
         state.reduce(Action::OpenText(Rc::from(text)));
@@ -161,12 +161,12 @@ fn a_draft_is_lost_to_nothing_that_somebody_brings() {
     assert_eq!(lesson(&state).course.lesson.title, "Green tea");
     assert_eq!(drafts(&state), ["Green tea", "Recorded", "A friend's, better"]);
     write(&mut state, AuthorAction::Edit(Rc::from("")));
-    assert_eq!(drafts(&state), ["Recorded", "A friend's, better"], "what was emptied is gone");
+    assert_eq!(drafts(&state), ["Recorded", "A friend's, better"], "an empty draft is deleted");
 }
 
 #[test]
-fn a_draft_with_a_mistake_is_there_again_after_a_visit() {
-    let mut state = written("Tea");
+fn invalid_draft_is_restored_on_the_next_visit() {
+    let mut state = with_draft("Tea");
     let broken = SMALL.replace("-> top", "-> nobody\ndeliver prepare A -> mid");
     write(&mut state, AuthorAction::Edit(Rc::from(&*broken)));
     let address = state.address();
@@ -175,26 +175,26 @@ fn a_draft_with_a_mistake_is_there_again_after_a_visit() {
     next.reduce(Action::Go(parse_route(&address).expect("an address")));
     assert!(next.is_writing() && next.problem.is_none(), "{:?}", next.problem);
     assert_eq!((&*next.author.source, &next.author.mistake), (&*broken, &state.author.mistake));
-    assert_eq!(next.address(), "#/lesson/own/0", "nobody else could read it");
+    assert_eq!(next.address(), "#/lesson/own/0", "an invalid draft has no shareable address");
     let shown = &lesson(&next).course;
     assert_eq!(
         (&*shown.lesson.title, shown.run.events.len()),
         ("Mine", 2),
-        "all but the line with the mistake"
+        "only the invalid line is skipped"
     );
     write(&mut next, AuthorAction::Edit(Rc::from(SMALL)));
     assert_eq!((lesson(&next).course.lesson.title.as_str(), drafts(&next)), ("Mine", vec!["Mine"]));
 }
 
 #[test]
-fn of_a_draft_whose_head_has_a_mistake_there_is_a_place_to_mend_it() {
-    for (sound, mistake, title) in [
+fn draft_with_invalid_front_matter_opens_in_the_editor() {
+    for (valid, mistake, title) in [
         ("title: Mine", "titel: Mine", "…"),
         ("proposers: A", "proposers A", "…"),
         ("summary: s", "summary: s\neager: maybe", "Mine"),
     ] {
         let mut state = opened("#/");
-        state.author.kept = Rc::from(SMALL.replace(sound, mistake));
+        state.author.kept = Rc::from(SMALL.replace(valid, mistake));
         state.reduce(Action::Go(parse_route("#/lesson/own/0").expect("an address")));
         assert!(state.is_writing() && !state.author.mistake.is_empty(), "{mistake}: {:?}", state.problem);
         assert_eq!(lesson(&state).course.lesson.title, title, "{mistake}");
@@ -202,7 +202,7 @@ fn of_a_draft_whose_head_has_a_mistake_there_is_a_place_to_mend_it() {
 }
 
 #[test]
-fn a_draft_with_an_unknown_key_opens_with_a_warning() {
+fn draft_with_an_unknown_key_opens_with_a_warning() {
     let mut state = opened("#/");
     state.author.kept = Rc::from(SMALL.replace("summary: s", "summary: s\nsun: s"));
     state.reduce(Action::Go(parse_route("#/lesson/own/0").expect("an address")));
@@ -212,8 +212,8 @@ fn a_draft_with_an_unknown_key_opens_with_a_warning() {
 }
 
 #[test]
-fn the_address_of_a_lesson_that_is_not_built_in_leads_there_for_anybody() {
-    let mut state = written("Tea");
+fn custom_lesson_address_opens_in_another_browser() {
+    let mut state = with_draft("Tea");
     state.reduce(Action::Step);
     let address = state.address();
     let mut other = opened(&address);
@@ -221,19 +221,19 @@ fn the_address_of_a_lesson_that_is_not_built_in_leads_there_for_anybody() {
     assert_eq!(
         (other.address(), drafts(&other)),
         (address.clone(), vec![]),
-        "whoever reads has written nothing"
+        "reading a lesson creates no draft"
     );
-    // The buttons of the browser lead from one step to the other, and back from elsewhere.
+    // The browser's Back and Forward buttons move between steps, and return from other pages.
     for hash in [address.trim_end_matches("/1"), "#/", &address] {
         other.reduce(Action::Arrive(hash.to_owned()));
-        assert!(other.errands.waiting().is_empty(), "{hash} is here");
+        assert!(other.errands.waiting().is_empty(), "{hash} needs no worker");
         assert_eq!(other.address(), hash);
     }
 }
 
 #[test]
-fn what_is_tried_from_there_can_be_passed_on_too() {
-    let mut state = written("Tea");
+fn sandbox_opened_from_a_custom_lesson_can_be_shared() {
+    let mut state = with_draft("Tea");
     state.reduce(Action::Step);
     state.reduce(Action::Explore);
     let other = opened(&state.address());
@@ -244,10 +244,10 @@ fn what_is_tried_from_there_can_be_passed_on_too() {
     assert_eq!((lesson(&state).stop, state.errands.waiting().len()), (1, 0));
 }
 
-/// There is one lesson at a time that is not built in: its file, its address and what is shown belong together.
+/// Only one custom lesson is loaded at a time, so its source, its address and the page must stay consistent.
 #[test]
-fn who_returns_to_a_lesson_after_another_one_has_come_has_its_file_again() {
-    let mut state = written("Tea");
+fn returning_to_a_custom_lesson_restores_its_source() {
+    let mut state = with_draft("Tea");
     state.reduce(Action::Explore);
     let sandbox = state.address();
     state.reduce(Action::OpenText(Rc::from(SMALL)));
@@ -258,14 +258,14 @@ fn who_returns_to_a_lesson_after_another_one_has_come_has_its_file_again() {
 }
 
 #[test]
-fn drafts_of_several_tabs_stand_side_by_side() {
-    let merge = |here: &str, last: &str, kept: &str| {
-        merge_drafts(&here.replace(' ', "\u{1e}"), &last.replace(' ', "\u{1e}"), &kept.replace(' ', "\u{1e}"))
+fn drafts_of_several_tabs_are_merged() {
+    let merge = |here: &str, last: &str, stored: &str| {
+        merge_drafts(&here.replace(' ', "\u{1e}"), &last.replace(' ', "\u{1e}"), &stored.replace(' ', "\u{1e}"))
             .replace('\u{1e}', " ")
     };
-    assert_eq!(merge("tea", "", "tea"), "tea", "nothing was written");
-    assert_eq!(merge("tea2 milk", "tea milk", "tea milk"), "tea2 milk", "one was changed here");
-    assert_eq!(merge("tea2 milk", "tea milk", "tea milk2"), "tea2 milk2", "and the other one there");
-    assert_eq!(merge("tea2", "tea", "tea3"), "tea2 tea3", "both have changed the same");
-    assert_eq!(merge("", "tea", "tea milk"), "milk", "what was emptied is gone");
+    assert_eq!(merge("tea", "", "tea"), "tea", "no tab changed a draft");
+    assert_eq!(merge("tea2 milk", "tea milk", "tea milk"), "tea2 milk", "this tab changed a draft");
+    assert_eq!(merge("tea2 milk", "tea milk", "tea milk2"), "tea2 milk2", "each tab changed a different draft");
+    assert_eq!(merge("tea2", "tea", "tea3"), "tea2 tea3", "both tabs changed the same draft");
+    assert_eq!(merge("", "tea", "tea milk"), "milk", "an empty draft is deleted");
 }

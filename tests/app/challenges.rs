@@ -1,5 +1,5 @@
-//! "Break it": every par is what the search needs, every impossible goal is, hints keep par, and what a challenge does not
-//! allow does not count.
+//! The "Break it" challenges: each par is the shortest solution, impossible goals are unreachable, hints lead to par,
+//! and runs that exceed the limits do not count.
 
 use paxoscope::app::{Action, AppState, CHALLENGES, ChallengeView, CheckAction, Progress};
 use paxoscope::check::{Bounds, Finder, Goal, Outcome};
@@ -14,41 +14,42 @@ fn act(state: &mut AppState, action: CheckAction) {
     state.reduce(Action::Check(action));
 }
 
-/// Does what is asked of the tools, and shows what is found: the events from the start, none if it is nothing.
+/// Runs the pending search and applies its report. Returns the events of the run found, from the initial state, or an
+/// empty list if there is none.
 fn serve(state: &mut AppState) -> Vec<Event> {
-    let (id, request) = state.checker.waiting().expect("a search is wanted");
-    let Begun::Job(mut job) = begin(&request) else { panic!("a search takes a while") };
+    let (id, request) = state.checker.waiting().expect("a pending search");
+    let Begun::Job(mut job) = begin(&request) else { panic!("expected a search job") };
     while job.advance(10_000) {}
-    let said = job.report(5);
-    let Some(Reply::Done(_, report)) = parse_reply(&said) else { panic!("{said}") };
+    let reply = job.report(5);
+    let Some(Reply::Done(_, report)) = parse_reply(&reply) else { panic!("{reply}") };
     act(state, CheckAction::Report(id, report.into()));
     let run = parse_packed(parse_report(report).expect("a report").run);
     run.map(|run| run.line().expect("a line").into_iter().cloned().collect()).unwrap_or_default()
 }
 
-/// The challenge that is being tried.
-fn tried(state: &AppState) -> ChallengeView {
-    state.challenges().into_iter().find(|view| view.is_taken_up).expect("it is tried")
+/// Returns the active challenge.
+fn active(state: &AppState) -> ChallengeView {
+    state.challenges().into_iter().find(|view| view.is_taken_up).expect("an active challenge")
 }
 
-fn take_up(key: &'static str) -> AppState {
+fn start_challenge(key: &'static str) -> AppState {
     let mut state = AppState::new(Progress::default());
     act(&mut state, CheckAction::TakeUp(key));
     state
 }
 
-/// Asks for a hint: what it says, and the events of which it tells the next one.
+/// Requests a hint. Returns its text and the run whose next event it suggests.
 fn hint(state: &mut AppState) -> (String, Vec<Event>) {
     act(state, CheckAction::Hint);
     let events = serve(state);
-    (tried(state).hint.expect("a hint"), events)
+    (active(state).hint.expect("a hint"), events)
 }
 
 #[test]
-fn every_par_is_what_the_search_needs() {
+fn par_is_the_length_of_the_shortest_solution() {
     for challenge in CHALLENGES {
         let setup = challenge.setup().expect("a cluster");
-        setup.cluster().validate().expect("one that can be built");
+        setup.cluster().validate().expect("a valid cluster");
         let goal = challenge.goal().expect("a goal");
         let world = World::new(Rc::new(setup));
         let (outcome, _) = Finder::new(world, challenge.bounds(), vec![goal]).run();
@@ -61,20 +62,19 @@ fn every_par_is_what_the_search_needs() {
     }
 }
 
-/// Of each deck's constructions one at least is challenged.
 #[test]
-fn no_deck_is_without() {
-    let tried: Vec<&str> =
+fn every_deck_has_a_challenge() {
+    let protocols: Vec<&str> =
         CHALLENGES.iter().map(|challenge| challenge.setup().expect("a cluster").key()).collect();
     assert_eq!(decks().len(), 5);
     for deck in decks() {
         let mut lessons = index().filter(|entry| entry.deck == deck.key);
-        assert!(lessons.any(|entry| tried.contains(&entry.protocol)), "{}", deck.key);
+        assert!(lessons.any(|entry| protocols.contains(&entry.protocol)), "{}", deck.key);
     }
 }
 
 #[test]
-fn there_are_twelve_and_more_each_with_a_name() {
+fn at_least_twelve_challenges_exist_and_each_has_a_title() {
     assert!(CHALLENGES.len() >= 12);
     let state = AppState::new(Progress::default());
     for view in state.challenges() {
@@ -82,11 +82,11 @@ fn there_are_twelve_and_more_each_with_a_name() {
     }
 }
 
-/// Whoever does what the hints say gets there in par, whatever the panel says, and the browser keeps it.
+/// The checker panel's settings must not affect the hints, and the score must be stored.
 #[test]
-fn hints_keep_par() {
+fn following_hints_solves_in_par() {
     for (challenge, par) in CHALLENGES.iter().filter_map(|it| it.par.map(|par| (it, par))) {
-        let mut state = take_up(challenge.key);
+        let mut state = start_challenge(challenge.key);
         act(&mut state, CheckAction::Look("stuck".into()));
         act(&mut state, CheckAction::Bound("proposals", "0".into()));
         for taken in 0..par {
@@ -97,21 +97,21 @@ fn hints_keep_par() {
                 left => format!("{left} steps are left"),
             };
             assert!(hint.contains(&left), "{}: {hint}", challenge.key);
-            assert!(state.session().expect("a run").selection.is_some(), "what it is about is selected");
+            assert!(state.session().expect("a run").selection.is_some(), "the hint selects its target");
             state.reduce(Action::Do(events[taken as usize].clone()));
         }
         assert_eq!(state.progress.solved.get(challenge.key), Some(&par));
-        assert_eq!(tried(&state).status, format!("Reached in {par} steps."));
+        assert_eq!(active(&state).status, format!("Reached in {par} steps."));
         assert_eq!(Progress::from_text(&state.progress.to_text()), Some(state.progress.clone()));
     }
 }
 
 #[test]
-fn what_the_search_found_is_nobodys_solution() {
-    let mut state = take_up("two-truths");
+fn run_found_by_the_search_does_not_solve_the_challenge() {
+    let mut state = start_challenge("two-truths");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state);
-    // It plays by itself.
+    // The counterexample plays automatically.
     while state.session().expect("a run").is_playing {
         state.reduce(Action::Tick);
     }
@@ -124,46 +124,46 @@ fn what_the_search_found_is_nobodys_solution() {
 const FROM_START: CheckAction = CheckAction::Begin { is_from_now: false };
 
 #[test]
-fn an_impossible_goal_is_met_by_its_certificate() {
-    // All properties are its own too, and what holds with more faults holds with fewer.
+fn complete_search_solves_an_impossible_challenge() {
+    // Checking all properties covers the challenge's goal, and a result for more faults also holds for fewer.
     for (goal, duplicates) in [("servers-agree", "0"), ("", "0"), ("servers-agree", "1")] {
-        let mut state = take_up("two-orders");
+        let mut state = start_challenge("two-orders");
         act(&mut state, CheckAction::Look(goal.into()));
         act(&mut state, CheckAction::Bound("duplicates", duplicates.into()));
         act(&mut state, FROM_START);
         serve(&mut state);
         assert_eq!(state.progress.solved.get("two-orders"), Some(&0));
-        assert!(tried(&state).hint.expect("the certificate").contains("every schedule within the bounds"));
+        assert!(active(&state).hint.expect("the certificate").contains("every schedule within the bounds"));
     }
 }
 
-/// A search that has looked at less than the challenge allows proves nothing about it.
+/// A search that covers fewer runs than the challenge allows proves nothing about the challenge.
 #[test]
-fn no_other_search_certifies() {
-    let none = |state: &mut AppState, begin: CheckAction| {
+fn narrower_search_does_not_solve_an_impossible_challenge() {
+    let assert_unsolved = |state: &mut AppState, begin: CheckAction| {
         act(state, begin);
         serve(state);
         assert!(state.finding().expect("a verdict").title.starts_with("No violation found"));
         assert_eq!(state.progress.solved.get("two-orders"), None);
         assert!(state.checker.challenge.as_ref().is_some_and(|taken_up| taken_up.hint.is_none()));
     };
-    let mut state = take_up("two-orders");
+    let mut state = start_challenge("two-orders");
     act(&mut state, CheckAction::Bound("proposals", "0".into()));
-    none(&mut state, FROM_START);
+    assert_unsolved(&mut state, FROM_START);
 
-    let mut state = take_up("two-orders");
+    let mut state = start_challenge("two-orders");
     state.reduce(Action::Step);
-    none(&mut state, CheckAction::Begin { is_from_now: true });
+    assert_unsolved(&mut state, CheckAction::Begin { is_from_now: true });
 
-    let mut state = take_up("two-orders");
-    let other = CHALLENGES.iter().find(|challenge| challenge.key == "two-orders").expect("it is there");
+    let mut state = start_challenge("two-orders");
+    let other = CHALLENGES.iter().find(|challenge| challenge.key == "two-orders").expect("the challenge");
     let mut other = other.setup().expect("a cluster");
     other.cluster_mut().set("servers", "2").expect("a setting");
     state.reduce(Action::Go(Route::Sandbox(other)));
-    none(&mut state, FROM_START);
+    assert_unsolved(&mut state, FROM_START);
 }
 
-/// Does these events by hand.
+/// Applies the events as manual steps.
 fn do_all(state: &mut AppState, events: &[Event]) {
     for event in events {
         state.reduce(Action::Do(event.clone()));
@@ -171,55 +171,55 @@ fn do_all(state: &mut AppState, events: &[Event]) {
     }
 }
 
-/// With a partition a participant is left waiting sooner, but the challenge allows none.
+/// A partition blocks a participant in fewer steps, but the challenge allows no partitions.
 #[test]
-fn a_run_with_more_than_is_allowed_does_not_count() {
-    let mut state = take_up("left-waiting");
-    assert_eq!(tried(&state).allowed, "Allowed: one crash, 2 timers.");
+fn run_beyond_the_limits_does_not_count() {
+    let mut state = start_challenge("left-waiting");
+    assert_eq!(active(&state).allowed, "Allowed: one crash, 2 timers.");
     let world = World::clone(state.session().expect("a run").history.world());
-    let (challenge, bounds) = (tried(&state).key, Bounds::parse("partitions=1 timers=1").expect("bounds"));
+    let (challenge, bounds) = (active(&state).key, Bounds::parse("partitions=1 timers=1").expect("bounds"));
     let goal = Goal::parse("non-blocking").expect("a goal");
-    let (Outcome::Found(_, events), _) = Finder::new(world, bounds, vec![goal]).run() else { panic!("none") };
+    let (Outcome::Found(_, events), _) = Finder::new(world, bounds, vec![goal]).run() else { panic!("no run found") };
     assert_eq!(events.len(), 4);
     do_all(&mut state, &events);
     let beyond = |what: &str| format!("This run does not count: more {what} than the challenge allows.");
-    assert_eq!(tried(&state).status, beyond("partitions"));
+    assert_eq!(active(&state).status, beyond("partitions"));
     assert_eq!(state.progress.solved.get(challenge), None);
     act(&mut state, CheckAction::Hint);
-    assert!(state.checker.waiting().is_none(), "there is nothing to look for");
-    assert!(tried(&state).hint.expect("a hint").ends_with("Step back."));
+    assert!(state.checker.waiting().is_none(), "no search is started");
+    assert!(active(&state).hint.expect("a hint").ends_with("Step back."));
 
-    let mut state = take_up("left-waiting");
+    let mut state = start_challenge("left-waiting");
     let setup = Rc::clone(state.session().expect("a run").history.world().setup());
     let link = setup.links()[0];
     do_all(&mut state, &[Event::Cut(link)]);
-    assert_eq!(tried(&state).status, beyond("partitions"));
+    assert_eq!(active(&state).status, beyond("partitions"));
     state.reduce(Action::Undo);
     let no = Event::Request(setup.node_named("P1").expect("a participant"), Value::new("no"));
     do_all(&mut state, &[no]);
-    assert_eq!(tried(&state).status, beyond("manual requests"));
+    assert_eq!(active(&state).status, beyond("manual requests"));
 }
 
-/// What each challenge says about all of them.
+/// The interface states these limits for all challenges.
 #[test]
-fn every_node_proposes_once_and_nothing_is_lost_doubled_or_cut() {
+fn challenges_allow_one_proposal_per_node_and_no_network_faults() {
     for challenge in CHALLENGES {
         let bounds = challenge.bounds();
-        let kept = Bounds { crashes: bounds.crashes, timers: bounds.timers, ..Bounds::default() };
-        assert!(bounds.allow(&kept) && kept.allow(&bounds), "{}", challenge.key);
+        let expected = Bounds { crashes: bounds.crashes, timers: bounds.timers, ..Bounds::default() };
+        assert!(bounds.allow(&expected) && expected.allow(&bounds), "{}", challenge.key);
     }
 }
 
-/// One detector may be wrong once. If that has led to nothing, no hint spends another mistake.
+/// The challenge allows one false suspicion. Once the run has wasted its timer, a hint must not use another.
 #[test]
-fn a_hint_counts_what_the_run_has_spent() {
-    let mut state = take_up("false-alarm");
+fn hint_counts_the_budget_already_spent() {
+    let mut state = start_challenge("false-alarm");
     let (_, found) = hint(&mut state);
-    let ask = found.iter().find(|event| matches!(event, Event::Act(..))).expect("somebody asks");
+    let ask = found.iter().find(|event| matches!(event, Event::Act(..))).expect("an action");
     do_all(&mut state, std::slice::from_ref(ask));
     let world = Rc::clone(state.session().expect("a run").history.world());
     let of_client = |node| world.setup().role(node) == Role::Client;
-    let wasted = world.timers().iter().find(|timer| of_client(timer.node)).expect("a client waits");
+    let wasted = world.timers().iter().find(|timer| of_client(timer.node)).expect("a client timer");
     do_all(&mut state, &[Event::Fire(wasted.node, wasted.timer)]);
     act(&mut state, CheckAction::Bound("timers", "9".into()));
     assert_eq!(hint(&mut state).0, "No schedule within the bounds reaches the goal from here. Step back.");

@@ -1,4 +1,4 @@
-//! Checking in the page: what is asked of the tools, what they report, and what becomes of the run.
+//! The model checker in the page: its requests to the worker, the reports, and their effect on the run.
 
 use paxoscope::app::{Action, AppState, CheckAction, Page, Problem, Progress};
 use paxoscope::check::{EXPERIMENTS, LOG_EXPERIMENTS};
@@ -11,7 +11,7 @@ use paxoscope::tools::{
 
 fn sandbox(key: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Sandbox(Setup::usual(key).expect("a construction"))));
+    state.reduce(Action::Go(Route::Sandbox(Setup::usual(key).expect("a protocol"))));
     state.reduce(Action::Check(CheckAction::Open));
     state
 }
@@ -20,20 +20,20 @@ pub fn act(state: &mut AppState, action: CheckAction) {
     state.reduce(Action::Check(action));
 }
 
-/// Lets the tools do what is asked of them, in slices of so many worlds; how often they reported on the way.
+/// Runs the pending search in slices of `slice` states. Returns the number of progress reports before the final one.
 pub fn serve(state: &mut AppState, slice: u32) -> usize {
-    let (id, request) = state.checker.waiting().expect("a search is wanted");
-    let Begun::Job(mut job) = begin(&request) else { panic!("a search takes a while") };
+    let (id, request) = state.checker.waiting().expect("a pending search");
+    let Begun::Job(mut job) = begin(&request) else { panic!("expected a search job") };
     let mut reports = 0;
     loop {
-        let goes_on = job.advance(slice);
-        let said = job.report(5);
-        let Some(Reply::Progress(of, report) | Reply::Done(of, report)) = parse_reply(&said) else {
-            panic!("{said}")
+        let is_running = job.advance(slice);
+        let reply = job.report(5);
+        let Some(Reply::Progress(of, report) | Reply::Done(of, report)) = parse_reply(&reply) else {
+            panic!("{reply}")
         };
         assert_eq!(of, id);
         act(state, CheckAction::Report(id, report.into()));
-        if !goes_on {
+        if !is_running {
             return reports;
         }
         reports += 1;
@@ -41,7 +41,7 @@ pub fn serve(state: &mut AppState, slice: u32) -> usize {
 }
 
 #[test]
-fn what_is_found_becomes_a_branch_and_plays() {
+fn counterexample_becomes_a_branch_and_plays() {
     let mut state = sandbox("attempt-2");
     state.reduce(Action::Step);
     let before = state.session().expect("a run").history.len();
@@ -51,15 +51,15 @@ fn what_is_found_becomes_a_branch_and_plays() {
     assert!(!state.checker.is_searching());
     let finding = state.checker.finding.clone().expect("a finding");
     assert!(matches!(finding.state, SearchState::Found(_)));
-    let (end, steps) = finding.end.expect("it leads somewhere");
+    let (end, steps) = finding.end.expect("a counterexample");
     assert_eq!(steps, 6);
     let session = state.session().expect("a run");
     assert!(session.is_playing && session.history.position() == 0);
-    assert!(session.history.len() > before, "nothing is lost");
-    let view = state.finding().expect("words");
+    assert!(session.history.len() > before, "the existing run is kept");
+    let view = state.finding().expect("a verdict");
     assert!(view.title.starts_with("Violated in 6 steps (shortest run)"), "{}", view.title);
     assert_eq!((view.is_found, view.can_play), (Some(true), true));
-    // It stops where it ends, and plays once more when it is asked to.
+    // Playback stops at the end of the counterexample, and restarts on request.
     for _ in 0..2 {
         while state.session().expect("a run").is_playing {
             state.reduce(Action::Tick);
@@ -72,9 +72,9 @@ fn what_is_found_becomes_a_branch_and_plays() {
     assert_eq!(session.history.line().len() - 1, 6);
 }
 
-/// Whoever stands where it is broken already is shown nothing more, and no run goes on by itself from there.
+/// A search from a state that already violates a property finds an empty run, which must not start playback.
 #[test]
-fn what_is_there_already_does_not_play() {
+fn empty_counterexample_does_not_play() {
     let mut state = sandbox("attempt-2");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 1_000);
@@ -87,9 +87,9 @@ fn what_is_there_already_does_not_play() {
     assert!(!state.session().expect("a run").is_playing);
 }
 
-/// Otherwise the run would hold the same steps twice, and nobody could read it again.
+/// A run with the same branch twice could not be read back.
 #[test]
-fn what_is_found_twice_is_there_once() {
+fn repeated_counterexample_is_added_once() {
     let mut state = sandbox("attempt-2");
     for _ in 0..2 {
         act(&mut state, CheckAction::Begin { is_from_now: false });
@@ -101,7 +101,7 @@ fn what_is_found_twice_is_there_once() {
 }
 
 #[test]
-fn it_goes_on_from_the_moment_that_is_looked_at() {
+fn search_can_start_from_the_current_moment() {
     let mut state = sandbox("attempt-2");
     state.reduce(Action::Step);
     act(&mut state, CheckAction::Begin { is_from_now: true });
@@ -113,11 +113,11 @@ fn it_goes_on_from_the_moment_that_is_looked_at() {
 }
 
 #[test]
-fn a_verdict_says_what_it_stands_on() {
+fn verdict_states_its_bounds_and_caveats() {
     let mut state = sandbox("paxos");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 50);
-    let view = state.finding().expect("words");
+    let view = state.finding().expect("a verdict");
     assert!(view.title.starts_with("No violation found"), "{}", view.title);
     assert!(view.within.contains("proposals per node 1"), "{}", view.within);
     assert!(view.note.contains("64-bit"));
@@ -126,46 +126,46 @@ fn a_verdict_says_what_it_stands_on() {
     act(&mut state, CheckAction::Bound("depth", "1".into()));
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 50);
-    let view = state.finding().expect("words");
+    let view = state.finding().expect("a verdict");
     assert!(view.title.starts_with("Stopped"), "{}", view.title);
 }
 
 #[test]
-fn a_search_is_cancelled_and_its_late_words_are_not_heard() {
+fn report_of_a_cancelled_search_is_ignored() {
     let mut state = sandbox("attempt-2");
     act(&mut state, CheckAction::Begin { is_from_now: false });
-    let (id, _) = state.checker.waiting().expect("a search is wanted");
+    let (id, _) = state.checker.waiting().expect("a pending search");
     let calls = state.checker.calls();
     act(&mut state, CheckAction::Cancel);
     assert_eq!((state.checker.is_searching(), state.checker.waiting()), (false, None));
-    assert_eq!(state.checker.calls(), calls + 1, "the worker is ended");
+    assert_eq!(state.checker.calls(), calls + 1, "the worker is terminated");
     act(&mut state, CheckAction::Report(id, "complete\n1 1 1 1 1 1\n".into()));
     assert_eq!(state.checker.finding, None);
 }
 
-/// What a worker has taken it holds until it is ended; a small one is there for the next hint.
+/// A worker holds its memory until it is terminated. A small worker is reused for the next hint.
 #[test]
-fn a_worker_that_has_become_large_ends_with_its_search() {
+fn large_worker_is_terminated_after_its_search() {
     let report = |state, bytes| {
         let progress = paxoscope::check::Progress { bytes, ..Default::default() };
         write_report(&Report { state, progress, ms: 9, run: "" }).into()
     };
-    for (most, is_ended) in [(1_u64 << 20, false), (100 << 20, true)] {
+    for (peak, is_ended) in [(1_u64 << 20, false), (100 << 20, true)] {
         let mut state = sandbox("attempt-2");
         act(&mut state, CheckAction::Begin { is_from_now: false });
-        let (id, _) = state.checker.waiting().expect("a search is wanted");
+        let (id, _) = state.checker.waiting().expect("a pending search");
         let calls = state.checker.calls();
-        act(&mut state, CheckAction::Report(id, report(SearchState::Searching, most)));
-        assert_eq!(state.checker.calls(), calls, "it is still searching");
-        // What it was still to look at it needs no more, but the browser has not got it back.
+        act(&mut state, CheckAction::Report(id, report(SearchState::Searching, peak)));
+        assert_eq!(state.checker.calls(), calls, "the search is still running");
+        // The search has freed its queue, but the memory has not returned to the browser.
         act(&mut state, CheckAction::Report(id, report(SearchState::Complete, 1)));
         assert!(!state.checker.is_searching() && state.finding().is_some());
-        assert_eq!(state.checker.calls(), calls + u32::from(is_ended), "{most}");
+        assert_eq!(state.checker.calls(), calls + u32::from(is_ended), "{peak}");
     }
 }
 
 #[test]
-fn without_a_worker_it_goes_on_here_and_without_the_module_it_says_so() {
+fn search_falls_back_to_the_page_thread_then_reports_failure() {
     let mut state = sandbox("attempt-2");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     act(&mut state, CheckAction::Lost);
@@ -181,7 +181,7 @@ fn without_a_worker_it_goes_on_here_and_without_the_module_it_says_so() {
 }
 
 #[test]
-fn each_search_tries_a_worker_again() {
+fn each_search_retries_the_worker() {
     let mut state = sandbox("attempt-2");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     act(&mut state, CheckAction::Lost);
@@ -195,39 +195,39 @@ fn each_search_tries_a_worker_again() {
     }
 }
 
-/// Something is chosen in the end: a press finds the loop in which nothing ever is.
+/// "A value is eventually chosen" is refuted by a loop in which no value is chosen.
 #[test]
-fn a_temporal_assertion_is_refuted_by_a_loop() {
+fn temporal_assertion_is_refuted_by_a_loop() {
     let mut state = sandbox("synod");
     act(&mut state, CheckAction::Refute);
     serve(&mut state, 10_000);
-    let view = state.finding().expect("words");
+    let view = state.finding().expect("a verdict");
     assert_eq!(view.title, "Livelock: after 6 steps, a loop of 10 steps");
     assert!(view.note.ends_with("No loop is shorter."), "{}", view.note);
     act(&mut state, CheckAction::Bound("depth", "9".into()));
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 10_000);
-    assert!(!state.finding().expect("words").note.contains("No loop is shorter"));
+    assert!(!state.finding().expect("a verdict").note.contains("No loop is shorter"));
 }
 
-/// Numbers that become higher, failure detectors that err, memory that did not do: each is said where it is so.
+/// The note mentions rising ballots, false suspicions and the memory limit only where they apply.
 #[test]
-fn what_a_loop_means_is_said_of_the_construction_in_which_it_is() {
-    let numbers = "returns to the same state with higher ballots";
+fn livelock_note_is_specific_to_the_protocol() {
+    let ballots = "returns to the same state with higher ballots";
     let detectors = "failure detectors suspect servers that have not failed";
-    for (key, setting, memory, said, unsaid) in [
-        ("pmmc", ("acceptors", "1"), "256", [numbers, "No loop is shorter."], detectors),
-        ("multi-paxos", ("clients", "1"), "256", [numbers, detectors], "memory"),
+    for (key, setting, memory, present, absent) in [
+        ("pmmc", ("acceptors", "1"), "256", [ballots, "No loop is shorter."], detectors),
+        ("multi-paxos", ("clients", "1"), "256", [ballots, detectors], "memory"),
         ("multi-paxos", ("clients", "1"), "1", [detectors, "reached its memory limit"], "No loop is shorter"),
         (
             "attempt-1",
             ("servers", "S1 wants a; S2 wants b; S3 wants c"),
             "256",
             ["returns to the same state, so", ""],
-            numbers,
+            ballots,
         ),
     ] {
-        let mut setup = Setup::usual(key).expect("a construction");
+        let mut setup = Setup::usual(key).expect("a protocol");
         setup.cluster_mut().set(setting.0, setting.1).expect("a setting");
         let mut state = AppState::new(Progress::default());
         state.reduce(Action::Go(Route::Sandbox(setup)));
@@ -235,37 +235,37 @@ fn what_a_loop_means_is_said_of_the_construction_in_which_it_is() {
         act(&mut state, CheckAction::Bound("memory", memory.into()));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         serve(&mut state, 10_000);
-        let view = state.finding().expect("words");
+        let view = state.finding().expect("a verdict");
         assert!(view.title.starts_with("Livelock: after "), "{key}: {}", view.title);
         assert!(
-            said.iter().all(|words| view.note.contains(words)) && !view.note.contains(unsaid),
+            present.iter().all(|phrase| view.note.contains(phrase)) && !view.note.contains(absent),
             "{}",
             view.note
         );
     }
 }
 
-/// Nothing fails in a fair loop, so crashes are nothing within which there is none.
+/// A fair loop contains no faults, so the crash bound does not limit the result.
 #[test]
-fn that_there_is_no_livelock_is_said_within_depth_and_memory_only() {
+fn no_livelock_verdict_lists_only_depth_and_memory_bounds() {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Sandbox(Setup::Synod(Config::apart(1, 2, 0)))));
     act(&mut state, CheckAction::Look("livelock".into()));
     act(&mut state, CheckAction::Bound("crashes", "3".into()));
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 10_000);
-    let view = state.finding().expect("words");
+    let view = state.finding().expect("a verdict");
     assert_eq!(view.title, "Complete: there is no livelock here");
     assert_eq!(view.within, "Within: maximum steps 100, memory (MB) 256.");
 }
 
 #[test]
-fn a_bad_bound_is_refused_and_the_old_one_stays() {
+fn invalid_bound_is_refused_and_the_old_value_stays() {
     let mut state = sandbox("attempt-2");
     for text in ["", "ten", "-1", "10", "1.5", "<b>9</b>"] {
         act(&mut state, CheckAction::Bound("crashes", text.into()));
-        let Some(Problem::Refused(words)) = &state.problem else { panic!("{text}") };
-        assert!(words.contains("up to 9"), "{words}");
+        let Some(Problem::Refused(message)) = &state.problem else { panic!("{text}") };
+        assert!(message.contains("up to 9"), "{message}");
         assert_eq!(state.checker.bounds.crashes, 0);
     }
     act(&mut state, CheckAction::Bound("crashes", "2".into()));
@@ -273,7 +273,7 @@ fn a_bad_bound_is_refused_and_the_old_one_stays() {
 }
 
 #[test]
-fn what_is_found_for_a_run_that_was_left_is_opened_as_a_run_of_its_own() {
+fn counterexample_for_a_closed_run_opens_as_a_new_run() {
     let mut state = sandbox("attempt-2");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     state.reduce(Action::Go(Route::Sandbox(default_cluster())));
@@ -284,14 +284,14 @@ fn what_is_found_for_a_run_that_was_left_is_opened_as_a_run_of_its_own() {
     state.reduce(Action::Undo);
 }
 
-/// A search goes to the tools as a packed run: what is switched off there must be off in it, too.
+/// A search request carries a packed run, which must preserve the disabled rules.
 #[test]
-fn a_rule_that_is_switched_off_is_off_in_the_search() {
+fn disabled_rule_is_disabled_in_the_search() {
     for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
         let mut state = AppState::new(Progress::default());
         act(&mut state, CheckAction::Try(experiment.key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
-        let (_, request) = state.checker.waiting().expect("a search is wanted");
+        let (_, request) = state.checker.waiting().expect("a pending search");
         let Some((_, Some(WorkerRequest::Check(check)))) = parse_request(&request) else {
             panic!("{request}")
         };
@@ -300,9 +300,9 @@ fn a_rule_that_is_switched_off_is_off_in_the_search() {
     }
 }
 
-/// With the rule that is off there it goes wrong, and without any it does not.
+/// Each unsafe experiment yields a violation, and the safe one yields none.
 #[test]
-fn what_the_page_finds_comes_of_the_rule_that_is_switched_off() {
+fn experiment_verdict_follows_from_its_disabled_rule() {
     for (key, title) in [
         ("without-waiting", "Violated in 8 steps (shortest run)"),
         ("minority-quorums", "Violated in 10 steps (shortest run)"),
@@ -315,13 +315,12 @@ fn what_the_page_finds_comes_of_the_rule_that_is_switched_off() {
         act(&mut state, CheckAction::Try(key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         serve(&mut state, 10_000);
-        assert_eq!(state.finding().expect("words").title, title, "{key}");
+        assert_eq!(state.finding().expect("a verdict").title, title, "{key}");
     }
 }
 
-/// Every experiment on the page sets up its cluster and the search that shows what comes of it.
 #[test]
-fn an_experiment_is_one_click_from_its_search() {
+fn experiment_sets_its_cluster_bounds_and_goal() {
     for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
         let mut state = AppState::new(Progress::default());
         state.reduce(Action::Check(CheckAction::Try(experiment.key)));
@@ -337,7 +336,7 @@ fn an_experiment_is_one_click_from_its_search() {
 }
 
 #[test]
-fn the_standard_check_opens_its_cluster_and_undo_returns() {
+fn standard_check_opens_its_cluster_and_undo_restores_the_run() {
     let mut state = sandbox("paxos");
     state.reduce(Action::Step);
     let before = state.session().expect("a run").run();
@@ -358,7 +357,7 @@ fn the_standard_check_opens_its_cluster_and_undo_returns() {
 }
 
 #[test]
-fn a_random_counterexample_opens_on_its_own_cluster() {
+fn random_counterexample_opens_on_its_own_cluster() {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Sandbox(crate::common::cases::setup("multi-paxos&executed=overwritten"))));
     act(&mut state, CheckAction::Open);
@@ -371,14 +370,14 @@ fn a_random_counterexample_opens_on_its_own_cluster() {
     assert!(
         state.session().expect("a run").history.world().setup().quorums().expect("quorums").voters.len() > 3
     );
-    // The first undo takes back the counterexample, and the second the cluster.
+    // The first undo removes the counterexample, and the second restores the cluster.
     state.reduce(Action::Undo);
     state.reduce(Action::Undo);
     assert_eq!(state.session().expect("a run").run(), before);
 }
 
 #[test]
-fn the_overwritten_slot_is_found_from_its_opening() {
+fn overwritten_slot_is_found_from_the_experiments_opening_steps() {
     let mut state = AppState::new(Progress::default());
     act(&mut state, CheckAction::Try("overwritten-slot"));
     assert!(state.session().expect("a run").history.world().steps() > 20);
@@ -388,7 +387,7 @@ fn the_overwritten_slot_is_found_from_its_opening() {
 }
 
 #[test]
-fn the_standard_check_does_not_depend_on_the_size_of_the_open_cluster() {
+fn standard_check_ignores_the_size_of_the_open_cluster() {
     let sampled = |query| paxoscope::check::Preset::of(&crate::common::cases::setup(query)).sampled;
     assert_eq!(sampled("multi-paxos"), sampled("multi-paxos&servers=5&clients=0"));
 }

@@ -52,7 +52,7 @@ fn stepping_leads_through_the_course_to_the_raft_table() {
 }
 
 #[test]
-fn search_knows_prose_synonyms_and_spellings() {
+fn search_matches_prose_synonyms_and_spellings() {
     let found = |text| -> Vec<String> {
         home(&Progress::default(), text)
             .entries()
@@ -74,7 +74,7 @@ fn search_knows_prose_synonyms_and_spellings() {
 }
 
 #[test]
-fn a_deck_lesson_switches_to_standard_terms_and_back() {
+fn deck_lesson_switches_to_standard_terms_and_back() {
     let mut state = at("#/lesson/one-proposer/5");
     for terms in [Terms::Standard, Terms::Marshall] {
         state.apply(LayoutChange::ToggleTerms);

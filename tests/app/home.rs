@@ -1,4 +1,4 @@
-//! The catalogue on the home page: what it lists, what it says of each lesson, what a search finds.
+//! The catalogue on the home page: its entries, their details and the search.
 
 use paxoscope::app::{Action, AppState, Home, KeyPress, Progress, Reading, command_for, home};
 use paxoscope::check::{judge, properties};
@@ -12,13 +12,13 @@ fn all() -> Home {
     home(&Progress::default(), "")
 }
 
-/// The titles of what a search finds: lessons, then starts.
+/// Returns the titles of the search results: lessons first, then scenarios.
 fn found(text: &str) -> Vec<String> {
     home(&Progress::default(), text).entries().map(|entry| entry.title.clone()).collect()
 }
 
 #[test]
-fn every_lesson_and_every_start_is_listed_once() {
+fn every_lesson_and_scenario_is_listed_once() {
     let listed: Vec<Route> = all().entries().map(|entry| entry.route.clone()).collect();
     let mut expected: BTreeSet<String> = index().map(|entry| format!("#/lesson/{}/0", entry.slug)).collect();
     expected.extend(starts().map(|entry| format!("#/start/{}", entry.slug)));
@@ -31,7 +31,7 @@ fn every_lesson_and_every_start_is_listed_once() {
 }
 
 #[test]
-fn every_deck_is_there_with_its_author_and_how_much_of_it_is_covered() {
+fn every_deck_is_listed_with_its_coverage() {
     let home = all();
     let shown: Vec<_> = home.decks.iter().filter_map(|view| view.deck).map(|deck| deck.key).collect();
     assert_eq!(shown, decks().iter().map(|deck| deck.key).collect::<Vec<_>>());
@@ -44,12 +44,12 @@ fn every_deck_is_there_with_its_author_and_how_much_of_it_is_covered() {
         };
         assert_eq!(deck.covered as usize, report.text.lines().filter(is_covered).count(), "{}", deck.key);
     }
-    assert!(home.decks.last().is_some_and(|view| view.deck.is_none()), "what follows no lecture comes last");
+    assert!(home.decks.last().is_some_and(|view| view.deck.is_none()), "lessons without a deck come last");
 }
 
-/// What the build script read is what the lesson says.
+/// The index from the build script must match the parsed lessons.
 #[test]
-fn the_index_knows_chapters_parts_and_scenes() {
+fn index_lists_chapters_parts_and_scenes() {
     for (lesson, entry) in library().iter().zip(index()) {
         let parts: Vec<&str> = lesson.parts.iter().map(|part| part.title.as_str()).collect();
         assert_eq!(entry.parts().collect::<Vec<_>>(), parts, "{}", lesson.slug);
@@ -57,17 +57,17 @@ fn the_index_knows_chapters_parts_and_scenes() {
         let scenes: BTreeSet<&str> =
             lesson.parts.iter().flat_map(|part| part.scenes.iter().map(String::as_str)).collect();
         assert_eq!(entry.scenes().collect::<BTreeSet<_>>(), scenes);
-        assert_eq!(entry.scenes().count(), scenes.len(), "each once");
+        assert_eq!(entry.scenes().count(), scenes.len(), "no scene is listed twice");
     }
 }
 
-/// The mark "fails" is what the simulator says of the lesson's end. A lesson that ends with something broken expects it.
+/// The "fails" mark comes from a lesson's expectations, and must match the simulator's verdict on the final state.
 #[test]
-fn what_fails_at_the_end_of_a_lesson_is_marked() {
+fn properties_violated_at_the_end_of_a_lesson_are_marked() {
     for (lesson, entry) in library().iter().zip(index()) {
         let mut world = World::new(Rc::clone(&lesson.setup));
-        for event in run(lesson).expect("it holds").events {
-            world.apply(&event).expect("it has just happened");
+        for event in run(lesson).expect("the lesson passes").events {
+            world.apply(&event).expect("an enabled event");
         }
         let broken: BTreeSet<&str> = properties(&lesson.setup)
             .iter()
@@ -77,33 +77,33 @@ fn what_fails_at_the_end_of_a_lesson_is_marked() {
         let marked: BTreeSet<&str> = entry.fails().collect();
         assert_eq!(
             marked, broken,
-            "{}: say `expect … broken` of what is broken at the end, and `holds` of what holds again",
+            "{}: add `expect … broken` for each property violated at the end, and `holds` for each that holds again",
             lesson.slug
         );
     }
 }
 
 #[test]
-fn a_mark_names_the_property_without_its_explanation() {
+fn mark_names_the_property_without_its_explanation() {
     let home = home(&Progress::default(), "attempt 1 minimal split vote");
     let fails: Vec<_> = home.entries().flat_map(|entry| entry.fails.clone()).collect();
     assert_eq!(fails, ["3 Durability (liveness)"]);
 }
 
 #[test]
-fn lessons_of_a_chapter_stand_together_in_the_order_in_which_they_are_taught() {
+fn lessons_are_grouped_by_chapter() {
     for view in all().decks {
         let titles: BTreeSet<&str> = view.chapters.iter().map(|chapter| chapter.title).collect();
-        assert_eq!(titles.len(), view.chapters.len(), "a chapter stands once");
+        assert_eq!(titles.len(), view.chapters.len(), "no chapter appears twice");
         assert!(
             view.chapters.iter().skip(1).all(|chapter| !chapter.title.is_empty()),
-            "no lesson trails behind"
+            "only the first chapter may be untitled"
         );
     }
 }
 
 #[test]
-fn the_catalogue_says_how_far_each_lesson_was_read() {
+fn catalogue_shows_the_reading_progress_of_each_lesson() {
     let mut state = AppState::new(Progress::default());
     for (slug, stop) in [("duel", 3), ("agents", 0), ("one-proposer", 0)] {
         state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop }));
@@ -115,7 +115,7 @@ fn the_catalogue_says_how_far_each_lesson_was_read() {
         home.entries().find(|entry| entry.route == route).and_then(|entry| entry.reading)
     };
     assert_eq!(reading("duel"), Some(Reading::Begun));
-    assert_eq!(reading("agents"), Some(Reading::New), "opened, no more");
+    assert_eq!(reading("agents"), Some(Reading::New), "opened, but not stepped");
     assert_eq!(reading("one-proposer"), Some(Reading::Done));
     let marshall = home.decks.iter().find(|view| view.deck.is_some_and(|deck| deck.key == "marshall"));
     assert_eq!(marshall.map(|view| view.read().0), Some(1));
@@ -123,39 +123,38 @@ fn the_catalogue_says_how_far_each_lesson_was_read() {
 }
 
 #[test]
-fn a_search_looks_at_titles_summaries_decks_chapters_scenes_and_parts() {
+fn search_covers_titles_summaries_decks_chapters_scenes_and_parts() {
     let competing = "Competing proposers and value adoption".to_owned();
     let duel = "Duelling proposers and livelock".to_owned();
     assert!(found("competing proposers and value adoption").contains(&competing));
-    assert!(found("ENSURES").contains(&competing), "summary, in any letters");
+    assert!(found("ENSURES").contains(&competing), "summary, ignoring case");
     assert!(found("marshall").contains(&duel), "lecturer");
-    assert!(found("marshall duel").contains(&duel), "words from two texts");
+    assert!(found("marshall duel").contains(&duel), "words from two fields");
     assert!(found("r-ex2").contains(&competing), "scene");
     assert!(found("paxos by example").contains(&"Phase 2: accept and choose".to_owned()), "deck");
     let home = home(&Progress::default(), "selecting value ballot");
-    let hit = home.entries().find(|entry| entry.title == "Phase 2: accept and choose").expect("by its part");
+    let hit = home.entries().find(|entry| entry.title == "Phase 2: accept and choose").expect("a match on a part title");
     assert_eq!(hit.part, Some("Selecting a value for ballot 6"));
 }
 
 #[test]
-fn a_search_finds_starts_and_clusters() {
+fn search_finds_scenarios_and_clusters() {
     assert_eq!(found("3–3–3"), ["Nine acceptors, split 3–3–3", "A large cluster"]);
     assert!(found("minority partitioned").contains(&"A partitioned minority".to_owned()));
 }
 
 #[test]
-fn a_search_says_how_much_it_has_found() {
+fn search_counts_its_results() {
     assert_eq!(all().found, None);
     assert_eq!(home(&Progress::default(), "  ").found, None);
     let hits = home(&Progress::default(), "duel");
-    let (lessons, starts) = hits.found.expect("somebody searches");
+    let (lessons, starts) = hits.found.expect("an active search");
     assert!(lessons >= 1 && starts >= 2, "{lessons} {starts}");
     assert_eq!((lessons + starts) as usize, hits.entries().count());
     let nothing = home(&Progress::default(), "zebra");
     assert_eq!((nothing.found, nothing.decks.len(), nothing.starts.len()), (Some((0, 0)), 0, 0));
 }
 
-/// Every executable scene that is covered is found by its id.
 #[test]
 fn every_covered_scene_is_found_by_its_id() {
     let covered: BTreeSet<&str> = index().flat_map(|entry| entry.scenes().collect::<Vec<_>>()).collect();
@@ -173,7 +172,7 @@ fn every_covered_scene_is_found_by_its_id() {
 }
 
 #[test]
-fn escape_ends_a_search_and_its_key_begins_one() {
+fn slash_starts_a_search_and_escape_clears_it() {
     let mut state = AppState::new(Progress::default());
     let slash = KeyPress { key: "/".to_owned(), ..KeyPress::default() };
     assert_eq!(command_for(&state, &slash, None), Some(Action::AskToSearch));
@@ -184,5 +183,5 @@ fn escape_ends_a_search_and_its_key_begins_one() {
     assert_eq!(state.wanted, "");
     let mut lesson = AppState::new(Progress::default());
     lesson.reduce(Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 0 }));
-    assert_eq!(command_for(&lesson, &slash, None), None, "in a lesson the key is free");
+    assert_eq!(command_for(&lesson, &slash, None), None, "the key is unbound in a lesson");
 }

@@ -1,4 +1,4 @@
-//! Which parts of the page are shown.
+//! Visibility of the page's panels.
 
 use super::presentation::opened;
 use paxoscope::app::{Action, CheckAction, PresentationAction};

@@ -14,7 +14,7 @@ fn run(steps: usize) -> Run {
     let setup = Rc::new(parse_cluster("protocol=multi-paxos&clients=3&requests=9999").expect("a cluster"));
     let mut history = History::new(Rc::clone(&setup));
     for event in line_in(&setup, &Schedule::InOrder, steps) {
-        history.act(&event).expect("it is enabled");
+        history.act(&event).expect("an enabled event");
     }
     Run::of_line(&history, Terms::Standard, None)
 }
@@ -27,11 +27,11 @@ fn serve(state: &mut AppState, action: Action) {
 }
 
 #[test]
-fn a_long_run_opens_in_slices_and_shows_progress() {
+fn long_run_opens_in_slices_and_shows_progress() {
     let (run, mut state) = (run(12_000), AppState::new(Progress::default()));
     serve(&mut state, Action::OpenText(write_file(&run).into()));
-    for words in ["Replaying the run … 40%", "Replaying the run … 80%"] {
-        assert_eq!(state.errands.words().as_deref(), Some(words));
+    for status in ["Replaying the run … 40%", "Replaying the run … 80%"] {
+        assert_eq!(state.errands.words().as_deref(), Some(status));
         state.apply(Intent::ContinueImport);
     }
     assert_eq!(state.import_progress(), None);
@@ -39,7 +39,7 @@ fn a_long_run_opens_in_slices_and_shows_progress() {
 }
 
 #[test]
-fn a_trace_that_cannot_be_reopened_is_saved_with_a_warning() {
+fn trace_that_cannot_be_reopened_is_saved_with_a_warning() {
     let (short, long) = (run(100), run(2_000));
     assert!(can_reopen_itf(&short) && parse_itf(&write_itf(&short)).is_ok());
     assert!(!can_reopen_itf(&long));

@@ -10,31 +10,31 @@ fn lesson(slug: &str, stop: usize) -> Route {
     Route::Lesson { slug: slug.to_owned(), stop }
 }
 
-/// A visit that begins at an address.
+/// Returns the state of a new visit to `route`.
 fn visit(route: Route) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(route));
     state
 }
 
-/// A side way of a lesson, and a run that began in one, as the browser kept them.
+/// Returns two stored runs with their routes: a branch off a lesson's path, and a sandbox opened from a lesson.
 fn saved() -> [(Route, String); 2] {
     let at = lesson("two-proposers", 3);
-    let shelf = LessonCache::full();
-    let mut side_way = AppState { shelf: shelf.clone(), ..AppState::new(Progress::default()) };
-    side_way.reduce(Action::Go(at.clone()));
-    side_way.reduce(Action::Do(Event::Drop(MsgId(2))));
-    let mut explored = AppState { shelf, ..AppState::new(Progress::default()) };
+    let cache = LessonCache::full();
+    let mut branched = AppState { shelf: cache.clone(), ..AppState::new(Progress::default()) };
+    branched.reduce(Action::Go(at.clone()));
+    branched.reduce(Action::Do(Event::Drop(MsgId(2))));
+    let mut explored = AppState { shelf: cache, ..AppState::new(Progress::default()) };
     explored.reduce(Action::Go(at));
     explored.reduce(Action::Explore);
     explored.reduce(Action::Do(Event::Drop(MsgId(2))));
-    [side_way, explored].map(|state| (state.route(), state.to_save().expect("something to lose")))
+    [branched, explored].map(|state| (state.route(), state.to_save().expect("a run to store")))
 }
 
 #[test]
-fn what_was_left_beyond_the_end_goes_on_at_the_last_stop() {
+fn resuming_beyond_the_end_opens_the_last_stop() {
     let progress = Progress { latest: Some(("duel".to_owned(), 100_000)), ..Progress::default() };
-    let (title, route) = home(&progress, "").resume.expect("it was left in the middle");
+    let (title, route) = home(&progress, "").resume.expect("a lesson to resume");
     assert_eq!(Some(title), Entry::find("duel").map(|entry| entry.title));
     let mut state = AppState::new(progress);
     state.reduce(Action::Go(route));
@@ -43,7 +43,7 @@ fn what_was_left_beyond_the_end_goes_on_at_the_last_stop() {
 }
 
 #[test]
-fn a_lesson_opens_at_once() {
+fn lesson_opens_immediately() {
     for route in [lesson("multi-paxos", 7), Route::Explore { slug: "duel".to_owned(), stop: 7 }] {
         let state = visit(route.clone());
         assert_eq!((state.route(), state.problem), (route, None));
@@ -52,7 +52,7 @@ fn a_lesson_opens_at_once() {
 }
 
 #[test]
-fn a_stored_run_comes_back_with_its_lesson() {
+fn stored_run_is_restored_with_its_lesson() {
     for (route, saved) in saved() {
         let mut state = AppState::new(Progress::default());
         state.take_up(&saved);

@@ -33,21 +33,21 @@ fn stop(state: &AppState) -> usize {
     lesson(state).stop
 }
 
-/// What the large button of a phone says.
+/// Returns the label of the large "next" button on a phone.
 fn next(state: &AppState) -> String {
     Report::of(state).expect("a run").next.swap_remove(0)
 }
 
-/// A lesson that asks for a reason: no run says which answer is right.
+/// A lesson with a question about reasons, which the run cannot answer.
 const WHY: &str = "---\ntitle: Numbers\nsummary: Why there are some.\nproposers: A wants foo\n\
     acceptors: top mid bot\n---\n## Why\n```run\nA prepares\n```\n```ask\nWhy does A take a number?\n\
     - It is quicker.\n+ So that a later one counts more.\n= Numbers put attempts in order.\n```\n\
     ```run\ndeliver prepare A -> top\n```\n";
 
 fn at_a_question() -> (AppState, usize) {
-    let asks = parse("why", WHY).expect("it can be read");
-    let played = run(&asks).expect("it holds");
-    let course = Course::new(Rc::new(asks), played).expect("it can be played again");
+    let parsed = parse("why", WHY).expect("a valid lesson");
+    let played = run(&parsed).expect("the lesson passes");
+    let course = Course::new(Rc::new(parsed), played).expect("the lesson replays");
     let mut state = AppState::new(Progress::default());
     state.page = Page::Lesson(LessonPage::new(Rc::new(course), 1));
     let item = state.current_question().expect("a question");
@@ -56,41 +56,41 @@ fn at_a_question() -> (AppState, usize) {
 }
 
 #[test]
-fn a_step_at_a_question_shows_its_answer_and_the_next_one_goes_on() {
+fn step_at_a_question_reveals_the_answer_and_the_next_step_advances() {
     let (mut state, item) = at_a_question();
     assert_eq!(next(&state), "show the answer");
-    for words in ["next", "key"] {
-        state.reduce(state.asked_for(words, None, Some("PageDown")).expect("a step"));
-        assert_eq!((stop(&state), state.current_question()), (1, Some(item)), "{words}");
+    for command in ["next", "key"] {
+        state.reduce(state.asked_for(command, None, Some("PageDown")).expect("a step"));
+        assert_eq!((stop(&state), state.current_question()), (1, Some(item)), "{command}");
         let page = lesson(&state);
-        assert!(page.is_settled(item) && !page.waits_for_answer(), "the hall has been told");
-        assert_eq!((page.answer(item), page.right_answer(item)), (None, Some(1)), "and nobody has answered");
+        assert!(page.is_settled(item) && !page.waits_for_answer(), "the answer is revealed");
+        assert_eq!((page.answer(item), page.right_answer(item)), (None, Some(1)), "no answer is recorded");
         assert_ne!(next(&state), "show the answer");
         press(&mut state, "PageUp");
         assert_eq!(stop(&state), 1);
-        assert!(lesson(&state).waits_for_answer(), "back from the answer stands the question");
+        assert!(lesson(&state).waits_for_answer(), "stepping back reopens the question");
     }
     press(&mut state, "PageDown");
     press(&mut state, "PageDown");
     assert_eq!(stop(&state), 2);
-    assert!(lesson(&state).is_settled(item), "what was said can be read on");
+    assert!(lesson(&state).is_settled(item), "the revealed answer stays visible");
     press(&mut state, "PageUp");
     state.reduce(Action::Choose(2));
-    assert_eq!(lesson(&state).answer(item), Some(1), "whoever comes back can answer");
+    assert_eq!(lesson(&state).answer(item), Some(1), "the question can be answered after going back");
     press(&mut state, "PageDown");
-    assert_eq!(stop(&state), 2, "what somebody has answered need not be told");
+    assert_eq!(stop(&state), 2, "an answered question needs no reveal step");
 }
 
 #[test]
-fn a_question_with_words_behind_it_is_before_the_hall_too() {
+fn question_followed_by_prose_is_presented() {
     let mut state = opened("#/lesson/duel/47");
-    let item = state.current_question().expect("whether this can go on forever");
+    let item = state.current_question().expect("the question about livelock");
     press(&mut state, "PageDown");
     assert!(lesson(&state).is_settled(item));
 }
 
 #[test]
-fn where_the_run_answers_the_next_step_is_to_see_it() {
+fn next_step_settles_a_question_that_the_run_answers() {
     let mut state = opened("#/lesson/phase-two/0");
     while !lesson(&state).waits_for_answer() {
         state.reduce(Action::Step);
@@ -112,21 +112,21 @@ fn slug(state: &AppState) -> String {
     lesson(state).course.lesson.slug.clone()
 }
 
-/// A page around this one decides itself what comes next; and there is nothing after the last lesson.
+/// An embedding page decides what comes next, and the last lesson has no successor.
 #[test]
-fn a_lesson_in_a_frame_and_the_last_one_of_all_lead_nowhere() {
+fn embedded_lesson_and_last_lesson_have_no_successor() {
     let mut state = at_end("duel");
     assert!(state.neighbour(true).is_some() && state.neighbour(false).is_none());
     state.reduce(Action::Hall(PresentationAction::Frame));
     assert_eq!(state.neighbour(true), None);
-    let last = index().last().expect("there are lessons").slug;
+    let last = index().last().expect("a lesson").slug;
     let mut state = at_end(last);
     let at = stop(&state);
     state.reduce(Action::Step);
     assert_eq!((stop(&state), next(&state)), (at, "nothing left to do".to_owned()));
 }
 
-/// One digit too many, before everybody's eyes, must not leave the lesson.
+/// A stray digit during a presentation must not leave the lesson's path.
 #[test]
 fn digits_after_an_answer_do_nothing() {
     let mut state = opened("#/lesson/two-proposers/20");
@@ -140,15 +140,15 @@ fn digits_after_an_answer_do_nothing() {
     }
 }
 
-/// What would follow from an answer is a run of its own, with a way back to the question.
+/// The consequence of an answer opens as a separate run, with a way back to the question.
 #[test]
-fn whoever_watches_a_consequence_returns_to_the_question() {
+fn consequence_run_returns_to_the_question() {
     let mut state = opened("#/lesson/two-proposers/20");
     press(&mut state, "f");
     press(&mut state, "1");
     let at = stop(&state);
-    // The page has such addresses from its packed lessons (`consequences.rs`).
-    let watched = state.session().expect("a run").link().expect("it is short");
+    // The page gets such addresses from the lesson cache (see `consequences.rs`).
+    let watched = state.session().expect("a run").link().expect("the run fits in a link");
     state.reduce(Action::Arrive(watched.clone()));
     assert!(matches!(state.page, Page::Sandbox(_)), "{watched}");
     press(&mut state, "r");
@@ -156,22 +156,22 @@ fn whoever_watches_a_consequence_returns_to_the_question() {
 }
 
 #[test]
-fn a_remote_alone_goes_through_a_whole_lesson_and_back() {
+fn remote_steps_through_a_whole_lesson_and_back() {
     let mut state = opened("#/lesson/duel/0");
     press(&mut state, "f");
     assert!(state.hall.is_on);
     let last = lesson(&state).course.last_stop();
-    let mut told = 0;
+    let mut revealed = 0;
     for at in 1..=last {
         press(&mut state, "PageDown");
         assert_eq!(stop(&state), at);
         if lesson(&state).is_to_be_told() {
             press(&mut state, "PageDown");
-            assert_eq!((stop(&state), lesson(&state).is_told), (at, true), "nobody passes a question unseen");
-            told += 1;
+            assert_eq!((stop(&state), lesson(&state).is_told), (at, true), "the answer is revealed before moving on");
+            revealed += 1;
         }
     }
-    assert_eq!(told, 1, "the run answers the others");
+    assert_eq!(revealed, 1, "the run answers the other questions");
     assert_eq!(next(&state), "lesson “Majority quorums and fault tolerance”");
     press(&mut state, "PageDown");
     assert_eq!((stop(&state), slug(&state)), (0, "quorums".to_owned()));
@@ -179,7 +179,7 @@ fn a_remote_alone_goes_through_a_whole_lesson_and_back() {
     assert_eq!(
         (stop(&state), slug(&state)),
         (last, "duel".to_owned()),
-        "whoever pressed too often comes back"
+        "one press too many can be reversed"
     );
     for at in (0..last).rev() {
         press(&mut state, "PageUp");
@@ -188,10 +188,10 @@ fn a_remote_alone_goes_through_a_whole_lesson_and_back() {
 }
 
 #[test]
-fn the_key_that_blanks_the_screen_shows_it_again_and_so_does_a_step_which_is_not_taken() {
+fn blank_screen_is_restored_by_its_key_or_a_step_key_without_stepping() {
     let mut state = opened("#/lesson/duel/3");
     press(&mut state, ".");
-    assert!(!state.hall.is_blank, "outside a hall nothing goes blank");
+    assert!(!state.hall.is_blank, "blanking needs presentation mode");
     press(&mut state, "f");
     for key in [".", "b"] {
         press(&mut state, key);
@@ -203,13 +203,13 @@ fn the_key_that_blanks_the_screen_shows_it_again_and_so_does_a_step_which_is_not
         press(&mut state, ".");
         press(&mut state, key);
         assert!(!state.hall.is_blank, "{key}");
-        assert_eq!(stop(&state), 3, "{key}: a hall that sees nothing misses nothing");
+        assert_eq!(stop(&state), 3, "{key}: no step is taken while the screen is blank");
         assert!(state.hall.is_on, "{key}");
     }
 }
 
 #[test]
-fn escape_puts_the_pointer_away_first_and_then_ends_presenting() {
+fn escape_resets_the_pointer_before_ending_the_presentation() {
     let mut state = opened("#/lesson/duel/3");
     press(&mut state, "f");
     press(&mut state, "i");
@@ -223,7 +223,7 @@ fn escape_puts_the_pointer_away_first_and_then_ends_presenting() {
 }
 
 #[test]
-fn f5_is_kept_from_the_browser_only_before_a_hall() {
+fn f5_is_intercepted_only_in_presentation_mode() {
     let mut state = opened("#/lesson/duel/3");
     let f5 = KeyPress { key: "F5".to_owned(), ..KeyPress::default() };
     assert_eq!(command_for(&state, &f5, None), None);
@@ -234,14 +234,14 @@ fn f5_is_kept_from_the_browser_only_before_a_hall() {
     assert!(!state.hall.is_on);
     press(&mut state, "F5");
     assert!(state.hall.is_on);
-    // Whoever puts it away by its own key has the browser's F5 again.
+    // Leaving presentation mode explicitly gives F5 back to the browser.
     press(&mut state, "f");
     state.reduce(Action::Hall(PresentationAction::Leave));
     assert_eq!(command_for(&state, &f5, None), None);
 }
 
 #[test]
-fn what_is_large_goes_round_and_the_diagram_is_there_whatever_was_open() {
+fn presentation_views_cycle_and_override_the_open_tab() {
     let mut state = opened("#/lesson/duel/3");
     state.time.is_open = false;
     state.time.tab = TimeTab::Log;
@@ -264,11 +264,11 @@ fn what_is_large_goes_round_and_the_diagram_is_there_whatever_was_open() {
     assert_eq!((time.is_open, time.tab), (true, TimeTab::Diagram));
     press(&mut state, "f");
     let time = state.time_in_sight();
-    assert_eq!((time.is_open, time.tab), (false, TimeTab::Log), "as it was");
+    assert_eq!((time.is_open, time.tab), (false, TimeTab::Log), "the panel is restored");
 }
 
 #[test]
-fn a_page_begins_before_a_hall_with_what_was_large() {
+fn presentation_starts_with_the_given_view() {
     for view in [PresentationView::Both, PresentationView::Diagram, PresentationView::Stage] {
         let mut state = AppState::new(Progress::default());
         state.reduce(Action::Hall(PresentationAction::Begin(PresentationView::of_key(view.key()))));
@@ -278,7 +278,7 @@ fn a_page_begins_before_a_hall_with_what_was_large() {
 }
 
 #[test]
-fn leaving_the_full_screen_ends_presenting_but_not_a_frame() {
+fn leaving_full_screen_ends_presenting_but_not_embedding() {
     let mut state = opened("#/lesson/duel/3");
     state.reduce(Action::Hall(PresentationAction::Frame));
     press(&mut state, "f");
@@ -287,7 +287,7 @@ fn leaving_the_full_screen_ends_presenting_but_not_a_frame() {
 }
 
 #[test]
-fn hands_are_counted_for_each_answer_and_never_below_none() {
+fn hand_counts_are_per_answer_and_never_negative() {
     let mut state = opened("#/lesson/duel/0");
     while state.current_question().is_none() {
         state.reduce(Action::Step);
@@ -304,7 +304,7 @@ fn hands_are_counted_for_each_answer_and_never_below_none() {
 }
 
 #[test]
-fn the_mistake_that_is_explained_is_the_one_that_was_made_or_else_the_one_with_most_hands() {
+fn explained_mistake_is_the_given_answer_or_the_most_popular_wrong_one() {
     let mut state = opened("#/lesson/duel/0");
     while state.current_question().is_none() {
         state.reduce(Action::Step);
@@ -322,7 +322,7 @@ fn the_mistake_that_is_explained_is_the_one_that_was_made_or_else_the_one_with_m
     assert_eq!(mistake(&state), Some(2));
     let mut right = state.clone();
     right.reduce(Action::Answer { item, choice: 0 });
-    assert_eq!(mistake(&right), Some(2), "whoever answers for the hall need not be wrong");
+    assert_eq!(mistake(&right), Some(2), "a right answer does not hide the audience's mistake");
     state.reduce(Action::Answer { item, choice: 1 });
     assert_eq!(mistake(&state), Some(1));
     let asked = Report::of(&state).expect("a run").question.expect("a question");
@@ -331,7 +331,7 @@ fn the_mistake_that_is_explained_is_the_one_that_was_made_or_else_the_one_with_m
 }
 
 #[test]
-fn a_question_is_before_the_hall_until_the_lesson_goes_on() {
+fn question_stays_visible_until_the_lesson_advances() {
     let mut state = opened("#/lesson/duel/0");
     while state.current_question().is_none() {
         state.reduce(Action::Step);
@@ -342,13 +342,13 @@ fn a_question_is_before_the_hall_until_the_lesson_goes_on() {
         assert!(state.current_question().is_some(), "the run has not answered yet");
         state.reduce(Action::Step);
     }
-    assert!(state.current_question().is_some(), "the answer is looked at");
+    assert!(state.current_question().is_some(), "the answer is still shown");
     state.reduce(Action::Step);
     assert_eq!(state.current_question(), None);
 }
 
 #[test]
-fn a_report_tells_the_moment_its_notes_and_what_comes_next() {
+fn report_has_the_current_step_its_notes_and_the_next_step() {
     let state = opened("#/lesson/duel/1");
     let report = Report::of(&state).expect("a run");
     assert_eq!(report.trail.last().map(String::as_str), Some("A prepares ballot (8,A)"));
@@ -365,22 +365,22 @@ fn a_report_tells_the_moment_its_notes_and_what_comes_next() {
 }
 
 #[test]
-fn only_steps_can_be_asked_for_from_outside_and_keys_only_by_ourselves() {
+fn external_commands_allow_only_steps_and_trusted_keys() {
     let state = opened("#/lesson/duel/4");
     assert_eq!(state.asked_for("next", None, None), Some(Action::Step));
     assert_eq!(state.asked_for("goto", Some(7.0), None), Some(Action::Seek(7)));
     for at in [None, Some(1.5), Some(-1.0), Some(f64::NAN), Some(f64::INFINITY)] {
-        assert_eq!(state.asked_for("goto", at, None), None, "{at:?} is no step");
+        assert_eq!(state.asked_for("goto", at, None), None, "{at:?} is not a step");
     }
     assert_eq!(state.asked_for("key", None, None), None);
     assert_eq!(state.asked_for("key", None, Some("PageUp")), Some(Action::Back));
-    for words in ["", "rebuild", "<b>", "Next"] {
-        assert_eq!(state.asked_for(words, None, Some("n")), None, "{words}");
+    for command in ["", "rebuild", "<b>", "Next"] {
+        assert_eq!(state.asked_for(command, None, Some("n")), None, "{command}");
     }
 }
 
 #[test]
-fn going_far_past_the_end_from_outside_ends_at_the_end() {
+fn external_goto_past_the_end_stops_at_the_last_step() {
     let mut state = opened("#/lesson/duel/0");
     state.reduce(state.asked_for("goto", Some(1e9), None).expect("a step"));
     let report = Report::of(&state).expect("a run");

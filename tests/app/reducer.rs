@@ -1,4 +1,4 @@
-//! The application without its interface: what actions do to its state, and what they must not do.
+//! The reducer's effect on the application state, tested without the interface.
 
 use paxoscope::app::{
     Action, AppState, Goal, LaneChange, Page, Progress, TimeChange, first_sandbox, is_enabled,
@@ -32,23 +32,23 @@ fn step(state: &mut AppState, times: usize) {
 }
 
 #[test]
-fn a_digit_answers_a_question_and_an_answer_stands() {
+fn digit_answers_a_question_and_the_answer_is_final() {
     let mut state = opened("#/lesson/agents/0");
     while !lesson(&state).waits_for_answer() {
         state.reduce(Action::Step);
     }
-    // What is asked there is about reasons, so the run does not go on to answer it.
+    // This question is about reasons, so answering it does not advance the run.
     let (item, stop) = (lesson(&state).open_question().expect("a question").0, lesson(&state).stop);
     state.reduce(Action::Choose(2));
-    assert_eq!(lesson(&state).answer(item), Some(1), "the digit answers, it does not act");
+    assert_eq!(lesson(&state).answer(item), Some(1), "the digit selects an answer, not an event");
     assert_eq!(lesson(&state).stop, stop);
     state.reduce(Action::Answer { item, choice: 0 });
-    assert_eq!(lesson(&state).answer(item), Some(1), "an answer stands");
+    assert_eq!(lesson(&state).answer(item), Some(1), "the answer is final");
     assert!(matches!(lesson(&state).visible()[item], Item::Ask(_)));
 }
 
 #[test]
-fn playing_waits_at_a_question() {
+fn playback_waits_at_a_question() {
     let mut state = opened("#/lesson/two-proposers/0");
     state.reduce(Action::Play);
     (0..100).for_each(|_| state.reduce(Action::Tick));
@@ -56,15 +56,15 @@ fn playing_waits_at_a_question() {
     assert!(!state.session().expect("a run").is_playing);
 }
 
-/// As the page's clock does.
+/// Sends ticks, as the page's clock does, until playback stops.
 fn tick(state: &mut AppState) {
     while state.session().expect("a run").is_playing {
         state.reduce(Action::Tick);
     }
 }
 
-/// The lesson on phase 2, where it asks what becomes of A's first accept; the third answer is right.
-fn at_a_question_of_the_core() -> (AppState, usize) {
+/// Opens the lesson on phase 2 at the question about A's first accept. The third answer is right.
+fn at_computed_question() -> (AppState, usize) {
     let mut state = opened("#/lesson/phase-two/0");
     while !lesson(&state).waits_for_answer() {
         state.reduce(Action::Step);
@@ -73,8 +73,8 @@ fn at_a_question_of_the_core() -> (AppState, usize) {
     (state, item)
 }
 
-/// What the lesson says of its question: the answer given, and whether it is known which one is right.
-fn standing(state: &AppState, item: usize) -> (Option<usize>, bool) {
+/// Returns the answer given to a question, and whether the right answer has been revealed.
+fn question_status(state: &AppState, item: usize) -> (Option<usize>, bool) {
     let page = lesson(state);
     assert_eq!(page.right_answer(item), Some(2));
     assert_ne!(page.is_settled(item), page.is_undecided(item));
@@ -82,40 +82,40 @@ fn standing(state: &AppState, item: usize) -> (Option<usize>, bool) {
 }
 
 #[test]
-fn an_answer_lets_the_event_happen_that_decides_it() {
+fn answering_plays_the_deciding_event() {
     for (answer, given) in [(3, 2), (1, 0)] {
-        let (mut state, item) = at_a_question_of_the_core();
+        let (mut state, item) = at_computed_question();
         let before = lesson(&state).stop;
-        assert_eq!(standing(&state, item), (None, false));
+        assert_eq!(question_status(&state, item), (None, false));
         state.reduce(Action::Choose(answer));
-        assert_eq!(standing(&state, item), (Some(given), true));
+        assert_eq!(question_status(&state, item), (Some(given), true));
         assert_eq!(lesson(&state).stop, before + 1);
         assert!(!state.session().expect("a run").is_playing, "one event decides it");
         state.reduce(Action::Back);
-        assert_eq!(standing(&state, item), (Some(given), false), "back at the question the answer is kept");
+        assert_eq!(question_status(&state, item), (Some(given), false), "going back keeps the answer");
         state.reduce(Action::Answer { item, choice: 1 });
-        assert_eq!((standing(&state, item).0, lesson(&state).stop), (Some(given), before), "and stands");
+        assert_eq!((question_status(&state, item).0, lesson(&state).stop), (Some(given), before), "the answer is final");
     }
 }
 
 #[test]
-fn who_only_steps_on_is_shown_the_answer_and_may_go_back_to_give_one() {
-    let (mut state, item) = at_a_question_of_the_core();
+fn stepping_reveals_the_answer_and_going_back_allows_answering() {
+    let (mut state, item) = at_computed_question();
     state.reduce(Action::Choose(4));
-    assert_eq!(standing(&state, item), (None, false), "there is no fourth answer");
+    assert_eq!(question_status(&state, item), (None, false), "there is no fourth answer");
     state.reduce(Action::Step);
-    assert_eq!(standing(&state, item), (None, true));
+    assert_eq!(question_status(&state, item), (None, true));
     assert!(lesson(&state).open_question().is_none());
     state.reduce(Action::Answer { item, choice: 2 });
-    assert_eq!(standing(&state, item), (None, true), "there is nothing left to predict");
+    assert_eq!(question_status(&state, item), (None, true), "a settled question takes no answer");
     state.reduce(Action::Back);
     assert!(lesson(&state).waits_for_answer());
     state.reduce(Action::Answer { item, choice: 2 });
-    assert_eq!(standing(&state, item), (Some(2), true));
+    assert_eq!(question_status(&state, item), (Some(2), true));
 }
 
 #[test]
-fn what_takes_several_events_plays_until_it_is_decided_and_no_further() {
+fn answering_plays_until_the_question_is_decided() {
     let mut state = opened("#/lesson/numbers/0");
     let last = lesson(&state).course.lesson.parts.len() - 1;
     state.reduce(Action::Part(last));
@@ -126,12 +126,12 @@ fn what_takes_several_events_plays_until_it_is_decided_and_no_further() {
     tick(&mut state);
     assert!(lesson(&state).is_settled(item));
     assert_eq!(lesson(&state).right_answer(item), Some(1));
-    assert_eq!(lesson(&state).stop, before + 3, "it stops where the third event has decided it");
+    assert_eq!(lesson(&state).stop, before + 3, "playback stops at the deciding event");
     assert!(!state.session().expect("a run").is_playing);
 }
 
 #[test]
-fn playing_waits_at_every_question_and_goes_on_after_each() {
+fn playback_waits_at_every_question_and_resumes_after_each() {
     let mut state = opened("#/lesson/phase-two/0");
     let mut waits = 0;
     for _ in 0..40 {
@@ -147,31 +147,31 @@ fn playing_waits_at_every_question_and_goes_on_after_each() {
 }
 
 #[test]
-fn a_side_way_leaves_the_question_alone() {
-    let (mut state, item) = at_a_question_of_the_core();
+fn question_stays_unsettled_off_the_path() {
+    let (mut state, item) = at_computed_question();
     let event = state.session().expect("a run").history.world().progress().last().cloned().expect("an event");
     state.reduce(Action::Do(event));
     assert!(!lesson(&state).is_on_path());
     let stop = lesson(&state).stop;
     state.reduce(Action::Answer { item, choice: 2 });
-    assert_eq!(lesson(&state).stop, stop, "the lesson goes on when the person has returned to it");
+    assert_eq!(lesson(&state).stop, stop, "the lesson does not advance off its path");
     state.reduce(Action::Return);
-    assert_eq!(standing(&state, item), (Some(2), false));
+    assert_eq!(question_status(&state, item), (Some(2), false));
 }
 
 #[test]
-fn what_is_left_is_found_again_as_it_was() {
+fn sandbox_run_is_restored_after_navigating_away() {
     let mut state = opened("#/sandbox?acceptors=5");
     step(&mut state, 4);
     state.reduce(Action::Go(Route::Home));
     state.reduce(Action::Go(first_sandbox()));
-    assert_eq!(steps(&state), 0, "another cluster is another page");
+    assert_eq!(steps(&state), 0, "each cluster has its own run");
     state.reduce(Action::Go(parse_route("#/sandbox?acceptors=5").expect("a cluster")));
     assert_eq!(steps(&state), 4);
 }
 
 #[test]
-fn a_side_way_of_a_lesson_survives_a_visit_home() {
+fn lesson_branch_survives_a_visit_to_the_home_page() {
     let mut state = opened("#/lesson/two-proposers/3");
     state.reduce(Action::Do(Event::Drop(MsgId(2))));
     assert!(!lesson(&state).is_on_path());
@@ -184,7 +184,7 @@ fn a_side_way_of_a_lesson_survives_a_visit_home() {
 }
 
 #[test]
-fn a_new_run_can_be_undone_and_redone() {
+fn new_run_can_be_undone_and_redone() {
     let mut state = opened("#/explore/duel/5");
     let before = steps(&state);
     let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
@@ -199,7 +199,7 @@ fn a_new_run_can_be_undone_and_redone() {
 }
 
 #[test]
-fn every_step_by_hand_is_undone_by_itself() {
+fn manual_steps_are_undone_one_at_a_time() {
     for (hash, first) in [("#/sandbox", Action::Choose(1)), ("#/lesson/two-proposers/2", Action::Step)] {
         let mut state = opened(hash);
         let start = steps(&state);
@@ -213,7 +213,7 @@ fn every_step_by_hand_is_undone_by_itself() {
             })
             .collect();
         assert_eq!(undone, [4, 3, 2, 1, 0], "{hash}");
-        assert!(!is_enabled(&state, "undo"), "{hash}: nothing is left");
+        assert!(!is_enabled(&state, "undo"), "{hash}: nothing is left to undo");
         state.reduce(Action::Redo);
         assert_eq!(steps(&state), start + 1, "{hash}");
     }
@@ -221,7 +221,7 @@ fn every_step_by_hand_is_undone_by_itself() {
 
 /// The end of a part and the beginning of the next one are the same moment.
 #[test]
-fn an_undone_step_leads_back_to_the_part_that_it_was_taken_in() {
+fn undo_returns_to_the_part_in_which_the_step_was_taken() {
     let mut state = opened("#/lesson/two-proposers/2");
     let stop = |state: &AppState| match &state.page {
         Page::Lesson(page) => (page.stop, page.at().part),
@@ -236,10 +236,10 @@ fn an_undone_step_leads_back_to_the_part_that_it_was_taken_in() {
     }
 }
 
-/// A step that led nowhere would be an undo that does nothing.
+/// Recording a step that changes nothing would add an undo that does nothing.
 #[test]
-fn where_nothing_can_follow_there_is_nothing_to_undo() {
-    let last = index().last().expect("there are lessons").slug;
+fn step_past_the_end_adds_no_undo_entry() {
+    let last = index().last().expect("a lesson").slug;
     let Page::Lesson(page) = opened(&format!("#/lesson/{last}/0")).page else { panic!("a lesson") };
     let mut state = opened(&format!("#/lesson/{last}/{}", page.course.last_stop()));
     step(&mut state, 2);
@@ -247,18 +247,18 @@ fn where_nothing_can_follow_there_is_nothing_to_undo() {
 }
 
 #[test]
-fn a_problem_is_gone_once_somebody_goes_on() {
+fn next_action_clears_the_problem() {
     let mut state = opened("#/lesson/duel/2");
     let before = steps(&state);
     state.reduce(Action::Do(Event::Heal));
     assert!(state.problem.is_some());
-    assert_eq!(steps(&state), before, "what can't happen changes nothing");
+    assert_eq!(steps(&state), before, "an event that is not enabled changes nothing");
     state.reduce(Action::Step);
     assert_eq!(state.problem, None);
 }
 
 #[test]
-fn an_address_that_leads_nowhere_leaves_everything_as_it_is() {
+fn invalid_address_leaves_the_page_unchanged() {
     for route in [
         Route::Lesson { slug: "nowhere".to_owned(), stop: 0 },
         Route::Lesson { slug: "duel".to_owned(), stop: 9_999 },
@@ -277,7 +277,7 @@ fn an_address_that_leads_nowhere_leaves_everything_as_it_is() {
 }
 
 #[test]
-fn a_run_to_a_decision_that_never_comes_says_so() {
+fn run_to_an_unreachable_decision_reports_a_problem() {
     let mut state = opened("#/sandbox");
     state.reduce(Action::SetPlayer(Schedule::Duel));
     state.reduce(Action::RunTo(Goal::Decision));
@@ -289,7 +289,7 @@ fn a_run_to_a_decision_that_never_comes_says_so() {
 }
 
 #[test]
-fn exploring_keeps_the_past_and_forgets_the_script() {
+fn exploring_keeps_past_steps_and_drops_the_script() {
     let mut state = opened("#/lesson/one-proposer/6");
     state.reduce(Action::Explore);
     let session = state.session().expect("a run");
@@ -300,7 +300,7 @@ fn exploring_keeps_the_past_and_forgets_the_script() {
 }
 
 #[test]
-fn the_duel_is_kept_going_from_its_lesson() {
+fn duel_can_be_continued_from_its_lesson() {
     let mut state = opened("#/lesson/duel/4");
     state.reduce(Action::KeepDuelling);
     assert!(state.session().expect("a run").is_playing);
@@ -310,9 +310,9 @@ fn the_duel_is_kept_going_from_its_lesson() {
     assert!(world.ledger().acceptances.is_empty(), "nothing is ever accepted");
 }
 
-/// What was done after the undo of a new run is as much worth as that run.
+/// Steps taken after undoing a new run must survive the redo.
 #[test]
-fn redoing_a_new_run_keeps_what_was_done_since() {
+fn redoing_a_new_run_keeps_the_steps_taken_since() {
     let mut state = opened("#/sandbox");
     step(&mut state, 2);
     let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
@@ -326,9 +326,9 @@ fn redoing_a_new_run_keeps_what_was_done_since() {
     assert_eq!(steps(&state), 5);
 }
 
-/// What is pressed on a busy machine may still be of the run before.
+/// On a busy machine, a queued action may still refer to the previous run.
 #[test]
-fn nothing_is_asked_of_a_node_that_only_another_run_had() {
+fn actions_on_a_node_of_another_run_are_ignored() {
     let mut state = opened("#/sandbox");
     let gone = NodeId(20);
     for action in [

@@ -11,7 +11,7 @@ use paxoscope::sim::MomentId;
 use paxoscope::tools::{Reply, answer, parse_reply};
 use std::rc::Rc;
 
-/// A sandbox after two steps.
+/// Returns a sandbox after two steps.
 fn sandbox() -> AppState {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(first_sandbox()));
@@ -24,33 +24,33 @@ fn tools(state: &mut AppState, action: ToolsAction) {
     state.reduce(Action::Tools(action));
 }
 
-fn take(state: &mut AppState, parcel: ExportFormat) {
-    tools(state, ToolsAction::Take(parcel, Rc::from("Two proposers")));
+fn export(state: &mut AppState, format: ExportFormat) {
+    tools(state, ToolsAction::Take(format, Rc::from("Two proposers")));
 }
 
-/// The worker, without a browser: everything that waits is answered. How many errands there were.
+/// Answers all pending requests, as the worker would. Returns their number.
 fn work(state: &mut AppState) -> usize {
     let waiting = state.errands.waiting().to_vec();
     for request in &waiting {
         let reply = answer(&request.request).expect("an answer");
-        let (id, said) = match parse_reply(&reply) {
+        let (id, result) = match parse_reply(&reply) {
             Some(Reply::Done(id, text)) => (id, Ok(Rc::from(text))),
-            Some(Reply::Failed(id, words)) => (id, Err(Rc::from(words))),
+            Some(Reply::Failed(id, message)) => (id, Err(Rc::from(message))),
             other => panic!("{other:?}"),
         };
         assert_eq!(id, request.id);
-        tools(state, ToolsAction::Reply(id, said));
+        tools(state, ToolsAction::Reply(id, result));
     }
     waiting.len()
 }
 
-fn place(state: &AppState) -> (usize, MomentId) {
+fn position(state: &AppState) -> (usize, MomentId) {
     let history = &state.session().expect("a run").history;
     (history.len(), history.cursor())
 }
 
 #[test]
-fn a_code_is_asked_for_once_and_is_that_of_its_link() {
+fn qr_code_is_requested_once_and_matches_its_link() {
     let mut state = sandbox();
     let (link, other): (Rc<str>, Rc<str>) = (Rc::from("https://x.example/#/run/1"), Rc::from("another"));
     tools(&mut state, ToolsAction::Code(Rc::clone(&link)));
@@ -61,8 +61,8 @@ fn a_code_is_asked_for_once_and_is_that_of_its_link() {
     assert!(state.errands.code(&link).is_some() && state.errands.code(&other).is_none());
     assert_eq!(state.errands.words(), None);
     tools(&mut state, ToolsAction::Code(link));
-    assert_eq!(work(&mut state), 0, "it is here already");
-    // The link has changed before its code was drawn: only the new one is wanted.
+    assert_eq!(work(&mut state), 0, "the code is cached");
+    // If the link changes before its code is generated, only the new code is requested.
     tools(&mut state, ToolsAction::Code(Rc::from("third")));
     tools(&mut state, ToolsAction::Code(Rc::clone(&other)));
     assert_eq!(work(&mut state), 1);
@@ -70,9 +70,9 @@ fn a_code_is_asked_for_once_and_is_that_of_its_link() {
 }
 
 #[test]
-fn files_are_prepared_and_given_away_once() {
+fn exports_are_prepared_and_offered_once() {
     let mut state = sandbox();
-    let before = place(&state);
+    let before = position(&state);
     let wanted = Wanted { motif: Motif::Stage(1), form: Form::Svg, theme: Theme::Light };
     let formats = [
         (ExportFormat::Run, "two-proposers.json", "{\n  \"paxoscope\": 1,"),
@@ -90,14 +90,14 @@ fn files_are_prepared_and_given_away_once() {
         (ExportFormat::Png(wanted), "two-proposers.png", "<svg"),
         (ExportFormat::Picture(Wanted { form: Form::Mermaid, ..wanted }), "two-proposers.mmd", ""),
     ];
-    for (parcel, ..) in formats {
-        take(&mut state, parcel);
+    for (format, ..) in formats {
+        export(&mut state, format);
     }
     assert_eq!(state.errands.words().as_deref(), Some("Preparing “two-proposers.mmd”…"));
     assert_eq!(work(&mut state), formats.len());
     assert_eq!(state.errands.finished().len(), formats.len());
-    for (finished, (parcel, name, start)) in state.errands.finished().iter().zip(formats) {
-        assert_eq!((finished.parcel, finished.name.as_str()), (parcel, name));
+    for (finished, (format, name, start)) in state.errands.finished().iter().zip(formats) {
+        assert_eq!((finished.parcel, finished.name.as_str()), (format, name));
         assert!(finished.text.starts_with(start), "{name}: {}", finished.text);
     }
     let session = state.session().expect("a run");
@@ -105,94 +105,95 @@ fn files_are_prepared_and_given_away_once() {
     let second = state.errands.finished()[1].id;
     tools(&mut state, ToolsAction::Offered(second));
     assert_eq!(state.errands.finished().len(), formats.len() - 2);
-    assert_eq!((place(&state), state.problem.clone()), (before, None));
+    assert_eq!((position(&state), state.problem.clone()), (before, None));
 }
 
 #[test]
-fn a_run_that_is_brought_is_opened_and_undo_brings_back_the_one_before() {
+fn imported_run_opens_and_undo_restores_the_previous_run() {
     let mut state = sandbox();
-    take(&mut state, ExportFormat::Run);
+    export(&mut state, ExportFormat::Run);
     work(&mut state);
     let file = Rc::clone(&state.errands.finished()[0].text);
-    let kept = place(&state);
+    let exported = position(&state);
     state.reduce(Action::Step);
     state.reduce(Action::Step);
-    let before = place(&state);
+    let before = position(&state);
     state.reduce(Action::Toggle(DialogKind::Share));
     state.reduce(Action::OpenText(file));
-    assert_eq!(place(&state), before, "nothing changes until it is read");
+    assert_eq!(position(&state), before, "nothing changes until the file is read");
     assert_eq!(state.errands.words().as_deref(), Some("Reading the file…"));
     work(&mut state);
-    assert_eq!((place(&state), state.sheet, state.problem.clone()), (kept, None, None));
+    assert_eq!((position(&state), state.sheet, state.problem.clone()), (exported, None, None));
     state.reduce(Action::Undo);
-    assert_eq!(place(&state), before);
+    assert_eq!(position(&state), before);
 }
 
 #[test]
-fn what_is_no_run_is_refused_in_a_sentence_and_the_run_stays() {
+fn invalid_file_is_reported_and_the_run_stays() {
     let mut state = sandbox();
-    let before = place(&state);
+    let before = position(&state);
     state.reduce(Action::OpenText(Rc::from("<html>")));
     work(&mut state);
-    let problem = state.problem.clone().expect("it is refused");
+    let problem = state.problem.clone().expect("a problem");
     assert!(
         matches!(problem, Problem::Refused(_)) && problem.words().starts_with("The file is not valid JSON")
     );
     assert!(!problem.can_be_tried_again());
-    assert_eq!(place(&state), before);
+    assert_eq!(position(&state), before);
     state.reduce(Action::Close);
     assert_eq!(state.problem, None);
 }
 
 #[test]
-fn the_loss_of_the_tools_is_said_and_they_can_be_called_again() {
+fn lost_worker_is_reported_and_can_be_retried() {
     let mut state = sandbox();
-    let before = place(&state);
-    take(&mut state, ExportFormat::Itf);
+    let before = position(&state);
+    export(&mut state, ExportFormat::Itf);
     tools(&mut state, ToolsAction::Lost);
-    let problem = state.problem.clone().expect("it is said");
+    let problem = state.problem.clone().expect("a problem");
     assert_eq!(problem, Problem::ToolsLost);
     assert!(problem.can_be_tried_again() && problem.words().contains("has stopped"));
-    assert_eq!((place(&state), work(&mut state), state.errands.words()), (before, 0, None));
-    // Neither a pointer that moves nor the clock puts it aside.
+    assert_eq!((position(&state), work(&mut state), state.errands.words()), (before, 0, None));
+    // Moving the pointer does not dismiss the problem.
     state.reduce(Action::Highlight(None));
     let calls = state.errands.calls();
     tools(&mut state, ToolsAction::Again);
     assert_eq!((state.problem.clone(), state.errands.calls()), (None, calls + 1));
-    assert_eq!(work(&mut state), 1, "what was wanted still is");
+    assert_eq!(work(&mut state), 1, "the request is sent again");
     assert_eq!(state.errands.finished().len(), 1);
 }
 
 #[test]
-fn whoever_goes_on_without_the_tools_is_not_surprised_later() {
-    for goes_on in [Action::Close, Action::Step] {
+fn continuing_after_a_lost_worker_discards_its_requests() {
+    for next_action in [Action::Close, Action::Step] {
         let mut state = sandbox();
         state.reduce(Action::OpenText(Rc::from("#/run/1Hmee6YOAAA")));
         tools(&mut state, ToolsAction::Lost);
-        state.reduce(goes_on);
+        state.reduce(next_action);
         assert_eq!(state.problem, None);
         let calls = state.errands.calls();
-        take(&mut state, ExportFormat::Itf);
-        assert_eq!(state.errands.calls(), calls + 1, "asking for anything calls them again");
-        assert_eq!(work(&mut state), 1, "the run that was brought is not opened any more");
+        export(&mut state, ExportFormat::Itf);
+        assert_eq!(state.errands.calls(), calls + 1, "a new request restarts the worker");
+        assert_eq!(work(&mut state), 1, "the import is discarded");
     }
-    // Asked for again while the loss is said, it is done once; the code beside the link is still in sight.
+    // An export that is repeated while the problem is shown runs once. The QR code is still visible, so its request is
+    // kept.
     let mut state = sandbox();
     tools(&mut state, ToolsAction::Code(Rc::from("link")));
-    take(&mut state, ExportFormat::Itf);
+    export(&mut state, ExportFormat::Itf);
     tools(&mut state, ToolsAction::Lost);
-    take(&mut state, ExportFormat::Itf);
+    export(&mut state, ExportFormat::Itf);
     assert_eq!((work(&mut state), state.errands.finished().len()), (2, 1));
 }
 
 #[test]
-fn tools_of_another_build_are_not_believed() {
+fn worker_of_another_build_is_rejected() {
     let mut state = sandbox();
-    take(&mut state, ExportFormat::Itf);
+    export(&mut state, ExportFormat::Itf);
     tools(&mut state, ToolsAction::Other);
-    let problem = state.problem.clone().expect("it is said");
+    let problem = state.problem.clone().expect("a problem");
     assert!(problem == Problem::OtherTools && problem.words().contains("Reload"));
-    // An answer that nobody waits for changes nothing.
+    // A reply to no pending request changes nothing.
     tools(&mut state, ToolsAction::Reply(1, Ok(Rc::from("text"))));
     tools(&mut state, ToolsAction::Reply(99, Ok(Rc::from("text"))));
     assert!(state.errands.finished().is_empty());
@@ -202,38 +203,38 @@ fn tools_of_another_build_are_not_believed() {
     assert_eq!(state.problem, Some(Problem::OtherTools));
 }
 
-/// The file has it already, and the browser keeps one run for each cluster: that is one's own.
+/// The file already holds the run, and storing it would displace the user's own run of that cluster.
 #[test]
-fn a_file_that_is_only_looked_at_is_not_kept() {
+fn unmodified_imported_run_is_not_stored() {
     let mut friend = sandbox();
     friend.reduce(Action::Step);
     let start = friend.session().expect("a run").history.line()[0];
     friend.reduce(Action::Runs(RunsAction::Name(start, "before all".to_owned())));
     let file: Rc<str> = write_file(&friend.session().expect("a run").run()).into();
     let own = sandbox();
-    let (kept, at_own) = (own.to_save(), place(&own));
+    let (stored, at_own) = (own.to_save(), position(&own));
     let at_home = AppState::new(Progress::default());
-    for (mut state, otherwise) in [(own, kept), (at_home, None)] {
+    for (mut state, expected) in [(own, stored), (at_home, None)] {
         state.reduce(Action::OpenText(Rc::clone(&file)));
         work(&mut state);
-        assert_eq!(place(&state), place(&friend));
+        assert_eq!(position(&state), position(&friend));
         state.reduce(Action::Back);
-        assert_eq!(state.to_save(), otherwise);
+        assert_eq!(state.to_save(), expected);
         let mut renamed = state.clone();
         renamed.reduce(Action::Runs(RunsAction::Name(start, "at first".to_owned())));
         state.reduce(Action::Choose(1));
         for state in [renamed, state] {
             let mut later = AppState::new(Progress::default());
-            later.take_up(&state.to_save().expect("now it is a run of one's own"));
+            later.take_up(&state.to_save().expect("a modified run is stored"));
             later.reduce(Action::Go(first_sandbox()));
-            assert!(place(&later) == place(&state) && place(&later) != at_own);
+            assert!(position(&later) == position(&state) && position(&later) != at_own);
         }
     }
 }
 
-/// Somebody's file, of the same cluster as one's own run.
+/// The imported file has the same cluster as the user's own run.
 #[test]
-fn a_file_that_was_gone_on_with_costs_nobody_their_own_run() {
+fn continuing_an_imported_run_keeps_the_users_own_run() {
     let file: Rc<str> = write_file(&sandbox().session().expect("a run").run()).into();
     for goes_home in [false, true] {
         let mut state = sandbox();
@@ -249,16 +250,16 @@ fn a_file_that_was_gone_on_with_costs_nobody_their_own_run() {
         later.take_up(&state.to_save().expect("two runs"));
         later.reduce(Action::Go(first_sandbox()));
         assert_eq!(later.session().expect("a run").history.names().next(), Some((here, "mine")));
-        // In this tab, too, once somebody comes back.
+        // The same tab also shows the user's run after navigating back.
         state.reduce(Action::Go(Route::Home));
         state.reduce(Action::Go(first_sandbox()));
         assert_eq!(state.session().expect("a run").history.names().next(), Some((here, "mine")));
     }
 }
 
-/// Earlier versions of the page kept runs as files.
+/// Earlier versions of the page stored runs in the file format.
 #[test]
-fn a_run_that_an_earlier_version_kept_is_taken_up() {
+fn run_stored_by_an_earlier_version_is_restored() {
     let before = sandbox();
     let session = before.session().expect("a run");
     let saved = format!("{}\n{}", write_route(&first_sandbox()), write_file(&session.run()));
@@ -268,19 +269,19 @@ fn a_run_that_an_earlier_version_kept_is_taken_up() {
     assert_eq!(work(&mut state), 1);
     assert_eq!(state.kept.latest_run().map(|(_, steps)| steps), Some(2));
     state.reduce(Action::Go(first_sandbox()));
-    assert_eq!(place(&state), place(&before));
-    // It is kept packed from now on, beside what comes after it, whether anybody looks at it or not.
+    assert_eq!(position(&state), position(&before));
+    // The run is stored again in packed form, beside later runs, even if it is never opened.
     let mut state = AppState::new(Progress::default());
     state.take_up(&saved);
     work(&mut state);
     state.reduce(Action::Go(parse_route("#/sandbox?acceptors=5").expect("a cluster")));
     state.reduce(Action::Choose(1));
-    let kept = merge_runs(&state.to_save().expect("two runs"), &saved);
+    let stored = merge_runs(&state.to_save().expect("two runs"), &saved);
     let mut later = AppState::new(Progress::default());
-    later.take_up(&kept);
+    later.take_up(&stored);
     later.reduce(Action::Go(first_sandbox()));
-    assert_eq!(place(&later), place(&before));
-    // Without tools, and if it can't be read, the visit begins as any other.
+    assert_eq!(position(&later), position(&before));
+    // If the worker fails or the run is unreadable, the visit starts normally.
     for fails in [true, false] {
         let mut state = AppState::new(Progress::default());
         state.take_up("#/sandbox\n{}");
@@ -294,9 +295,9 @@ fn a_run_that_an_earlier_version_kept_is_taken_up() {
 }
 
 #[test]
-fn without_a_run_there_is_nothing_to_take_away() {
+fn export_without_a_run_does_nothing() {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Home));
-    take(&mut state, ExportFormat::Run);
+    export(&mut state, ExportFormat::Run);
     assert_eq!(work(&mut state), 0);
 }

@@ -1,4 +1,4 @@
-//! Running to a goal and back, what can be typed as a goal, and the tree of runs as the application changes it.
+//! Running to a goal and back, typed goals, and editing the tree of runs.
 
 use crate::common::two;
 use paxoscope::app::{Action, AppState, Goal, Page, Problem, Progress, RunsAction};
@@ -30,7 +30,7 @@ fn stop(state: &AppState) -> usize {
     page.stop
 }
 
-fn words(state: &AppState) -> String {
+fn problem_text(state: &AppState) -> String {
     state.problem.as_ref().map(Problem::words).unwrap_or_default()
 }
 
@@ -58,7 +58,7 @@ fn every_goal_stops_where_it_is_first_reached() {
 }
 
 #[test]
-fn back_takes_a_run_to_a_goal_back_as_a_whole_and_only_then() {
+fn back_reverts_a_whole_run_to_a_goal_only_immediately_after_it() {
     let mut state = opened("#/sandbox");
     state.reduce(Action::Step);
     state.reduce(Action::RunTo(Goal::Decision));
@@ -67,10 +67,10 @@ fn back_takes_a_run_to_a_goal_back_as_a_whole_and_only_then() {
     state.reduce(Action::Toggle(paxoscope::app::DialogKind::Help));
     state.reduce(Action::Close);
     state.reduce(Action::Back);
-    assert_eq!((at(&state), history(&state).line().len()), (1, reached + 1), "nothing is lost");
+    assert_eq!((at(&state), history(&state).line().len()), (1, reached + 1), "the steps are kept");
     state.reduce(Action::Last);
     state.reduce(Action::Back);
-    assert_eq!(at(&state), reached - 1, "afterwards a step is a step");
+    assert_eq!(at(&state), reached - 1, "later, Back reverts a single step");
     state.reduce(Action::First);
     state.reduce(Action::RunTo(Goal::Phase));
     state.reduce(Action::Step);
@@ -86,7 +86,7 @@ fn back_takes_a_run_to_a_goal_back_as_a_whole_and_only_then() {
 }
 
 #[test]
-fn a_lesson_runs_along_its_path_and_back() {
+fn lesson_runs_to_a_goal_along_its_path_and_back() {
     let mut state = opened("#/lesson/two-proposers/3");
     state.reduce(Action::RunTo(Goal::Message(MessageKind::Promise)));
     let reached = stop(&state);
@@ -96,45 +96,44 @@ fn a_lesson_runs_along_its_path_and_back() {
     state.reduce(Action::Step);
     state.reduce(Action::Back);
     assert_eq!(stop(&state), 3);
-    // At a question the run waits, whatever the goal is.
+    // The run stops at a question, whatever the goal.
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
     let Page::Lesson(page) = &state.page else { panic!("a lesson") };
     assert!(page.waits_for_answer() && state.problem.is_none());
 }
 
-/// What is typed is a goal until which the run goes on: if this is already true, it stays where it is.
 #[test]
-fn what_is_true_already_needs_no_step() {
+fn typed_goal_that_already_holds_takes_no_step() {
     let mut state = opened("#/sandbox");
     state.reduce(Action::Step);
     state.reduce(Action::RunToTyped("B.state = idle".to_owned()));
-    assert_eq!((at(&state), words(&state).as_str()), (1, "B.state = idle: this is already true."));
+    assert_eq!((at(&state), problem_text(&state).as_str()), (1, "B.state = idle: this is already true."));
     state.reduce(Action::RunToTyped("A1.promised = (1,A)".to_owned()));
     assert_eq!((at(&state) > 1, &state.problem), (true, &None));
 }
 
 #[test]
-fn a_goal_that_never_comes_says_so() {
+fn unreached_goal_is_reported() {
     let mut state = opened("#/sandbox");
     state.reduce(Action::SetPlayer(Schedule::Duel));
     state.reduce(Action::RunTo(Goal::Decision));
     assert_eq!(
-        words(&state),
+        problem_text(&state),
         "The next decision: not reached in 5,000 steps. Press Back to return to where you were."
     );
     state.reduce(Action::Back);
-    assert_eq!((at(&state), words(&state)), (0, String::new()));
+    assert_eq!((at(&state), problem_text(&state)), (0, String::new()));
     let mut state = opened("#/sandbox");
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
-    assert!(words(&state).starts_with("Until a property is violated: not reached before the run ended"));
+    assert!(problem_text(&state).starts_with("Until a property is violated: not reached before the run ended"));
     let end = at(&state);
     state.reduce(Action::RunTo(Goal::Phase));
-    assert!(words(&state).ends_with("there is nothing left to do."), "{}", words(&state));
+    assert!(problem_text(&state).ends_with("there is nothing left to do."), "{}", problem_text(&state));
     assert_eq!(at(&state), end);
 }
 
 #[test]
-fn a_broken_property_is_found() {
+fn run_to_finds_a_violated_property() {
     let mut state = opened("#/sandbox?acceptors=4&quorums=1,1&eager=yes");
     let storm = paxoscope::sim::RandomSchedule::stormy;
     let broken = (0..40).any(|seed| {
@@ -143,15 +142,15 @@ fn a_broken_property_is_found() {
         state.reduce(Action::RunTo(Goal::PropertyBreaks));
         state.problem.is_none()
     });
-    assert!(broken, "one of four is no majority");
+    assert!(broken, "one of four is not a majority");
 }
 
-/// Each slot has a command of its own, and two leaders may both be active: that is no breach there.
+/// Slots hold different commands, and two leaders may be active at once. Neither is a violation in PMMC.
 #[test]
-fn nothing_breaks_while_a_log_grows() {
+fn growing_log_violates_no_property() {
     let mut state = opened("#/sandbox?protocol=pmmc");
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
-    assert!(words(&state).starts_with("Until a property is violated: not"), "{}", words(&state));
+    assert!(problem_text(&state).starts_with("Until a property is violated: not"), "{}", problem_text(&state));
     assert!(history(&state).world().ledger().chosen.len() > 1);
     assert!(runs(history(&state), Terms::Standard).rows.iter().all(|row| !row.is_broken));
 }
@@ -162,7 +161,7 @@ fn parse(text: &str) -> Result<Predicate, String> {
     Predicate::parse(&notation, text).map_err(|error| error.message)
 }
 
-/// The worlds of a run in order, with the predicate's truth in each.
+/// Returns the predicate's value in each state of a synchronous run.
 fn truths(text: &str) -> Vec<bool> {
     let predicate = parse(text).unwrap_or_else(|why| panic!("{text}: {why}"));
     let mut world = World::new(Rc::new(Setup::Synod(two())));
@@ -175,7 +174,7 @@ fn truths(text: &str) -> Vec<bool> {
 }
 
 #[test]
-fn predicates_are_true_from_some_step_on() {
+fn predicates_become_true_during_a_run() {
     for (text, comparison) in [
         ("top.promised >= (2,B)", Comparison::AtLeast),
         ("top.highest proposed>=2", Comparison::AtLeast),
@@ -191,19 +190,19 @@ fn predicates_are_true_from_some_step_on() {
         let found = parse(text).map(|predicate| predicate.comparison);
         assert_eq!(found, Ok(comparison), "{text}");
         let truths = truths(text);
-        assert!(*truths.last().expect("many"), "{text} at the end");
+        assert!(*truths.last().expect("at least one state"), "{text} at the end");
         assert_eq!(truths[0], text.starts_with("B.wants"), "{text} at the start");
     }
-    let led = truths("A.phase = accepting");
-    assert!(led.contains(&true) && !led[led.len() - 1], "A leads, and hears that it is too late");
+    let is_accepting = truths("A.phase = accepting");
+    assert!(is_accepting.contains(&true) && !is_accepting[is_accepting.len() - 1], "A leads, then is preempted");
     assert!(truths("mid.accepted = ((2,B), bar)").contains(&true));
-    assert!(truths("top.promised < (1,A)")[0], "nothing is below everything");
+    assert!(truths("top.promised < (1,A)")[0], "none is below every ballot");
     assert!(truths("top.promised = none")[0]);
     assert_eq!(parse("A.phase = chosen").map(|it| it.text), Ok("chosen".to_owned()));
 }
 
 #[test]
-fn what_can_not_be_read_is_explained() {
+fn invalid_predicate_is_explained() {
     for (text, why) in [
         ("", "is not of the form NODE.FIELD = VALUE"),
         ("top promised 3", "is not of the form NODE.FIELD = VALUE"),
@@ -225,19 +224,19 @@ fn what_can_not_be_read_is_explained() {
     }
     let mut state = opened("#/sandbox");
     state.reduce(Action::RunToTyped("A₁.promised".to_owned()));
-    assert!(words(&state).contains("NODE.FIELD"), "{}", words(&state));
+    assert!(problem_text(&state).contains("NODE.FIELD"), "{}", problem_text(&state));
     assert_eq!(at(&state), 0);
     state.reduce(Action::RunToTyped("A₁.promised >= (2,B)".to_owned()));
-    assert_eq!(words(&state), "");
+    assert_eq!(problem_text(&state), "");
     let holds = parse("A.phase = idle")
-        .expect("sound")
+        .expect("valid input")
         .words(&Notation { setup: &Setup::Synod(two()), terms: Terms::Standard });
     assert_eq!(holds, "A.state = idle");
     assert!(history(&state).world().node(paxoscope::protocol::NodeId(1)).phase() == Phase::Preparing);
 }
 
 #[test]
-fn a_branch_is_named_deleted_and_brought_back() {
+fn branch_can_be_named_deleted_and_restored() {
     let mut state = opened("#/sandbox");
     (0..3).for_each(|_| state.reduce(Action::Step));
     state.reduce(Action::Seek(1));
@@ -259,7 +258,7 @@ fn a_branch_is_named_deleted_and_brought_back() {
     assert_eq!((rows(&state).len(), history(&state).cursor()), (2, lost));
     state.reduce(Action::Undo);
     assert_eq!(rows(&state)[1].name, "");
-    // What all branches begin with stays, and the other one goes on from there.
+    // The common prefix stays, and the other branch continues from it.
     state.reduce(Action::Runs(RunsAction::Delete(MomentId(0))));
     let left = rows(&state);
     assert_eq!((left.len(), left[0].leaf, left[0].can_delete, &state.problem), (1, lost, false, &None));
@@ -267,23 +266,23 @@ fn a_branch_is_named_deleted_and_brought_back() {
     assert_eq!(state.problem, Some(Problem::FirstBranch));
     state.reduce(Action::Close);
     state.reduce(Action::Undo);
-    assert_eq!(rows(&state)[0].extent, "3 steps", "as before");
+    assert_eq!(rows(&state)[0].extent, "3 steps", "the branch is restored");
 }
 
 #[test]
-fn the_steps_of_a_lesson_stay_and_side_ways_go() {
+fn lesson_path_cannot_be_deleted_but_branches_can() {
     let mut state = opened("#/lesson/two-proposers/3");
     state.reduce(Action::Runs(RunsAction::Delete(MomentId(2))));
     assert_eq!(state.problem, Some(Problem::LessonBranch));
     state.reduce(Action::Do(Event::Drop(MsgId(2))));
-    let aside = history(&state).cursor();
-    state.reduce(Action::Runs(RunsAction::Delete(aside)));
+    let branch = history(&state).cursor();
+    state.reduce(Action::Runs(RunsAction::Delete(branch)));
     assert_eq!((state.problem.clone(), stop(&state)), (None, 3));
-    assert!(history(&state).glance(aside).is_hidden);
+    assert!(history(&state).glance(branch).is_hidden);
 }
 
 #[test]
-fn two_runs_are_chosen_and_shown_side_by_side() {
+fn two_selected_runs_are_shown_side_by_side() {
     let mut state = opened("#/sandbox");
     (0..4).for_each(|_| state.reduce(Action::Step));
     let one = history(&state).cursor();
@@ -301,15 +300,15 @@ fn two_runs_are_chosen_and_shown_side_by_side() {
     assert_eq!(pair.rows[1].sides[1], None, "this run has ended");
     assert_eq!(pair.agreement, "The runs never converge.");
     state.reduce(Action::Runs(RunsAction::Delete(other)));
-    assert_eq!(compared(&state), None, "what is deleted is not compared");
+    assert_eq!(compared(&state), None, "a deleted run is not compared");
     state.reduce(Action::Undo);
     state.reduce(Action::Runs(RunsAction::Compare(one)));
-    assert_eq!(compared(&state), None, "chosen again is chosen no longer");
+    assert_eq!(compared(&state), None, "selecting a run again deselects it");
 }
 
-/// However many branches there are, the list stays short, and the one that is looked at is on it.
+/// The list stays short however many branches there are, and always includes the current one.
 #[test]
-fn hundreds_of_branches_are_a_short_list() {
+fn list_of_hundreds_of_branches_is_truncated() {
     let mut state = opened("#/sandbox?acceptors=9");
     state.reduce(Action::SetPlayer(Schedule::Random(paxoscope::sim::RandomSchedule::calm(4))));
     for turn in 0..300 {
@@ -323,9 +322,9 @@ fn hundreds_of_branches_are_a_short_list() {
     assert_eq!(found.rows.len() + found.hidden, history(&state).branches().count());
 }
 
-/// A run by chance that begins as an older one did must not slip into the older one's future.
+/// A random run that starts like an earlier one must not follow that run's branch.
 #[test]
-fn a_seed_plays_its_own_run_wherever_others_have_been() {
+fn seed_plays_the_same_run_regardless_of_existing_branches() {
     let run = |state: &mut AppState, seed| {
         state.reduce(Action::First);
         state.reduce(Action::SetPlayer(Schedule::Random(paxoscope::sim::RandomSchedule::stormy(seed))));
@@ -339,9 +338,9 @@ fn a_seed_plays_its_own_run_wherever_others_have_been() {
     }
 }
 
-/// ⏭ and the menu beside it, in every construction as it is first opened: whatever is offered comes.
+/// Covers ⏭ and its menu: the decision and phase goals that they offer must be reachable in each default cluster.
 #[test]
-fn every_construction_has_a_next_decision_and_what_it_calls_a_phase() {
+fn every_protocol_reaches_its_next_decision_and_phase() {
     for key in Setup::KEYS {
         let open = || {
             let mut state = opened(&format!("#/sandbox?protocol={key}"));
@@ -351,7 +350,7 @@ fn every_construction_has_a_next_decision_and_what_it_calls_a_phase() {
             }
             state
         };
-        let setup = Setup::usual(key).expect("a construction");
+        let setup = Setup::usual(key).expect("a protocol");
         let choices = Goal::choices(&setup, Terms::Standard);
         let has_phases = choices.iter().any(|(goal, _)| *goal == Goal::Phase);
         assert_eq!(has_phases, key == "pmmc" || key == "synod" || key.starts_with("attempt"), "{key}");
@@ -366,7 +365,7 @@ fn every_construction_has_a_next_decision_and_what_it_calls_a_phase() {
 }
 
 #[test]
-fn on_the_ladder_each_request_that_is_executed_is_a_decision() {
+fn each_executed_ladder_request_counts_as_a_decision() {
     let mut state = opened("#/sandbox?protocol=multi-paxos");
     for served in 1..=2 {
         state.reduce(Action::RunTo(Goal::Decision));

@@ -1,4 +1,4 @@
-//! The runs that the browser keeps: what would be lost is kept, what is kept comes back.
+//! Saving runs in the browser's storage, and restoring them.
 
 use paxoscope::app::{Action, AppState, Progress, RunsAction, first_sandbox, merge_changed, merge_runs};
 use paxoscope::protocol::{NodeId, Setup};
@@ -18,7 +18,7 @@ fn play(state: &mut AppState, actions: &[Action]) {
     }
 }
 
-/// The next visit of somebody whose browser kept this.
+/// Returns the state of a new visit to `route`, with `saved` in storage.
 fn next_visit(saved: &str, route: Route) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.take_up(saved);
@@ -27,11 +27,11 @@ fn next_visit(saved: &str, route: Route) -> AppState {
 }
 
 #[test]
-fn a_run_comes_back_with_its_branches_and_names() {
+fn run_is_restored_with_its_branches_and_cursor() {
     let mut state = at(first_sandbox());
     assert_eq!(state.to_save(), None, "nothing has happened yet");
     play(&mut state, &[Action::Choose(1), Action::Step, Action::Back, Action::Choose(4)]);
-    let saved = state.to_save().expect("something to lose");
+    let saved = state.to_save().expect("a run to store");
     let (before, after) = (state, next_visit(&saved, first_sandbox()));
     let (was, is) = (&before.session().expect("a run").history, &after.session().expect("a run").history);
     assert_eq!((is.len(), is.cursor(), is.line()), (was.len(), was.cursor(), was.line()));
@@ -39,80 +39,80 @@ fn a_run_comes_back_with_its_branches_and_names() {
 }
 
 #[test]
-fn a_lessons_side_way_comes_back_and_its_own_steps_are_not_kept() {
+fn lesson_branch_is_stored_but_its_scripted_steps_are_not() {
     let lesson = || Route::Lesson { slug: "duel".to_owned(), stop: 3 };
     let mut state = at(lesson());
-    assert_eq!(state.to_save(), None, "the lesson has its steps itself");
+    assert_eq!(state.to_save(), None, "scripted steps are not stored");
     let drop = state.session().expect("a run").history.world().in_flight()[0].id;
     play(&mut state, &[Action::Do(Event::Drop(drop))]);
-    let saved = state.to_save().expect("the side way");
+    let saved = state.to_save().expect("a branch to store");
     let after = next_visit(&saved, lesson());
     assert_eq!(after.session().expect("a run").history.len(), state.session().expect("a run").history.len());
 }
 
-/// Earlier versions of the page wrote into the address what goes without saying.
+/// Earlier versions of the page included default settings in the address.
 #[test]
-fn a_run_that_was_kept_under_a_longer_address_comes_back() {
-    let route = Route::Sandbox(Setup::usual("attempt-2").expect("a construction"));
+fn run_stored_under_a_longer_address_is_restored() {
+    let route = Route::Sandbox(Setup::usual("attempt-2").expect("a protocol"));
     let mut state = at(route.clone());
     play(&mut state, &[Action::Step, Action::Step]);
-    let saved = state.to_save().expect("something to lose");
+    let saved = state.to_save().expect("a run to store");
     let servers = state.session().expect("a run").history.world().setup().cluster().settings()[0].1.clone();
     let longer = saved.replacen("attempt-2", &format!("attempt-2&servers={}", escaped(&servers)), 1);
     let after = next_visit(&longer, route);
     assert_eq!(after.session().expect("a run").history.position(), 2);
 }
 
-/// To look at somebody's run must not cost one's own.
+/// Viewing a shared run must not displace the user's own.
 #[test]
-fn a_link_that_is_only_looked_at_is_not_kept() {
+fn unmodified_linked_run_is_not_stored() {
     let mut state = at(first_sandbox());
     play(&mut state, &[Action::Choose(1), Action::Step]);
-    let link = state.session().expect("a run").link().expect("short");
+    let link = state.session().expect("a run").link().expect("the run fits in a link");
     let mut friend = at(parse_route(&link).expect("a link"));
     play(&mut friend, &[Action::Back, Action::Step]);
     assert_eq!(friend.to_save(), None);
     play(&mut friend, &[Action::Step]);
-    assert!(friend.to_save().is_some(), "now it is a run of one's own");
+    assert!(friend.to_save().is_some(), "a modified run is stored");
 }
 
-/// Runs that were left one after the other, and where they were left.
-fn several() -> (AppState, Vec<(Route, usize)>) {
+/// Modifies a run on each of several pages. Returns the final state, and each route with its number of moments.
+fn several_runs() -> (AppState, Vec<(Route, usize)>) {
     let mut state = at(first_sandbox());
     let mut left = Vec::new();
-    let places =
+    let pages =
         ["#/sandbox?acceptors=5", "#/lesson/duel/3", "#/explore/two-proposers/4", "#/start/duel-begins"];
-    for place in [first_sandbox()].into_iter().chain(places.map(|hash| parse_route(hash).expect("a place"))) {
-        play(&mut state, &[Action::Go(place.clone())]);
+    for page in [first_sandbox()].into_iter().chain(pages.map(|hash| parse_route(hash).expect("a route"))) {
+        play(&mut state, &[Action::Go(page.clone())]);
         let crash = Event::Crash(
             state.session().expect("a run").history.world().setup().nodes().next().expect("a node"),
         );
         play(&mut state, &[Action::Do(crash)]);
-        left.push((place, state.session().expect("a run").history.len()));
+        left.push((page, state.session().expect("a run").history.len()));
     }
     (state, left)
 }
 
 #[test]
-fn the_last_runs_come_back_to_their_pages() {
-    let (state, left) = several();
-    let saved = state.to_save().expect("something to lose");
-    for (place, moments) in left {
-        let state = next_visit(&saved, place.clone());
-        assert_eq!(state.session().expect("a run").history.len(), moments, "{place:?}");
+fn recent_runs_are_restored_on_their_pages() {
+    let (state, left) = several_runs();
+    let saved = state.to_save().expect("a run to store");
+    for (page, moments) in left {
+        let state = next_visit(&saved, page.clone());
+        assert_eq!(state.session().expect("a run").history.len(), moments, "{page:?}");
     }
     let later = next_visit(&saved, Route::Home);
     assert_eq!(
         later.kept.latest_run().map(|(route, _)| route),
         Some(state.route()),
-        "home offers the latest"
+        "the home page offers the latest run"
     );
-    assert_eq!(later.to_save(), Some(saved), "whoever only looks in changes nothing");
+    assert_eq!(later.to_save(), Some(saved), "a visit without steps changes nothing");
 }
 
 /// A lesson that was read last must not hide the run in the sandbox.
 #[test]
-fn home_offers_the_run_in_the_sandbox_though_a_lesson_came_after_it() {
+fn home_offers_the_sandbox_run_even_after_a_later_lesson() {
     let mut state = at(first_sandbox());
     play(&mut state, &[Action::Choose(1), Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 })]);
     let drop = state.session().expect("a run").history.world().in_flight()[0].id;
@@ -122,7 +122,7 @@ fn home_offers_the_run_in_the_sandbox_though_a_lesson_came_after_it() {
 }
 
 #[test]
-fn a_new_cluster_leaves_the_run_before_it() {
+fn changing_the_cluster_keeps_the_previous_run() {
     let mut state = at(first_sandbox());
     play(&mut state, &[Action::Choose(1), Action::Step]);
     let Route::Sandbox(other) = parse_route("#/sandbox?acceptors=5").expect("a cluster") else {
@@ -134,56 +134,56 @@ fn a_new_cluster_leaves_the_run_before_it() {
 }
 
 #[test]
-fn a_link_that_was_played_on_comes_back_beside_ones_own_run() {
+fn continued_link_is_stored_beside_the_users_own_run() {
     let mut state = at(first_sandbox());
     play(&mut state, &[Action::Choose(1), Action::Step]);
-    let link = parse_route(&state.session().expect("a run").link().expect("short")).expect("a link");
+    let link = parse_route(&state.session().expect("a run").link().expect("the run fits in a link")).expect("a link");
     play(&mut state, &[Action::Step, Action::Go(link.clone()), Action::Step, Action::Step, Action::Step]);
     let saved = state.to_save().expect("two runs");
-    for (place, moments) in [(first_sandbox(), 4), (link, 6)] {
-        assert_eq!(next_visit(&saved, place).session().expect("a run").history.len(), moments);
+    for (route, moments) in [(first_sandbox(), 4), (link, 6)] {
+        assert_eq!(next_visit(&saved, route).session().expect("a run").history.len(), moments);
     }
 }
 
 #[test]
-fn runs_are_put_together_within_limits() {
+fn merged_runs_stay_within_limits() {
     assert_eq!(merge_runs("#/a\n1\n\n#/b\n2", "#/b\n2\n\n#/c\n4"), "#/a\n1\n\n#/b\n2\n\n#/c\n4");
     assert_eq!(merge_runs("#/b\n2", "#/b\n3"), "#/b\n2\n\n#/b\n3", "two runs of one page");
     assert_eq!(merge_runs("", "#/a\n1"), "#/a\n1");
     let many: Vec<String> = (0..20).map(|page| format!("#/{page}\n1")).collect();
     assert_eq!(merge_runs(&many.join("\n\n"), "").matches('#').count(), 8);
     let large = format!("#/large\n{}", "1".repeat(2_000_000));
-    assert_eq!(merge_runs(&large, "#/a\n1"), large, "the latest is kept in any case");
+    assert_eq!(merge_runs(&large, "#/a\n1"), large, "the latest run is kept whatever its size");
     assert_eq!(merge_runs("#/a\n1", &large), "#/a\n1");
 }
 
 #[test]
-fn what_cannot_be_read_is_left_alone() {
+fn unreadable_stored_runs_are_ignored() {
     for saved in ["", "#/sandbox", "#/sandbox\n{}", "nowhere\n{\"paxoscope\":1}", "#/lesson/duel/999\n{}"] {
         let state = next_visit(saved, first_sandbox());
         assert!(state.problem.is_none() && state.session().expect("a run").history.is_empty(), "{saved}");
     }
 }
 
-/// Two tabs: this one kept its sandbox, the other went on with that, and here something else was done since.
+/// This tab stored its sandbox run, another tab continued that run, and then this tab saves again.
 #[test]
-fn what_another_tab_went_on_with_stays() {
-    let (last, kept) = ("#/sandbox\nold", "#/sandbox\nnew");
-    assert_eq!(merge_changed(last, last, kept), kept);
-    assert_eq!(merge_changed("#/b\n1\n\n#/sandbox\nold", last, kept), "#/b\n1\n\n#/sandbox\nnew");
+fn run_continued_in_another_tab_is_kept() {
+    let (last, stored) = ("#/sandbox\nold", "#/sandbox\nnew");
+    assert_eq!(merge_changed(last, last, stored), stored);
+    assert_eq!(merge_changed("#/b\n1\n\n#/sandbox\nold", last, stored), "#/b\n1\n\n#/sandbox\nnew");
     assert_eq!(
-        merge_changed("#/sandbox\nmore", last, kept),
+        merge_changed("#/sandbox\nmore", last, stored),
         "#/sandbox\nmore\n\n#/sandbox\nnew",
-        "both went on"
+        "both tabs continued the run"
     );
 }
 
-/// For slides: the link leads to the same moment however often it was opened and gone on from.
+/// A link on a slide must open the same moment, however often its run was continued before.
 #[test]
-fn a_link_leads_to_its_own_moment_again() {
+fn link_always_opens_its_own_moment() {
     let mut state = at(first_sandbox());
     play(&mut state, &[Action::Choose(1), Action::Step]);
-    let link = state.session().expect("a run").link().expect("short");
+    let link = state.session().expect("a run").link().expect("the run fits in a link");
     let mut rehearsal = at(parse_route(&link).expect("a link"));
     play(&mut rehearsal, &[Action::Step, Action::Step]);
     let saved = rehearsal.to_save().expect("two steps");
@@ -191,10 +191,10 @@ fn a_link_leads_to_its_own_moment_again() {
     let (then, now) =
         (&rehearsal.session().expect("a run").history, &again.session().expect("a run").history);
     assert_eq!((now.position(), now.line().len()), (2, 3));
-    assert_eq!(now.len(), then.len(), "what was done stays, beside the line");
+    assert_eq!(now.len(), then.len(), "the extra steps are kept, off the current line");
 }
 
-/// A tab of a browser.
+/// A browser tab.
 struct Tab {
     state: AppState,
     last: String,
@@ -202,27 +202,27 @@ struct Tab {
 
 impl Tab {
     /// Opens the sandbox.
-    fn open(kept: &str) -> Tab {
-        Tab { state: next_visit(kept, first_sandbox()), last: kept.to_owned() }
+    fn open(stored: &str) -> Tab {
+        Tab { state: next_visit(stored, first_sandbox()), last: stored.to_owned() }
     }
 
-    /// A step of its own, with a name.
+    /// Starts a branch that crashes `node`, and names the new moment.
     fn act(&mut self, node: u8, name: &str) {
         play(&mut self.state, &[Action::First, Action::Do(Event::Crash(NodeId(node)))]);
         let here = self.state.session().expect("a run").history.cursor();
         play(&mut self.state, &[Action::Runs(RunsAction::Name(here, name.to_owned()))]);
     }
 
-    fn save(&mut self, kept: &mut String) {
-        let runs = self.state.to_save().expect("something to lose");
-        *kept = merge_changed(&runs, &self.last, kept);
+    fn save(&mut self, stored: &mut String) {
+        let runs = self.state.to_save().expect("a run to store");
+        *stored = merge_changed(&runs, &self.last, stored);
         self.last = runs;
     }
 }
 
-/// The names of all moments in the sandbox on the next visit.
-fn names(kept: &str) -> Vec<String> {
-    let later = next_visit(kept, first_sandbox());
+/// Returns the sorted names of the sandbox's moments on the next visit.
+fn names(stored: &str) -> Vec<String> {
+    let later = next_visit(stored, first_sandbox());
     let mut names: Vec<String> =
         later.session().expect("a run").history.names().map(|(_, name)| name.to_owned()).collect();
     names.sort();
@@ -231,24 +231,24 @@ fn names(kept: &str) -> Vec<String> {
 
 #[test]
 fn two_tabs_with_one_cluster_lose_nothing() {
-    let mut kept = String::new();
-    let mut first = Tab::open(&kept);
+    let mut stored = String::new();
+    let mut first = Tab::open(&stored);
     first.act(0, "a");
-    first.save(&mut kept);
-    let mut second = Tab::open(&kept);
+    first.save(&mut stored);
+    let mut second = Tab::open(&stored);
     for turn in 1..=9 {
         first.act(turn % 6, &format!("first {turn}"));
-        first.save(&mut kept);
+        first.save(&mut stored);
         second.act(turn % 6, &format!("second {turn}"));
-        second.save(&mut kept);
-        assert_eq!(kept.matches('#').count(), 2, "a run for each tab, however often it is kept");
+        second.save(&mut stored);
+        assert_eq!(stored.matches('#').count(), 2, "one run per tab, however often it saves");
     }
-    let mut third = Tab::open(&kept);
+    let mut third = Tab::open(&stored);
     play(&mut third.state, &[Action::Step]);
-    third.save(&mut kept);
-    assert_eq!(kept.matches('#').count(), 1, "and one when they are closed");
-    let found = names(&kept);
-    // Both have named the same moments.
+    third.save(&mut stored);
+    assert_eq!(stored.matches('#').count(), 1, "the runs merge once the tabs are closed");
+    let found = names(&stored);
+    // Both tabs named the same moments.
     assert_eq!(found.len(), 6);
     for name in ["first 9", "second 9", "first 4", "second 4"] {
         assert!(found.iter().any(|names| names.split(" / ").any(|other| other == name)), "{name}: {found:?}");
@@ -256,31 +256,31 @@ fn two_tabs_with_one_cluster_lose_nothing() {
 }
 
 #[test]
-fn a_hundred_new_runs_of_one_cluster_lose_nothing_and_leave_room_for_others() {
-    let mut kept = String::new();
-    let mut tab = Tab::open(&kept);
+fn repeated_new_runs_of_one_cluster_lose_nothing_and_leave_room_for_others() {
+    let mut stored = String::new();
+    let mut tab = Tab::open(&stored);
     play(&mut tab.state, &[Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 })]);
     play(&mut tab.state, &[Action::Do(Event::Crash(NodeId(0))), Action::Go(first_sandbox())]);
     for turn in 0..6 {
         tab.act(turn, &format!("run {turn}"));
-        tab.save(&mut kept);
+        tab.save(&mut stored);
         let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
         play(&mut tab.state, &[Action::Rebuild(setup)]);
     }
-    // Undo leads back to the run before, and what that leaves is not lost either.
+    // Undo returns to the previous run, and no earlier run is lost.
     tab.act(0, "the last one");
     while tab.state.session().expect("a run").history.can_undo() {
         play(&mut tab.state, &[Action::Undo]);
     }
     play(&mut tab.state, &[Action::Undo]);
-    tab.save(&mut kept);
-    assert_eq!(names(&kept), ["run 0", "run 1", "run 2", "run 3", "run 4", "run 5"]);
-    assert!(kept.contains("#/lesson/duel/"), "{kept}");
+    tab.save(&mut stored);
+    assert_eq!(names(&stored), ["run 0", "run 1", "run 2", "run 3", "run 4", "run 5"]);
+    assert!(stored.contains("#/lesson/duel/"), "{stored}");
 }
 
-/// Going away and coming back shows what is kept of a place as one tree.
+/// After navigating away and back, the stored runs of a page are merged into one tree.
 #[test]
-fn a_run_whose_place_was_taken_is_a_branch_when_somebody_comes_back() {
+fn replaced_run_becomes_a_branch_on_return() {
     let mut tab = Tab::open("");
     tab.act(0, "mine");
     let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
@@ -289,5 +289,5 @@ fn a_run_whose_place_was_taken_is_a_branch_when_somebody_comes_back() {
     play(&mut tab.state, &[Action::Go(Route::Home), Action::Go(first_sandbox())]);
     let history = &tab.state.session().expect("a run").history;
     assert_eq!(history.names().map(|(_, name)| name).collect::<Vec<_>>(), ["new", "mine"]);
-    assert_eq!(history.name(history.cursor()), Some("new"), "one is where one was");
+    assert_eq!(history.name(history.cursor()), Some("new"), "the cursor is restored");
 }

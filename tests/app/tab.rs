@@ -1,4 +1,4 @@
-//! What a tab keeps across a reload.
+//! Tab state that survives a reload.
 
 use super::presentation::opened;
 use paxoscope::app::{Action, AppState, CHALLENGES, CheckAction, Report};

@@ -1,4 +1,4 @@
-//! The tour of a first visit: whoever does what its hints are at gets through it, and nobody is led twice.
+//! The first-visit tour: following its hints completes it, and it is shown only once.
 
 use paxoscope::app::{Action, AppState, DialogKind, LessonPage, Page, Progress, TourStop};
 use paxoscope::scene::{Target, Verb};
@@ -16,7 +16,7 @@ fn first_visit() -> AppState {
     opened("#/lesson/first-minute/0", Progress::default())
 }
 
-/// What somebody does who presses what the hint is at.
+/// Returns the action of the control that the hint points to.
 fn press(stop: TourStop) -> Action {
     match stop {
         TourStop::Begin | TourStop::GoOn => Action::Step,
@@ -26,7 +26,7 @@ fn press(stop: TourStop) -> Action {
     }
 }
 
-/// Whether the last step brought an answer to whoever took the first.
+/// Whether the last step delivered a reply to the node that took the first step.
 fn has_promise(page: &LessonPage) -> bool {
     let history = &page.session.history;
     let last = history.moment(history.cursor()).step.as_ref().expect("a step");
@@ -35,7 +35,7 @@ fn has_promise(page: &LessonPage) -> bool {
 }
 
 #[test]
-fn pressing_what_is_hinted_at_leads_through_an_exchange_and_a_loss_on_the_lessons_path() {
+fn following_the_hints_shows_a_reply_and_a_drop_on_the_lessons_path() {
     let mut state = first_visit();
     let mut hints = Vec::new();
     while let Some(stop) = state.tour() {
@@ -45,19 +45,19 @@ fn pressing_what_is_hinted_at_leads_through_an_exchange_and_a_loss_on_the_lesson
     }
     assert_eq!(hints, ["begin", "message", "deliver", "doomed", "drop", "go-on"]);
     let Page::Lesson(page) = &state.page else { panic!("a lesson") };
-    assert!(page.is_on_path(), "by hand and by step it is the same run");
+    assert!(page.is_on_path(), "the manual steps match the script");
     let events: Vec<&Event> = page.session.history.events().take(page.session.history.position()).collect();
     assert!(
         matches!(events[..], [Event::Act(..), Event::Deliver(_), Event::Drop(_), Event::Deliver(_)]),
         "{events:?}"
     );
     assert_eq!(page.session.history.world().in_flight().len(), 1, "only the message to A2 is left");
-    assert!(has_promise(page), "an exchange is a question and its answer");
+    assert!(has_promise(page), "the proposer has received a promise");
     assert!(state.progress.has_toured);
 }
 
 #[test]
-fn who_only_steps_gets_through_too() {
+fn stepping_alone_completes_the_tour() {
     let mut state = first_visit();
     let mut steps = 0;
     while state.tour().is_some() {
@@ -69,7 +69,7 @@ fn who_only_steps_gets_through_too() {
 }
 
 #[test]
-fn a_step_back_takes_the_hint_back() {
+fn stepping_back_restores_the_previous_hint() {
     let mut state = first_visit();
     state.reduce(Action::Step);
     let second = state.tour();
@@ -83,16 +83,16 @@ fn a_step_back_takes_the_hint_back() {
 }
 
 #[test]
-fn escape_ends_it_for_good_and_help_starts_it_again() {
+fn escape_ends_the_tour_permanently_and_help_restarts_it() {
     let mut state = first_visit();
     state.reduce(Action::Step);
     state.reduce(Action::Close);
     assert_eq!(state.tour(), None);
     state.reduce(Action::First);
     assert_eq!(state.tour(), None);
-    let kept = Progress::from_text(&state.progress.to_text()).expect("it is kept");
-    let mut next = opened("#/lesson/first-minute/0", kept);
-    assert_eq!(next.tour(), None, "on the next visit neither");
+    let stored = Progress::from_text(&state.progress.to_text()).expect("valid progress");
+    let mut next = opened("#/lesson/first-minute/0", stored);
+    assert_eq!(next.tour(), None, "the tour stays off on the next visit");
     next.reduce(Action::Go(parse_route("#/sandbox").expect("an address")));
     next.reduce(Action::Toggle(DialogKind::Help));
     next.reduce(Action::Tour(true));
@@ -100,17 +100,17 @@ fn escape_ends_it_for_good_and_help_starts_it_again() {
 }
 
 #[test]
-fn nobody_is_led_who_did_not_begin_at_the_beginning() {
+fn tour_starts_only_at_the_first_step_of_the_first_lesson() {
     for hash in ["#/lesson/first-minute/3", "#/lesson/two-proposers/0", "#/sandbox", "#/"] {
         assert_eq!(opened(hash, Progress::default()).tour(), None, "{hash}");
     }
 }
 
 #[test]
-fn off_the_path_it_still_leads_to_a_loss_and_an_answer() {
+fn tour_completes_off_the_lessons_path() {
     let mut state = first_visit();
     state.reduce(Action::Step);
-    // The last message instead of the first.
+    // Deliver the last message instead of the first.
     let last = state.session().expect("a run").history.world().in_flight().last().expect("a message").id;
     state.reduce(Action::Do(Event::Deliver(last)));
     let mut presses = 0;
@@ -120,6 +120,6 @@ fn off_the_path_it_still_leads_to_a_loss_and_an_answer() {
         assert!(presses < 10, "{stop:?}");
     }
     let Page::Lesson(page) = &state.page else { panic!("a lesson") };
-    assert!(has_promise(page), "and to an answer");
+    assert!(has_promise(page), "the proposer has received a promise");
     assert_eq!(state.problem, None);
 }

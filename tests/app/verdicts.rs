@@ -1,4 +1,4 @@
-//! A verdict is about the cluster on the stage, and says what it leaves out.
+//! A verdict applies to the cluster on the stage, and states its limits.
 
 use super::checking::{act, serve};
 use super::presentation::opened;
@@ -77,7 +77,7 @@ fn shared_value_is_one_goal() {
 }
 
 #[test]
-fn offered_ballot_is_not_one_that_a_rival_used() {
+fn offered_ballot_differs_from_those_of_other_proposers() {
     let mut state = opened("#/sandbox?numbers=plain");
     state.reduce(Action::Do(Event::Act(NodeId(0), Act::Prepare { round: 2 })));
     let steps = state.session().expect("a run").history.world().progress();

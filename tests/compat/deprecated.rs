@@ -7,12 +7,12 @@ use paxoscope::share::{pack_lesson, unpack_lesson};
 use paxoscope::text::{LANGUAGE_TEXTS, learn_language};
 
 #[test]
-fn a_packed_lesson_is_the_same_lesson() {
+fn packed_lesson_round_trips() {
     for lesson in library().iter() {
-        let entry = Entry::find(&lesson.slug).expect("it is in the list");
-        let before = run(lesson).expect("it holds");
+        let entry = Entry::find(&lesson.slug).expect("an index entry");
+        let before = run(lesson).expect("the lesson passes");
         let (after, played) = unpack_lesson(&entry, &pack_lesson(lesson, &before, &entry.fingerprint()))
-            .expect("it was just packed");
+            .expect("the packed lesson unpacks");
         assert_eq!(
             (&played.stops, &played.events, &played.verdicts),
             (&before.stops, &before.events, &before.verdicts)
@@ -43,7 +43,7 @@ fn a_packed_lesson_is_the_same_lesson() {
 }
 
 #[test]
-fn a_program_that_loads_parts_finds_none_missing() {
+fn lazy_loading_api_reports_no_missing_parts() {
     let mut state = AppState::new(Progress::default());
     state.lack_rest();
     state.reduce(Action::Arrive("#/lesson/multi-paxos/2".to_owned()));

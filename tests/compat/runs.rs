@@ -1,5 +1,5 @@
 //! Links, lesson addresses, seeds and run files. Each line of `runs.jsonl` has the arguments of `export`, then the
-//! cursor, the number of events and a CRC-32 of what those events did.
+//! cursor, the number of events and a CRC-32 of those events and the messages they sent.
 
 use paxoscope::lesson::{self, library, start_library};
 use paxoscope::share::{Run, parse_cluster, write_events};

@@ -1,4 +1,4 @@
-//! Whether the programs that pictures are made for read them: `pdflatex` and Mermaid.
+//! Checks that `pdflatex` and Mermaid accept the exported pictures.
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +13,7 @@ use paxoscope::share::parse_cluster;
 use paxoscope::sim::{History, RandomSchedule};
 use paxoscope::text::Terms;
 
-/// A run and what it is called.
+/// A run with its notation and title.
 struct Sample {
     history: History,
     terms: Terms,
@@ -24,9 +24,9 @@ fn samples() -> Result<Vec<Sample>> {
     let mut samples = Vec::new();
     for lesson in library().iter() {
         let mut history = History::new(Rc::clone(&lesson.setup));
-        let played = lesson::run(lesson).ok().with_context(|| format!("{} does not hold", lesson.slug))?;
+        let played = lesson::run(lesson).ok().with_context(|| format!("lesson {} fails", lesson.slug))?;
         for event in &played.events {
-            history.act(event).ok().context("an event of a lesson can't happen again")?;
+            history.act(event).ok().context("cannot replay a lesson's event")?;
         }
         samples.push(Sample { history, terms: lesson.terms, title: lesson.title.clone() });
     }
@@ -34,7 +34,7 @@ fn samples() -> Result<Vec<Sample>> {
     Ok(samples)
 }
 
-/// Values that are syntax somewhere, letters that LaTeX sets, and letters that it can't.
+/// Values with markup syntax, and with characters that LaTeX can and cannot typeset.
 const VALUES: [&str; 8] = [
     "Wałęsa İșΔάΞζ",
     "ĉġģạıŭ„∈∧−′",
@@ -50,12 +50,12 @@ fn hostile() -> Result<Vec<Sample>> {
     let mut samples = Vec::new();
     for (seed, value) in (1..).zip(VALUES) {
         let query = format!("proposers={value}:1,b:2&learners=2");
-        let setup = parse_cluster(&query).ok().with_context(|| format!("{query} is no cluster"))?;
+        let setup = parse_cluster(&query).ok().with_context(|| format!("{query} is not a valid cluster"))?;
         let mut history = History::new(Rc::new(setup));
         let schedule = RandomSchedule::stormy(seed);
         for _ in 0..40 {
             let Some(event) = schedule.next(history.world()) else { break };
-            history.act(&event).ok().context("a scheduled event can't happen")?;
+            history.act(&event).ok().context("a scheduled event is not enabled")?;
         }
         samples.push(Sample { history, terms: Terms::Standard, title: "end; %%{ <b>#\"".to_owned() });
     }
@@ -68,13 +68,13 @@ fn picture(sample: &Sample, motif: Motif, form: Form, theme: Theme) -> String {
     export(Subject { history, terms: *terms, lanes: &lanes, title }, Wanted { motif, form, theme })
 }
 
-/// Whether a sample tries to break out, and so is looked at in every way. Runs of lessons take turns: LaTeX takes half a
-/// second for each picture.
+/// Whether a sample has hostile values, and so is tested in every variant. Lessons rotate through the variants, because
+/// LaTeX takes half a second per picture.
 fn is_hostile(samples: &[Sample], index: usize) -> bool {
     index + VALUES.len() >= samples.len()
 }
 
-/// One document with all pictures, as a lecturer would paste them, and one that is a picture alone.
+/// Compiles one document with all pictures, pasted as a lecturer would, and one standalone picture.
 #[test]
 #[ignore = "needs pdflatex"]
 fn latex_compiles_every_picture() -> Result<()> {
@@ -95,13 +95,13 @@ fn latex_compiles_every_picture() -> Result<()> {
             );
         }
         let part = Stretch { from: end / 3, to: end / 2 };
-        let looks = [
+        let variants = [
             (Motif::Diagram(Stretch::all(&sample.history)), Theme::Light),
             (Motif::Diagram(part), Theme::Dark),
             (Motif::Stage(end / 2), Theme::Light),
             (Motif::Stage(end), Theme::Dark),
         ];
-        for (turn, (motif, theme)) in looks.into_iter().enumerate() {
+        for (turn, (motif, theme)) in variants.into_iter().enumerate() {
             if is_hostile(samples, index) || index % 4 == turn {
                 all += "\\noindent\n";
                 all += &picture(sample, motif, Form::Tikz, theme);
@@ -115,18 +115,18 @@ fn latex_compiles_every_picture() -> Result<()> {
     compile(folder, "alone", &alone)
 }
 
-/// Frames of either shape, each with a title and a picture: it must fit as it is. A frame's text is read twice, so what is no
-/// harm in an article may be one here.
+/// Each picture must fit unscaled on a titled frame, in both aspect ratios. Beamer reads a frame's text twice, so code
+/// that is harmless in an article can fail here.
 #[test]
 #[ignore = "needs Beamer"]
 fn latex_fits_pictures_on_beamer_frames() -> Result<()> {
     let (samples, folder) = (&samples()?, &super::scratch("Beamer")?);
-    for (turn, shape) in ["43", "169"].into_iter().enumerate() {
+    for (turn, ratio) in ["43", "169"].into_iter().enumerate() {
         let mut frames = format!(
-            "\\documentclass[aspectratio={shape}]{{beamer}}\n\\usepackage{{tikz}}\n\\begin{{document}}\n"
+            "\\documentclass[aspectratio={ratio}]{{beamer}}\n\\usepackage{{tikz}}\n\\begin{{document}}\n"
         );
         for (index, sample) in samples.iter().enumerate() {
-            // Diagrams and stages take turns as well, so shapes change with every second sample.
+            // Diagrams and stages alternate too, so the aspect ratio changes with every second sample.
             if !is_hostile(samples, index) && index / 2 % 2 != turn {
                 continue;
             }
@@ -137,7 +137,7 @@ fn latex_fits_pictures_on_beamer_frames() -> Result<()> {
             frames += &["\\begin{frame}\n\\frametitle{A run}\n", &*picture, "\\end{frame}\n"].concat();
         }
         frames += "\\end{document}\n";
-        compile(folder, &format!("frames-{shape}"), &frames)?;
+        compile(folder, &format!("frames-{ratio}"), &frames)?;
     }
     Ok(())
 }
@@ -149,7 +149,7 @@ fn compile(folder: &Path, name: &str, document: &str) -> Result<()> {
     let log = folder.join(format!("{name}.log"));
     run(&mut latex).with_context(|| format!("see {}", log.display()))?;
     let log = String::from_utf8_lossy(&fs::read(&log)?).into_owned();
-    // A letter that no font has is a warning only, and a hole in the picture; so is a picture that sticks out.
+    // LaTeX only warns about a missing glyph or an oversized picture, but both spoil the output.
     let faults = ["Missing character", "Font Warning", "Overfull"];
     match log.lines().find(|line| faults.iter().any(|fault| line.contains(fault))) {
         Some(warning) => bail!("{name}.tex: {warning}"),
@@ -157,8 +157,8 @@ fn compile(folder: &Path, name: &str, document: &str) -> Result<()> {
     }
 }
 
-/// Reads every file that it is given, and compares what Mermaid understood with what was written. Mermaid's
-/// sanitizer wants a browser; it is left out, so that the parser sees what is hostile as it is.
+/// A Node script that parses each file and compares Mermaid's result with the written text. Mermaid's sanitizer needs a
+/// browser, so it is stubbed out and the parser sees hostile text unchanged.
 const READER: &str = r"
 const [module, ...files] = process.argv.slice(1);
 const { default: purify } = await import(new URL('../../dompurify/dist/purify.es.mjs', module));
@@ -190,7 +190,7 @@ fn mermaid_reads_every_diagram() -> Result<()> {
     let (samples, folder) = (&samples()?, &super::scratch("Mermaid")?);
     let module = std::env::var("PAXOSCOPE_MERMAID")?;
     let mut node = Command::new("node");
-    node.args(["--input-type=module", "--eval", READER, "--"]).arg(file_address(&module));
+    node.args(["--input-type=module", "--eval", READER, "--"]).arg(file_url(&module));
     for (index, sample) in samples.iter().enumerate() {
         let file = folder.join(format!("{index}.mmd"));
         let theme = if index % 2 == 0 { Theme::Light } else { Theme::Dark };
@@ -201,8 +201,8 @@ fn mermaid_reads_every_diagram() -> Result<()> {
     run(&mut node)
 }
 
-/// A path as Node's `import` wants it on every system.
-fn file_address(path: &str) -> String {
+/// Converts a path to a `file://` URL, which Node's `import` accepts on every platform.
+fn file_url(path: &str) -> String {
     let path = path.replace('\\', "/");
     format!("file://{}{path}", if path.starts_with('/') { "" } else { "/" })
 }

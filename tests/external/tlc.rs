@@ -1,4 +1,4 @@
-//! The specification in TLC, its own model checker: whether it comes to the same as our search.
+//! Compares our specification checker with TLC, the TLA+ model checker.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,8 +7,8 @@ use std::process::Command;
 use anyhow::{Context, Result, bail, ensure};
 use paxoscope::check::spec::{Broken, Constants, SpecOptions, SpecReport, TlcFile, explore_spec};
 
-/// Acceptors, values, ballots: every figure of these is compared. 3, 2, 3 would take TLC a minute; that it comes out the
-/// same as well was seen, and `docs/developing.md` says how to see it.
+/// The numbers of acceptors, values and ballots of the models whose state counts are compared. The model 3, 2, 3 also
+/// matches, but takes TLC a minute; `docs/developing.md` explains how to run it.
 const MODELS: [[u32; 3]; 4] = [[3, 2, 2], [3, 1, 2], [2, 2, 2], [1, 2, 3]];
 
 const BUGS: [Broken; 5] = [
@@ -19,13 +19,12 @@ const BUGS: [Broken; 5] = [
     Broken::Quorums { promise: 3, accept: 1 },
 ];
 
-/// What TLC says of a model.
+/// The result of checking a model.
 #[derive(Debug, PartialEq, Eq)]
 struct Verdict {
-    /// How many different states there are, how many were generated, and how deep the search went; none of a search that
-    /// ended with a violation.
+    /// The number of distinct states, the number of generated states and the search depth. `None` after a violation.
     counts: Option<[u64; 3]>,
-    /// How many steps the shortest run takes that violates Consistency, if one does.
+    /// The length of the shortest run that violates Consistency, if any.
     violated: Option<usize>,
 }
 
@@ -52,22 +51,22 @@ fn options([acceptors, values, ballots]: [u32; 3], broken: Broken) -> SpecOption
 fn compare(jar: &Path, folder: &Path, options: &SpecOptions) -> Result<()> {
     let Constants { acceptors, values, ballots } = options.constants;
     let name = format!("{acceptors}, {values}, {ballots}, {:?}", options.broken);
-    let ours = explore_spec(options).ok().with_context(|| format!("{name}: too large to be searched"))?;
-    let theirs = ask(jar, folder, options).with_context(|| name.clone())?;
+    let ours = explore_spec(options).ok().with_context(|| format!("{name}: too large to search"))?;
+    let theirs = run_tlc(jar, folder, options).with_context(|| name.clone())?;
     let SpecReport { distinct, generated, depth, trace, .. } = ours;
     let violated = trace.map(|actions| actions.len());
-    // Which states a search has seen when it ends early is a matter of its order.
+    // The counts of a search that ends early depend on its order.
     let counts = violated.is_none().then_some([distinct, generated, depth.into()]);
     let ours = Verdict { counts, violated };
-    ensure!(ours == theirs, "{name}: TLC says {theirs:?}, and we say {ours:?}");
+    ensure!(ours == theirs, "{name}: TLC found {theirs:?}, our search {ours:?}");
     Ok(())
 }
 
-/// Has TLC check a specification.
-fn ask(jar: &Path, folder: &Path, options: &SpecOptions) -> Result<Verdict> {
-    // TLC keeps states beside the model, and would take up those of another one.
+/// Runs TLC on the specification.
+fn run_tlc(jar: &Path, folder: &Path, options: &SpecOptions) -> Result<Verdict> {
+    // TLC stores states beside the model, and would reuse those of the previous one.
     fs::remove_dir_all(folder).ok();
-    fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     for file in TlcFile::ALL {
         let text = file.text_with_bugs(&options.constants, false, &[options.broken]);
         fs::write(folder.join(file.name()), text).with_context(|| format!("cannot write {}", file.name()))?;
@@ -75,26 +74,26 @@ fn ask(jar: &Path, folder: &Path, options: &SpecOptions) -> Result<Verdict> {
     let mut tlc = Command::new("java");
     tlc.arg("-XX:+UseParallelGC").arg("-cp").arg(jar);
     tlc.args(["tlc2.TLC", "-deadlock", "-workers", "1", "MC"]).current_dir(folder);
-    let said = tlc.output().context("cannot run java")?;
-    let said = String::from_utf8_lossy(&said.stdout).into_owned();
-    verdict(&said).with_context(|| format!("TLC said:\n{said}"))
+    let output = tlc.output().context("cannot run java")?;
+    let output = String::from_utf8_lossy(&output.stdout).into_owned();
+    verdict(&output).with_context(|| format!("TLC printed:\n{output}"))
 }
 
-/// Reads what TLC prints.
-fn verdict(said: &str) -> Result<Verdict> {
-    if said.contains("Invariant Consistency is violated") {
-        // It prints the run, the first state included.
-        let states = said.lines().filter(|line| line.starts_with("State ")).count();
+/// Parses TLC's output.
+fn verdict(output: &str) -> Result<Verdict> {
+    if output.contains("Invariant Consistency is violated") {
+        // TLC prints every state of the run, including the initial one.
+        let states = output.lines().filter(|line| line.starts_with("State ")).count();
         return Ok(Verdict { counts: None, violated: states.checked_sub(1) });
     }
-    if !said.contains("No error has been found") {
-        bail!("neither a violation nor an end without one");
+    if !output.contains("No error has been found") {
+        bail!("TLC reported neither a violation nor success");
     }
-    let counts = said.lines().rev().find_map(|line| {
+    let counts = output.lines().rev().find_map(|line| {
         let (generated, rest) = line.split_once(" states generated, ")?;
         Some((number(generated)?, number(rest.split_once(" distinct states found")?.0)?))
     });
-    let depth = said.lines().find_map(|line| {
+    let depth = output.lines().find_map(|line| {
         number(line.strip_prefix("The depth of the complete state graph search is ")?.trim_end_matches('.'))
     });
     let ((generated, distinct), depth) = counts.zip(depth).context("no counts")?;

@@ -1,10 +1,10 @@
-//! Wrong answers: each is told what would follow if it were right, and where a run can show it, one does.
+//! Every wrong answer explains what would follow if it were right, with a run that shows this where possible.
 
 use paxoscope::lesson::{Inline, Item, Lesson, Question, Run, library, parse, run};
 use paxoscope::scene::invitation;
 use paxoscope::share::{Route, parse_route};
 
-/// The questions of a lesson, each with its part and its place there.
+/// Returns the questions of a lesson, each with its part index and item index.
 fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, &Question)> {
     let items = lesson.parts.iter().enumerate().flat_map(|(part, content)| {
         content.items.iter().enumerate().map(move |(item, content)| (part, item, content))
@@ -16,22 +16,22 @@ fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, &Question)>
 }
 
 fn right(played: &Run, part: usize, item: usize, question: &Question) -> Option<usize> {
-    let said = || question.choices.iter().position(|choice| choice.is_right);
-    played.verdict(part, item).map(|verdict| verdict.choice).or_else(said)
+    let marked = || question.choices.iter().position(|choice| choice.is_right);
+    played.verdict(part, item).map(|verdict| verdict.choice).or_else(marked)
 }
 
 #[test]
-fn every_wrong_answer_of_the_built_in_lessons_is_told_what_would_follow() {
+fn every_wrong_answer_in_built_in_lessons_has_a_consequence() {
     let mut wrong = Vec::new();
     for lesson in library().iter() {
-        let played = run(lesson).expect("it holds");
+        let played = run(lesson).expect("the lesson passes");
         for (part, item, question) in questions(lesson) {
             let right = right(&played, part, item, question);
             for (index, choice) in question.choices.iter().enumerate() {
-                let told = Inline::plain(&choice.consequence.text);
-                // A sentence or two: a hall reads it while somebody talks.
+                let explanation = Inline::plain(&choice.consequence.text);
+                // A sentence or two, because an audience reads it while the lecturer talks.
                 let is_fine =
-                    if Some(index) == right { told.is_empty() } else { (20..=240).contains(&told.len()) };
+                    if Some(index) == right { explanation.is_empty() } else { (20..=240).contains(&explanation.len()) };
                 if !is_fine {
                     wrong.push(format!("{}:{}: answer {}", lesson.slug, question.place.line, index + 1));
                 }
@@ -41,7 +41,7 @@ fn every_wrong_answer_of_the_built_in_lessons_is_told_what_would_follow() {
     assert_eq!(wrong, Vec::<String>::new());
 }
 
-/// All others ask what will happen, and the run says so.
+/// All other questions ask what will happen, and the run answers them.
 #[test]
 fn only_questions_about_reasons_are_answered_by_their_author() {
     let mut found = Vec::new();
@@ -61,12 +61,12 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
     );
 }
 
-/// The page gets the address of a run, in a cluster with another rule, that ends where the claim holds.
+/// A trial's address opens a run, in a cluster with a changed rule, that ends where the claim holds.
 #[test]
-fn a_trial_is_a_run_that_the_page_can_open() {
-    let (shelf, mut trials) = (paxoscope::app::LessonCache::full(), 0);
+fn trial_address_opens_its_run() {
+    let (cache, mut trials) = (paxoscope::app::LessonCache::full(), 0);
     for lesson in library().iter() {
-        let fetched = &shelf.course(&lesson.slug).expect("it is built in").lesson;
+        let fetched = &cache.course(&lesson.slug).expect("a built-in lesson").lesson;
         for (old, new) in questions(lesson).zip(questions(fetched)) {
             for (old, new) in old.2.choices.iter().zip(&new.2.choices) {
                 let address = &new.consequence.address;
@@ -89,8 +89,8 @@ fn a_trial_is_a_run_that_the_page_can_open() {
     assert_eq!(trials, 51);
 }
 
-/// A sound lesson in which A proposes foo, with this after the wrong answer.
-fn with(consequence: &str) -> Result<Run, String> {
+/// Plays a lesson in which A proposes foo, with `consequence` after the wrong answer.
+fn play_with(consequence: &str) -> Result<Run, String> {
     let source = format!(
         "---\ntitle: T\nsummary: S\nproposers: A wants foo; B wants bar\nacceptors: x y z\n---\n## P\n```run\nA prepares\n\
          deliver prepare A -> x, y\ndeliver promise x, y -> A\nA sends accept\ndeliver accept A -> x, y\nB prepares\n\
@@ -103,33 +103,33 @@ fn with(consequence: &str) -> Result<Run, String> {
 }
 
 #[test]
-fn a_trial_has_the_nodes_of_its_lesson() {
+fn trial_must_keep_the_nodes_of_its_lesson() {
     let source = "---\ntitle: T\nsummary: S\nprotocol: bank\nreplicas: 3\nbalance: $100\n---\n## P\n```run\nR2 wants Deposit $50\n\
          deliver forward R2 -> R1\n```\n```ask\nWhat has R3?\n- $100 {R3: balance = $100}\n> It waits. {CHANGE; R3: balance = $130}\n\
          - $150 {R3: balance = $150}\n= So.\n```\n```run\ndeliver learn 0 R1 -> R3\n```\n";
     let played = |change: &str| parse("t", &source.replace("CHANGE", change)).map(|lesson| run(&lesson));
-    let refused = played("replicas: 2").expect_err("there is no R3 then").to_string();
+    let refused = played("replicas: 2").expect_err("R3 would not exist").to_string();
     assert!(refused.contains("the same nodes"), "{refused}");
-    played("balance: $80").expect("it can be read").expect("it holds");
+    played("balance: $80").expect("a valid lesson").expect("the lesson passes");
 }
 
 #[test]
-fn a_trial_runs_until_its_claim_holds() {
-    let played = with("> Two values. {adoption: own; chosen = foo, bar}").expect("it holds");
+fn trial_runs_until_its_claim_holds() {
+    let played = play_with("> Two values. {adoption: own; chosen = foo, bar}").expect("the lesson passes");
     let [tried] = &played.trials[..] else { panic!("one trial") };
     assert_eq!((tried.part, tried.item, tried.choice), (0, 1, 0));
     assert_eq!((tried.events.len(), played.events.len()), (16, 16));
-    // What held before the question was asked is no consequence.
-    let played = with("> Bar. {adoption: own; B: proposing = bar}").expect("it holds");
+    // A claim that held before the question does not count as a consequence.
+    let played = play_with("> Bar. {adoption: own; B: proposing = bar}").expect("the lesson passes");
     assert_eq!(played.trials[0].events.len(), 14);
-    assert_eq!(with("> Words only,\n  on two lines.").expect("it holds").trials, []);
+    assert_eq!(play_with("> Words only,\n  on two lines.").expect("the lesson passes").trials, []);
 }
 
 #[test]
-fn a_trial_that_proves_nothing_is_refused() {
-    let refused = |consequence: &str, place: &str, words: &str| {
-        let error = with(consequence).expect_err(consequence);
-        assert!(error.starts_with(place) && error.contains(words), "{error}");
+fn trial_that_proves_nothing_is_refused() {
+    let refused = |consequence: &str, place: &str, message: &str| {
+        let error = play_with(consequence).expect_err(consequence);
+        assert!(error.starts_with(place) && error.contains(message), "{error}");
     };
     refused("> x {adoption: own; chosen = baz}", "21:6: ", "found chosen = bar, foo");
     refused("> x {adoption: own; chosen = foo}", "21:6: ", "also occurs in the lesson itself");

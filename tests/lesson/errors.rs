@@ -1,36 +1,36 @@
-//! Bad lessons: each is told where it is wrong and why, and no input makes the parser or the player panic.
+//! Invalid lessons: each error has a position and a cause, and no input makes the parser or the player panic.
 
 use crate::common::seeds;
 use paxoscope::lesson::{BUILT_IN, examine, parse, run, warnings};
 use paxoscope::sim::NotEnabled;
 use proptest::prelude::*;
 
-/// A sound head of seven lines, then this.
-fn with_head(body: &str) -> String {
+/// Prepends seven lines of valid front matter to `body`.
+fn with_front_matter(body: &str) -> String {
     let head = "---\ntitle: T\nsummary: S\nproposers: A wants foo from 8; B from 9\nacceptors: top mid bot\nlearners: l1\n---\n";
     format!("{head}{body}")
 }
 
-/// Checks that a lesson fails at this place, `line:column`, with a message that contains these words.
-fn check(source: &str, place: &str, words: &str) {
+/// Checks that a lesson fails at `place` (`line:column`), with a message that contains `expected`.
+fn check(source: &str, place: &str, expected: &str) {
     let error = match parse("t", source) {
         Ok(lesson) => run(&lesson).expect_err(source),
         Err(error) => error,
     };
     assert_eq!(format!("{}:{}", error.line, error.column), place, "{source}\n{error}");
-    assert!(error.message.contains(words), "{source}\n{error}");
-    assert!(!error.message.contains("[lesson"), "no sentence: {error}");
+    assert!(error.message.contains(expected), "{source}\n{error}");
+    assert!(!error.message.contains("[lesson"), "a message is missing: {error}");
     assert!(!error.message.contains("{$"), "an argument is missing: {error}");
 }
 
-/// Checks a single line of a script, which stands on line 10; what comes before it on lines of its own shifts it.
-fn check_line(line: &str, column: usize, words: &str) {
+/// Checks that a script fails in its last line. The script starts on line 10 of the lesson.
+fn check_line(line: &str, column: usize, expected: &str) {
     let place = format!("{}:{column}", 9 + line.lines().count());
-    check(&with_head(&format!("## P\n```run\n{line}\n```\n")), &place, words);
+    check(&with_front_matter(&format!("## P\n```run\n{line}\n```\n")), &place, expected);
 }
 
 #[test]
-fn a_bad_head_is_told_where_and_why() {
+fn invalid_front_matter_is_reported_with_position_and_cause() {
     check("", "1:1", "must begin with front matter");
     check(&"x".repeat(100_001), "1:1", "exceeds the size limit");
     check("title: T\n", "1:1", "must begin with front matter");
@@ -71,8 +71,8 @@ fn a_bad_head_is_told_where_and_why() {
 }
 
 #[test]
-fn a_bad_body_is_told_where_and_why() {
-    let body = |text: &str, place: &str, words: &str| check(&with_head(text), place, words);
+fn invalid_body_is_reported_with_position_and_cause() {
+    let body = |text: &str, place: &str, expected: &str| check(&with_front_matter(text), place, expected);
     body("```run\nheal\n```\n", "9:1", "no link is cut");
     body("## P\n- x\n\n  ```run\n  heal\n  ```\n", "11:3", "can't be nested in a list");
     body("## P\n```ask\nWhy?\n- so\n= that\n```\n", "10:1", "at least two answers");
@@ -81,29 +81,29 @@ fn a_bad_body_is_told_where_and_why() {
     body("## P\n```ask\n- a\n+ b\n= c\n```\n", "10:1", "is missing");
 }
 
-/// Checks that a lesson is read with one warning, at `line:column`.
-fn warns(source: &str, place: &str, words: &str) {
+/// Checks that a lesson parses with exactly one warning, at `place` (`line:column`).
+fn warns(source: &str, place: &str, expected: &str) {
     parse("t", source).expect(source);
     let found = warnings(source);
     let [warning] = &found[..] else { panic!("{source}\n{found:?}") };
     assert_eq!(format!("{}:{}", warning.line, warning.column), place, "{warning}");
-    assert!(warning.message.contains(words), "{warning}");
+    assert!(warning.message.contains(expected), "{warning}");
 }
 
 #[test]
 fn ignored_input_gets_a_warning() {
-    warns(&with_head("").replace("summary", "sumary"), "3:1", "Did you mean \"summary\"?");
-    warns(&with_head("").replace("summary", "author"), "3:1", "\"author\" is ignored");
-    warns(&with_head("## P\n```rum\nheal\n```\n"), "9:1", "Did you mean \"run\"?");
-    warns(&with_head("## P\n```rum\n```\n"), "9:1", "shown as code");
-    warns(&with_head("## P {R1}\n").replace("summary: S", "deck: helwer"), "8:1", "no scene \"R1\"");
+    warns(&with_front_matter("").replace("summary", "sumary"), "3:1", "Did you mean \"summary\"?");
+    warns(&with_front_matter("").replace("summary", "author"), "3:1", "\"author\" is ignored");
+    warns(&with_front_matter("## P\n```rum\nheal\n```\n"), "9:1", "Did you mean \"run\"?");
+    warns(&with_front_matter("## P\n```rum\n```\n"), "9:1", "shown as code");
+    warns(&with_front_matter("## P {R1}\n").replace("summary: S", "deck: helwer"), "8:1", "no scene \"R1\"");
     assert!(warnings("---\n  tite: T\n---\n")[0].message.contains("Did you mean \"title\"?"));
 }
 
 #[test]
 fn headings_are_optional_and_may_contain_braces() {
     for (body, title) in [("", "T"), ("# Title\n", "T"), ("## {R1}\n", "{R1}"), ("## P {R1}\n", "P {R1}")] {
-        assert_eq!(parse("t", &with_head(body)).expect(body).parts[0].title, title);
+        assert_eq!(parse("t", &with_front_matter(body)).expect(body).parts[0].title, title);
     }
 }
 
@@ -115,7 +115,7 @@ fn hyphens_and_trailing_separators_are_accepted() {
 }
 
 #[test]
-fn a_bad_line_is_told_where_and_why() {
+fn invalid_script_line_is_reported_with_position_and_cause() {
     check_line("dance", 1, "Unknown command \"dance\"");
     check_line("  heal now", 8, "Invalid link");
     check_line("Z prepares 8", 1, "The nodes are: A, B, top, mid, bot, l1");
@@ -153,7 +153,7 @@ fn a_bad_line_is_told_where_and_why() {
 }
 
 #[test]
-fn a_refusal_has_its_sentence() {
+fn every_refusal_has_a_message() {
     let all = [
         NotEnabled::NoSuchNode,
         NotEnabled::NoSuchMessage,
@@ -178,7 +178,7 @@ fn a_refusal_has_its_sentence() {
 }
 
 #[test]
-fn what_can_not_happen_is_told_where_and_why() {
+fn impossible_step_is_reported_with_position_and_cause() {
     check_line("deliver prepare A -> top", 1, "no such message is in flight. In flight: nothing");
     check_line(
         "A prepares 8\ndrop accept A -> top",
@@ -215,7 +215,7 @@ fn what_can_not_happen_is_told_where_and_why() {
 }
 
 #[test]
-fn a_wrong_expectation_is_found() {
+fn failed_expectation_is_reported() {
     check_line("expect chosen = bar", 8, "expected chosen = bar, found chosen = none");
     check_line("expect top: down", 8, "expected top: down, found top: up");
     check_line("crash top\nexpect top: up", 8, "found top: down");
@@ -242,20 +242,20 @@ fn a_wrong_expectation_is_found() {
 }
 
 #[test]
-fn digits_of_a_name_may_be_written_plainly() {
+fn names_can_be_written_with_plain_digits() {
     let source = "---\ntitle: T\nsummary: S\nproposers: P1 wants foo\nacceptors: S1\n---\n## P\n```run\n\
                   P1 prepares\ndeliver prepare (1, P1) P1 → S1\nexpect S1: promised = ( 1 , P1 )\n```\n";
-    assert_eq!(examine(&parse("t", source).expect("it is sound")).1, []);
+    assert_eq!(examine(&parse("t", source).expect("a valid lesson")).1, []);
 }
 
-/// Checks a part with a question, which stands from line 10 on, and then this script.
-fn check_question(choices: &str, script: &str, place: &str, words: &str) {
+/// Checks the error of a part that has a question, starting on line 10, followed by `script`.
+fn check_question(choices: &str, script: &str, place: &str, expected: &str) {
     let body = format!("## P\n```ask\nWhat?\n{choices}\n= So.\n```\n```run\n{script}\n```\n");
-    check(&with_head(&body), place, words);
+    check(&with_front_matter(&body), place, expected);
 }
 
 #[test]
-fn a_question_without_exactly_one_answer_that_comes_true_is_told_where_and_why() {
+fn question_without_exactly_one_true_answer_is_reported() {
     let first = "A prepares 8\ndeliver prepare A -> top";
     let mid = "- mid {mid: promised = (8,A)}";
     check_question(
@@ -294,37 +294,37 @@ fn a_question_without_exactly_one_answer_that_comes_true_is_told_where_and_why()
     );
 }
 
-/// Whatever the source holds, parsing and playing it ends with an answer.
-fn survives(source: &str) {
+/// Parses and plays `source`, which must not panic whatever it contains.
+fn parse_and_play(source: &str) {
     if let Ok(lesson) = parse("t", source) {
         examine(&lesson);
     }
 }
 
 #[test]
-fn a_lesson_without_some_line_is_survived() {
+fn lesson_with_a_missing_line_does_not_panic() {
     for (_, source) in BUILT_IN {
         let lines: Vec<&str> = source.lines().collect();
         for skipped in (0..lines.len()).step_by(seeds::stride().into()) {
-            survives(&[&lines[..skipped], &lines[skipped + 1..]].concat().join("\n"));
+            parse_and_play(&[&lines[..skipped], &lines[skipped + 1..]].concat().join("\n"));
         }
     }
 }
 
 #[test]
-fn a_lesson_that_breaks_off_is_survived() {
+fn truncated_lesson_does_not_panic() {
     for (_, source) in BUILT_IN {
         let ends = source.char_indices().map(|(at, _)| at).filter(|at| at % 13 == 0);
-        ends.step_by(seeds::stride().into()).for_each(|end| survives(&source[..end]));
-        survives(&source.replace('\n', "\r\n"));
-        survives(&source.replace(' ', "\t"));
+        ends.step_by(seeds::stride().into()).for_each(|end| parse_and_play(&source[..end]));
+        parse_and_play(&source.replace('\n', "\r\n"));
+        parse_and_play(&source.replace(' ', "\t"));
     }
 }
 
 #[test]
-fn deep_nesting_is_survived() {
+fn deep_nesting_does_not_panic() {
     for mark in ["> ", "- ", "*a ", "[", "**_"] {
-        survives(&with_head(&format!("## P\n\n{}", mark.repeat(5000))));
+        parse_and_play(&with_front_matter(&format!("## P\n\n{}", mark.repeat(5000))));
     }
 }
 
@@ -332,7 +332,7 @@ proptest! {
     #![proptest_config(seeds::proptest(2500))]
 
     #[test]
-    fn a_garbled_lesson_is_survived(
+    fn garbled_lesson_does_not_panic(
         which in 0..BUILT_IN.len(),
         edits in prop::collection::vec((any::<prop::sample::Index>(), 0..30_usize, "(\\PC|[\n\t `#*_<>(),:;=|→-]){0,6}"), 1..6),
     ) {
@@ -342,18 +342,18 @@ proptest! {
             let end = (at + removed).min(text.len());
             text.splice(at..end, inserted.chars());
         }
-        survives(&text.into_iter().collect::<String>());
+        parse_and_play(&text.into_iter().collect::<String>());
     }
 
     #[test]
-    fn any_text_is_survived(head in any::<bool>(), text in "(\\PC|[\n\t `#*_<>(),:;=|→-]){0,200}") {
-        survives(&if head { with_head(&text) } else { text });
+    fn arbitrary_text_does_not_panic(head in any::<bool>(), text in "(\\PC|[\n\t `#*_<>(),:;=|→-]){0,200}") {
+        parse_and_play(&if head { with_front_matter(&text) } else { text });
     }
 }
 
 #[test]
 fn input_that_may_be_misread_gets_a_warning() {
-    for (from, to, words) in [
+    for (from, to, expected) in [
         ("top mid bot", "top, mid and bot", "\"and\" is read as the name"),
         ("top mid bot", "A1-A5", "\"A1-A5\" is read as the name"),
         ("l1", "None", "\"None\" is read as the name"),
@@ -361,15 +361,15 @@ fn input_that_may_be_misread_gets_a_warning() {
         ("Text", "    ```run\n    heal\n    ```", "not run"),
         ("Text", "```python\nx\n\n```run\nheal\n```", "not run"),
     ] {
-        let found = warnings(&with_head("## P\n\nText\n").replace(from, to));
-        assert!(found.iter().any(|warning| warning.message.contains(words)), "{to}: {found:?}");
+        let found = warnings(&with_front_matter("## P\n\nText\n").replace(from, to));
+        assert!(found.iter().any(|warning| warning.message.contains(expected)), "{to}: {found:?}");
     }
 }
 
 #[test]
-fn a_list_needs_at_least_one_node() {
+fn node_list_needs_at_least_one_node() {
     for line in ["deliver promise and -> A", "crash and", "A prepares to and", "expect no prepare A -> and"] {
-        let error = parse("t", &with_head(&format!("```run\n{line}\n```\n"))).expect_err(line);
+        let error = parse("t", &with_front_matter(&format!("```run\n{line}\n```\n"))).expect_err(line);
         assert!(error.message.contains("\"and\""), "{line}: {error}");
     }
 }

@@ -1,4 +1,4 @@
-//! Lesson files as people write them, and scenarios as courses state them.
+//! Lesson files in the styles that authors use, and scenarios as courses state them.
 
 use crate::common::source::files;
 use paxoscope::lesson::{Block, Inline, Item, Lesson, Markup, mathml, parse, record, run, warnings};
@@ -104,7 +104,7 @@ fn tables_math_and_footnotes_become_markup() {
     }
 }
 
-/// Every sequence of four tokens.
+/// Returns every sequence of four tokens.
 fn sequences(tokens: &[&str]) -> Vec<String> {
     (0..4).fold(vec![String::new()], |all, _| {
         all.iter().flat_map(|text| tokens.iter().map(move |it| format!("{text}{it}"))).collect()
@@ -168,7 +168,7 @@ fn utf16_is_decoded_and_other_encodings_are_refused() {
 }
 
 #[test]
-fn scenarios_hold_and_survive_links_files_and_recording() {
+fn scenarios_pass_and_survive_links_files_and_recording() {
     let scenarios = files(&["tests/cases/scenarios"], &[".md"]);
     assert_eq!(scenarios.len(), 10);
     for file in scenarios {
@@ -187,7 +187,7 @@ fn scenarios_hold_and_survive_links_files_and_recording() {
 }
 
 #[test]
-fn a_lesson_opens_in_its_given_state() {
+fn lesson_opens_in_its_given_state() {
     let played = run(&parse("", GIVEN).unwrap()).unwrap();
     assert_eq!((played.stops.len(), played.stops[0].events), (7, played.events.len() - 6));
 }

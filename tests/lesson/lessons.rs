@@ -1,4 +1,4 @@
-//! Lessons: the built-in ones and those of the documentation hold, pause where they should, and are reported on.
+//! The built-in lessons and the documentation's examples: their expectations, stops and reports.
 
 use paxoscope::lesson::{
     BUILT_IN, Block, Deck, Entry, Inline, Item, SceneKind, decks, examine, index, library, parse, report,
@@ -7,17 +7,18 @@ use paxoscope::lesson::{
 use std::collections::BTreeSet;
 
 #[test]
-fn the_built_in_lessons_hold() {
+fn built_in_lessons_pass() {
     let report = report::check(BUILT_IN);
     assert_eq!(report.text, "127 lessons, 3742 steps, 2365 expectations: all hold");
     assert!(report.holds);
 }
 
-/// Slug, parts, steps, expectations. The steps of the deck's examples are the rows of their tables.
+/// Each line of `lessons.txt` has a slug and the numbers of parts, steps and expectations. The steps of a deck's
+/// examples are the rows of its tables.
 #[test]
-fn the_built_in_lessons_have_their_golden_sizes() {
+fn built_in_lessons_match_their_golden_sizes() {
     let sizes = |lesson: &std::rc::Rc<paxoscope::lesson::Lesson>| {
-        let run = run(lesson).expect("it holds");
+        let run = run(lesson).expect("the lesson passes");
         format!("{} {} {} {}\n", lesson.slug, lesson.parts.len(), run.events.len(), run.expectations)
     };
     let found: String = library().iter().map(sizes).collect();
@@ -25,32 +26,32 @@ fn the_built_in_lessons_have_their_golden_sizes() {
 }
 
 #[test]
-fn the_index_says_what_the_lessons_say() {
+fn index_matches_the_parsed_lessons() {
     let deck_of = |lesson: &paxoscope::lesson::Lesson| lesson.deck.map_or("none", |deck| deck.key);
     let lessons = library();
-    let said: Vec<_> = lessons
+    let parsed: Vec<_> = lessons
         .iter()
         .map(|lesson| (lesson.slug.as_str(), lesson.title.as_str(), lesson.summary.as_str(), deck_of(lesson)))
         .collect();
     let listed: Vec<_> = index().map(|entry| (entry.slug, entry.title, entry.summary, entry.deck)).collect();
-    assert_eq!(listed, said);
+    assert_eq!(listed, parsed);
 }
 
 #[test]
-fn the_index_finds_its_lessons() {
+fn index_finds_every_lesson() {
     for (slug, _) in BUILT_IN {
-        let entry = Entry::find(slug).expect("it is listed");
+        let entry = Entry::find(slug).expect("an index entry");
         assert_eq!(entry.slug, *slug);
     }
     assert_eq!(Entry::find("nowhere"), None);
 }
 
-/// A dozen events at most: five servers hear of everything, and a part is what a lecturer says in one breath.
+/// A part has at most a dozen events: enough for a round with five servers, and few enough to explain in one go.
 #[test]
-fn a_part_of_a_lesson_is_short() {
+fn lesson_parts_are_short() {
     let mut long = Vec::new();
     for lesson in library().iter() {
-        let run = run(lesson).expect("it holds");
+        let run = run(lesson).expect("the lesson passes");
         for part in 0..lesson.parts.len() {
             let stops = run.stops.iter().filter(|stop| stop.part == part).count();
             if !(1..=13).contains(&stops) {
@@ -62,9 +63,9 @@ fn a_part_of_a_lesson_is_short() {
 }
 
 #[test]
-fn stops_lead_through_every_part_and_event_and_show_everything() {
+fn stops_cover_every_part_event_and_item() {
     for lesson in library().iter() {
-        let run = run(lesson).expect("it holds");
+        let run = run(lesson).expect("the lesson passes");
         for pair in run.stops.windows(2) {
             let is_arrival = pair[1].part == pair[0].part + 1 && pair[1].events == pair[0].events;
             let is_event = pair[1].part == pair[0].part
@@ -83,23 +84,23 @@ fn stops_lead_through_every_part_and_event_and_show_everything() {
 fn prose_is_shown_once_the_events_before_it_have_happened() {
     let lesson = parse(
         "t",
-        &with_head(
+        &with_front_matter(
             "## One\n\nbefore\n\n```run\nA prepares 8\ndrop prepare A -> top\n```\n\nafter\n\n## Two\n\nslide\n",
         ),
     );
-    let run = run(&lesson.expect("it is sound")).expect("it holds");
+    let run = run(&lesson.expect("a valid lesson")).expect("the lesson passes");
     let stops: Vec<_> = run.stops.iter().map(|stop| (stop.part, stop.events, stop.items)).collect();
     assert_eq!(stops, [(0, 0, 1), (0, 1, 2), (0, 2, 3), (1, 2, 1)]);
 }
 
 #[test]
-fn the_core_answers_after_the_first_event_or_where_the_script_says_so() {
+fn question_is_decided_after_the_first_event_or_at_the_answer_command() {
     let verdict = |answer: &str| {
         let choices =
             "- top {top: promised = (8,A)}\n- no {one}:\n  A {chosen = none; rule prepare at A}\n- nobody";
         let script = format!("A prepares 8\ndeliver prepare A -> top\n{answer}");
         let body = format!("## P\n```ask\nWho?\n{choices}\n= So.\n```\n```run\n{script}```\n");
-        let lesson = parse("t", &with_head(&body)).expect("it is sound");
+        let lesson = parse("t", &with_front_matter(&body)).expect("a valid lesson");
         let Item::Ask(question) = &lesson.parts[0].items[0] else { panic!("a question") };
         assert_eq!(Inline::plain(&question.choices[1].text), "no {one}: A");
         let run = run(&lesson).unwrap_or_else(|error| panic!("{error}"));
@@ -111,8 +112,8 @@ fn the_core_answers_after_the_first_event_or_where_the_script_says_so() {
 
 #[test]
 fn prose_becomes_plain_data() {
-    let lesson = parse("t", &with_head("Hi *you*.\n\n- a\n- `b`\n\n## P\n\n[x](https://y.z) & <3\n"));
-    let lesson = lesson.expect("it is sound");
+    let lesson = parse("t", &with_front_matter("Hi *you*.\n\n- a\n- `b`\n\n## P\n\n[x](https://y.z) & <3\n"));
+    let lesson = lesson.expect("a valid lesson");
     let text = |text: &str| Inline::Text(text.to_owned());
     let emphasis = Inline::Emphasis(vec![text("you")]);
     let list = vec![
@@ -129,7 +130,7 @@ fn prose_becomes_plain_data() {
 }
 
 #[test]
-fn the_decks_have_their_scenes() {
+fn decks_list_their_scenes() {
     let sizes: Vec<_> = decks().iter().map(|deck| (deck.key, deck.scenes().count())).collect();
     let golden = [("marshall", 10), ("meling", 95), ("helwer", 19), ("krishnamurthy", 21), ("javed", 9)];
     assert_eq!(sizes, golden);
@@ -141,7 +142,7 @@ fn the_decks_have_their_scenes() {
 }
 
 #[test]
-fn coverage_names_the_place_of_every_scene() {
+fn coverage_report_locates_every_scene() {
     let report = report::coverage();
     let lines: Vec<&str> = report.text.lines().collect();
     assert_eq!(lines.len(), 155);
@@ -156,20 +157,20 @@ fn coverage_names_the_place_of_every_scene() {
 }
 
 #[test]
-fn the_examples_of_the_documentation_hold() {
+fn documentation_examples_pass() {
     let text = include_str!("../../docs/lessons.md");
     let examples: Vec<_> = text.split("````lesson\n").skip(1).collect();
     assert_eq!(examples.len(), 10);
     for example in examples {
-        let (source, _) = example.split_once("````").expect("the example ends");
+        let (source, _) = example.split_once("````").expect("a closing fence");
         let lesson = parse("example", source).unwrap_or_else(|error| panic!("{error}\n{source}"));
         assert_eq!(examine(&lesson).1, [], "{source}");
     }
 }
 
 #[test]
-fn a_report_names_file_and_place_of_each_failure() {
-    let bad = with_head(
+fn report_names_the_file_and_position_of_each_failure() {
+    let bad = with_front_matter(
         "## P\n```run\nexpect top: promised = 3\nexpect chosen = foo\nA prepares 8\nexpect top: down\n```\n",
     );
     let report = report::check(&[("bad.md", &bad)]);
@@ -183,8 +184,8 @@ fn a_report_names_file_and_place_of_each_failure() {
     );
 }
 
-/// A sound head of seven lines, then this.
-fn with_head(body: &str) -> String {
+/// Prepends seven lines of valid front matter to `body`.
+fn with_front_matter(body: &str) -> String {
     let head = "---\ntitle: T\nsummary: S\nproposers: A wants foo from 8; B from 9\nacceptors: top mid bot\nlearners: l1\n---\n";
     format!("{head}{body}")
 }

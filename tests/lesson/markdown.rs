@@ -1,4 +1,4 @@
-//! Markdown in lessons: what it becomes, and where errors point.
+//! Parsing the Markdown in lessons, and the positions of its errors.
 
 use crate::common::seeds;
 use paxoscope::lesson::{Block, Inline, Item, LessonError, Markup, parse};
@@ -6,26 +6,26 @@ use proptest::prelude::*;
 
 const HEAD: &str = "---\ntitle: T\nsummary: S\nproposers: A wants foo from 8\nacceptors: top\n---\n";
 
-/// Words, and everything that is a mark within a paragraph.
+/// A regular expression for words and inline markup.
 const INLINES: &str = "(a|b c|é|\u{2083}|→|—|1|8,A| |  |\\.|,|\\(|\\)|\\*|\\*\\*|\\*\\*\\*|_|__|`|``|` | `|\\[|\\]|!|\\]\\(https://x\\.y\\)|\\]\\(#a\\(b\\)\\)|\\]\\(|#a|\\]\\( #a \\)|\\]\\(javascript:a\\)|<https://x\\.y>|<3|<n,v>|</i>|\\\\|\\\\\\*|\n|  \n|\\\\\n)";
 
-/// What a line may begin with, and what may follow.
+/// A regular expression for block markers and the text after them.
 const BLOCKS: &str = "(> |>|- |-|\\* |\\+ |1\\. |2\\. |3\\) | |  |   |    |```|````|~~~|```text|## |# |##|a|\\*b\\*|`c`|\n|\n\n|\n  |\n    |\n> |\n- |\n1\\. |===|---|\\* \\* \\*)";
 
-fn soup(alphabet: &'static str, length: usize) -> impl Strategy<Value = String> {
+fn random_text(alphabet: &'static str, length: usize) -> impl Strategy<Value = String> {
     prop::collection::vec(alphabet, 0..length).prop_map(|tokens| tokens.concat())
 }
 
-/// The content of a body that is one paragraph.
+/// Returns the content of a body that consists of one paragraph.
 fn paragraph(body: &str) -> Vec<Inline> {
-    let items = ours(body).expect(body);
+    let items = parse_body(body).expect(body);
     let [Item::Prose(Block::Paragraph(content))] = &items[..] else { panic!("{body}\n{items:?}") };
     content.clone()
 }
 
 #[test]
 fn tables_subheadings_and_rules_are_markup() {
-    for (body, kind, words) in [
+    for (body, kind, expected_text) in [
         ("| a | b |\n|---|:-:|\n| 1 | 2 |\n", Markup::Table, "ab12"),
         ("a | b\n--|--\n", Markup::Table, "ab"),
         ("a\n===\n", Markup::Heading, "a"),
@@ -35,7 +35,7 @@ fn tables_subheadings_and_rules_are_markup() {
     ] {
         let content = paragraph(body);
         assert_eq!(content[0].markup().expect(body).0, kind);
-        assert_eq!(Inline::plain(&content).replace(' ', ""), words);
+        assert_eq!(Inline::plain(&content).replace(' ', ""), expected_text);
     }
 }
 
@@ -43,14 +43,14 @@ fn tables_subheadings_and_rules_are_markup() {
 fn only_a_top_level_heading_starts_a_part() {
     assert_eq!(parse("t", &format!("{HEAD}a\nb\n---\n")).expect("valid").parts[0].title, "a b");
     let quote = Block::Quote(vec![Block::Paragraph(paragraph("### a\n"))]);
-    assert_eq!(ours("> ## a\n"), Ok(vec![Item::Prose(quote)]));
+    assert_eq!(parse_body("> ## a\n"), Ok(vec![Item::Prose(quote)]));
 }
 
 #[test]
 fn indented_text_is_code() {
     let blocks = vec![Block::Paragraph(paragraph("a")), Block::Code("code\n".to_owned())];
-    assert_eq!(ours("a\n\n    code\n"), Ok(blocks.iter().cloned().map(Item::Prose).collect()));
-    assert_eq!(ours("- a\n\n      code\n"), Ok(vec![Item::Prose(Block::List(None, vec![blocks]))]));
+    assert_eq!(parse_body("a\n\n    code\n"), Ok(blocks.iter().cloned().map(Item::Prose).collect()));
+    assert_eq!(parse_body("- a\n\n      code\n"), Ok(vec![Item::Prose(Block::List(None, vec![blocks]))]));
 }
 
 #[test]
@@ -62,16 +62,16 @@ fn images_and_relative_links_are_links() {
 
 #[test]
 fn comments_are_hidden_and_other_html_is_text() {
-    assert_eq!(ours("<!-- a\n\nb -->\n"), Ok(Vec::new()));
+    assert_eq!(parse_body("<!-- a\n\nb -->\n"), Ok(Vec::new()));
     assert_eq!(Inline::plain(&paragraph("a <b\nc> d\n")).replace('\n', " "), "a <b c> d");
     let quote = Block::Quote(vec![Block::Paragraph(vec![Inline::Text("a b <br/>".to_owned())])]);
-    assert_eq!(ours("> a\nb <br/>\n"), Ok(vec![Item::Prose(quote)]));
-    let question = ours("```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n").expect("valid");
+    assert_eq!(parse_body("> a\nb <br/>\n"), Ok(vec![Item::Prose(quote)]));
+    let question = parse_body("```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n").expect("valid");
     assert!(format!("{question:?}").contains("Text(\"a <i>\")"), "{question:?}");
 }
 
 #[test]
-fn the_rest_is_text() {
+fn unrecognised_markup_stays_text() {
     let texts = [
         "a & b &; &x c;",
         "n <m, m > k",
@@ -97,11 +97,11 @@ fn the_rest_is_text() {
     ];
     for text in texts {
         let expected = Item::Prose(Block::Paragraph(vec![Inline::Text(text.to_owned())]));
-        assert_eq!(ours(text), Ok(vec![expected]), "{text}");
+        assert_eq!(parse_body(text), Ok(vec![expected]), "{text}");
     }
 }
 
-fn ours(body: &str) -> Result<Vec<Item>, LessonError> {
+fn parse_body(body: &str) -> Result<Vec<Item>, LessonError> {
     parse("t", &format!("{HEAD}## P\n\n{body}")).map(|mut lesson| lesson.parts.remove(0).items)
 }
 
@@ -112,15 +112,15 @@ fn blocks_and_inlines_nest() {
     let first = Block::Paragraph(vec![Inline::Emphasis(vec![text("a")]), text(" & "), link]);
     let second = Block::Quote(vec![Block::Code("d\n".to_owned())]);
     let list = Block::List(Some(2), vec![vec![first], vec![second]]);
-    assert_eq!(ours("2. *a*\n&amp; [`c`](#x)\n3. > ```\n   > d\n"), Ok(vec![Item::Prose(list)]));
+    assert_eq!(parse_body("2. *a*\n&amp; [`c`](#x)\n3. > ```\n   > d\n"), Ok(vec![Item::Prose(list)]));
 }
 
 #[test]
 fn nesting_is_limited() {
     for mark in ["> ", "- ", "1. "] {
-        assert!(ours(&format!("{}a\n", mark.repeat(8))).is_ok(), "{mark}");
+        assert!(parse_body(&format!("{}a\n", mark.repeat(8))).is_ok(), "{mark}");
         for depth in [9, 30_000] {
-            let tree = format!("{:?}", ours(&format!("{}a\n", mark.repeat(depth))).expect(mark));
+            let tree = format!("{:?}", parse_body(&format!("{}a\n", mark.repeat(depth))).expect(mark));
             assert_eq!(tree.matches("Quote(").count() + tree.matches("List(").count(), 9, "{mark}");
             assert!(tree.contains(&format!("{}a", mark.repeat(depth - 9))), "deeper levels are text: {mark}");
         }
@@ -128,11 +128,11 @@ fn nesting_is_limited() {
 }
 
 #[test]
-fn a_long_run_of_unmatched_marks_stays_text() {
+fn long_run_of_unmatched_marks_stays_text() {
     for mark in ["*a ", "a* ", "*a_ ", "[", "[a](", "![", "<", "&a"] {
         let text = mark.repeat(99_000 / mark.len());
         let paragraph = Block::Paragraph(vec![Inline::Text(text.trim().to_owned())]);
-        assert!(ours(&text) == Ok(vec![Item::Prose(paragraph)]), "{mark}");
+        assert!(parse_body(&text) == Ok(vec![Item::Prose(paragraph)]), "{mark}");
     }
 }
 
@@ -140,9 +140,9 @@ proptest! {
     #![proptest_config(seeds::proptest(3000))]
 
     #[test]
-    fn errors_point_into_the_body_and_no_script_link_passes(blocks in soup(BLOCKS, 12), inlines in soup(INLINES, 12)) {
+    fn errors_point_into_the_body_and_script_links_are_dropped(blocks in random_text(BLOCKS, 12), inlines in random_text(INLINES, 12)) {
         let body = blocks + &inlines;
-        match ours(&body) {
+        match parse_body(&body) {
             Ok(items) => {
                 let items = format!("{items:?}");
                 prop_assert!(!items.contains("to: \"javascript"));

@@ -41,7 +41,7 @@ fn one_answer_is_correct_and_every_unsafe_one_has_a_counterexample() {
 }
 
 #[test]
-fn a_seed_always_gives_the_same_question() {
+fn seed_always_gives_the_same_question() {
     let questions: Vec<_> = PracticeRole::ALL.iter().map(|&role| exercise(role, 1).question).collect();
     assert_eq!(
         questions,

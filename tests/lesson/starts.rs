@@ -1,4 +1,4 @@
-//! Starts: what they expect holds, they open at their end with their past, and what is kept of them.
+//! Scenarios: their expectations hold, they open at their last step with their history, and runs from them are stored.
 
 use paxoscope::app::{Action, AppState, Page, Problem, Progress};
 use paxoscope::check::{judge, properties};
@@ -10,7 +10,7 @@ fn start(slug: &str) -> Route {
     Route::Start { slug: slug.to_owned() }
 }
 
-/// A visit that begins at a start.
+/// Returns the state of a new visit to a scenario.
 fn at(slug: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(start(slug)));
@@ -19,14 +19,14 @@ fn at(slug: &str) -> AppState {
 }
 
 #[test]
-fn the_starts_hold() {
+fn built_in_scenarios_pass() {
     let report = report::check_starts(BUILT_IN_STARTS);
     assert_eq!(report.text, "44 starts, 593 steps, 130 expectations: all hold");
     assert!(report.holds);
 }
 
 #[test]
-fn a_start_of_another_shape_is_reported() {
+fn malformed_scenario_is_reported() {
     let head = "---\ntitle: T\nsummary: S\nproposers: A\nacceptors: top\n---\n";
     let run = "```run\ncrash top\n```\n";
     let asks = "```ask\nIs it?\n+ yes\n- no\n= So.\n```\n";
@@ -47,14 +47,14 @@ fn a_start_of_another_shape_is_reported() {
 }
 
 #[test]
-fn the_index_of_starts_says_what_they_say() {
+fn index_matches_the_parsed_scenarios() {
     let library = start_library();
-    let said: Vec<_> = library
+    let parsed: Vec<_> = library
         .iter()
         .map(|start| (start.slug.as_str(), start.title.as_str(), start.summary.as_str()))
         .collect();
     let listed: Vec<_> = starts().map(|entry| (entry.slug, entry.title, entry.summary)).collect();
-    assert_eq!(listed, said);
+    assert_eq!(listed, parsed);
     assert!(listed.len() >= 24);
     for entry in starts() {
         assert!(text::has(&format!("starts-{}", entry.chapter)), "{}", entry.chapter);
@@ -63,7 +63,7 @@ fn the_index_of_starts_says_what_they_say() {
 }
 
 #[test]
-fn a_start_opens_at_its_end_and_back_shows_how_it_came_about() {
+fn scenario_opens_at_its_last_step_and_back_shows_its_history() {
     for lesson in start_library().iter() {
         let mut state = at(&lesson.slug);
         assert_eq!(state.route(), start(&lesson.slug));
@@ -75,14 +75,14 @@ fn a_start_opens_at_its_end_and_back_shows_how_it_came_about() {
         assert_eq!(state.session().expect("a run").history.position(), steps - 1);
         state.reduce(Action::First);
         assert_eq!(state.session().expect("a run").history.position(), 0);
-        assert_eq!(state.to_save(), None, "it was only looked at");
+        assert_eq!(state.to_save(), None, "an unmodified scenario is not stored");
         assert_eq!(state.route(), start(&lesson.slug));
     }
 }
 
-/// What the list says of a start is so in the world at its end.
+/// The catalogue's marks must match the simulator's verdict on the final state.
 #[test]
-fn what_fails_at_the_end_of_a_start_is_said() {
+fn properties_violated_at_the_end_of_a_scenario_are_marked() {
     for entry in starts() {
         let state = at(entry.slug);
         let world = state.session().expect("a run").history.world().clone();
@@ -96,18 +96,18 @@ fn what_fails_at_the_end_of_a_start_is_said() {
 }
 
 #[test]
-fn where_nothing_can_go_on_the_page_says_why() {
+fn standstill_is_explained() {
     let why = |slug: &str| {
         let state = at(slug);
         let standstill = scene::safety(&state.session().expect("a run").view()).standstill;
         standstill.map(|standstill| (standstill.short, standstill.words))
     };
-    let (short, words) = why("majority-crash").expect("a standstill");
+    let (short, detail) = why("majority-crash").expect("a standstill");
     assert_eq!(short, "2 of 5 up, 3 needed");
-    assert!(words.starts_with("Only 2 of 5 acceptors are up (3 needed)"), "{words}");
-    let (short, words) = why("partition-3-3-3").expect("a standstill");
+    assert!(detail.starts_with("Only 2 of 5 acceptors are up (3 needed)"), "{detail}");
+    let (short, detail) = why("partition-3-3-3").expect("a standstill");
     assert_eq!(short, "3 of 9 reachable, 5 needed");
-    assert!(words.starts_with("No proposer can reach more than 3 of 9"), "{words}");
+    assert!(detail.starts_with("No proposer can reach more than 3 of 9"), "{detail}");
     assert_eq!(why("even-cluster").expect("a standstill").0, "2 of 4 reachable, 3 needed");
     assert_eq!(why("single-acceptor").expect("a standstill").0, "0 of 1 up, 1 needed");
     for slug in ["minority-crash", "minority-island", "stale-leader-returns", "nine-four-down"] {
@@ -117,28 +117,28 @@ fn where_nothing_can_go_on_the_page_says_why() {
     let b = state.session().expect("a run").history.world().setup().node_named("B").expect("B");
     state.reduce(Action::Do(paxoscope::sim::Event::Crash(b)));
     let standstill =
-        scene::safety(&state.session().expect("a run").view()).standstill.expect("nobody proposes");
+        scene::safety(&state.session().expect("a run").view()).standstill.expect("a standstill");
     assert_eq!(standstill.short, "no proposer is up");
 }
 
 #[test]
-fn a_run_of_ones_own_from_a_start_is_kept_and_comes_back() {
+fn run_continued_from_a_scenario_is_stored_and_restored() {
     let mut state = at("lost-success");
     state.reduce(Action::Step);
-    let saved = state.to_save().expect("something to lose");
+    let saved = state.to_save().expect("a run to store");
     let mut later = AppState::new(Progress::default());
     later.take_up(&saved);
     assert_eq!(later.kept.latest_run().map(|(route, _)| route), Some(start("lost-success")));
     later.reduce(Action::Go(start("lost-success")));
     assert_eq!(later.to_save(), Some(saved.clone()));
-    // A run that begins otherwise is not this start's: it was rewritten since.
+    // A stored run with different first steps is discarded, because the scenario has changed since.
     let mut other = AppState::new(Progress::default());
     other.take_up(&saved.replace("lost-success", "two-routes"));
     assert_eq!(other.kept.latest_run(), None);
 }
 
 #[test]
-fn a_start_that_was_only_looked_at_is_no_run_to_continue() {
+fn unmodified_scenario_is_not_offered_for_resuming() {
     let mut state = at("duel-begins");
     state.reduce(Action::Go(Route::Home));
     assert_eq!(state.kept.latest_run(), None);
@@ -149,7 +149,7 @@ fn a_start_that_was_only_looked_at_is_no_run_to_continue() {
 }
 
 #[test]
-fn a_new_cluster_is_no_longer_the_start_and_undo_brings_it_back() {
+fn changing_the_cluster_leaves_the_scenario_and_undo_restores_it() {
     let mut state = at("duel-begins");
     let setup = (**state.session().expect("a run").history.world().setup()).clone();
     state.reduce(Action::Rebuild(setup.clone()));
@@ -159,7 +159,7 @@ fn a_new_cluster_is_no_longer_the_start_and_undo_brings_it_back() {
 }
 
 #[test]
-fn what_is_no_start_is_said() {
+fn unknown_scenario_is_reported() {
     let mut state = AppState::new(Progress::default());
     for slug in ["nowhere", "duel"] {
         state.reduce(Action::Go(start(slug)));

@@ -1,9 +1,9 @@
-//! What a start tells its reader to try, tried: each comes out as the start says.
+//! Plays the steps that each scenario suggests to its reader, and checks that the outcome is as described.
 
 use paxoscope::lesson::{BUILT_IN_STARTS, examine, parse};
 
-/// A start, what its reader does then, and what must be seen.
-const TRIES: &[(&str, &str)] = &[
+/// Pairs of a scenario's slug and a script with the suggested steps and their expected outcome.
+const SUGGESTIONS: &[(&str, &str)] = &[
     ("minority-crash", "deliver accept A -> V, W, X\nexpect chosen = foo"),
     ("minority-crash", "crash V\nrestart V\nexpect V: promised = (1,A), accepted = none"),
     ("majority-crash", "deliver accept A -> V\nexpect V: accepted = none\nexpect chosen = none"),
@@ -168,24 +168,24 @@ const TRIES: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn what_a_start_says_comes_true() {
-    let mut complaints = Vec::new();
-    for (slug, lines) in TRIES {
-        let (_, source) = BUILT_IN_STARTS.iter().find(|(name, _)| name == slug).expect("a start");
+fn scenario_suggestions_have_the_described_outcome() {
+    let mut failures = Vec::new();
+    for (slug, lines) in SUGGESTIONS {
+        let (_, source) = BUILT_IN_STARTS.iter().find(|(name, _)| name == slug).expect("a scenario");
         let source = format!("{source}\n```run\n{lines}\n```\n");
         match parse(slug, &source) {
             Ok(lesson) => {
-                complaints.extend(examine(&lesson).1.iter().map(|error| format!("{slug}: {error}")));
+                failures.extend(examine(&lesson).1.iter().map(|error| format!("{slug}: {error}")));
             }
-            Err(error) => complaints.push(format!("{slug}: {error}")),
+            Err(error) => failures.push(format!("{slug}: {error}")),
         }
     }
-    assert!(complaints.is_empty(), "{complaints:#?}");
+    assert!(failures.is_empty(), "{failures:#?}");
 }
 
 #[test]
-fn every_start_is_tried() {
+fn every_scenario_has_a_tested_suggestion() {
     for (slug, _) in BUILT_IN_STARTS {
-        assert!(TRIES.iter().any(|(name, _)| name == slug), "{slug}");
+        assert!(SUGGESTIONS.iter().any(|(name, _)| name == slug), "{slug}");
     }
 }

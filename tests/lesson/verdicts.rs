@@ -1,4 +1,4 @@
-//! Lesson scripts get true verdicts, and errors that name the cause.
+//! Lesson scripts get correct verdicts, and errors that name the cause.
 
 use paxoscope::lesson::{parse, run};
 

@@ -2,7 +2,7 @@
 
 use crate::common::source::{File, code, code_and_literals, files, has_word};
 
-/// The layers in their order, each with those it may import.
+/// The layers in order, each with the layers it may import.
 const LAYERS: [(&str, &[&str]); 13] = [
     ("protocol", &[]),
     ("sim", &["protocol"]),
@@ -25,13 +25,13 @@ const LAYERS: [(&str, &[&str]); 13] = [
     ("compat", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),
 ];
 
-/// The files that are in no layer: they only declare the layers, or start one.
+/// The crate roots, which belong to no layer.
 const OUTSIDE: [&str; 2] = ["lib.rs", "main.rs"];
 
-/// What only the interface and the worker may name: the browser.
+/// Browser crates, which only `ui` and `worker` may use.
 const BROWSER: [&str; 7] = ["yew", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
 
-/// What no layer below the interface may name: clocks, chance, the machine, the console.
+/// Clocks, randomness, I/O and logging, which the core may not use.
 const IMPURE: [&str; 13] = [
     "std::time",
     "Instant",
@@ -48,48 +48,48 @@ const IMPURE: [&str; 13] = [
     "rand",
 ];
 
-/// What breaks the rules in a file of the source, one complaint each.
-fn complaints(file: &File) -> Vec<String> {
-    let mut complaints = Vec::new();
+/// Returns one message for each rule violation in a source file.
+fn violations(file: &File) -> Vec<String> {
+    let mut violations = Vec::new();
     let inside = file.path.strip_prefix("src/").expect("a file of the crate");
     let layer = inside.split_once('/').map_or("", |(layer, _)| layer);
     let known = LAYERS.iter().find(|(name, _)| *name == layer);
     if known.is_none() && !OUTSIDE.contains(&inside) {
-        complaints.push(format!("{}: in no layer of the table", file.path));
+        violations.push(format!("{}: belongs to no layer", file.path));
     }
     let mut depth = depth(inside);
     for (number, line) in (1..).zip(code(&file.text).lines()) {
-        let mut complain = |what: &str| complaints.push(format!("{}:{number}: {what}", file.path));
+        let mut report = |what: &str| violations.push(format!("{}:{number}: {what}", file.path));
         if let Some((_, allowed)) = known {
             for name in after_each(line, "crate::") {
                 let is_reexport = line.starts_with("pub use crate::compat::");
                 if name != layer && !is_reexport && !allowed.contains(&name) {
-                    complain(&format!("{layer} may not import {name:?}"));
+                    report(&format!("{layer} may not import {name:?}"));
                 }
             }
-            // An inline module, as unit tests are, is one level deeper.
+            // An inline test module is one level deeper.
             depth += line.matches("mod tests {").count();
             if supers(line) >= depth {
-                complain("reaches the crate's root by super: say crate::");
+                report("reaches the crate root through super; use crate::");
             }
         }
         if ["ui", "worker"].contains(&layer) || OUTSIDE.contains(&inside) && inside != "lib.rs" {
             continue;
         }
         for word in BROWSER.iter().filter(|word| has_word(line, word)) {
-            complain(&format!("{word} belongs to the interface"));
+            report(&format!("{word} belongs to the interface"));
         }
         for word in IMPURE.iter().filter(|word| has_word(line, word)) {
-            complain(&format!("{word} has no place in the core"));
+            report(&format!("{word} is not allowed in the core"));
         }
         if has_word(line, "rand_chacha") && inside != "sim/random.rs" {
-            complain("chance comes from sim/random.rs");
+            report("randomness must come from sim/random.rs");
         }
     }
-    complaints
+    violations
 }
 
-/// How many `super::` lead from a file's module to the crate's root.
+/// Returns the number of `super::` segments from a file's module to the crate root.
 fn depth(inside: &str) -> usize {
     let parts = inside.split('/').count();
     if inside.ends_with("mod.rs") { parts - 1 } else { parts }
@@ -107,7 +107,7 @@ fn supers(line: &str) -> usize {
     chains.max().unwrap_or(0)
 }
 
-/// The names that follow a prefix in a line; a brace, which hides the names, counts as one.
+/// Returns the name after each occurrence of `prefix` in `line`. A brace, which hides the names, counts as a name.
 fn after_each<'a>(line: &'a str, prefix: &str) -> Vec<&'a str> {
     let name = |(at, _): (usize, &str)| {
         let rest = &line[at + prefix.len()..];
@@ -121,13 +121,13 @@ fn after_each<'a>(line: &'a str, prefix: &str) -> Vec<&'a str> {
 
 #[test]
 fn every_file_keeps_to_its_layer() {
-    let complaints: Vec<String> = files(&["src"], &[".rs"]).iter().flat_map(complaints).collect();
-    assert!(complaints.is_empty(), "{complaints:#?}");
+    let violations: Vec<String> = files(&["src"], &[".rs"]).iter().flat_map(violations).collect();
+    assert!(violations.is_empty(), "{violations:#?}");
 }
 
-/// `cargo xtask test` builds the tests without them.
+/// `cargo xtask test` builds the native tests without these layers.
 #[test]
-fn the_browsers_layers_are_tested_in_browsers() {
+fn browser_layers_have_no_native_tests() {
     let is_tested = |file: &File| file.text.contains(concat!("#[te", "st]"));
     let strays: Vec<String> = files(&["src/ui", "src/worker"], &[".rs"])
         .into_iter()
@@ -138,7 +138,7 @@ fn the_browsers_layers_are_tested_in_browsers() {
 }
 
 #[test]
-fn every_layer_comes_after_those_it_imports() {
+fn every_layer_comes_after_its_imports() {
     for (at, (layer, allowed)) in LAYERS.iter().enumerate() {
         let before: Vec<&str> = LAYERS[..at].iter().map(|(name, _)| *name).collect();
         assert!(allowed.iter().all(|name| before.contains(name)), "{layer}");
@@ -146,14 +146,14 @@ fn every_layer_comes_after_those_it_imports() {
 }
 
 #[test]
-fn the_layers_stand_in_lib_in_their_order() {
+fn lib_declares_the_layers_in_order() {
     let lib = files(&["src/lib.rs"], &[".rs"]).remove(0);
     let declared = after_each(&lib.text, "mod ").join(" ");
     assert_eq!(declared, LAYERS.map(|(layer, _)| layer).join(" "));
 }
 
 #[test]
-fn nothing_reads_the_folder_that_is_not_part_of_the_repository() {
+fn no_file_refers_to_the_shared_folder_outside_the_repository() {
     let outside = concat!("..", "/shared");
     let endings = [".rs", ".toml", ".html", ".css", ".md", ".yml", ".ftl", ".json", ".sh"];
     let places =
@@ -164,7 +164,7 @@ fn nothing_reads_the_folder_that_is_not_part_of_the_repository() {
 }
 
 #[test]
-fn the_checker_and_the_scene_match_on_protocols_only_in_their_protocol_folders() {
+fn check_and_scene_match_on_protocols_only_in_their_protocol_folders() {
     for file in
         files(&["src/check", "src/scene"], &[".rs"]).iter().filter(|it| !it.path.contains("/protocols/"))
     {
@@ -191,11 +191,11 @@ fn nothing_imports_a_deprecated_reexport() {
 }
 
 fn check(path: &str, text: &str) -> usize {
-    complaints(&File { path: path.to_owned(), text: text.to_owned() }).len()
+    violations(&File { path: path.to_owned(), text: text.to_owned() }).len()
 }
 
 #[test]
-fn the_scanner_sees_what_is_forbidden() {
+fn scanner_detects_violations() {
     for (path, text) in [
         ("src/protocol/ids.rs", "use crate::sim::World;"),
         ("src/sim/world.rs", "fn f() { let x: crate::text::Terms; }"),
@@ -224,7 +224,7 @@ fn the_scanner_sees_what_is_forbidden() {
 }
 
 #[test]
-fn the_scanner_lets_pass_what_is_allowed() {
+fn scanner_accepts_allowed_code() {
     for (path, text) in [
         ("src/sim/world.rs", "use crate::protocol::Node;\nuse crate::sim::Event;\nuse super::Event;"),
         ("src/protocol/synod/config.rs", "use super::super::NodeId;\nuse crate::protocol::Value;"),
@@ -243,7 +243,7 @@ fn the_scanner_lets_pass_what_is_allowed() {
 }
 
 #[test]
-fn the_scanner_keeps_lines_apart() {
+fn scanner_preserves_line_numbers() {
     let source = "// one\nlet a = \"two\nthree\"; /* four\nfive */ let b = 'x';\n";
     assert_eq!(code(source).lines().count(), source.lines().count());
     assert_eq!(code_and_literals(source), "\nlet a = \"two\nthree\"; \n let b = 'x';\n");

@@ -1,34 +1,34 @@
-//! What the document on hosts says is said everywhere in the same way.
+//! The server configurations in docs/deploy.md agree with its list of headers.
 
 const DEPLOY: &str = include_str!("../../docs/deploy.md");
 
-/// The headers in the block that the browser tests' server sends, each with its name and value.
+/// Returns the names and values of the documented headers, which the browser tests' server also sends.
 fn headers() -> Vec<(&'static str, &'static str)> {
     let (_, rest) = DEPLOY.split_once("```http\n").expect("a block of headers");
-    let (block, _) = rest.split_once("```").expect("its end");
+    let (block, _) = rest.split_once("```").expect("a closing fence");
     block.lines().map(|line| line.split_once(": ").expect("a header")).collect()
 }
 
-/// The configuration of a server: the block in its language.
+/// Returns the configuration of `server`: the code block tagged with its name.
 fn configuration(server: &str) -> &'static str {
     let (_, rest) = DEPLOY.split_once(&format!("```{server}\n")).expect(server);
-    rest.split_once("```").expect("its end").0
+    rest.split_once("```").expect("a closing fence").0
 }
 
 #[test]
-fn every_server_is_told_to_send_the_headers_that_are_tested() {
+fn every_server_configuration_sends_the_tested_headers() {
     assert_eq!(headers().len(), 3);
     for server in ["apache", "nginx", "caddy"] {
         let configuration = configuration(server);
         for (name, value) in headers() {
             let line = format!("{name} \"{value}\"");
-            assert!(configuration.contains(&line), "{server} does not say {line}");
+            assert!(configuration.contains(&line), "{server} lacks {line}");
         }
     }
 }
 
 #[test]
-fn the_policy_lets_nobody_else_in_and_runs_no_script_within_a_page() {
+fn policy_forbids_other_origins_and_inline_scripts() {
     let (_, policy) = headers()[0];
     let of = |name: &str| {
         policy.split("; ").find_map(|part| part.strip_prefix(name)).unwrap_or_else(|| panic!("no {name}"))

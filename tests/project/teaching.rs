@@ -1,5 +1,5 @@
-//! The course kit: every address in docs/teaching.md opens a lesson where the part that the text names begins, and every
-//! exercise has a solution that reaches its goal, which nobody has reached at the start, in as few steps as any.
+//! The course kit in docs/teaching.md. Every link opens the lesson part that it names, and every exercise has a
+//! shortest solution that reaches the goal only at its last step.
 
 use paxoscope::check::{Bounds, Finder, Goal, Outcome};
 use paxoscope::lesson::{library, run};
@@ -9,10 +9,10 @@ use std::rc::Rc;
 
 const COURSE: &str = include_str!("../../docs/teaching.md");
 
-/// What stands before the address of every link into the page: where `cargo xtask serve` shows it.
+/// The prefix of every link to the page, as served by `cargo xtask serve`.
 const PAGE: &str = "](http://localhost:8080/";
 
-/// The texts and addresses of all links into lessons.
+/// Returns the text and address of every link to a lesson.
 fn links(text: &str) -> Vec<(&str, &str)> {
     let mark = format!("{PAGE}#/lesson/");
     text.match_indices(mark.as_str())
@@ -25,14 +25,14 @@ fn links(text: &str) -> Vec<(&str, &str)> {
 }
 
 #[test]
-fn every_link_leads_into_the_page_from_the_document() {
+fn every_link_points_to_the_page() {
     let links = COURSE.matches("](").count() - COURSE.matches(".md#").count();
     assert!(links > 80, "{links} links");
-    assert_eq!(COURSE.matches(&format!("{PAGE}#/")).count(), links, "a link leads nowhere");
+    assert_eq!(COURSE.matches(&format!("{PAGE}#/")).count(), links, "a link does not point to the page");
 }
 
 #[test]
-fn every_address_opens_the_part_that_the_course_names() {
+fn every_link_opens_the_part_that_it_names() {
     let lessons = library();
     let mut wrong = Vec::new();
     let links = links(COURSE);
@@ -44,7 +44,7 @@ fn every_address_opens_the_part_that_the_course_names() {
             continue;
         };
         let part = lesson.parts.iter().position(|part| part.title == title);
-        let run = run(lesson).expect("it holds");
+        let run = run(lesson).expect("the lesson passes");
         let begins = run.stops.iter().position(|stop| Some(stop.part) == part);
         if begins.map(|stop| stop.to_string()).as_deref() != Some(stop) {
             wrong.push(format!("{address}|{title}|{begins:?}"));
@@ -53,10 +53,10 @@ fn every_address_opens_the_part_that_the_course_names() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-/// A row of a plan: from which minute to which, and the lesson and the part that it opens.
+/// A row of a lecture plan: start minute, end minute, lesson slug and part title.
 type Row<'a> = (usize, usize, &'a str, &'a str);
 
-/// The plans, a list of rows for each deck.
+/// Returns the lecture plan of each deck.
 fn plans() -> Vec<Vec<Row<'static>>> {
     let row = |line: &'static str| {
         let minutes = between(line, "| ", " |").split_once('–')?;
@@ -67,7 +67,7 @@ fn plans() -> Vec<Vec<Row<'static>>> {
 }
 
 #[test]
-fn the_minutes_of_a_plan_add_up() {
+fn plan_minutes_add_up() {
     let plans = plans();
     assert_eq!(plans.len(), 5);
     for plan in plans {
@@ -77,9 +77,9 @@ fn the_minutes_of_a_plan_add_up() {
     }
 }
 
-/// From a row's part to the next row's in the same lesson, or to the lesson's end.
+/// A row covers the parts up to the next row's part in the same lesson, or else up to the end of the lesson.
 #[test]
-fn a_speaker_has_notes_on_every_part_that_a_plan_opens_and_time_to_play_it() {
+fn every_plan_row_has_speaker_notes_and_enough_time() {
     let lessons = library();
     let mut wrong = Vec::new();
     for plan in plans() {
@@ -89,7 +89,7 @@ fn a_speaker_has_notes_on_every_part_that_a_plan_opens_and_time_to_play_it() {
             let begin = part(title).expect("a part");
             let next = plan.get(at + 1).filter(|next| next.2 == slug).and_then(|next| part(next.3));
             let end = next.unwrap_or(lesson.parts.len());
-            let run = run(lesson).expect("it holds");
+            let run = run(lesson).expect("the lesson passes");
             let steps = run.stops.iter().filter(|stop| (begin..end).contains(&stop.part)).count();
             let minutes = to - from;
             if steps > 10 * minutes {
@@ -103,20 +103,20 @@ fn a_speaker_has_notes_on_every_part_that_a_plan_opens_and_time_to_play_it() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-/// What stands between two marks.
+/// Returns the text between `start` and `end`, or an empty string if either is missing.
 fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
     let after = text.split_once(start).map_or("", |(_, after)| after);
     after.split_once(end).map_or("", |(found, _)| found)
 }
 
-/// The bounds of an exercise, as its row names them.
+/// Parses the bounds in an exercise's table cell.
 fn bounds(cell: &str) -> Bounds {
-    let words = if cell == "usual" { "" } else { cell.trim_matches('`') };
-    Bounds::parse(words).unwrap_or_else(|error| panic!("{cell}: {error:?}"))
+    let text = if cell == "usual" { "" } else { cell.trim_matches('`') };
+    Bounds::parse(text).unwrap_or_else(|error| panic!("{cell}: {error:?}"))
 }
 
 #[test]
-fn every_exercise_has_a_solution_and_the_search_finds_no_shorter_one() {
+fn every_exercise_has_a_shortest_solution() {
     let rows: Vec<&str> = COURSE.lines().filter(|line| line.contains("| [start](")).collect();
     let decks = COURSE.split("\n## ").skip(1);
     for deck in decks {
@@ -130,16 +130,16 @@ fn every_exercise_has_a_solution_and_the_search_finds_no_shorter_one() {
             panic!("{name}: no start")
         };
         let Ok(Route::Run(run)) = parse_route(between(solution, PAGE, ")")) else { panic!("{name}: no run") };
-        assert_eq!(*run.setup, setup, "{name}: the solution is of another cluster");
+        assert_eq!(*run.setup, setup, "{name}: the solution uses another cluster");
         let mut world = World::new(Rc::new(setup));
         let (outcome, _) = Finder::new(world.clone(), bounds(within), vec![goal.clone()]).run();
         let Outcome::Found(_, shortest) = outcome else { panic!("{name}: {outcome:?}") };
-        assert_eq!(shortest.len().to_string(), steps, "{name}: what the search finds");
+        assert_eq!(shortest.len().to_string(), steps, "{name}: length of the shortest run");
         let events = run.line().unwrap_or_else(|error| panic!("{name}: {error:?}"));
         assert_eq!(events.len().to_string(), steps, "{name}");
         for event in events {
             assert!(!goal.is_reached(&world), "{name}: reached too early");
-            world.apply(event).expect("it has happened");
+            world.apply(event).expect("the run replays");
         }
         assert!(goal.is_reached(&world), "{name}: not reached");
     }

@@ -1,4 +1,4 @@
-//! A ratchet on tidiness: what is tidy stays so. The length of functions is clippy's business.
+//! Tidiness rules for the source tree. Clippy checks the length of functions.
 
 use crate::common::source::{File, code_and_literals, files, literals};
 
@@ -6,19 +6,19 @@ fn rust() -> Vec<File> {
     files(&["src", "tests", "cli", "xtask", "benches", "examples"], &[".rs"])
 }
 
-fn assert_none(complaints: &[String]) {
-    assert!(complaints.is_empty(), "{complaints:#?}");
+fn assert_none(violations: &[String]) {
+    assert!(violations.is_empty(), "{violations:#?}");
 }
 
 #[test]
-fn every_module_says_what_it_is_for() {
-    let is_silent = |file: &File| !file.text.starts_with("//! ");
-    let silent = rust().into_iter().filter(is_silent).map(|file| file.path);
-    assert_none(&silent.collect::<Vec<_>>());
+fn every_module_has_a_doc_comment() {
+    let is_undocumented = |file: &File| !file.text.starts_with("//! ");
+    let undocumented = rust().into_iter().filter(is_undocumented).map(|file| file.path);
+    assert_none(&undocumented.collect::<Vec<_>>());
 }
 
 #[test]
-fn nothing_is_left_to_do() {
+fn no_todo_or_debug_markers_remain() {
     let marks = [
         concat!("TO", "DO"),
         concat!("FIX", "ME"),
@@ -27,7 +27,7 @@ fn nothing_is_left_to_do() {
         concat!("to", "do!("),
         concat!("unimple", "mented!("),
     ];
-    let mut complaints = Vec::new();
+    let mut violations = Vec::new();
     let places = [
         "src",
         "tests",
@@ -43,35 +43,35 @@ fn nothing_is_left_to_do() {
     for file in files(&places, &[".rs", ".html", ".css", ".ftl", ".md", ".txt", ".toml"]) {
         for (number, line) in (1..).zip(file.text.lines()) {
             if marks.iter().any(|mark| line.contains(mark)) {
-                complaints.push(format!("{}:{number}: {line}", file.path));
+                violations.push(format!("{}:{number}: {line}", file.path));
             }
         }
     }
-    assert_none(&complaints);
+    assert_none(&violations);
 }
 
-/// Where the colours are.
+/// The only file that may define colours.
 const TOKENS: &str = "static/styles/tokens.css";
 
 #[test]
-fn colours_stand_in_the_tokens_only() {
-    let mut complaints = Vec::new();
+fn colours_are_defined_only_in_the_tokens() {
+    let mut violations = Vec::new();
     for file in files(&["static/styles"], &[".css"]) {
         if file.path != TOKENS {
-            complain_of_colours(&file.path, &file.text, &mut complaints);
+            report_colours(&file.path, &file.text, &mut violations);
         }
     }
     for file in files(&["src"], &[".rs"]) {
         for literal in literals(&file.text) {
-            complain_of_colours(&file.path, literal, &mut complaints);
+            report_colours(&file.path, literal, &mut violations);
         }
     }
-    assert_none(&complaints);
+    assert_none(&violations);
 }
 
-fn complain_of_colours(path: &str, text: &str, complaints: &mut Vec<String>) {
+fn report_colours(path: &str, text: &str, violations: &mut Vec<String>) {
     for line in text.lines().filter(|line| has_colour(line)) {
-        complaints.push(format!("{path}: {}", line.trim()));
+        violations.push(format!("{path}: {}", line.trim()));
     }
 }
 
@@ -100,15 +100,15 @@ fn colours_are_recognised() {
 }
 
 #[test]
-fn hashed_collections_are_named_nowhere() {
+fn hashed_collections_are_not_used() {
     let names = [concat!("Hash", "Map"), concat!("Hash", "Set")];
-    let mut complaints = Vec::new();
+    let mut violations = Vec::new();
     for file in rust() {
         let code = code_and_literals(&file.text);
         let found = names.iter().filter(|name| crate::common::source::has_word(&code, name));
-        complaints.extend(found.map(|name| format!("{}: {name}", file.path)));
+        violations.extend(found.map(|name| format!("{}: {name}", file.path)));
     }
-    assert_none(&complaints);
+    assert_none(&violations);
 }
 
 #[test]

@@ -1,19 +1,19 @@
-//! The tutorial for authors: its lessons hold, and its mistakes are told with just the words that stand below them.
+//! The tutorial for authors: its lessons pass, and its mistakes produce exactly the messages printed below them.
 
 use paxoscope::lesson::{Inline, Item, Lesson, parse, report, warnings};
 use paxoscope::share::{Route, parse_route};
 
 const TUTORIAL: &str = include_str!("../../docs/writing-lessons.md");
 
-/// The examples with this mark, each with what stands behind it.
+/// Returns the examples whose fence has the tag `mark`, each with the text that follows it.
 fn examples(mark: &str) -> Vec<(&'static str, &'static str)> {
     let fence = format!("````{mark}\n");
     let pieces = TUTORIAL.split(&fence).skip(1);
-    pieces.map(|piece| piece.split_once("````\n").expect("the example ends")).collect()
+    pieces.map(|piece| piece.split_once("````\n").expect("a closing fence")).collect()
 }
 
 #[test]
-fn the_lessons_hold() {
+fn tutorial_lessons_pass() {
     let lessons = examples("lesson");
     assert_eq!(lessons.len(), 3);
     for (source, _) in lessons {
@@ -23,7 +23,7 @@ fn the_lessons_hold() {
 }
 
 #[test]
-fn the_mistakes_are_told_in_these_words() {
+fn tutorial_mistakes_produce_the_printed_messages() {
     let mistakes = examples("mistake");
     assert_eq!(mistakes.len(), 4);
     for (source, after) in mistakes {
@@ -39,11 +39,11 @@ fn the_mistakes_are_told_in_these_words() {
     }
 }
 
-/// The last one has all that the tutorial promises.
+/// The last example uses every feature that the tutorial promises.
 #[test]
-fn the_whole_lesson_has_a_question_notes_and_a_side_way() {
-    let (source, _) = *examples("lesson").last().expect("there are some");
-    let lesson = parse("tea", source).expect("it is sound");
+fn complete_example_has_a_question_notes_and_a_linked_run() {
+    let (source, _) = *examples("lesson").last().expect("an example");
+    let lesson = parse("tea", source).expect("a valid lesson");
     assert!(lesson.parts[0].notes.contains("Ask who knows"));
     let items = || lesson.parts.iter().flat_map(|part| &part.items);
     let asks = |item: &Item| matches!(item, Item::Ask(question) if question.is_computed());
@@ -52,12 +52,12 @@ fn the_whole_lesson_has_a_question_notes_and_a_side_way() {
     assert_eq!(links.len(), 1);
     let Ok(Route::Run(run)) = parse_route(&links[0]) else { panic!("{}", links[0]) };
     assert_eq!(run.setup, lesson.setup);
-    let world = run.history().expect("it can happen").world().clone();
+    let world = run.history().expect("the run replays").world().clone();
     let chosen = world.ledger().chosen_values();
     assert_eq!(chosen.iter().map(|value| value.as_str()).collect::<Vec<_>>(), ["coffee"]);
 }
 
-/// Where the links in a lesson's paragraphs lead.
+/// Returns the targets of the links in a lesson's paragraphs.
 fn links(lesson: &Lesson) -> Vec<String> {
     let mut links = Vec::new();
     for item in lesson.parts.iter().flat_map(|part| &part.items) {

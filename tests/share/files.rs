@@ -1,4 +1,4 @@
-//! Files: they keep a run whole, they stay readable, and broken ones say what is wrong.
+//! Run files: round trips, compatibility with old files, and errors for invalid ones.
 
 use crate::common::runs::{line_of, tree};
 use paxoscope::protocol::synod::{Config, Switch};
@@ -12,7 +12,7 @@ use paxoscope::sim::{Event, History, Latency, MomentId, NotEnabled, RandomSchedu
 use paxoscope::text::Terms;
 use std::rc::Rc;
 
-/// A file as version 1 wrote it, and must read it for ever.
+/// A file written by format version 1, which must always stay readable.
 const GOLDEN: &str = r#"{
   "paxoscope": 1,
   "cluster": {"protocol":"synod","proposers":[{"name":"A","wants":"foo","first":1},{"name":"B","wants":null,"first":2}],"acceptors":["left","mid","right"],"learners":["L"],"numbers":"pairs","rejections":"answered","learning":"direct","adoption":"highest","promise_quorum":2,"accept_quorum":null,"eager":false},
@@ -47,35 +47,35 @@ const GOLDEN: &str = r#"{
 "#;
 
 #[test]
-fn old_files_are_read_for_ever_and_written_the_same() {
-    let run = parse_file(GOLDEN).expect("sound");
+fn version_1_file_is_read_and_written_unchanged() {
+    let run = parse_file(GOLDEN).expect("valid input");
     assert_eq!(write_file(&run), GOLDEN);
-    let config = run.setup.apart().expect("roles are apart");
+    let config = run.setup.apart().expect("a cluster with separate roles");
     assert_eq!((config.promise_quorum, config.accept_quorum), (Some(2), None));
     assert_eq!(run.terms, Terms::Marshall);
     assert_eq!(run.schedule, Some(Schedule::Random(RandomSchedule::stormy(u64::MAX))));
     assert_eq!(run.names, [(MomentId(11), "B wants <b> too".to_owned())]);
-    let history = run.history().expect("it was read");
+    let history = run.history().expect("the run replays");
     assert_eq!((history.cursor(), history.position(), history.len()), (MomentId(12), 4, 19));
     assert_eq!(history.line().last(), Some(&MomentId(18)));
 }
 
 #[test]
-fn a_tree_comes_back_whole() {
-    let golden = parse_file(GOLDEN).expect("sound").setup;
+fn tree_round_trips() {
+    let golden = parse_file(GOLDEN).expect("valid input").setup;
     for setup in [Rc::new(default_cluster()), golden] {
         for seed in 0..150 {
             let mut history = tree(&setup, seed, 150);
             history.set_name(history.cursor(), &format!("moment {seed}"));
             let schedule = Some(Schedule::Random(RandomSchedule::calm(seed)));
             let run = Run::of(&history, Terms::Standard, schedule);
-            let back = parse_file(&write_file(&run)).expect("it was just written");
+            let back = parse_file(&write_file(&run)).expect("the output parses");
             assert_eq!(back, run);
-            let again = back.history().expect("it has happened");
+            let again = back.history().expect("the run replays");
             assert_eq!(again.len(), history.len());
-            assert!(again.names().eq(history.names()), "names come back");
+            assert!(again.names().eq(history.names()), "names are preserved");
             assert_eq!((again.cursor(), again.line()), (history.cursor(), history.line()));
-            for index in 0..u32::try_from(history.len()).expect("few") {
+            for index in 0..u32::try_from(history.len()).expect("the count fits in a u32") {
                 let (a, b) = (again.moment(MomentId(index)), history.moment(MomentId(index)));
                 assert_eq!((&a.world, a.parent, &a.children), (&b.world, b.parent, &b.children));
             }
@@ -83,13 +83,13 @@ fn a_tree_comes_back_whole() {
     }
 }
 
-/// What a person would write by hand: all that can be left out is.
+/// A hand-written file may omit every optional member.
 #[test]
-fn little_is_needed() {
+fn minimal_file_is_accepted() {
     let text = r#"{"paxoscope": 1, "unknown": [1.5, -2],
         "cluster": {"protocol": "synod", "proposers": [{"name": "A", "first": 1}], "acceptors": ["x"], "learners": []},
         "events": [{"event": "request", "node": "A", "value": "v"}, {"event": "prepare", "node": "A", "number": 5}]}"#;
-    let run = parse_file(&format!("\u{feff}{text}")).expect("sound");
+    let run = parse_file(&format!("\u{feff}{text}")).expect("valid input");
     assert_eq!((run.cursor, run.end, run.schedule.is_none()), (MomentId(2), MomentId(2), true));
     assert_eq!(run.events[1], (MomentId(1), Event::Act(NodeId(0), Act::Prepare { round: 5 })));
 }
@@ -97,22 +97,22 @@ fn little_is_needed() {
 const DOCS: &str = include_str!("../../docs/files.md");
 
 #[test]
-fn the_documented_example_is_a_file_as_it_is_written() {
+fn documented_example_matches_the_written_format() {
     let (_, rest) = DOCS.split_once("```json\n").expect("an example");
-    let (example, _) = rest.split_once("```").expect("its end");
-    let run = parse_file(example).expect("sound");
+    let (example, _) = rest.split_once("```").expect("a closing fence");
+    let run = parse_file(example).expect("valid input");
     let dense = |text: &str| text.split_whitespace().collect::<String>();
-    assert_eq!(dense(&write_file(&run)), dense(example), "only lines are broken otherwise");
+    assert_eq!(dense(&write_file(&run)), dense(example), "only whitespace may differ");
 }
 
-/// The names of members in a text of JSON.
+/// Returns the member names in a JSON text.
 fn members(text: &str) -> impl Iterator<Item = &str> {
     text.split("\":").filter_map(|before| before.rsplit_once('"')).map(|(_, name)| name)
 }
 
 #[test]
-fn the_documentation_names_every_word() {
-    let golden = parse_file(GOLDEN).expect("sound");
+fn documentation_names_every_key_and_option() {
+    let golden = parse_file(GOLDEN).expect("valid input");
     let schedules = [Schedule::InOrder, Schedule::Duel, Schedule::Synchronous, Schedule::RoundRobin];
     let written: String =
         schedules.map(|play| write_file(&Run { schedule: Some(play), ..golden.clone() })).concat() + GOLDEN;
@@ -129,14 +129,14 @@ fn the_documentation_names_every_word() {
     assert_eq!(missing, Vec::<&str>::new());
 }
 
-/// The golden file with one thing changed, and what is said of it.
+/// Asserts that the golden file, with `from` replaced by `to`, is refused with `error` and a complete message.
 #[track_caller]
 fn assert_refused(from: &str, to: &str, error: &FileError) {
     assert!(GOLDEN.contains(from), "{from} is not in the file");
-    let found = parse_file(&GOLDEN.replacen(from, to, 1)).expect_err("it is broken");
+    let found = parse_file(&GOLDEN.replacen(from, to, 1)).expect_err("an invalid file");
     assert_eq!(found, *error, "{from} changed to {to}");
-    let words = found.words();
-    assert!(words.ends_with('.') && !words.contains("[problem") && !words.contains("{$"), "{words}");
+    let message = found.words();
+    assert!(message.ends_with('.') && !message.contains("[problem") && !message.contains("{$"), "{message}");
 }
 
 fn member(
@@ -149,7 +149,7 @@ fn member(
 }
 
 #[test]
-fn every_mistake_is_named() {
+fn invalid_files_get_specific_errors() {
     assert_refused(
         "\"paxoscope\": 1,",
         "\"paxoscope\": 1",
@@ -199,9 +199,9 @@ fn every_mistake_is_named() {
     assert_refused("[\"A\",\"left\"]", "[\"A\"]", &FileError::Run(RunError::NotEnabled { moment: 15, why }));
 }
 
-/// Somebody has deleted a branch, begun it again, and undone both.
+/// The user deletes a branch, repeats its first step, and undoes both.
 #[test]
-fn what_was_done_twice_after_one_moment_stands_there_twice() {
+fn duplicate_sibling_events_round_trip() {
     let mut history = History::new(Rc::new(default_cluster()));
     let prepare = Event::Act(NodeId(0), Act::Prepare { round: 1 });
     let first = history.act(&prepare).expect("enabled");
@@ -217,20 +217,20 @@ fn what_was_done_twice_after_one_moment_stands_there_twice() {
     let run = Run::of(&history, Terms::Standard, None);
     assert_eq!(parse_file(&write_file(&run)).as_ref(), Ok(&run));
     assert_eq!(parse_packed(&write_packed(&run)).as_ref(), Ok(&run));
-    let again = run.history().expect("it has happened");
+    let again = run.history().expect("the run replays");
     assert!(again.names().eq([(first, "first"), (second, "second")]));
 }
 
 #[test]
-fn a_file_names_so_many_moments_and_the_scrubber_shows_some_of_them() {
+fn named_moments_are_limited_and_the_timeline_shows_a_subset() {
     let mut history = History::new(Rc::new(default_cluster()));
     for _ in 0..NAMES_MAX {
-        let event = Schedule::Duel.next(history.world()).expect("a duel goes on for ever");
+        let event = Schedule::Duel.next(history.world()).expect("a duel never ends");
         let moment = history.act(&event).expect("enabled");
         history.set_name(moment, "here");
     }
     let run = Run::of(&history, Terms::Standard, None);
-    let read = parse_file(&write_file(&run)).expect("as many as may be").history().expect("it has happened");
+    let read = parse_file(&write_file(&run)).expect("within the limit").history().expect("the run replays");
     assert_eq!(read.names().count(), NAMES_MAX);
     let flags = timeline(&read, Terms::Standard).flags;
     assert!((100..300).contains(&flags.len()), "{} buttons", flags.len());
@@ -240,19 +240,20 @@ fn a_file_names_so_many_moments_and_the_scrubber_shows_some_of_them() {
 }
 
 #[test]
-fn what_is_too_large_is_refused_before_it_is_read() {
+fn oversized_files_are_refused_before_parsing() {
     let long = " ".repeat(FILE_MAX + 1);
     assert_eq!(parse_file(&long), Err(FileError::TooLarge(FILE_MAX + 1)));
-    let head = &GOLDEN[..GOLDEN.find("\"events\"").expect("it is there")];
+    let head = &GOLDEN[..GOLDEN.find("\"events\"").expect("an events member")];
     let many = format!("{head}\"events\": [{}0]}}", "0,".repeat(EVENTS_MAX));
     assert_eq!(parse_file(&many), Err(FileError::TooManyEvents(EVENTS_MAX + 1)));
     let deep = format!("{head}\"events\": {}", "[".repeat(10_000_000));
     assert!(matches!(parse_file(&deep), Err(FileError::NotJson(_))));
 }
 
-/// A name or a value that hides something, or turns what stands beside it, is refused: a message from y would be told as one to y.
+/// Blank, invisible and direction-changing characters are refused, because a message from y could read as a message to
+/// y.
 #[test]
-fn names_that_can_not_be_seen_as_they_are_are_refused() {
+fn names_with_invisible_characters_are_refused() {
     for odd in ["", " ", "\\u200b", "\\u202eoof", "a\\nb", "x\\u2066"] {
         for place in ["\"A\"", "\"foo\""] {
             let text = GOLDEN.replace(place, &format!("\"{odd}\""));
@@ -261,11 +262,10 @@ fn names_that_can_not_be_seen_as_they_are_are_refused() {
     }
 }
 
-/// Names are text, whatever they hold.
 #[test]
-fn hostile_names_are_text() {
+fn hostile_names_are_escaped_and_round_trip() {
     let hostile = "</script><img src=x>\0\u{202e}";
-    let usual = default_cluster().apart().expect("roles are apart").clone();
+    let usual = default_cluster().apart().expect("a cluster with separate roles").clone();
     let names = ["</script><img src=x>", "\"", "\\"].map(str::to_owned);
     let mut config = Config { acceptors: names.to_vec(), ..usual };
     config.proposers[0].wants = Some(Value::new("\u{1d11e}\\u0000"));

@@ -1,4 +1,4 @@
-//! Whatever is read, nothing breaks: what is accepted can be opened and written again, what is not is refused.
+//! Fuzzes the decoders. No input causes a panic, and every accepted input can be opened and written again.
 //!
 //! A million inputs run with `cargo xtask test --full`.
 
@@ -22,7 +22,7 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 use std::thread;
 
-/// What is bent: valid links, files and traces, addresses of clusters, and lessons as links carry them.
+/// The valid inputs to mutate: links, files, traces, packed runs, cluster addresses and lesson links.
 #[derive(Default)]
 struct Corpus {
     links: Vec<String>,
@@ -33,7 +33,7 @@ struct Corpus {
     lessons: Vec<String>,
 }
 
-/// Lessons that somebody may have written: a short one, and one that packs well.
+/// Two custom lessons: a short one, and one that compresses well.
 const LESSONS: [&str; 2] = [
     include_str!("../../static/lessons/first-minute.md"),
     "---\ntitle: Mine\n---\n\n## One\n\nA prepares, A prepares, A prepares, A prepares, A prepares.\n",
@@ -43,10 +43,10 @@ fn corpus() -> &'static Corpus {
     static CORPUS: OnceLock<Corpus> = OnceLock::new();
     CORPUS.get_or_init(|| {
         let mut corpus = Corpus {
-            lessons: LESSONS.map(|source| write_own_link(source).expect("short")).to_vec(),
+            lessons: LESSONS.map(|source| write_own_link(source).expect("the run fits in a link")).to_vec(),
             ..Corpus::default()
         };
-        let usual = default_cluster().apart().expect("roles are apart").clone();
+        let usual = default_cluster().apart().expect("a cluster with separate roles").clone();
         let odd = Config {
             acceptors: ["left", "mid", "right", "é"].map(str::to_owned).to_vec(),
             numbering: Numbering::Plain,
@@ -57,7 +57,7 @@ fn corpus() -> &'static Corpus {
         for setup in others() {
             corpus.clusters.push(write_route(&Route::Sandbox((*setup).clone())));
             let run = Run::of(&tree(&setup, 5, 24), Terms::usual(&setup), None);
-            corpus.links.push(write_link(&run).expect("short"));
+            corpus.links.push(write_link(&run).expect("the run fits in a link"));
             corpus.files.push(write_file(&run));
             corpus.packed.push(write_packed(&run));
         }
@@ -69,7 +69,7 @@ fn corpus() -> &'static Corpus {
                 history.set_name(history.cursor(), "name");
                 let schedule = Some(Schedule::Random(RandomSchedule::stormy(seed)));
                 let run = Run::of(&history, Terms::Marshall, schedule.clone());
-                corpus.links.push(write_link(&run).expect("short"));
+                corpus.links.push(write_link(&run).expect("the run fits in a link"));
                 corpus.files.push(write_file(&run));
                 corpus.packed.push(write_packed(&run));
                 let line = line_in(&setup, &Schedule::Random(RandomSchedule::stormy(seed)), 6);
@@ -80,7 +80,7 @@ fn corpus() -> &'static Corpus {
     })
 }
 
-/// Constructions whose settings are words, and single-decree Paxos without some of its rules.
+/// Returns protocols with key–value settings, and single-decree Paxos with some rules disabled.
 fn others() -> Vec<Rc<Setup>> {
     let others: [(&str, &[(&str, &str)]); 9] = [
         ("synod", &[("promises", "none"), ("keep-number", "no"), ("choice", "values")]),
@@ -94,7 +94,7 @@ fn others() -> Vec<Rc<Setup>> {
         ("pmmc", &[("office", "ping"), ("collect", "yes")]),
     ];
     let build = |(key, settings): (&str, &[(&str, &str)])| {
-        let mut setup = Setup::usual(key).expect("a construction");
+        let mut setup = Setup::usual(key).expect("a protocol");
         for (name, value) in settings {
             setup.cluster_mut().set(name, value).expect("a setting");
         }
@@ -103,16 +103,16 @@ fn others() -> Vec<Rc<Setup>> {
     others.map(build).into()
 }
 
-/// How an input is made: of which kind, from which valid one, and how that is bent.
+/// The recipe for an input: its kind, the index of a valid input, the mutations to apply, and random bytes.
 type Input = (u8, u8, Vec<(u8, u16, u32)>, Vec<u8>);
 
 fn inputs() -> impl Strategy<Value = Input> {
-    let bends = prop::collection::vec((any::<u8>(), any::<u16>(), any::<u32>()), 0..6);
-    (any::<u8>(), any::<u8>(), bends, prop::collection::vec(any::<u8>(), 0..64))
+    let mutations = prop::collection::vec((any::<u8>(), any::<u16>(), any::<u32>()), 0..6);
+    (any::<u8>(), any::<u8>(), mutations, prop::collection::vec(any::<u8>(), 0..64))
 }
 
-/// Numbers, brackets and words that a reader may trip over.
-const SNAGS: [&[u8]; 20] = [
+/// Numbers, brackets and words that may trip a parser.
+const EDGE_CASES: [&[u8]; 20] = [
     b"18446744073709551616",
     b"4294967295",
     b"-1",
@@ -135,9 +135,9 @@ const SNAGS: [&[u8]; 20] = [
     b"\"message\":4294967295",
 ];
 
-/// Bends bytes: flips, cuts, copies, splices with another input, snags in place of numbers.
-fn bend(bytes: &mut Vec<u8>, bends: &[(u8, u16, u32)], other: &[u8], is_text: bool) {
-    for &(how, at, by) in bends {
+/// Mutates `bytes` by flipping, cutting, copying, splicing with `other`, and inserting edge cases.
+fn mutate(bytes: &mut Vec<u8>, mutations: &[(u8, u16, u32)], other: &[u8], is_text: bool) {
+    for &(how, at, by) in mutations {
         if bytes.is_empty() {
             return;
         }
@@ -157,23 +157,23 @@ fn bend(bytes: &mut Vec<u8>, bends: &[(u8, u16, u32)], other: &[u8], is_text: bo
                 bytes.splice(at.., other[from..].iter().copied());
             }
             5 if is_text => {
-                // A number becomes a snag, or another number.
+                // Replace a number with an edge case or another number.
                 let is_digit = |at: &usize| bytes[*at].is_ascii_digit();
                 if let Some(start) = (at..bytes.len()).find(is_digit) {
                     let end = (start..bytes.len()).find(|at| !is_digit(at)).unwrap_or(bytes.len());
                     let number = (by / 32 % 40).to_string();
-                    let snag = SNAGS.get(by % 32).copied().unwrap_or(number.as_bytes());
-                    bytes.splice(start..end, snag.iter().copied());
+                    let token = EDGE_CASES.get(by % 32).copied().unwrap_or(number.as_bytes());
+                    bytes.splice(start..end, token.iter().copied());
                 }
             }
-            6 if is_text => drop(bytes.splice(at..at, SNAGS[by % SNAGS.len()].iter().copied())),
+            6 if is_text => drop(bytes.splice(at..at, EDGE_CASES[by % EDGE_CASES.len()].iter().copied())),
             _ => bytes[at] = u8::try_from(by % 256).expect("a byte"),
         }
     }
 }
 
-/// A link with these bits and the checksum that belongs to them: what a forger would send.
-fn sealed(body: &[u8]) -> String {
+/// Returns a link with the given body and a valid checksum, as a forger would send.
+fn with_checksum(body: &[u8]) -> String {
     let mut crc: u32 = 0x00b7_04ce;
     for &byte in b"1".iter().chain(body) {
         crc ^= u32::from(byte) << 16;
@@ -185,43 +185,43 @@ fn sealed(body: &[u8]) -> String {
     format!("#/run/1{}", URL_SAFE_NO_PAD.encode([&sum, body].concat()))
 }
 
-/// Reads an input, and lets what is accepted go the whole way. True if it was.
-fn read((kind, base, bends, noise): &Input) -> bool {
+/// Decodes an input and round-trips the result. Returns whether the input was accepted.
+fn read((kind, base, mutations, noise): &Input) -> bool {
     let corpus = corpus();
     let pick = |from: &'static [String], by: u8| from[usize::from(by) % from.len()].as_bytes();
     let text = |from: &'static [String]| {
         let mut bytes = pick(from, *base).to_vec();
-        bend(&mut bytes, bends, pick(from, base.wrapping_mul(7).wrapping_add(1)), true);
+        mutate(&mut bytes, mutations, pick(from, base.wrapping_mul(7).wrapping_add(1)), true);
         String::from_utf8_lossy(&bytes).into_owned()
     };
     let body = |link: &[u8]| {
-        let sealed = URL_SAFE_NO_PAD.decode(&link["#/run/1".len()..]).expect("it was written");
-        sealed[3..].to_vec()
+        let decoded = URL_SAFE_NO_PAD.decode(&link["#/run/1".len()..]).expect("valid Base64");
+        decoded[3..].to_vec()
     };
     match kind % 11 {
         0 => read_link(&text(&corpus.links)),
         1 | 2 => {
             let mut bytes = body(pick(&corpus.links, *base));
-            bend(&mut bytes, bends, &body(pick(&corpus.links, base.wrapping_add(1))), false);
-            read_link(&sealed(&bytes))
+            mutate(&mut bytes, mutations, &body(pick(&corpus.links, base.wrapping_add(1))), false);
+            read_link(&with_checksum(&bytes))
         }
-        3 => read_link(&sealed(noise)),
+        3 => read_link(&with_checksum(noise)),
         4 | 5 => read_file(&text(&corpus.files)),
         8 => {
             let body = |packed: &[u8]| body(&[b"#/run/", packed].concat());
             let mut bytes = body(pick(&corpus.packed, *base));
-            bend(&mut bytes, bends, &body(pick(&corpus.packed, base.wrapping_add(1))), false);
-            parse_packed(&sealed(&bytes)["#/run/".len()..]).is_ok_and(|run| opens(&run))
+            mutate(&mut bytes, mutations, &body(pick(&corpus.packed, base.wrapping_add(1))), false);
+            parse_packed(&with_checksum(&bytes)["#/run/".len()..]).is_ok_and(|run| opens(&run))
         }
         9 => read_cluster(&text(&corpus.clusters)),
         10 => {
             let packed =
-                |link: &[u8]| URL_SAFE_NO_PAD.decode(&link[OWN_LINK.len()..]).expect("it was written");
+                |link: &[u8]| URL_SAFE_NO_PAD.decode(&link[OWN_LINK.len()..]).expect("valid Base64");
             let mut bytes = packed(pick(&corpus.lessons, *base));
-            bend(&mut bytes, bends, &packed(pick(&corpus.lessons, base.wrapping_add(1))), false);
-            let bent = text(&corpus.lessons);
+            mutate(&mut bytes, mutations, &packed(pick(&corpus.lessons, base.wrapping_add(1))), false);
+            let mutated = text(&corpus.lessons);
             read_lesson(&URL_SAFE_NO_PAD.encode(&bytes))
-                | bent.strip_prefix(OWN_LINK).is_some_and(read_lesson)
+                | mutated.strip_prefix(OWN_LINK).is_some_and(read_lesson)
         }
         6 => parse_itf(&text(&corpus.traces)).is_ok_and(|run| opens(&run)),
         _ => {
@@ -235,7 +235,7 @@ fn read_link(link: &str) -> bool {
     match parse_route(link) {
         Ok(_) => parse_link(link).is_ok_and(|run| opens(&run)),
         Err(error) => {
-            // A route needs no mark before it, or may have many; a link has one.
+            // A route may start with any number of `#` signs, but a link has exactly one.
             if link.starts_with("#/run/") {
                 assert_eq!(
                     RouteError::Link(parse_link(link).expect_err("the route is refused")),
@@ -243,12 +243,12 @@ fn read_link(link: &str) -> bool {
                     "{link}"
                 );
             }
-            is_said(&error.words())
+            check_refusal(&error.words())
         }
     }
 }
 
-/// Reads the address of a sandbox. What is accepted is a cluster that can run, and has an address that leads to it.
+/// Parses a sandbox address. An accepted cluster must be able to run, and its address must round-trip.
 fn read_cluster(address: &str) -> bool {
     match parse_route(address) {
         Ok(Route::Sandbox(setup)) => {
@@ -258,11 +258,11 @@ fn read_cluster(address: &str) -> bool {
             true
         }
         Ok(_) => false,
-        Err(error) => is_said(&error.words()),
+        Err(error) => check_refusal(&error.words()),
     }
 }
 
-/// Reads a lesson that a link carries. It may be wrong as a lesson, but then it says so.
+/// Parses the lesson in a link. An invalid lesson must produce an error message.
 fn read_lesson(code: &str) -> bool {
     let Some(source) = parse_own_link(code) else { return false };
     if let Some(link) = write_own_link(&source) {
@@ -270,7 +270,7 @@ fn read_lesson(code: &str) -> bool {
     }
     match lesson::parse("own", &source) {
         Ok(_) => true,
-        Err(error) => is_said(&error.to_string()),
+        Err(error) => check_refusal(&error.to_string()),
     }
 }
 
@@ -278,29 +278,29 @@ fn read_file(text: &str) -> bool {
     match parse_file(text) {
         Ok(run) => opens(&run),
         Err(FileError::TooLarge(_)) => false,
-        Err(error) => is_said(&error.words()),
+        Err(error) => check_refusal(&error.words()),
     }
 }
 
-/// A problem has its sentence; it is no run.
-fn is_said(words: &str) -> bool {
-    assert!(!words.is_empty() && !words.contains("[problem"), "{words}");
+/// Asserts that an error has a message. Returns `false`, because the input was not accepted.
+fn check_refusal(message: &str) -> bool {
+    assert!(!message.is_empty() && !message.contains("[problem"), "{message}");
     false
 }
 
 fn opens(run: &Run) -> bool {
-    let history = run.history().expect("what is accepted can be opened");
+    let history = run.history().expect("an accepted run replays");
     assert_eq!(history.len(), run.events.len() + 1);
     assert_eq!(parse_file(&write_file(run)).as_ref(), Ok(run));
     assert_eq!(parse_packed(&write_packed(run)).as_ref(), Ok(run));
     if let Ok(link) = write_link(run) {
-        let line = parse_link(&link).expect("it was just written");
-        assert_eq!(line.history().expect("it has happened").world(), history.world());
+        let line = parse_link(&link).expect("the output parses");
+        assert_eq!(line.history().expect("the run replays").world(), history.world());
     }
     true
 }
 
-/// Reads so many inputs; returns how many were accepted.
+/// Tries `cases` inputs and returns the number accepted.
 fn run(cases: u32) -> u32 {
     let accepted = Cell::new(0);
     let config = Cases { failure_persistence: None, ..Cases::with_cases(cases) };
@@ -315,21 +315,21 @@ fn run(cases: u32) -> u32 {
 }
 
 #[test]
-fn nothing_that_is_read_breaks_anything() {
+fn mutated_inputs_do_not_panic() {
     let accepted = run(10_000);
     assert!(
         (500..9_500).contains(&accepted),
-        "{accepted} of 10,000 were accepted: the inputs are too tame or too wild"
+        "{accepted} of 10,000 were accepted: the mutations are too weak or too strong"
     );
 }
 
 #[test]
 #[ignore = "a million inputs take minutes"]
-fn a_million_inputs_break_nothing() {
-    // Every runner begins with a seed of its own.
+fn million_mutated_inputs_do_not_panic() {
+    // Each runner has its own seed.
     let accepted: u32 = thread::scope(|scope| {
         let runners = [(); 4].map(|()| scope.spawn(|| run(300_000)));
-        runners.into_iter().map(|runner| runner.join().expect("nothing breaks")).sum()
+        runners.into_iter().map(|runner| runner.join().expect("no runner panics")).sum()
     });
     println!("{accepted} of 1,200,000 inputs were accepted");
 }

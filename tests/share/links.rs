@@ -1,4 +1,4 @@
-//! Links: what they carry, that old ones are read for ever, and that broken ones say so.
+//! Run links: round trips, compatibility with old links, and errors for damaged ones.
 
 use crate::common::cluster;
 use crate::common::runs::{line, line_in, line_of, tree};
@@ -69,7 +69,7 @@ fn everything_unusual() -> Run {
     run
 }
 
-/// A lesson's cluster, in the middle of its line.
+/// Returns a run in a lesson's cluster, with the cursor partway along its line.
 fn lesson() -> Run {
     let config = Config {
         learning: Learning::ViaProposer,
@@ -81,10 +81,10 @@ fn lesson() -> Run {
 }
 
 fn usual() -> Config {
-    default_cluster().apart().expect("roles are apart").clone()
+    default_cluster().apart().expect("a cluster with separate roles").clone()
 }
 
-/// Links that somebody may have kept, with what they lead to.
+/// Returns released links with the runs that they open.
 fn golden() -> Vec<(&'static str, Run)> {
     let stormy = Schedule::Random(RandomSchedule::stormy(2026));
     vec![
@@ -112,10 +112,10 @@ fn golden() -> Vec<(&'static str, Run)> {
     ]
 }
 
-/// A released link must open the same run in every later version.
-/// New kinds of links join; none is changed and none leaves.
+/// A released link must open the same run in every later version. Add cases for new kinds of links, but never change or
+/// remove one.
 #[test]
-fn old_links_are_read_for_ever() {
+fn released_links_open_unchanged() {
     for (link, run) in golden() {
         assert_eq!(parse_link(link).as_ref(), Ok(&run), "{link}");
         assert_eq!(write_link(&run).as_deref(), Ok(link));
@@ -124,29 +124,29 @@ fn old_links_are_read_for_ever() {
 }
 
 #[test]
-fn sixty_events_fit_into_a_line() {
+fn sixty_events_fit_in_a_hundred_characters() {
     let setup = Rc::new(default_cluster());
     for seed in 0..200 {
         for schedule in [RandomSchedule::stormy(seed), RandomSchedule::calm(seed)].map(Schedule::Random) {
             let run = line_of(usual(), Terms::Standard, &line_in(&setup, &schedule, 60));
-            let link = write_link(&run).expect("short");
+            let link = write_link(&run).expect("the run fits in a link");
             assert!(link.len() <= 100, "{} characters", link.len());
         }
     }
 }
 
 #[test]
-fn a_run_of_any_cluster_comes_back() {
+fn run_of_any_cluster_round_trips() {
     let unusual = everything_unusual().setup;
     let lesson = lesson().setup;
     for setup in [Rc::new(default_cluster()), lesson, unusual] {
         for seed in 0..100 {
             let history = tree(&setup, seed, 120);
             let run = Run::of_line(&history, Terms::Marshall, None);
-            let back = parse_link(&write_link(&run).expect("short")).expect("it was just written");
+            let back = parse_link(&write_link(&run).expect("the run fits in a link")).expect("the output parses");
             assert_eq!(back, run);
-            let again = back.history().expect("it has happened");
-            assert_eq!(again.world(), history.world(), "the same world at the cursor, seed {seed}");
+            let again = back.history().expect("the run replays");
+            assert_eq!(again.world(), history.world(), "the same state at the cursor, seed {seed}");
             assert_eq!(again.position(), history.position());
             assert_eq!(again.line().len(), history.line().len());
         }
@@ -154,52 +154,52 @@ fn a_run_of_any_cluster_comes_back() {
 }
 
 #[test]
-fn what_is_not_on_the_line_stays_behind() {
+fn link_omits_branches_and_names() {
     let mut history = tree(&Rc::new(default_cluster()), 5, 200);
     let line = Run::of_line(&history, Terms::Standard, None);
     history.set_name(MomentId(1), "a name");
     let whole = Run::of(&history, Terms::Standard, None);
     assert!(whole.events.len() > line.events.len(), "there are branches");
-    assert_eq!(parse_link(&write_link(&whole).expect("short")), Ok(line));
+    assert_eq!(parse_link(&write_link(&whole).expect("the run fits in a link")), Ok(line));
 }
 
 #[test]
-fn a_link_is_an_address() {
+fn link_parses_as_a_route() {
     let run = lesson();
-    let link = write_link(&run).expect("short");
+    let link = write_link(&run).expect("the run fits in a link");
     let route = Route::Run(Box::new(run));
     assert_eq!(parse_route(&link), Ok(route.clone()));
-    assert_eq!(parse_route(&link[1..]), Ok(route.clone()), "without its mark too");
+    assert_eq!(parse_route(&link[1..]), Ok(route.clone()), "the # is optional");
     assert_eq!(write_route(&route), link);
 }
 
 #[test]
-fn a_run_that_is_too_long_says_how_long() {
+fn overlong_run_reports_its_link_length() {
     let run = line_of(usual(), Terms::Standard, &line(&Schedule::Duel, 10_000));
-    let Err(LinkTooLong { length }) = write_link(&run) else { panic!("10,000 events fit nowhere") };
+    let Err(LinkTooLong { length }) = write_link(&run) else { panic!("10,000 events must not fit") };
     assert!((LINK_MAX + 1..10_000).contains(&length), "{length}");
-    // There is still an address for it: its cluster's.
+    // The route falls back to the cluster's address.
     let address = write_route(&Route::Run(Box::new(run)));
     assert_eq!(parse_route(&address), Ok(Route::Sandbox(default_cluster())));
 }
 
 #[test]
-fn the_longest_links_can_be_read() {
+fn longest_link_can_be_read() {
     let at_most = |events| write_link(&line_of(usual(), Terms::Standard, &line(&Schedule::Duel, events)));
-    // The first number of events that does not fit, by halving.
+    // Binary search for the largest number of events that fits.
     let (mut fits, mut fails) = (60, 8000);
     while fits + 1 < fails {
         let middle = usize::midpoint(fits, fails);
         *(if at_most(middle).is_ok() { &mut fits } else { &mut fails }) = middle;
     }
     let most = fits;
-    let link = at_most(most).expect("it fits");
+    let link = at_most(most).expect("the run fits in a link");
     assert!(link.len() > LINK_MAX - 8);
     assert_eq!(parse_link(&link).map(|run| run.events.len()), Ok(most));
 }
 
 #[test]
-fn every_change_of_a_link_is_noticed() {
+fn every_change_to_a_link_is_detected() {
     for (link, run) in golden() {
         for end in 0..link.len() {
             let shorter = parse_link(&link[..end]);
@@ -221,7 +221,7 @@ fn every_change_of_a_link_is_noticed() {
 }
 
 #[test]
-fn mistakes_are_named() {
+fn invalid_links_get_specific_errors() {
     assert_eq!(parse_link(""), Err(LinkError::Damaged));
     assert_eq!(parse_link("#/run/"), Err(LinkError::Damaged));
     assert_eq!(parse_route("#/run"), Err(RouteError::Page("run".to_owned())));
@@ -234,12 +234,12 @@ fn mistakes_are_named() {
     );
 }
 
-/// A link that some other program made: its checksum fits, and still it tells what can't be.
+/// Another program could write a link with a valid checksum and an invalid cluster.
 #[test]
-fn a_sound_checksum_proves_nothing() {
+fn invalid_cluster_is_refused_despite_a_valid_checksum() {
     let forged = |config: Config| {
         let setup = Rc::new(Setup::Synod(config));
-        parse_link(&write_link(&Run { setup, ..line_of(usual(), Terms::Standard, &[]) }).expect("short"))
+        parse_link(&write_link(&Run { setup, ..line_of(usual(), Terms::Standard, &[]) }).expect("the run fits in a link"))
     };
     let named = |names: [&str; 3]| Config { acceptors: names.map(str::to_owned).to_vec(), ..usual() };
     assert_eq!(forged(named(["a", "a", "b"])), Err(LinkError::Cluster(ConfigError::Names)));
@@ -250,13 +250,13 @@ fn a_sound_checksum_proves_nothing() {
 }
 
 #[test]
-fn a_run_that_can_not_have_happened_is_refused() {
+fn impossible_run_is_refused() {
     let refused = |events: &[(u32, Event)]| {
         let run = Run {
             events: events.iter().map(|(parent, event)| (MomentId(*parent), event.clone())).collect(),
             ..line_of(usual(), Terms::Standard, &[])
         };
-        run.history().map(|history| history.len()).expect_err("it can't have happened")
+        run.history().map(|history| history.len()).expect_err("an impossible run")
     };
     let prepare = || Event::Act(NodeId(0), Act::Prepare { round: 1 });
     let why = NotEnabled::NoSuchMessage;
@@ -267,15 +267,15 @@ fn a_run_that_can_not_have_happened_is_refused() {
     assert_eq!(refused(&[(1, prepare())]), RunError::Parent(1));
     let elsewhere = Run { cursor: MomentId(1), ..line_of(usual(), Terms::Standard, &[]) };
     assert_eq!(elsewhere.history().err(), Some(RunError::Moment(1)));
-    // A link to it has what comes before.
+    // A link keeps the events before the impossible one.
     let run = line_of(usual(), Terms::Standard, &[prepare(), Event::Heal, prepare()]);
-    let link = write_link(&run).expect("short");
+    let link = write_link(&run).expect("the run fits in a link");
     assert_eq!(parse_link(&link).map(|run| run.events.len()), Ok(1));
 }
 
-/// A run made to use up the memory of whoever opens it: every copy doubles what each moment holds.
+/// A run crafted to exhaust memory: every duplicate enlarges all later moments.
 #[test]
-fn a_run_that_would_fill_the_memory_is_refused() {
+fn run_that_would_exhaust_memory_is_refused() {
     let mut events = vec![Event::Act(NodeId(0), Act::Prepare { round: 1 })];
     events.resize(20_000, Event::Duplicate(MsgId(0)));
     let refused = line_of(usual(), Terms::Standard, &events).history().map(|history| history.len());

@@ -1,4 +1,4 @@
-//! Links as mail programs and course platforms deliver them.
+//! Links that mail programs and course platforms have altered.
 
 use paxoscope::app::Section;
 use paxoscope::share::{escaped, parse_route};
@@ -11,7 +11,7 @@ fn mangled(clean: &str) -> Vec<String> {
 }
 
 #[test]
-fn mangled_links_open_the_clean_place() {
+fn mangled_links_open_the_same_page_as_clean_ones() {
     for clean in
         ["#/run/1uYDv6YOMRkkg", "#/lesson/duel/7", "#/own/XY9-_", "#/sandbox?acceptors=5&rejections=answered"]
     {

@@ -21,14 +21,14 @@ const AFFECTED: [(&str, &str, Option<Property>); 4] = [
 ];
 
 fn stored(name: &str) -> Run {
-    parse_file(&case(&format!("errata/{name}.json"))).expect("it opens")
+    parse_file(&case(&format!("errata/{name}.json"))).expect("a valid file")
 }
 
 fn assert_round_trips(run: &Run, name: &str) {
     assert_eq!(&parse_file(&write_file(run)).expect("a file"), run, "{name}");
     assert_eq!(&parse_packed(&write_packed(run)).expect("a packed run"), run, "{name}");
     let line = Run::of_line(&run.history().expect("valid"), run.terms, None);
-    let linked = parse_link(&write_link(&line).expect("short")).expect("a link");
+    let linked = parse_link(&write_link(&line).expect("the run fits in a link")).expect("a link");
     assert_eq!((&linked.setup, &linked.events), (&line.setup, &line.events), "{name}");
     if can_reopen_itf(&line) {
         let traced = parse_itf(&write_itf(&line)).expect("a trace");
@@ -61,26 +61,26 @@ fn affected_links_and_traces_open_like_their_files() {
 }
 
 #[test]
-fn a_run_that_is_still_possible_moves_to_the_corrected_rule() {
+fn run_that_is_still_possible_moves_to_the_corrected_rule() {
     for (name, possible) in [("overwritten-slots", 10), ("stale-reports", 10), ("listed-ranks", 4)] {
         let mut json: serde_json::Value =
             serde_json::from_str(&case(&format!("errata/{name}.json"))).expect("JSON");
         json["events"].as_array_mut().expect("events").truncate(possible);
         (json["cursor"], json["end"]) = (possible.into(), possible.into());
-        let run = parse_file(&json.to_string()).expect("it opens");
+        let run = parse_file(&json.to_string()).expect("a valid file");
         assert_eq!((erratum_notice(&run.setup), run.events.len()), (None, possible), "{name}");
     }
 }
 
 #[test]
-fn an_affected_lesson_is_played_with_a_warning() {
+fn affected_lesson_plays_with_a_warning() {
     let source = case("errata/listed-ranks.md");
-    assert_eq!(run(&parse("ties", &source).expect("a lesson")).expect("it holds").events.len(), 5);
+    assert_eq!(run(&parse("ties", &source).expect("a lesson")).expect("the lesson passes").events.len(), 5);
     assert!(format!("{:?}", warnings(&source)).contains("ties: listed"));
     assert_eq!(warnings(&source.replacen("---\n", "---\nties: listed\n", 1)), []);
 }
 
-/// The migration must leave alone whatever is written today, under either rule.
+/// The migration must not change newly written runs, under either rule.
 #[test]
 fn new_runs_reopen_unchanged() {
     for query in [

@@ -1,5 +1,5 @@
-//! Runs and links of the constructions whose settings are words (the ladder, Paxos Made Moderately Complex) that must be
-//! the same in every later version.
+//! Golden runs and links of the protocols with key–value settings (the ladder and Paxos Made Moderately Complex). They
+//! must stay the same in every later version.
 
 use paxoscope::lesson::{library, start_library};
 use paxoscope::protocol::Setup;
@@ -12,34 +12,34 @@ fn stormy(seed: u64) -> Schedule {
     Schedule::Random(RandomSchedule::stormy(seed))
 }
 
-/// A rung as it is first opened, with these settings changed.
+/// Returns a protocol's default cluster with the given settings changed.
 fn setup(key: &str, settings: &[(&str, &str)]) -> Rc<Setup> {
-    let mut setup = Setup::usual(key).expect("a rung");
+    let mut setup = Setup::usual(key).expect("a protocol");
     for (name, value) in settings {
         setup.cluster_mut().set(name, value).expect("a setting");
     }
     Rc::new(setup)
 }
 
-/// At most this many events of a schedule.
+/// Returns the first `count` events of a schedule, or fewer if it ends.
 fn events(setup: &Rc<Setup>, schedule: &Schedule, count: usize) -> Vec<Event> {
     let mut history = History::new(Rc::clone(setup));
     while history.position() < count
         && let Some(event) = schedule.next(history.world())
     {
-        history.act(&event).expect("a schedule chooses what is enabled");
+        history.act(&event).expect("scheduled events are enabled");
     }
     history.events().cloned().collect()
 }
 
 fn run(setup: &Rc<Setup>, events: &[Event]) -> Run {
-    let end = MomentId(u32::try_from(events.len()).expect("few"));
+    let end = MomentId(u32::try_from(events.len()).expect("the count fits in a u32"));
     let events = (0..).map(MomentId).zip(events.iter().cloned()).collect();
     let (setup, terms) = (Rc::clone(setup), Terms::usual(setup));
     Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }
 }
 
-/// A digest (FNV-1a, 64 bits) of events, as they print themselves.
+/// Returns the 64-bit FNV-1a digest of the events' `Debug` output.
 fn digest(events: &[Event]) -> u64 {
     digest_of(&format!("{events:?}"))
 }
@@ -49,7 +49,8 @@ fn digest_of(text: &str) -> u64 {
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
-/// Rung, settings, schedule, and what came of it. A change here needs a reason: links that name a seed play differently.
+/// Each case has a name, protocol, settings, schedule, and the expected length and digest. Change one only with good
+/// reason, because links that name a seed would play differently.
 #[test]
 fn golden_runs_do_not_change() {
     let many: &[(&str, &str)] = &[("clients", "3"), ("requests", "4")];
@@ -77,18 +78,17 @@ fn golden_runs_do_not_change() {
     assert_eq!(found.flatten().collect::<Vec<_>>(), Vec::<String>::new());
 }
 
-/// A link names a construction, and what is otherwise there than usual. So what is usual stays what it is.
+/// A link stores a protocol and only the settings that differ from its defaults, so the defaults must not change.
 #[test]
 fn usual_clusters_do_not_change() {
-    let words =
-        |key: &str| format!("{key} {:?}\n", Setup::usual(key).expect("a construction").cluster().settings());
-    let all: String = Setup::KEYS.into_iter().map(words).collect();
+    let describe =
+        |key: &str| format!("{key} {:?}\n", Setup::usual(key).expect("a protocol").cluster().settings());
+    let all: String = Setup::KEYS.into_iter().map(describe).collect();
     assert_eq!(digest_of(&all), 0x8ab8_5896_4a2b_064c, "{all}");
 }
 
-/// Links that somebody may have kept.
 #[test]
-fn old_links_are_read_for_ever() {
+fn released_links_open_unchanged() {
     let slots = setup("pmmc", &[("leaders", "3"), ("operations", "Put k 1; Get k"), ("office", "ping")]);
     let cases = [
         run(&setup("two-servers", &[]), &events(&setup("two-servers", &[]), &Schedule::InOrder, 12)),
@@ -107,19 +107,19 @@ fn old_links_are_read_for_ever() {
 }
 
 #[test]
-fn sixty_events_of_every_construction_and_lesson_fit_into_two_hundred_characters() {
-    let constructions = Setup::KEYS.map(|key| (key.to_owned(), setup(key, &[])));
+fn sixty_events_of_every_protocol_and_lesson_fit_in_two_hundred_characters() {
+    let protocols = Setup::KEYS.map(|key| (key.to_owned(), setup(key, &[])));
     let lessons: Vec<_> = library().iter().chain(start_library().iter()).map(Rc::clone).collect();
     let lessons = lessons.iter().map(|lesson| (lesson.slug.clone(), Rc::clone(&lesson.setup)));
-    for (name, setup) in constructions.into_iter().chain(lessons) {
+    for (name, setup) in protocols.into_iter().chain(lessons) {
         for seed in 0..20 {
-            let link = write_link(&run(&setup, &events(&setup, &stormy(seed), 60))).expect("short");
+            let link = write_link(&run(&setup, &events(&setup, &stormy(seed), 60))).expect("the run fits in a link");
             assert!(link.len() <= 200, "{name} {seed}: {} characters", link.len());
         }
     }
 }
 
-/// Both encodings of a cluster open the same run.
+/// Pairs of links to the same run, in the old and the current encoding of the cluster.
 const LINKS: [(&str, &str); 3] = [
     ("#/run/1khcRUw4OTe6N7G3th66O7eWubK5OzK5OZcwwmoMoN1GVG7ia", "#/run/1Zotvb01jm0hEVREUi5hhNQZQbqMqN3E0"),
     (

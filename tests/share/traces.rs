@@ -1,4 +1,4 @@
-//! Traces for other tools, and traces from them.
+//! Exporting traces for other tools, and importing theirs.
 
 use crate::common::runs::{line, line_in, line_of, tree};
 use paxoscope::protocol::synod::{Config, Learning};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 fn usual() -> Config {
-    default_cluster().apart().expect("roles are apart").clone()
+    default_cluster().apart().expect("a cluster with separate roles").clone()
 }
 
 fn storm(seed: u64, events: usize) -> Run {
@@ -21,28 +21,28 @@ fn storm(seed: u64, events: usize) -> Run {
 }
 
 fn end(run: &Run) -> World {
-    let history = run.history().expect("it has happened");
+    let history = run.history().expect("the run replays");
     World::clone(history.world())
 }
 
 #[test]
-fn a_trace_comes_back() {
+fn trace_round_trips() {
     for seed in 0..20 {
         let run = storm(seed, 60);
         let trace = write_itf(&run);
-        // Apalache reads whole numbers only like this (its ADR-015).
+        // Apalache reads integers only in this form (its ADR-015).
         assert!(trace.replace(' ', "").contains("{\"#bigint\":\""));
         assert_eq!(parse_itf(&trace), Ok(run));
     }
     let history = tree(&Rc::new(default_cluster()), 3, 80);
     let line = Run::of_line(&history, Terms::Marshall, None);
-    let back = parse_itf(&write_itf(&line)).expect("it was just written");
+    let back = parse_itf(&write_itf(&line)).expect("the output parses");
     assert_eq!((back.events, back.terms), (line.events, line.terms));
 }
 
-/// A trace that does not say what happened: the same states are explained, if not by the same events.
+/// Without its list of events, a trace must lead to the same state, though possibly by other events.
 #[test]
-fn states_explain_themselves() {
+fn events_are_inferred_from_states() {
     let groups: Vec<NodeSet> =
         [[0, 2].as_slice(), &[1, 3, 4, 5]].map(|group| group.iter().map(|&id| NodeId(id)).collect()).to_vec();
     for seed in 0..20 {
@@ -65,10 +65,10 @@ fn states_explain_themselves() {
     }
 }
 
-/// A trace as Apalache writes one: big integers, sets in another order, a cluster in a variable, and states that stand
-/// there again.
+/// The trace is in Apalache's style: big integers, sets in another order, the cluster in a variable, and repeated
+/// states.
 #[test]
-fn a_trace_of_another_tool_is_read() {
+fn trace_from_another_tool_is_read() {
     let cluster = r##""cluster": {"protocol": "synod", "eager": false, "learners": [], "acceptors": ["x"],
         "proposers": [{"name": "A", "wants": "v", "first": {"#bigint": "7"}}]}"##;
     let state = |index: u32, promised: &str, down: &str| {
@@ -85,20 +85,20 @@ fn a_trace_of_another_tool_is_read() {
         state(3, none, "\"A\", \"x\""),
         state(4, none, "\"x\""),
     ];
-    let run = parse_itf(&trace(&states)).expect("it can have happened");
+    let run = parse_itf(&trace(&states)).expect("a valid trace");
     let events: Vec<Event> = run.events.into_iter().map(|(_, event)| event).collect();
     assert_eq!(events, [Event::Crash(NodeId(1)), Event::Crash(NodeId(0)), Event::Restart(NodeId(0))]);
-    // From nobody down to both in one step: nothing does that.
+    // No single event crashes two nodes.
     assert_eq!(parse_itf(&trace(&[states[0].clone(), states[3].clone()])), Err(TraceError::Unexplained(1)));
     assert_eq!(parse_itf(&trace(&states[2..])), Err(TraceError::Unexplained(0)));
 }
 
 #[test]
-fn a_state_that_does_not_follow_is_named() {
+fn unreachable_state_is_reported_by_index() {
     let text = write_itf(&storm(1, 30));
     let lines: Vec<&str> = text.lines().collect();
     let state = |index: usize| lines.iter().position(|line| line.contains(&format!("{{\"index\":{index}}}")));
-    let gone = state(12).expect("it is there");
+    let gone = state(12).expect("state 12");
     let without: Vec<&str> =
         lines.iter().enumerate().filter(|(at, _)| *at != gone).map(|(_, line)| *line).collect();
     assert_eq!(parse_itf(&without.join("\n")), Err(TraceError::Unexplained(12)));
@@ -107,10 +107,10 @@ fn a_state_that_does_not_follow_is_named() {
 }
 
 #[test]
-fn mistakes_are_named() {
+fn invalid_traces_get_specific_errors() {
     let text = write_itf(&storm(1, 5));
     let long = format!("{{\"states\": [{}0]}}", "0,".repeat(STATES_MAX));
-    for (broken, is_it) in [
+    for (broken, is_expected) in [
         ("[".to_owned(), (|error| matches!(error, TraceError::NotJson(_))) as fn(&TraceError) -> bool),
         ("{}".to_owned(), |error| *error == TraceError::NotItf),
         (r#"{"states": []}"#.to_owned(), |error| *error == TraceError::NotItf),
@@ -122,29 +122,29 @@ fn mistakes_are_named() {
         (text.replace("\"down\":", "\"d\":").replace("\"cut\":", "\"c\":"), |_| false),
     ] {
         match parse_itf(&broken) {
-            // Without some of the variables the others still explain what happened.
+            // The remaining variables are enough to infer the events.
             Ok(run) => assert_eq!(run.events.len(), 5),
             Err(error) => {
-                assert!(is_it(&error), "{error:?}");
-                let words = error.words();
-                assert!(words.ends_with('.') && !words.contains("[problem"), "{words}");
+                assert!(is_expected(&error), "{error:?}");
+                let message = error.words();
+                assert!(message.ends_with('.') && !message.contains("[problem"), "{message}");
             }
         }
     }
     for index in [0, 7] {
         for error in [TraceError::Unknown(index), TraceError::Unexplained(index), TraceError::TooHard(index)]
         {
-            let words = error.words();
-            assert!(words.ends_with('.') && !words.contains("[problem"), "{words}");
+            let message = error.words();
+            assert!(message.ends_with('.') && !message.contains("[problem"), "{message}");
         }
     }
 }
 
-/// The log is what `ShiViz` asks for: pairs of lines; each node's own entry counts its events; and what an entry names
-/// has happened before.
+/// `ShiViz` requires pairs of lines, and vector clocks in which a node's own entry counts its events and the other
+/// entries refer only to earlier events.
 #[test]
-fn the_log_has_clocks_that_shiviz_accepts() {
-    let config = default_cluster().apart().expect("roles are apart").clone();
+fn shiviz_log_has_valid_vector_clocks() {
+    let config = default_cluster().apart().expect("a cluster with separate roles").clone();
     let odd = Config { acceptors: ["a b", "a_b", "{c}"].map(str::to_owned).to_vec(), ..config };
     for config in [usual(), odd] {
         let setup = Rc::new(Setup::Synod(config.clone()));
@@ -168,7 +168,7 @@ fn the_log_has_clocks_that_shiviz_accepts() {
 }
 
 #[test]
-fn a_log_reads_well() {
+fn shiviz_log_has_readable_entries() {
     let log = write_shiviz(&line_of(usual(), Terms::Standard, &line(&Schedule::InOrder, 3)));
     assert!(log.starts_with("A {\"A\":1}\n"), "{log}");
     let lines: Vec<&str> = log.lines().collect();
@@ -177,12 +177,12 @@ fn a_log_reads_well() {
 }
 
 #[test]
-fn events_say_where_why_and_what_was_sent() {
+fn exported_events_list_their_rules_and_messages() {
     let run = storm(4, 50);
     let json: serde_json::Value = serde_json::from_str(&write_events(&run)).expect("JSON");
     let events = json["events"].as_array().expect("a list");
     assert_eq!(events.len(), run.events.len());
-    let history = run.history().expect("it has happened");
+    let history = run.history().expect("the run replays");
     for (event, &id) in events.iter().zip(&history.line()[1..]) {
         let step = history.moment(id).step.as_ref().expect("a step led here");
         let rules: Vec<&str> = step.rules.iter().map(|(_, rule)| rule.key()).collect();
@@ -199,10 +199,9 @@ fn events_say_where_why_and_what_was_sent() {
     assert_eq!(events[0]["step"], 1);
 }
 
-/// What is imported is a run like any other.
 #[test]
-fn a_trace_can_be_saved() {
-    let run = parse_itf(&write_itf(&storm(2, 40))).expect("it can have happened");
+fn imported_trace_can_be_saved() {
+    let run = parse_itf(&write_itf(&storm(2, 40))).expect("a valid trace");
     assert_eq!(parse_file(&write_file(&run)), Ok(run));
     let other = Config { learning: Learning::ViaProposer, learners: Vec::new(), ..usual() };
     let events = line_in(&Rc::new(Setup::Synod(other.clone())), &Schedule::Duel, 30);
@@ -210,44 +209,44 @@ fn a_trace_can_be_saved() {
     assert_eq!(parse_itf(&write_itf(&run)), Ok(run));
 }
 
-/// A file made to keep the tools busy: hundreds of thousands of things that are to be sorted, the last one first.
+/// A file crafted to stall the worker: a set of 400,000 numbers to sort, in reverse order.
 #[test]
-fn a_trace_full_of_sets_is_read_soon() {
+fn trace_with_a_huge_set_is_refused_quickly() {
     let numbers: Vec<String> = (0..400_000).rev().map(|number: u32| number.to_string()).collect();
     let text = format!("{{\"states\": [{{\"x\": {{\"#set\": [{}]}}}}]}}", numbers.join(","));
     assert!(matches!(parse_itf(&text), Err(TraceError::Cluster(_))));
 }
 
-/// As traces were until 2026-12-20: without types, and with messages of various shapes.
+/// Traces written until 2026-12-20 have no types, and their messages vary in shape.
 #[test]
-fn old_traces_are_read_for_ever() {
+fn old_traces_stay_readable() {
     for trace in [
         include_str!("early-traces/synod.itf.json"),
         include_str!("early-traces/two-phase-commit.itf.json"),
         include_str!("early-traces/attempt-2.itf.json"),
     ] {
-        let run = parse_itf(trace).expect("it was written by this page");
-        assert_eq!(run.events.len() + 1, trace.matches("\"index\":").count(), "an event between two states");
+        let run = parse_itf(trace).expect("a released trace");
+        assert_eq!(run.events.len() + 1, trace.matches("\"index\":").count(), "one event between consecutive states");
         let now = write_itf(&run);
-        assert!(now.contains("varTypes") && !trace.contains("varTypes"), "a trace of today says its types");
+        assert!(now.contains("varTypes") && !trace.contains("varTypes"), "only new traces declare their types");
         assert_eq!(parse_itf(&now), Ok(run));
     }
 }
 
-/// A timer that fires and the same done by hand lead to one state. The variable `action` tells which it was.
+/// A timeout and the same action taken manually lead to the same state. The `action` variable distinguishes them.
 #[test]
-fn what_led_to_a_state_is_read_from_its_action() {
+fn action_variable_disambiguates_events() {
     let mut history = History::new(Rc::new(default_cluster()));
     let a = NodeId(0);
-    history.act(&Event::Act(a, Act::Prepare { round: 1 })).expect("it may");
+    history.act(&Event::Act(a, Act::Prepare { round: 1 })).expect("an enabled event");
     let timer = history.world().timers()[0].timer;
-    history.act(&Event::Fire(a, timer)).expect("it runs");
+    history.act(&Event::Fire(a, timer)).expect("an enabled event");
     let line: Vec<Event> = history.events().cloned().collect();
-    let run = line_of(default_cluster().apart().expect("roles are apart").clone(), Terms::Standard, &line);
+    let run = line_of(default_cluster().apart().expect("a cluster with separate roles").clone(), Terms::Standard, &line);
     let trace: serde_json::Value = serde_json::from_str(&write_itf(&run)).expect("JSON");
     let mut trace = trace.as_object().expect("an object").clone();
-    trace.remove("events").expect("they are told whole");
-    let read = parse_itf(&serde_json::to_string(&trace).expect("JSON")).expect("it can have happened");
+    trace.remove("events").expect("an events member");
+    let read = parse_itf(&serde_json::to_string(&trace).expect("JSON")).expect("a valid trace");
     assert_eq!(read.events.into_iter().map(|(_, event)| event).collect::<Vec<_>>(), line);
 }
 

@@ -5,7 +5,7 @@ use paxoscope::protocol::{Rule, Setup};
 use paxoscope::text::{Arg, code_lines, has, say, say_as};
 
 #[test]
-fn what_is_missing_shows_as_its_name() {
+fn missing_message_or_argument_shows_its_name() {
     assert_eq!(say("no-such-key", &[]), "[no-such-key]");
     assert_eq!(say_as("no-such-key", "marshall", &[]), "[no-such-key]");
     assert_eq!(say("", &[]), "[]");
@@ -14,7 +14,7 @@ fn what_is_missing_shows_as_its_name() {
 }
 
 #[test]
-fn a_deck_has_words_of_its_own_or_the_common_ones() {
+fn deck_terms_fall_back_to_the_standard_ones() {
     assert_eq!(say("kind-promise", &[]), "promise");
     assert_eq!(say_as("kind-promise", "marshall", &[]), "ready");
     assert_eq!(say_as("kind-prepare", "marshall", &[]), "prepare");
@@ -22,12 +22,12 @@ fn a_deck_has_words_of_its_own_or_the_common_ones() {
 }
 
 #[test]
-fn of_two_arguments_of_a_name_the_latter_counts() {
+fn last_argument_of_a_name_wins() {
     assert_eq!(say("lesson-by", &[("by", Arg::from("A")), ("by", Arg::from("B"))]), "based on B");
 }
 
 #[test]
-fn the_texts_have_the_code_without_its_comments_and_the_specification() {
+fn code_listings_include_the_specification_and_omit_comments() {
     assert!(code_lines().all(|line| !line.starts_with('#')));
     for head in ["[attempt-1]", "[paxos]", "[tla]"] {
         assert_eq!(code_lines().filter(|line| line.starts_with(head)).count(), 1, "{head}");

@@ -1,4 +1,4 @@
-//! All languages are complete, their lessons are the same lessons, and a run goes on when somebody chooses another one.
+//! Every language is complete, translated lessons match the originals, and switching the language keeps the run.
 
 use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
 use paxoscope::app::{Action, AppState, LocaleSource, Page, Progress, Report};
@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The messages of a language by file and key, and by deck's own words; each with the names of its arguments.
+/// The messages of a language by file, key and deck variant, each with the names of its arguments.
 type Messages = BTreeMap<String, BTreeSet<String>>;
 
 fn folder(tag: &str) -> PathBuf {
@@ -62,7 +62,7 @@ fn arguments(pattern: &Pattern<&str>) -> BTreeSet<String> {
 }
 
 #[test]
-fn every_language_says_all_that_english_says() {
+fn every_language_has_the_same_messages_and_arguments_as_english() {
     let english = messages(ENGLISH);
     assert!(english.len() > 1_000);
     for Language { tag, .. } in languages().skip(1) {
@@ -70,7 +70,7 @@ fn every_language_says_all_that_english_says() {
         let missing: Vec<&String> = english.keys().filter(|key| !other.contains_key(*key)).collect();
         assert!(missing.is_empty(), "{tag} lacks {missing:#?}");
         let left_over: Vec<&String> = other.keys().filter(|key| !english.contains_key(*key)).collect();
-        assert!(left_over.is_empty(), "{tag} has more: {left_over:#?}");
+        assert!(left_over.is_empty(), "{tag} has extra messages: {left_over:#?}");
         for (key, names) in &english {
             assert_eq!(&other[key], names, "{tag}, {key}");
         }
@@ -78,7 +78,7 @@ fn every_language_says_all_that_english_says() {
 }
 
 #[test]
-fn every_lesson_and_start_has_a_title_in_every_language() {
+fn every_lesson_and_scenario_has_a_title_in_every_language() {
     for Language { tag, .. } in languages().skip(1) {
         let english: Vec<Entry> = index().chain(starts()).collect();
         assert!(speak(tag));
@@ -98,10 +98,10 @@ fn every_lesson_and_start_has_a_title_in_every_language() {
 }
 
 #[test]
-fn every_line_of_pseudo_code_is_written_in_every_language() {
-    let constructions = || code_lines().take_while(|line| !line.starts_with("[tla]"));
+fn every_line_of_pseudo_code_is_translated() {
+    let listings = || code_lines().take_while(|line| !line.starts_with("[tla]"));
     let lines: Vec<&str> =
-        constructions().filter(|line| !line.is_empty() && !line.starts_with('[')).collect();
+        listings().filter(|line| !line.is_empty() && !line.starts_with('[')).collect();
     assert!(lines.len() > 400);
     for Language { tag, .. } in languages().skip(1) {
         assert!(speak(tag));
@@ -115,9 +115,8 @@ fn every_line_of_pseudo_code_is_written_in_every_language() {
     }
 }
 
-/// A comment of the specification is not code: it is said in every language.
 #[test]
-fn comments_of_the_specification_are_written_in_every_language() {
+fn specification_comments_are_translated() {
     let lines = code_lines().skip_while(|line| !line.starts_with("[tla]")).skip(1);
     let (mut is_comment, mut comments) = (false, Vec::new());
     for line in lines.take_while(|line| !line.starts_with('[')) {
@@ -141,21 +140,21 @@ fn english(slug: &str) -> Lesson {
     let all = library();
     let starts = start_library();
     let lesson = all.iter().chain(starts.iter()).find(|lesson| lesson.slug == slug);
-    Lesson::clone(lesson.unwrap_or_else(|| panic!("{slug} is a translation of no lesson")))
+    Lesson::clone(lesson.unwrap_or_else(|| panic!("{slug} has no English original")))
 }
 
-/// A description without the places in a file.
-fn placeless(description: &str) -> String {
+/// Removes the source positions from `Debug` output.
+fn without_positions(description: &str) -> String {
     let mut pieces = description.split("Place {");
     let first = pieces.next().unwrap_or_default().to_owned();
     pieces.fold(first, |text, piece| text + piece.split_once('}').map_or("", |(_, rest)| rest))
 }
 
-/// What a translation may not change, part by part.
+/// Returns the structure that a translation must preserve, one string per part.
 fn skeleton(lesson: &Lesson) -> Vec<String> {
     let item = |item: &Item| match item {
         Item::Prose(_) => "prose".to_owned(),
-        Item::Run(lines) => lines.iter().map(|line| placeless(&format!("{:?}\n", line.order))).collect(),
+        Item::Run(lines) => lines.iter().map(|line| without_positions(&format!("{:?}\n", line.order))).collect(),
         Item::Figure(figure) => figure.words(),
         Item::Ask(question) => {
             let consequence = |choice: &Choice| {
@@ -163,7 +162,7 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
             };
             let choices =
                 question.choices.iter().map(|choice| (choice.is_right, &choice.facts, consequence(choice)));
-            placeless(&format!("{:?}", choices.collect::<Vec<_>>()))
+            without_positions(&format!("{:?}", choices.collect::<Vec<_>>()))
         }
     };
     let parts = lesson.parts.iter();
@@ -184,7 +183,7 @@ fn german_is_complete() {
 }
 
 #[test]
-fn translated_lessons_are_the_same_lessons() {
+fn translated_lessons_match_the_originals() {
     assert!(TRANSLATIONS.len() >= 3);
     for (tag, slug, source) in TRANSLATIONS {
         let lesson = parse(slug, source).unwrap_or_else(|error| panic!("{tag}/{slug}.md:{error}"));
@@ -195,7 +194,7 @@ fn translated_lessons_are_the_same_lessons() {
         for (ours, theirs) in ours.iter().zip(&theirs) {
             assert_eq!(ours, theirs, "{tag}/{slug}.md");
         }
-        assert_eq!(run(&lesson).expect("it holds").stops, run(&english).expect("it holds").stops);
+        assert_eq!(run(&lesson).expect("the lesson passes").stops, run(&english).expect("the lesson passes").stops);
     }
 }
 
@@ -215,7 +214,7 @@ fn title(state: &AppState) -> String {
 }
 
 #[test]
-fn in_the_middle_of_a_lesson_all_goes_on_in_the_other_language() {
+fn switching_language_keeps_the_position_in_a_lesson() {
     let mut state = duel_at(20);
     state.reduce(Action::Step);
     let (at, title_before) = (state.session().expect("a run").history.cursor(), title(&state));
@@ -223,7 +222,7 @@ fn in_the_middle_of_a_lesson_all_goes_on_in_the_other_language() {
     choose(&mut state, "de");
     assert_eq!(spoken(), "de");
     let report = Report::of(&state).expect("a lesson is open");
-    assert_ne!(report.step, before.step, "what happened is told in German at once");
+    assert_ne!(report.step, before.step, "the step is described in German immediately");
     assert_ne!(title(&state), title_before);
     assert_eq!(state.session().expect("a run").history.cursor(), at);
     choose(&mut state, ENGLISH);
@@ -234,7 +233,7 @@ fn in_the_middle_of_a_lesson_all_goes_on_in_the_other_language() {
 }
 
 #[test]
-fn what_is_kept_in_words_is_said_anew() {
+fn switching_language_translates_the_open_question_and_clears_the_problem() {
     let mut state = duel_at(4);
     state.reduce(Action::Guess);
     let asked = state.guess.clone().expect("a question").prediction;
@@ -244,16 +243,16 @@ fn what_is_kept_in_words_is_said_anew() {
     let now = state.guess.clone().expect("the question stays").prediction;
     assert_eq!((now.right, now.answers.len(), &now.event), (asked.right, asked.answers.len(), &asked.event));
     assert_ne!(now.question, asked.question);
-    assert_eq!(state.problem, None, "a mistake is not left behind in another language");
+    assert_eq!(state.problem, None, "no error remains in the old language");
 }
 
 #[test]
-fn a_language_is_in_the_address_if_somebody_wants_it() {
+fn address_has_the_language_only_if_it_was_chosen_explicitly() {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Speak("de-AT".to_owned(), LocaleSource::Browser));
     assert_eq!((spoken(), state.address()), ("de", "#/".to_owned()));
     state.reduce(Action::Speak("tlh".to_owned(), LocaleSource::Link));
-    assert_eq!(spoken(), "de", "a language that is not here is not missed");
+    assert_eq!(spoken(), "de", "an unsupported language is ignored");
     state.reduce(Action::Speak("de".to_owned(), LocaleSource::Link));
     assert_eq!(state.address(), "#/?lang=de");
     choose(&mut state, ENGLISH);
@@ -261,26 +260,26 @@ fn a_language_is_in_the_address_if_somebody_wants_it() {
 }
 
 #[test]
-fn the_tools_answer_in_the_language_of_the_page() {
+fn worker_replies_in_the_pages_language() {
     let refusal = || match begin(&write_request(1, &WorkerRequest::OwnSource("?"))) {
         paxoscope::tools::Begun::Answered(Some(reply)) => match parse_reply(&reply) {
-            Some(Reply::Failed(1, words)) => words.to_owned(),
+            Some(Reply::Failed(1, error)) => error.to_owned(),
             other => panic!("{other:?}"),
         },
-        _ => panic!("it is answered at once"),
+        _ => panic!("expected an immediate reply"),
     };
     let english = refusal();
     speak("de");
-    let speech = write_locale();
+    let locale = write_locale();
     speak(ENGLISH);
-    begin(&speech);
+    begin(&locale);
     let german = refusal();
     assert_eq!((spoken(), english == german), ("de", false));
     assert_eq!(german, say("own-bad-link", &[]));
 }
 
 #[test]
-fn numbers_are_written_as_the_language_does() {
+fn numbers_are_formatted_for_the_language() {
     assert_eq!(
         [grouped(999), grouped(1_234_567), tenths(34), tenths(123_456)],
         ["999", "1,234,567", "3.4", "12,345.6"]
@@ -292,7 +291,7 @@ fn numbers_are_written_as_the_language_does() {
     );
 }
 
-/// The words of a text that mention terms, and which.
+/// Returns the glossary mentions in `text`, each with its term's key.
 fn marked(text: &str) -> Vec<(&str, &str)> {
     let pieces = mentions(text, &Met::default()).into_iter();
     let mention = |piece| match piece {
@@ -303,7 +302,7 @@ fn marked(text: &str) -> Vec<(&str, &str)> {
 }
 
 #[test]
-fn the_glossary_follows_the_language_there_and_back() {
+fn glossary_follows_language_changes() {
     let keys = || terms().iter().map(|term| term.key).collect::<Vec<_>>();
     let text = "Die Acceptoren: chosen, gewählt; the acceptors.";
     let (english, in_english) = (keys(), marked(text));
@@ -311,7 +310,7 @@ fn the_glossary_follows_the_language_there_and_back() {
     let chosen = Term::find("chosen").expect("a term");
     for _ in 0..2 {
         speak("de");
-        assert_eq!(keys(), english, "addresses name them in every language");
+        assert_eq!(keys(), english, "keys appear in addresses, so they are not translated");
         assert_eq!(marked(text), [("Acceptoren", "acceptor"), ("chosen", "chosen")]);
         assert_eq!(
             (chosen.name().as_str(), chosen.word_of("helwer").as_deref()),
@@ -324,14 +323,14 @@ fn the_glossary_follows_the_language_there_and_back() {
 }
 
 #[test]
-fn no_words_mention_two_terms() {
+fn no_word_form_belongs_to_two_terms() {
     for tag in languages().map(|language| language.tag) {
         speak(tag);
         let mut seen = BTreeMap::new();
         for term in terms() {
             for form in say(&format!("forms-{}", term.key), &[]).split(", ").filter(|form| *form != "–") {
                 let other = seen.insert(form.to_ascii_lowercase(), term.key);
-                assert_eq!(other, None, "{tag}: “{form}” is a form of {}, too", term.key);
+                assert_eq!(other, None, "{tag}: “{form}” is also a form of {}", term.key);
                 assert_eq!(marked(form), [(form, term.key)], "{tag}");
             }
         }
@@ -340,16 +339,16 @@ fn no_words_mention_two_terms() {
 }
 
 #[test]
-fn the_speakers_window_begins_with_the_english_words() {
+fn speaker_window_defaults_match_the_english_messages() {
     let page = fs::read_to_string(folder("").join("..").join("speaker.html")).expect("a page");
     let mut found = 0;
     for (mark, end) in [("data-word=\"", ">"), ("data-label=\"", ">")] {
         for piece in page.split(mark).skip(1) {
-            let (word, rest) = piece.split_once('"').expect("an end");
-            let said = say(&format!("speaker-{word}"), &[]);
-            let (_, text) = rest.split_once(end).expect("an end");
-            let is_there = text.starts_with(&said) || page.contains(&format!("aria-label=\"{said}\""));
-            assert!(is_there, "{word}: {said}");
+            let (word, rest) = piece.split_once('"').expect("a closing delimiter");
+            let expected = say(&format!("speaker-{word}"), &[]);
+            let (_, text) = rest.split_once(end).expect("a closing delimiter");
+            let is_there = text.starts_with(&expected) || page.contains(&format!("aria-label=\"{expected}\""));
+            assert!(is_there, "{word}: {expected}");
             found += 1;
         }
     }

@@ -1,4 +1,4 @@
-//! A lesson speaks its deck's notation: names of messages and fields, numbers, and what stands for nothing.
+//! A lesson uses its deck's notation for messages, fields, ballots and absent values.
 
 use paxoscope::lesson::{Predicate, parse, run};
 use paxoscope::protocol::{FieldKey, MessageKind, Setup};
@@ -71,13 +71,13 @@ expect in flight: Rejected (5,P1) S2 -> P1
 ```
 ";
 
-/// The world at the end of a lesson.
+/// Returns the final state of a lesson, and its terms.
 fn last_world(source: &str) -> (World, Terms) {
-    let lesson = parse("t", source).expect("a sound lesson");
+    let lesson = parse("t", source).expect("a valid lesson");
     let run = run(&lesson).unwrap_or_else(|error| panic!("{error}"));
     let mut world = World::new(Rc::clone(&lesson.setup));
     for event in &run.events {
-        world.apply(event).expect("the lesson has just been run with it");
+        world.apply(event).expect("an enabled event");
     }
     (world, lesson.terms)
 }
@@ -104,7 +104,7 @@ fn javeds_messages_read_like_calls() {
 }
 
 #[test]
-fn helwers_numbers_name_the_server_first_and_are_ordered_by_round() {
+fn helwers_ballots_name_the_server_first_and_are_ordered_by_round() {
     let (world, terms) = last_world(HELWER);
     let found = labels(&world, terms);
     check(
@@ -114,15 +114,15 @@ fn helwers_numbers_name_the_server_first_and_are_ordered_by_round() {
 }
 
 #[test]
-fn numbers_with_a_dot_are_only_read_where_they_are_written() {
+fn dotted_ballot_needs_a_known_server_and_pair_numbering() {
     let source = HELWER.replace("Prepare 5.4 P5", "Prepare 7.4 P5");
     let error = parse("t", &source).expect_err("there is no server 7");
     assert_eq!((error.line, error.column), (15, 17), "{error}");
-    let error = parse("t", &JAVED.replace("PREPARE 2 A", "PREPARE 1.2 A")).expect_err("numbers are plain");
+    let error = parse("t", &JAVED.replace("PREPARE 2 A", "PREPARE 1.2 A")).expect_err("ballots are plain numbers");
     assert_eq!(error.line, 16, "{error}");
 }
 
-/// The names of fields need only be different at one node.
+/// Returns the field keys of each node of every protocol. Field names need to be unique only within a node.
 fn fields_of_every_node() -> Vec<Vec<FieldKey>> {
     let of = |setup: Setup| {
         let nodes: Vec<_> = setup.nodes().zip(setup.start()).collect();
@@ -135,7 +135,7 @@ fn fields_of_every_node() -> Vec<Vec<FieldKey>> {
 }
 
 #[test]
-fn a_missing_word_falls_back_to_the_standard_one() {
+fn missing_term_falls_back_to_the_standard_one() {
     for (key, terms) in Terms::ALL {
         assert_eq!((Terms::named(key), terms.key()), (Some(terms), key));
         for kind in MessageKind::ALL {
@@ -155,8 +155,8 @@ fn a_missing_word_falls_back_to_the_standard_one() {
 }
 
 #[test]
-fn what_is_typed_may_say_nothing_in_the_decks_words_or_in_the_common_ones() {
-    let lesson = parse("t", JAVED).expect("a sound lesson");
+fn predicates_accept_the_decks_and_the_standard_word_for_none() {
+    let lesson = parse("t", JAVED).expect("a valid lesson");
     let world = World::new(Rc::clone(&lesson.setup));
     let notation = Notation { setup: &lesson.setup, terms: lesson.terms };
     for (text, holds) in [
@@ -178,9 +178,9 @@ fn what_is_typed_may_say_nothing_in_the_decks_words_or_in_the_common_ones() {
 #[test]
 fn links_carry_the_terms() {
     for (_, terms) in Terms::ALL {
-        let lesson = parse("t", JAVED).expect("a sound lesson");
+        let lesson = parse("t", JAVED).expect("a valid lesson");
         let history = History::new(Rc::clone(&lesson.setup));
         let link = write_link(&Run::of_line(&history, terms, None)).expect("a short run");
-        assert_eq!(parse_link(&link).expect("it was just written").terms, terms);
+        assert_eq!(parse_link(&link).expect("the output parses").terms, terms);
     }
 }

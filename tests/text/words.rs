@@ -1,5 +1,5 @@
-//! The catalogue and the code fit: every key that is said exists, every key that exists is said, and every name
-//! that the core gives a thing has its words.
+//! The message catalogue matches the code: every key in use exists, every key is used, and every name in the core has a
+//! message.
 
 use paxoscope::check::Property;
 
@@ -18,12 +18,12 @@ fn keys() -> BTreeSet<String> {
     text::keys().into_iter().collect()
 }
 
-fn assert_none(complaints: &[String]) {
-    assert!(complaints.is_empty(), "{complaints:#?}");
+fn assert_none(violations: &[String]) {
+    assert!(violations.is_empty(), "{violations:#?}");
 }
 
 #[test]
-fn no_key_stands_twice() {
+fn no_key_is_defined_twice() {
     let all = text::keys();
     let mut seen = BTreeSet::new();
     let twice: Vec<String> = all.into_iter().filter(|key| !seen.insert(key.clone())).collect();
@@ -31,12 +31,12 @@ fn no_key_stands_twice() {
 }
 
 #[test]
-fn every_key_can_be_said() {
-    let unsaid: Vec<String> = text::keys().into_iter().filter(|key| !text::has(key)).collect();
-    assert_none(&unsaid);
+fn every_key_resolves() {
+    let unresolved: Vec<String> = text::keys().into_iter().filter(|key| !text::has(key)).collect();
+    assert_none(&unresolved);
 }
 
-/// The keys with a prefix are exactly those that the core's names make: none is missing, none is left over.
+/// Asserts that the keys starting with `prefix` are exactly `prefix` followed by each of `names`.
 #[track_caller]
 fn assert_exactly(prefix: &str, names: impl IntoIterator<Item = &'static str>) {
     let expected: BTreeSet<String> = names.into_iter().map(|name| format!("{prefix}{name}")).collect();
@@ -44,7 +44,7 @@ fn assert_exactly(prefix: &str, names: impl IntoIterator<Item = &'static str>) {
     assert_eq!(found, expected);
 }
 
-/// What the network, crashes and the person do at a step.
+/// The notices for network events, crashes and manual actions.
 const NOTICES: [&str; 12] = [
     "notice-lost-at-crashed-node",
     "notice-dropped",
@@ -61,16 +61,16 @@ const NOTICES: [&str; 12] = [
 ];
 
 #[test]
-fn every_rule_has_its_sentence_and_its_source() {
+fn every_rule_has_an_explanation_and_a_source() {
     assert_exactly("rule-", Rule::keys());
     assert_exactly("source-", Rule::keys().chain(NOTICES));
-    // That a proposal is chosen follows from the rules; all else that a step says has its source.
+    // That a proposal is chosen follows from the rules. Every other notice cites a source.
     let suffixes = NOTICES.map(|key| key.trim_start_matches("notice-"));
     assert_exactly("notice-", suffixes.into_iter().chain(["chosen", "chosen-unnumbered", "chosen-slot"]));
 }
 
 #[test]
-fn every_name_has_its_word() {
+fn every_name_has_a_message() {
     assert_exactly("kind-", MessageKind::ALL.map(MessageKind::key));
     assert_exactly("help-kind-", MessageKind::ALL.map(MessageKind::key));
     assert_exactly("field-", FieldKey::ALL.map(FieldKey::key).into_iter().chain(["stable"]));
@@ -86,7 +86,7 @@ fn every_name_has_its_word() {
 }
 
 #[test]
-fn every_refusal_has_its_reason() {
+fn every_refusal_has_a_reason() {
     let reasons = [
         NotEnabled::NoSuchNode,
         NotEnabled::NoSuchMessage,
@@ -108,12 +108,13 @@ fn every_refusal_has_its_reason() {
     assert_exactly("refused-", reasons.map(NotEnabled::key));
 }
 
-/// What a source says by a literal key: `say("key"`, `say_as("key"`, `say(if … { "key" } else { "key" }`.
-fn said(text: &str) -> Vec<String> {
+/// Returns the literal keys that source code looks up: `say("key"`, `say_as("key"`, `say(if … { "key" } else { "key"
+/// }`.
+fn used_keys(text: &str) -> Vec<String> {
     let pieces: Vec<(Kind, &str)> =
         pieces(text).into_iter().filter(|(kind, _)| *kind != Kind::Comment).collect();
-    let mut said = Vec::new();
-    // Inside `say(if`: its literals in braces are keys.
+    let mut found = Vec::new();
+    // Inside `say(if`, the literals in braces are keys.
     let mut in_choice = false;
     for window in pieces.windows(2) {
         let [(Kind::Code, code), (Kind::Literal, literal)] = window else { continue };
@@ -121,38 +122,38 @@ fn said(text: &str) -> Vec<String> {
         let after = opening.map(|at| code[at..].split_once('(').map_or("", |(_, after)| after.trim()));
         in_choice = match after {
             Some("") => {
-                said.push((*literal).to_owned());
+                found.push((*literal).to_owned());
                 false
             }
             Some(after) => after.starts_with("if "),
             None => in_choice && !code.contains("},"),
         };
         if in_choice && code.trim_end().ends_with('{') {
-            said.push((*literal).to_owned());
+            found.push((*literal).to_owned());
         }
     }
-    said
+    found
 }
 
 #[test]
-fn the_scanner_finds_what_is_said() {
+fn scanner_finds_literal_keys() {
     let source = "say(\"a\", &[]); say_as(\n  \"b\", deck); say(if x { \"c\" } else { \"d\" }, &[(\"n\", \"m\")]); \
                   say(&format!(\"e-{x}\"), &[]); // say(\"f\")\n say(key, \"g\");";
-    assert_eq!(said(source), ["a", "b", "c", "d"]);
+    assert_eq!(used_keys(source), ["a", "b", "c", "d"]);
 }
 
 #[test]
-fn every_key_that_is_said_exists() {
+fn every_used_key_exists() {
     let keys = keys();
-    let mut complaints = Vec::new();
+    let mut violations = Vec::new();
     for file in sources().iter().filter(|file| file.path != "src/text/catalogue.rs") {
-        let missing = said(&file.text).into_iter().filter(|key| !keys.contains(key));
-        complaints.extend(missing.map(|key| format!("{}: {key}", file.path)));
+        let missing = used_keys(&file.text).into_iter().filter(|key| !keys.contains(key));
+        violations.extend(missing.map(|key| format!("{}: {key}", file.path)));
     }
-    assert_none(&complaints);
+    assert_none(&violations);
 }
 
-/// Whether a key is a pattern of the code, `start-{}-summary`, with its holes filled by literals of the code.
+/// Whether `key` matches a format string such as `start-{}-summary`, with each placeholder filled by one of `literals`.
 fn matches(pattern: &str, key: &str, literals: &BTreeSet<&str>) -> bool {
     let Some((before, rest)) = pattern.split_once('{') else {
         return pattern == key;
@@ -164,7 +165,7 @@ fn matches(pattern: &str, key: &str, literals: &BTreeSet<&str>) -> bool {
     ends.into_iter().any(|end| matches(after, &tail[end..], literals))
 }
 
-/// A pattern by which the code makes keys: `kind-{}`, or `{}s` for the plurals of roles.
+/// Whether `literal` is a format string for keys, such as `kind-{}`, or `{}s` for the plurals of roles.
 fn is_pattern(literal: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_lowercase() || "-{}_.".contains(c);
     literal.contains('{')
@@ -198,10 +199,10 @@ fn every_key_of_the_catalogue_is_used() {
         literals.insert(invariant.key());
     }
     let patterns: Vec<&str> = literals.iter().copied().filter(|literal| is_pattern(literal)).collect();
-    // The groups of starts stand in their list.
+    // The keys of scenario groups come from the scenario index.
     let groups: BTreeSet<String> =
         paxoscope::lesson::starts().map(|start| format!("starts-{}", start.chapter)).collect();
-    // What a rule can be instead is said under its key, behind a word of its own.
+    // The keys of a switch's options are built from the switch and the option.
     let switches = Switch::ALL
         .into_iter()
         .flat_map(|switch| switch.options().iter().map(move |option| (switch.key(), *option)));
@@ -211,7 +212,7 @@ fn every_key_of_the_catalogue_is_used() {
         .chain([("counting", "stale"), ("counting", "messages")])
         .map(|(key, option)| format!("option-switch-{key}-{option}"))
         .collect();
-    // So do the terms of the glossary.
+    // Each glossary term has three keys, built from the term's own.
     let of_terms =
         |term: &text::Term| ["term-", "meaning-", "forms-"].map(|prefix| [prefix, term.key].concat());
     let terms: BTreeSet<String> = text::terms().iter().flat_map(of_terms).collect();

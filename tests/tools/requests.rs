@@ -1,4 +1,4 @@
-//! The tools: what the page asks of them arrives, and they answer with the very text that the functions give.
+//! Worker requests round-trip, and their replies match the output of the library functions.
 
 use crate::common::runs::{line, line_of, tree};
 use paxoscope::check::spec::{Constants, TlcFile};
@@ -18,12 +18,12 @@ use paxoscope::tools::{
 };
 use std::rc::Rc;
 
-/// What the tools say to an errand.
+/// Handles `request` and returns the reply's text or its error message.
 fn ask(request: &WorkerRequest<'_>) -> Result<String, String> {
     let reply = answer(&write_request(7, request)).expect("an answer");
     match parse_reply(&reply) {
         Some(Reply::Done(7, text)) => Ok(text.to_owned()),
-        Some(Reply::Failed(7, words)) => Err(words.to_owned()),
+        Some(Reply::Failed(7, message)) => Err(message.to_owned()),
         other => panic!("{other:?}"),
     }
 }
@@ -35,18 +35,18 @@ fn stormy_tree(seed: u64) -> Run {
 }
 
 #[test]
-fn what_is_written_is_read() {
+fn requests_and_replies_round_trip() {
     let wanted = |motif, form, theme| Wanted { motif, form, theme };
-    let mut errands = vec![WorkerRequest::Code("a\nb"), WorkerRequest::Open("{\n}"), WorkerRequest::Open("")];
+    let mut requests = vec![WorkerRequest::Code("a\nb"), WorkerRequest::Open("{\n}"), WorkerRequest::Open("")];
     let writings = [Writing::File, Writing::Itf, Writing::ShiViz, Writing::Events];
     for writing in writings.into_iter().chain(TlcFile::ALL.map(Writing::Tlc)) {
-        errands.push(WorkerRequest::Write(writing, "run"));
+        requests.push(WorkerRequest::Write(writing, "run"));
     }
     for form in [Form::Svg, Form::Tikz, Form::TikzDocument, Form::Mermaid] {
         for motif in [Motif::Stage(3), Motif::Diagram(Stretch { from: 2, to: 11 })] {
             for theme in [Theme::Light, Theme::Dark] {
                 let wanted = wanted(motif, form, theme);
-                errands.push(WorkerRequest::Draw(Picture {
+                requests.push(WorkerRequest::Draw(Picture {
                     wanted,
                     lanes: "1,-0,2",
                     title: "a title",
@@ -55,7 +55,7 @@ fn what_is_written_is_read() {
             }
         }
     }
-    for request in errands {
+    for request in requests {
         assert_eq!(parse_request(&write_request(41, &request)), Some((41, Some(request))));
     }
     for reply in [Reply::Ready("0a1b"), Reply::Done(0, ""), Reply::Done(9, "a\nb"), Reply::Failed(1, "No.")] {
@@ -64,7 +64,7 @@ fn what_is_written_is_read() {
 }
 
 #[test]
-fn what_is_not_understood_is_refused_and_breaks_nothing() {
+fn malformed_requests_and_replies_are_refused() {
     for request in ["", "7", "x code\ny", "code\ny", "-1 code\ny"] {
         assert_eq!(answer(request), None, "{request:?}");
     }
@@ -72,42 +72,42 @@ fn what_is_not_understood_is_refused_and_breaks_nothing() {
     for (end, _) in request.char_indices() {
         assert_eq!(answer(&request[..end]), None);
     }
-    let reply = answer(&request.replace("Code", "Record")).expect("it has an id");
+    let reply = answer(&request.replace("Code", "Record")).expect("a request with an id");
     assert!(matches!(parse_reply(&reply), Some(Reply::Failed(7, _))), "{reply}");
     for reply in ["", "7 done", "x done\n", "7 perhaps\n", "nothing"] {
         assert_eq!(parse_reply(reply), None, "{reply:?}");
     }
     for run in ["", "1", "1AAAA", "{}"] {
-        let lost = ask(&WorkerRequest::Write(Writing::File, run)).expect_err("no run");
-        assert!(lost.ends_with('.') && !lost.contains("[problem"), "{lost}");
+        let error = ask(&WorkerRequest::Write(Writing::File, run)).expect_err("no run");
+        assert!(error.ends_with('.') && !error.contains("[problem"), "{error}");
     }
 }
 
 #[test]
-fn every_run_comes_back_from_its_packed_form() {
+fn every_run_round_trips_through_its_packed_form() {
     for seed in 0..12 {
         let run = stormy_tree(seed);
         assert_eq!(parse_packed(&write_packed(&run)), Ok(run));
     }
     for lesson in library().iter() {
-        let played = paxoscope::lesson::run(lesson).expect("it is sound");
+        let played = paxoscope::lesson::run(lesson).expect("a valid lesson");
         let mut history = History::new(Rc::clone(&lesson.setup));
         for event in &played.events {
-            history.act(event).expect("it is enabled");
+            history.act(event).expect("an enabled event");
         }
         let run = Run::of(&history, lesson.terms, None);
         assert_eq!(parse_packed(&write_packed(&run)), Ok(run), "{}", lesson.slug);
     }
     for key in Setup::KEYS {
-        let setup = Rc::new(Setup::usual(key).expect("a usual cluster"));
+        let setup = Rc::new(Setup::usual(key).expect("a default cluster"));
         let run = Run::of(&tree(&setup, 5, 30), Terms::Standard, Some(Schedule::InOrder));
         assert_eq!(parse_packed(&write_packed(&run)), Ok(run), "{key}");
     }
 }
 
-/// A browser may have kept it for years.
+/// A browser may store a packed run for years.
 #[test]
-fn a_run_that_was_packed_once_is_read_for_ever() {
+fn released_packed_run_stays_readable() {
     let run = stormy_tree(3);
     assert_eq!(write_packed(&run), PACKED);
     assert_eq!(parse_packed(PACKED), Ok(run));
@@ -118,20 +118,20 @@ fn a_run_that_was_packed_once_is_read_for_ever() {
 const PACKED: &str = "18nah6YEWB6KdHvN8xvuoW4Ga3u44KczjO76FSt41mBPwLuFHtoDock0MrkylhBxQE5h1PFAToA";
 
 #[test]
-fn a_packed_run_that_was_altered_is_refused() {
+fn altered_packed_run_is_refused() {
     let packed = write_packed(&stormy_tree(1));
     for at in 0..packed.len() {
         let mut bytes = packed.clone().into_bytes();
         bytes[at] = if bytes[at] == b'x' { b'y' } else { b'x' };
-        let altered = String::from_utf8(bytes).expect("signs");
+        let altered = String::from_utf8(bytes).expect("ASCII");
         assert!(parse_packed(&altered).is_err(), "{at}");
         assert!(parse_packed(&packed[..at]).is_err(), "{at}");
     }
 }
 
-/// Well sealed, but no page writes it: as a file it could not be opened again.
+/// The checksum is valid, but the page never writes an empty name, and a file with one could not be reopened.
 #[test]
-fn a_packed_run_with_an_empty_name_is_refused() {
+fn packed_run_with_an_empty_name_is_refused() {
     let mut run = Run::of_line(&History::new(Rc::new(default_cluster())), Terms::Standard, None);
     run.names = vec![(MomentId(0), "here".to_owned())];
     assert_eq!(parse_packed(&write_packed(&run)).as_ref(), Ok(&run));
@@ -140,12 +140,12 @@ fn a_packed_run_with_an_empty_name_is_refused() {
 }
 
 #[test]
-fn files_are_those_of_the_functions_byte_for_byte() {
+fn exported_files_match_the_library_byte_for_byte() {
     for seed in 0..6 {
         let run = stormy_tree(seed);
         let packed = write_packed(&run);
         assert_eq!(ask(&WorkerRequest::Write(Writing::File, &packed)), Ok(write_file(&run)));
-        let history = run.history().expect("it has happened");
+        let history = run.history().expect("the run replays");
         let line = Run::of_line(&history, run.terms, run.schedule.clone());
         let packed = write_packed(&line);
         for (writing, write) in [
@@ -158,9 +158,9 @@ fn files_are_those_of_the_functions_byte_for_byte() {
     }
 }
 
-/// The page sends the line only, and lanes as text; what is drawn is the same as from the whole tree.
+/// The page sends only the current line, and the lanes as text. The picture must match one drawn from the whole tree.
 #[test]
-fn pictures_are_those_of_the_functions_byte_for_byte() {
+fn exported_pictures_match_the_library_byte_for_byte() {
     for seed in 0..6 {
         let mut history = tree(&Rc::new(default_cluster()), seed, 40);
         history.set_name(history.cursor(), "here");
@@ -182,8 +182,8 @@ fn pictures_are_those_of_the_functions_byte_for_byte() {
                     let wanted = Wanted { motif, form, theme: Theme::Dark };
                     let subject =
                         Subject { history: &history, terms: Terms::Marshall, lanes, title: "A & B" };
-                    let words = lanes.write(&setup);
-                    let picture = Picture { wanted, lanes: &words, title: "A & B", run: &line };
+                    let encoded = lanes.write(&setup);
+                    let picture = Picture { wanted, lanes: &encoded, title: "A & B", run: &line };
                     assert_eq!(
                         ask(&WorkerRequest::Draw(picture)),
                         Ok(export(subject, wanted)),
@@ -195,9 +195,9 @@ fn pictures_are_those_of_the_functions_byte_for_byte() {
     }
 }
 
-/// The same text as `cargo xtask explore spec --tlc` writes.
+/// The text must match the output of `cargo xtask explore spec --tlc`.
 #[test]
-fn the_specification_for_tlc_is_that_of_the_runs_cluster() {
+fn tlc_files_match_the_runs_cluster() {
     let setup = Setup::Synod(Config::apart(3, 5, 1));
     let run = write_packed(&Run::of(&History::new(Rc::new(setup)), Terms::Standard, None));
     let constants = Constants { acceptors: 5, values: 3, ballots: 3 };
@@ -209,7 +209,7 @@ fn the_specification_for_tlc_is_that_of_the_runs_cluster() {
 }
 
 #[test]
-fn a_code_is_that_of_its_text_and_there_is_none_for_a_text_too_long() {
+fn qr_code_matches_its_text_and_is_empty_if_the_text_is_too_long() {
     let text = "https://paxoscope.example/#/run/1Hmee6YOAAA";
     let code = ask(&WorkerRequest::Code(text)).expect("a code");
     assert!(Qr::of(text).is_some());
@@ -219,15 +219,15 @@ fn a_code_is_that_of_its_text_and_there_is_none_for_a_text_too_long() {
 }
 
 #[test]
-fn whatever_holds_a_run_is_opened() {
-    let config = default_cluster().apart().expect("roles are apart").clone();
+fn files_traces_and_links_open_as_runs() {
+    let config = default_cluster().apart().expect("a cluster with separate roles").clone();
     let run = line_of(config, Terms::Standard, &line(&Schedule::InOrder, 14));
-    let link = write_link(&run).expect("short");
+    let link = write_link(&run).expect("the run fits in a link");
     for text in [write_file(&run), write_itf(&run), link.clone(), format!("  https://x.example/y{link}\n")] {
         let packed = ask(&WorkerRequest::Open(&text)).expect("a run");
         assert_eq!(parse_packed(&packed).as_ref(), Ok(&run));
     }
-    for (text, words) in [
+    for (text, expected) in [
         ("", "not valid JSON"),
         ("{}", "not a Paxoscope run"),
         ("{\"paxoscope\": 99}", "newer"),
@@ -235,6 +235,6 @@ fn whatever_holds_a_run_is_opened() {
         ("{\"states\": [{}]}", "cluster"),
     ] {
         let found = ask(&WorkerRequest::Open(text)).expect_err("no run");
-        assert!(found.contains(words), "{text}: {found}");
+        assert!(found.contains(expected), "{text}: {found}");
     }
 }

@@ -64,7 +64,7 @@ fn page_size(page: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Three runs per fault profile, so that background load shows as an outlier.
+/// Runs three times per fault profile, so that background load shows as an outlier.
 fn simulator(workspace: &Workspace) -> Result<()> {
     for fault_profile in ["stormy", "calm"] {
         for _ in 0..3 {
@@ -78,7 +78,7 @@ fn simulator(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Three runs, as for the simulator.
+/// Runs three times, as for the simulator.
 fn multi_paxos(workspace: &Workspace) -> Result<()> {
     for _ in 0..3 {
         process::run(&mut example(workspace, "multi_paxos"))?;
@@ -86,7 +86,7 @@ fn multi_paxos(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// An example program, built as the tools are, without the page.
+/// Returns the command that runs an example in the release profile, without the page's features.
 fn example(workspace: &Workspace, name: &str) -> Command {
     let mut command =
         workspace.cargo(&["run", "--profile", "release", "-p", "paxoscope", "--no-default-features"]);

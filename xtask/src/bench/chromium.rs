@@ -1,4 +1,4 @@
-//! The search as a module in Chromium: built, called on a page that has nothing else, and timed there.
+//! Builds the search as a WebAssembly module, and times it on an otherwise empty page in Chromium.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -26,14 +26,14 @@ while (performance.now() < end) {
 }
 document.body.textContent = `shortest ${shortest} ms`;";
 
-/// The page that has the module in it.
+/// A page that embeds the module, and the browser that opens it.
 pub struct Module {
     page: PathBuf,
     browser: PathBuf,
 }
 
 impl Module {
-    /// Builds it with a profile of `Cargo.toml`.
+    /// Builds the module with the given Cargo profile, and writes the page.
     pub fn build(workspace: &Workspace, profile: &str) -> Result<Self> {
         tools::wasm_target(workspace)?;
         let target = ["--target", "wasm32-unknown-unknown", "--bin", "in_browser"];
@@ -52,7 +52,7 @@ impl Module {
         Ok(Module { page: file, browser: browsers::chromium_itself()? })
     }
 
-    /// The shortest time that a search took in five seconds, in seconds.
+    /// Repeats the search for five seconds and returns its shortest time, in seconds.
     pub fn shortest(&self, workspace: &Workspace) -> Result<f64> {
         let profile = workspace.target.join(format!("in-browser-{}", std::process::id()));
         let mut chromium = Command::new(&self.browser);
@@ -60,11 +60,11 @@ impl Module {
         chromium.args(["--disable-background-networking", "--disable-component-update", "--disable-sync"]);
         chromium.args(is_root().then_some("--no-sandbox"));
         chromium.arg(format!("--user-data-dir={}", profile.display()));
-        let said = output(chromium.arg(format!("file://{}", self.page.display())));
+        let dom = output(chromium.arg(format!("file://{}", self.page.display())));
         fs::remove_dir_all(&profile).ok();
-        let said = said.context("cannot run Chromium")?;
-        let time = said.split_once("shortest ").and_then(|(_, rest)| rest.split_once(" ms"));
+        let dom = dom.context("cannot run Chromium")?;
+        let time = dom.split_once("shortest ").and_then(|(_, rest)| rest.split_once(" ms"));
         let time = time.and_then(|(time, _)| time.parse::<f64>().ok());
-        time.map(|ms| ms / 1_000.0).with_context(|| format!("the search failed in Chromium: {said:.2000}"))
+        time.map(|ms| ms / 1_000.0).with_context(|| format!("the search failed in Chromium: {dom:.2000}"))
     }
 }

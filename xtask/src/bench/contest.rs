@@ -1,4 +1,5 @@
-//! `cargo xtask bench check`: our search beside others, on the same models, in turn and in one run.
+//! `cargo xtask bench check`: compares our search with Stateright and TLC on the same models, alternating within one
+//! run.
 
 use std::fs;
 use std::process::Command;
@@ -10,21 +11,21 @@ use crate::process::{output, run};
 use crate::tlc;
 use crate::workspace::Workspace;
 
-/// Where the table stands, between two comments.
+/// The document that holds the results table, between the two `MARKS`.
 const REPORT: &str = "docs/performance.md";
 const MARKS: [&str; 2] = ["<!-- cargo xtask bench check -->\n", "<!-- until here -->\n"];
 
-/// What both searches go through.
+/// A model that both our search and Stateright check.
 struct Model {
     title: &'static str,
     arguments: &'static str,
-    /// How many times as fast as Stateright ours should be.
+    /// The target speedup over Stateright.
     target: f64,
-    /// How often each has a turn. What is told is the median.
+    /// The number of runs per checker. The median is reported.
     rounds: usize,
 }
 
-/// For all that takes seconds.
+/// The number of rounds for searches that take only seconds.
 const ROUNDS: usize = 3;
 
 const SPECIFICATION: Model = Model {
@@ -62,26 +63,26 @@ const MODELS: [Model; 6] = [
     },
 ];
 
-/// What one search says of itself.
+/// The statistics that one search prints.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Found {
+struct Measurement {
     distinct: f64,
     generated: f64,
     bytes: f64,
-    /// Processor time.
+    /// The CPU time in seconds.
     seconds: f64,
-    /// The shortest time of day that a search took.
+    /// The shortest wall-clock time of a search, in seconds.
     shortest: f64,
 }
 
-impl Found {
-    /// States a second.
+impl Measurement {
+    /// Returns distinct states per second.
     fn rate(&self) -> f64 {
         self.distinct / self.seconds
     }
 }
 
-/// Measures everybody, prints what comes out, and writes it into the report.
+/// Runs all benchmarks, prints the results and writes them to the report.
 pub fn measure(workspace: &Workspace) -> Result<()> {
     run(&mut workspace.cargo(&["build", "--profile", "release", "-p", "paxoscope-benches"]))?;
     let mut table = String::from("| Model | Target | Result |\n|---|---|---|\n");
@@ -91,35 +92,35 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
         table.push('\n');
     };
     for model in MODELS {
-        add(beside_stateright(workspace, &model)?);
+        add(compare_with_stateright(workspace, &model)?);
     }
     let title = "Specification in WebAssembly (Chromium), 4 acceptors, 2 values, 2 ballots: 20,609 states";
     add(in_chromium(workspace, "release", title, "at least 0.6 of native")?);
     let title = "The same, optimized for size";
     add(in_chromium(workspace, "web", title, "")?);
-    match beside_tlc(workspace)? {
+    match compare_with_tlc(workspace)? {
         Some(row) => add(row),
-        None => println!("TLC can't be had here, and the table goes without it."),
+        None => println!("TLC is not available, so the table omits it."),
     }
     add(memory(workspace)?);
     write_report(workspace, &table)
 }
 
-/// One search, in a process of its own.
-fn search(workspace: &Workspace, arguments: &str) -> Result<Found> {
+/// Runs one search in a separate process.
+fn search(workspace: &Workspace, arguments: &str) -> Result<Measurement> {
     let program = workspace.target.join("release").join(crate::process::executable("paxoscope-benches"));
-    let said = output(Command::new(program).args(arguments.split(' ')));
-    let said = said.with_context(|| format!("`paxoscope-benches {arguments}` failed"))?;
-    read(&said).with_context(|| format!("`paxoscope-benches {arguments}` said: {said}"))
+    let stdout = output(Command::new(program).args(arguments.split(' ')));
+    let stdout = stdout.with_context(|| format!("`paxoscope-benches {arguments}` failed"))?;
+    read(&stdout).with_context(|| format!("`paxoscope-benches {arguments}` printed: {stdout}"))
 }
 
-fn read(said: &str) -> Option<Found> {
-    let words: Vec<&str> = said.split_whitespace().collect();
+fn read(stdout: &str) -> Option<Measurement> {
+    let words: Vec<&str> = stdout.split_whitespace().collect();
     let number = |name: &str| {
         let place = words.iter().position(|word| *word == name)?;
         words.get(place + 1)?.parse::<f64>().ok()
     };
-    Some(Found {
+    Some(Measurement {
         distinct: number("distinct")?,
         generated: number("generated")?,
         bytes: number("bytes")?,
@@ -128,13 +129,13 @@ fn read(said: &str) -> Option<Found> {
     })
 }
 
-/// The one in the middle by its rate.
-fn median(mut all: Vec<Found>) -> Result<Found> {
+/// Returns the measurement with the median rate.
+fn median(mut all: Vec<Measurement>) -> Result<Measurement> {
     all.sort_by(|a, b| a.rate().total_cmp(&b.rate()));
     all.get(all.len() / 2).copied().context("nothing was measured")
 }
 
-fn beside_stateright(workspace: &Workspace, model: &Model) -> Result<String> {
+fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<String> {
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for _ in 0..model.rounds {
         let [our, their] = ["ours", "stateright"]
@@ -163,25 +164,26 @@ fn beside_stateright(workspace: &Workspace, model: &Model) -> Result<String> {
     ))
 }
 
-/// The same search as a module in Chromium. There nobody tells processor time, so the shortest times are compared.
+/// Compares the search in Chromium with the native one. Browsers do not report CPU time, so this uses the shortest
+/// wall-clock times.
 fn in_chromium(workspace: &Workspace, profile: &str, title: &str, target: &str) -> Result<String> {
     let module = Module::build(workspace, profile)?;
-    let (mut here, mut there) = (f64::MAX, f64::MAX);
+    let (mut native, mut browser) = (f64::MAX, f64::MAX);
     let mut distinct = 0.0;
     for _ in 0..ROUNDS {
         let ours = search(workspace, "small")?;
-        (here, distinct) = (here.min(ours.shortest), ours.distinct);
-        there = there.min(module.shortest(workspace)?);
+        (native, distinct) = (native.min(ours.shortest), ours.distinct);
+        browser = browser.min(module.shortest(workspace)?);
     }
     Ok(format!(
         "| {title} | {target} | **{:.2}**: {} vs {} states/s |",
-        here / there,
-        rounded(distinct / there),
-        rounded(distinct / here),
+        native / browser,
+        rounded(distinct / browser),
+        rounded(distinct / native),
     ))
 }
 
-fn beside_tlc(workspace: &Workspace) -> Result<Option<String>> {
+fn compare_with_tlc(workspace: &Workspace) -> Result<Option<String>> {
     let Some(seconds) = tlc::time(workspace)? else { return Ok(None) };
     let ours = search(workspace, &format!("ours {}", SPECIFICATION.arguments))?;
     let rate = ours.distinct / seconds;
@@ -192,22 +194,22 @@ fn beside_tlc(workspace: &Workspace) -> Result<Option<String>> {
     )))
 }
 
-/// How many states a second memory would allow a search that asks one table for everything that it comes to.
+/// Compares the search's rate with the limit that memory access sets, assuming one table lookup per generated state.
 fn memory(workspace: &Workspace) -> Result<String> {
     let ours = search(workspace, "ours specification 4")?;
     let access = search(workspace, "memory 128")?;
-    let most = access.rate() / (ours.generated / ours.distinct);
+    let limit = access.rate() / (ours.generated / ours.distinct);
     Ok(format!(
         "| Specification, 4 ballots: {} states | memory bound: {} states/s | **{:.0}%** of the bound: {} states/s; {:.0} bytes per state |",
         grouped(ours.distinct),
-        rounded(most),
-        100.0 * ours.rate() / most,
+        rounded(limit),
+        100.0 * ours.rate() / limit,
         rounded(ours.rate()),
         ours.bytes / ours.distinct,
     ))
 }
 
-/// A number with three digits that count, or in millions.
+/// Formats a number rounded to the nearest thousand, or in millions with one decimal.
 fn rounded(number: f64) -> String {
     if number >= 1e6 {
         format!("{:.1} million", number / 1e6)
@@ -216,7 +218,7 @@ fn rounded(number: f64) -> String {
     }
 }
 
-/// A whole number with commas.
+/// Formats a whole number with thousands separators.
 fn grouped(number: f64) -> String {
     let digits = format!("{number:.0}");
     let mut text = String::new();
@@ -236,7 +238,7 @@ fn write_report(workspace: &Workspace, table: &str) -> Result<()> {
     fs::write(&file, new).with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// The text with something else between the marks.
+/// Replaces the text between the marks with `table`. Returns `None` if a mark is missing.
 fn between(text: &str, table: &str) -> Option<String> {
     let [start, end] = MARKS;
     let (before, rest) = text.split_once(start)?;
@@ -249,21 +251,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_search_says_is_understood() {
-        let said = "distinct 100 generated 400 bytes 800 seconds 0.5 shortest 0.4\n";
-        let found = read(said).expect("counts");
+    fn search_output_is_parsed() {
+        let stdout = "distinct 100 generated 400 bytes 800 seconds 0.5 shortest 0.4\n";
+        let found = read(stdout).expect("counts");
         assert_eq!((found.rate().round(), found.shortest), (200.0, 0.4));
         assert_eq!(read("distinct 100"), None);
     }
 
     #[test]
-    fn numbers_are_as_people_write_them() {
+    fn numbers_are_grouped_and_rounded() {
         assert_eq!([185_369.0, 73.0, 2_804_816.0].map(grouped), ["185,369", "73", "2,804,816"]);
         assert_eq!([17_684_000.0, 293_812.0].map(rounded), ["17.7 million", "294,000"]);
     }
 
     #[test]
-    fn only_what_stands_between_the_marks_is_replaced() {
+    fn only_the_text_between_the_marks_is_replaced() {
         let [start, end] = MARKS;
         let text = format!("a\n{start}old\n{end}b\n");
         assert_eq!(between(&text, "new\n"), Some(format!("a\n{start}new\n{end}b\n")));
