@@ -6,7 +6,7 @@ use paxoscope::protocol::{Setup, Value};
 use paxoscope::sim::World;
 use std::rc::Rc;
 
-/// What is looked for, one after the other.
+/// The goal sets to compare, one search each.
 fn goals() -> Vec<Vec<Goal>> {
     use Property::{Agreement, LearnedIsChosen, OneValue, PromisesKept, SafeProposals, Validity};
     let breaks = |properties: &[Property]| properties.iter().copied().map(Goal::Breaks).collect();
@@ -20,63 +20,63 @@ fn goals() -> Vec<Vec<Goal>> {
     ]
 }
 
-/// What both searches have found and how many worlds each has looked at.
+/// The outcomes of the comparisons, and the number of states that each search visited.
 #[derive(Debug, Default)]
 struct Tally {
     found: usize,
     complete: usize,
-    whole: u64,
-    brief: u64,
+    full: u64,
+    reduced: u64,
 }
 
 impl Tally {
-    /// Holds both searches against each other.
+    /// Asserts that the full and reduced searches agree.
     #[track_caller]
-    fn compare(&mut self, config: &Config, within: &str, goals: &[Goal]) {
+    fn compare(&mut self, config: &Config, bounds_text: &str, goals: &[Goal]) {
         let world = World::new(Rc::new(Setup::Synod(config.clone())));
-        let bounds = Bounds::parse(within).expect("bounds");
+        let bounds = Bounds::parse(bounds_text).expect("bounds");
         assert!(Finder::is_reduced(&world, &bounds, goals));
         let steps = |(outcome, progress): (Outcome, Progress)| match outcome {
             Outcome::Found(_, events) => (Some(events.len()), progress.states),
             Outcome::Complete | Outcome::Stopped(Limit::Depth) => (None, progress.states),
             Outcome::Stopped(Limit::Memory) => panic!("{progress:?}"),
         };
-        let (whole, of_whole) = steps(Search::new(world.clone(), bounds, goals.to_vec()).run());
-        let (brief, of_brief) = steps(Finder::new(world, bounds, goals.to_vec()).run());
-        assert_eq!(whole, brief, "{goals:?} {within} {config:?}");
-        self.found += usize::from(whole.is_some());
-        self.complete += usize::from(whole.is_none());
-        self.whole += of_whole;
-        self.brief += of_brief;
+        let (full, full_states) = steps(Search::new(world.clone(), bounds, goals.to_vec()).run());
+        let (reduced, reduced_states) = steps(Finder::new(world, bounds, goals.to_vec()).run());
+        assert_eq!(full, reduced, "{goals:?} {bounds_text} {config:?}");
+        self.found += usize::from(full.is_some());
+        self.complete += usize::from(full.is_none());
+        self.full += full_states;
+        self.reduced += reduced_states;
     }
 }
 
-/// Every word of every rule.
+/// Returns every option of every rule.
 fn rules() -> impl Iterator<Item = (&'static str, &'static str)> {
     let keys = Switch::ALL.map(Switch::key).into_iter().chain(["adoption", "counting", "learns"]);
-    keys.flat_map(|key| Config::rule_options(key).iter().map(move |word| (key, *word)))
+    keys.flat_map(|key| Config::rule_options(key).iter().map(move |option| (key, *option)))
 }
 
-fn cluster(learners: usize, (key, word): (&str, &str)) -> Config {
+fn cluster(learners: usize, (key, option): (&str, &str)) -> Config {
     let mut config = Config { eager: true, ..Config::apart(2, 2, learners) };
-    config.set_rule(key, word).expect("one of its words");
+    config.set_rule(key, option).expect("a valid option");
     config
 }
 
 #[test]
-fn both_searches_come_to_the_same_end() {
+fn reduced_search_matches_full_search() {
     let mut tally = Tally::default();
     for rule in rules() {
         for goals in goals() {
             tally.compare(&cluster(1, rule), "proposals=1", &goals);
         }
     }
-    assert!(tally.found > 20 && tally.complete > 50 && tally.brief * 20 < tally.whole, "{tally:?}");
+    assert!(tally.found > 20 && tally.complete > 50 && tally.reduced * 20 < tally.full, "{tally:?}");
 }
 
-/// Where one acceptance chooses, so that little is needed for something to go wrong.
+/// The accept quorum is 1, so that violations need few steps.
 #[test]
-fn so_they_do_where_nodes_crash_and_messages_are_duplicated() {
+fn searches_agree_with_crashes_and_duplicates() {
     let mut tally = Tally::default();
     for rule in rules() {
         let config = Config { accept_quorum: Some(1), ..cluster(0, rule) };
@@ -85,12 +85,12 @@ fn so_they_do_where_nodes_crash_and_messages_are_duplicated() {
             tally.compare(&config, "proposals=1 crashes=1 restarts=1", &goals);
         }
     }
-    assert!(tally.found > 10 && tally.complete > 50 && tally.brief * 10 < tally.whole, "{tally:?}");
+    assert!(tally.found > 10 && tally.complete > 50 && tally.reduced * 10 < tally.full, "{tally:?}");
 }
 
-/// With more than one proposal each, and one acceptor or steps of their own for what is sent.
+/// Each proposer makes two proposals. There is one acceptor, and sending is a separate step.
 #[test]
-fn so_they_do_where_proposers_try_again() {
+fn searches_agree_when_proposers_retry() {
     let mut tally = Tally::default();
     for rule in rules() {
         let config =
@@ -100,11 +100,11 @@ fn so_they_do_where_proposers_try_again() {
             tally.compare(&config, "proposals=2 depth=12", &goals);
         }
     }
-    assert!(tally.found > 5 && tally.brief * 10 < tally.whole, "{tally:?}");
+    assert!(tally.found > 5 && tally.reduced * 10 < tally.full, "{tally:?}");
 }
 
 #[test]
-fn both_searches_find_stale_promises_equally_soon() {
+fn searches_agree_on_stale_promises() {
     let (mut tally, config) =
         (Tally::default(), Config { accept_quorum: Some(1), ..cluster(0, ("counting", "stale")) });
     tally.compare(&config, "proposals=2 depth=13", &goals()[0]);

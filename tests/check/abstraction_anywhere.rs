@@ -2,7 +2,7 @@
 //!
 //! `cargo xtask test --full` tries tens of thousands of initial states.
 
-use crate::common::fault_profile::Dice;
+use crate::common::fault_profile::Rng;
 use crate::common::{Run, cluster};
 use paxoscope::check::{Bounds, Finder, Goal, Limit, Outcome, Property, Search};
 use paxoscope::protocol::synod::{Config, Rejections, Switch};
@@ -10,49 +10,49 @@ use paxoscope::protocol::{Act, Numbering, Setup, Value};
 use paxoscope::sim::{Event, World};
 use std::rc::Rc;
 
-/// A number below `bound`, for a place in a list.
-fn below(dice: &mut Dice, bound: usize) -> usize {
-    usize::try_from(dice.below(bound as u64)).expect("below a usize")
+/// Returns a random index below `bound`.
+fn below(rng: &mut Rng, bound: usize) -> usize {
+    usize::try_from(rng.below(bound as u64)).expect("the value fits")
 }
 
-/// Whether something happens that does so once in `times`.
-fn strikes(dice: &mut Dice, times: u64) -> bool {
-    dice.below(times) == 0
+/// Returns `true` with probability 1 / `times`.
+fn one_in(rng: &mut Rng, times: u64) -> bool {
+    rng.below(times) == 0
 }
 
-/// A cluster with anything otherwise that a person may set.
-fn any_cluster(dice: &mut Dice) -> Config {
-    let acceptors = [1, 2, 2, 3, 3][below(dice, 5)];
-    let mut config = Config { eager: strikes(dice, 2), ..Config::apart(2, acceptors, below(dice, 2)) };
+/// Returns a cluster with random values for the settings that a user can change.
+fn random_cluster(rng: &mut Rng) -> Config {
+    let acceptors = [1, 2, 2, 3, 3][below(rng, 5)];
+    let mut config = Config { eager: one_in(rng, 2), ..Config::apart(2, acceptors, below(rng, 2)) };
     let quorum =
-        |dice: &mut Dice| strikes(dice, 3).then(|| 1 + u32::try_from(below(dice, acceptors)).expect("few"));
-    (config.promise_quorum, config.accept_quorum) = (quorum(dice), quorum(dice));
-    if strikes(dice, 4) {
+        |rng: &mut Rng| one_in(rng, 3).then(|| 1 + u32::try_from(below(rng, acceptors)).expect("the value fits"));
+    (config.promise_quorum, config.accept_quorum) = (quorum(rng), quorum(rng));
+    if one_in(rng, 4) {
         config.rejections = Rejections::Answered;
     }
-    if strikes(dice, 6) {
+    if one_in(rng, 6) {
         config.numbering = Numbering::Plain;
         config.proposers.iter_mut().for_each(|proposer| proposer.first = 1);
     }
     let keys = Switch::ALL.map(Switch::key).into_iter().chain(["adoption"]).collect::<Vec<_>>();
-    for _ in 0..below(dice, 3) {
-        let key = keys[below(dice, keys.len())];
-        let words = Config::rule_options(key);
-        config.set_rule(key, words[below(dice, words.len())]).expect("one of its words");
+    for _ in 0..below(rng, 3) {
+        let key = keys[below(rng, keys.len())];
+        let options = Config::rule_options(key);
+        config.set_rule(key, options[below(rng, options.len())]).expect("a valid option");
     }
     config
 }
 
-/// What a person may do next, each as often as it is likely.
-fn any_event(world: &World, dice: &mut Dice) -> Option<Event> {
+/// Picks a random event that a user could trigger, weighted by likelihood.
+fn random_event(world: &World, rng: &mut Rng) -> Option<Event> {
     let proposers: Vec<_> = world.setup().proposers().collect();
-    let proposer = proposers[below(dice, proposers.len())];
-    match dice.below(20) {
-        0 => return Some(Event::Request(proposer, Value::new(["foo", "baz"][below(dice, 2)]))),
-        // Any number may be typed.
+    let proposer = proposers[below(rng, proposers.len())];
+    match rng.below(20) {
+        0 => return Some(Event::Request(proposer, Value::new(["foo", "baz"][below(rng, 2)]))),
+        // A user may enter any ballot.
         1 => {
             let last = world.node(proposer).last_ballot(proposer).map_or(0, |ballot| ballot.round);
-            let round = last + 1 + u32::try_from(below(dice, 3)).expect("few");
+            let round = last + 1 + u32::try_from(below(rng, 3)).expect("the value fits");
             return Some(Event::Act(proposer, Act::Prepare { round }));
         }
         _ => {}
@@ -65,16 +65,16 @@ fn any_event(world: &World, dice: &mut Dice) -> Option<Event> {
     };
     let events = world.enabled();
     let sum: usize = events.iter().map(weight).sum();
-    let mut place = below(dice, sum.max(1));
+    let mut roll = below(rng, sum.max(1));
     events.into_iter().find(|event| {
-        let is_it = place < weight(event);
-        place = place.saturating_sub(weight(event));
-        is_it
+        let is_hit = roll < weight(event);
+        roll = roll.saturating_sub(weight(event));
+        is_hit
     })
 }
 
-fn any_bounds(dice: &mut Dice, depth: u32) -> Bounds {
-    let mut few = |times| u8::from(strikes(dice, times));
+fn random_bounds(rng: &mut Rng, depth: u32) -> Bounds {
+    let mut few = |times| u8::from(one_in(rng, times));
     let (crashes, partitions) = (few(4), few(6));
     Bounds {
         proposals: few(2) + few(4),
@@ -89,70 +89,70 @@ fn any_bounds(dice: &mut Dice, depth: u32) -> Bounds {
     }
 }
 
-fn any_goals(dice: &mut Dice) -> Vec<Goal> {
+fn random_goals(rng: &mut Rng) -> Vec<Goal> {
     use Property::{Agreement, LearnedIsChosen, OneValue, PromisesKept, SafeProposals, Validity};
     let properties = [Agreement, LearnedIsChosen, OneValue, PromisesKept, SafeProposals, Validity];
     let values = ["foo", "bar", "baz"];
-    let goal = |dice: &mut Dice| match below(dice, 10) {
-        place @ 0..6 => Goal::Breaks(properties[place]),
+    let goal = |rng: &mut Rng| match below(rng, 10) {
+        index @ 0..6 => Goal::Breaks(properties[index]),
         6 => Goal::Chosen(None),
-        place => Goal::Chosen(Some(Value::new(values[place - 7]))),
+        index => Goal::Chosen(Some(Value::new(values[index - 7]))),
     };
-    (0..=below(dice, 2)).map(|_| goal(dice)).collect()
+    (0..=below(rng, 2)).map(|_| goal(rng)).collect()
 }
 
-/// What came of the comparisons.
+/// The totals over all comparisons.
 #[derive(Debug, Default)]
 struct Tally {
     found: usize,
-    nothing: usize,
-    whole: u64,
-    brief: u64,
+    not_found: usize,
+    full: u64,
+    reduced: u64,
 }
 
 impl Tally {
-    /// Holds both searches against each other from a world: after how many steps they find something, if they do.
+    /// Asserts that both searches agree from a state. Returns the length of the run found, if any.
     fn compare(&mut self, world: &World, bounds: Bounds, goals: &[Goal], case: &str) -> Option<usize> {
-        let (whole, of_whole) = Search::new(world.clone(), bounds, goals.to_vec()).run();
-        let whole = match whole {
+        let (full, full_progress) = Search::new(world.clone(), bounds, goals.to_vec()).run();
+        let full = match full {
             Outcome::Found(_, events) => Some(events),
             Outcome::Complete | Outcome::Stopped(Limit::Depth) => None,
-            // Too many worlds for the one that leaves nothing out.
+            // Too many states for the full search.
             Outcome::Stopped(Limit::Memory) => return None,
         };
-        let roomy = Bounds { memory: 1_000, ..bounds };
-        let (brief, of_brief) = Finder::new(world.clone(), roomy, goals.to_vec()).run();
-        let brief = match brief {
+        let generous = Bounds { memory: 1_000, ..bounds };
+        let (reduced, reduced_progress) = Finder::new(world.clone(), generous, goals.to_vec()).run();
+        let reduced = match reduced {
             Outcome::Found(_, events) => Some(events),
             Outcome::Complete | Outcome::Stopped(Limit::Depth) => None,
-            Outcome::Stopped(Limit::Memory) => panic!("{case}: {of_brief:?}"),
+            Outcome::Stopped(Limit::Memory) => panic!("{case}: {reduced_progress:?}"),
         };
         let length = |events: &Option<Vec<Event>>| events.as_ref().map(Vec::len);
         assert_eq!(
-            length(&whole),
-            length(&brief),
-            "{case}\n{goals:?} {}\n{whole:?}\n{brief:?}",
+            length(&full),
+            length(&reduced),
+            "{case}\n{goals:?} {}\n{full:?}\n{reduced:?}",
             bounds.write()
         );
-        self.found += usize::from(length(&whole) > Some(0));
-        self.nothing += usize::from(whole.is_none());
-        self.whole += of_whole.states;
-        self.brief += of_brief.states;
-        length(&whole)
+        self.found += usize::from(length(&full) > Some(0));
+        self.not_found += usize::from(full.is_none());
+        self.full += full_progress.states;
+        self.reduced += reduced_progress.states;
+        length(&full)
     }
 
-    /// The same in the middle of a run by chance.
-    fn compare_any(&mut self, seed: u64, depth: u32) {
-        let mut dice = Dice::new(seed);
-        let config = any_cluster(&mut dice);
+    /// Compares the searches from the middle of a random run.
+    fn compare_random(&mut self, seed: u64, depth: u32) {
+        let mut rng = Rng::new(seed);
+        let config = random_cluster(&mut rng);
         let mut world = World::new(Rc::new(Setup::Synod(config.clone())));
         let mut events = Vec::new();
-        for _ in 0..below(&mut dice, 24) {
-            // What can't happen does not.
-            let event = any_event(&world, &mut dice).filter(|event| world.apply(event).is_ok());
+        for _ in 0..below(&mut rng, 24) {
+            // Skip events that are not enabled.
+            let event = random_event(&world, &mut rng).filter(|event| world.apply(event).is_ok());
             events.extend(event);
         }
-        let (goals, bounds) = (any_goals(&mut dice), any_bounds(&mut dice, depth));
+        let (goals, bounds) = (random_goals(&mut rng), random_bounds(&mut rng, depth));
         if Finder::is_reduced(&world, &bounds, &goals) {
             self.compare(&world, bounds, &goals, &format!("{seed}: {config:?}\n{events:?}"));
         }
@@ -160,24 +160,24 @@ impl Tally {
 }
 
 #[test]
-fn both_searches_come_to_the_same_end_from_anywhere() {
+fn searches_agree_from_random_states() {
     let mut tally = Tally::default();
-    (0..400).for_each(|seed| tally.compare_any(seed, 7));
-    assert!(tally.found > 50 && tally.nothing > 100 && tally.brief * 3 < tally.whole, "{tally:?}");
+    (0..400).for_each(|seed| tally.compare_random(seed, 7));
+    assert!(tally.found > 50 && tally.not_found > 100 && tally.reduced * 3 < tally.full, "{tally:?}");
 }
 
 #[test]
-#[ignore = "tens of thousands of beginnings take minutes"]
-fn so_they_do_from_tens_of_thousands_of_places() {
+#[ignore = "thousands of initial states take minutes"]
+fn searches_agree_from_thousands_of_states() {
     let mut tally = Tally::default();
-    (1_000..11_000).for_each(|seed| tally.compare_any(seed, 8));
+    (1_000..11_000).for_each(|seed| tally.compare_random(seed, 8));
     println!("{tally:?}");
 }
 
-/// A's foo is accepted by the first acceptor only, and all three have promised B, who need not hear of that: what is in flight
-/// already may be late for ever.
+/// Only the first acceptor has accepted A's foo, and all three have promised B. B need not learn of foo, because a
+/// message in flight may be delayed forever.
 #[test]
-fn promises_on_their_way_need_not_arrive() {
+fn promises_in_flight_need_not_arrive() {
     for (eager, steps) in [(false, 5), (true, 4)] {
         let config = cluster(&[("A", "foo"), ("B", "bar")], &["A1", "A2", "A3"], &[]);
         let mut run = Run::new(Config { eager, ..config });

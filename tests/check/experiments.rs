@@ -1,5 +1,5 @@
-//! What the search says of each rule that is switched off, as it does on the page after one click: the shortest run that goes
-//! wrong, or that there is none. Each proposer may prepare as often as the experiment allows, and nothing stopped the search.
+//! Runs the page's one-click search for each disabled rule of single-decree Paxos. With the experiment's bound on
+//! proposals, the search finds the shortest counterexample or completes, and never hits a limit.
 
 use paxoscope::check::{Experiment, Finder, Goal, Outcome, judge, properties};
 use paxoscope::sim::World;
@@ -10,23 +10,23 @@ fn start(experiment: &Experiment) -> World {
 }
 
 #[test]
-fn every_switch_has_its_shortest_counterexample_or_none() {
+fn every_experiment_has_the_listed_counterexample_or_none() {
     for experiment in Experiment::all().filter(|it| it.construction == "synod") {
         let key = experiment.key;
         let root = start(experiment);
         let goals: Vec<Goal> = match experiment.breaks {
             Some(_) => experiment.goal().into_iter().collect(),
-            // What is harmless breaks no property at all.
+            // A harmless change violates no property.
             None => properties(root.setup()).iter().copied().map(Goal::Breaks).collect(),
         };
-        assert!(Finder::is_reduced(&root, &experiment.bounds(), &goals), "{key} would take long");
+        assert!(Finder::is_reduced(&root, &experiment.bounds(), &goals), "{key} needs the slow full search");
         match Finder::new(root, experiment.bounds(), goals).run().0 {
             Outcome::Found(_, events) => {
                 let damage = experiment.breaks.unwrap_or_else(|| panic!("{key} is harmless: {events:?}"));
                 assert_eq!(events.len(), damage.steps as usize, "{key}: {events:?}");
                 let mut world = start(experiment);
                 for event in &events {
-                    world.apply(event).expect("it can happen");
+                    world.apply(event).expect("the event is enabled");
                 }
                 assert!(!judge(damage.property, &world).holds(), "{key}");
             }

@@ -1,11 +1,12 @@
-//! Clients of a broken cluster are told what no single copy of the store could have told them.
+//! In a faulty cluster, clients receive results that no single copy of the store could return.
 
 use paxoscope::check::{Bounds, Finder, Goal, Outcome, Property};
 use paxoscope::lesson::{examine, parse, run};
 use paxoscope::sim::World;
 use std::rc::Rc;
 
-/// Two acceptors refuse A, and the commander takes that for a yes; the other leader decides B for the same slot.
+/// Two acceptors reject A, but the commander counts their replies as acceptances. The other leader decides B for the
+/// same slot.
 const STALE: &str = "---
 title: T
 summary: S
@@ -51,24 +52,24 @@ expect linearizable broken
 ";
 
 #[test]
-fn a_commander_that_counts_every_answer_makes_a_read_stale() {
+fn counting_every_reply_causes_a_stale_read() {
     let lesson = parse("t", STALE).unwrap_or_else(|error| panic!("{error}"));
     let errors: Vec<String> = examine(&lesson).1.iter().map(ToString::to_string).collect();
     assert!(errors.is_empty(), "{errors:#?}");
 }
 
-/// The second answer of an acceptor, the decision and the response are missing, and there is no shorter way.
+/// Three deliveries remain: the second acceptor's reply, the decision and the response. No shorter run exists.
 #[test]
-fn the_search_finds_the_stale_read_as_soon_as_it_can_happen() {
+fn search_finds_the_shortest_run_to_the_stale_read() {
     const MISSING: usize = 3;
     let lesson = parse("t", STALE).unwrap_or_else(|error| panic!("{error}"));
     let events = run(&lesson).unwrap_or_else(|error| panic!("{error}")).events;
     let mut world = World::new(Rc::clone(&lesson.setup));
     for event in &events[..events.len() - MISSING] {
-        world.apply(event).expect("it can happen");
+        world.apply(event).expect("the event is enabled");
     }
     let goal = Goal::Breaks(Property::Linearizable);
     let (outcome, _) = Finder::new(world, Bounds::default(), vec![goal.clone()]).run();
-    let Outcome::Found(found, way) = outcome else { panic!("{outcome:?}") };
-    assert_eq!((found, way.len()), (goal, MISSING), "{way:?}");
+    let Outcome::Found(found, path) = outcome else { panic!("{outcome:?}") };
+    assert_eq!((found, path.len()), (goal, MISSING), "{path:?}");
 }

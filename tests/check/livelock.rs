@@ -1,6 +1,6 @@
-//! Livelock: the search finds the duel as the shortest fair loop, and none where there is one proposer.
+//! The livelock search finds the duel as the shortest fair loop, and finds no loop with a single proposer.
 
-use crate::common::fault_profile::Dice;
+use crate::common::fault_profile::Rng;
 use paxoscope::app::loopless;
 use paxoscope::check::{Bounds, Goal, Limit, Outcome, Progress, Search, canonical_fingerprint};
 use paxoscope::protocol::synod::Config;
@@ -17,67 +17,68 @@ fn world(proposers: usize, acceptors: usize, settings: &[(&str, &str)]) -> World
     World::new(Rc::new(setup))
 }
 
-fn look(world: &World, bounds: &str) -> (Outcome, Progress) {
+fn explore(world: &World, bounds: &str) -> (Outcome, Progress) {
     let bounds = Bounds::parse(bounds).expect("bounds");
     Search::new(world.clone(), bounds, vec![Goal::Livelock(None)]).run()
 }
 
-/// Where the loop begins, and its events.
+/// Returns the index at which the loop begins, the run's events and the search's progress.
 #[track_caller]
 fn livelock(world: &World) -> (usize, Vec<Event>, Progress) {
-    match look(world, "memory=2000 depth=1000") {
+    match explore(world, "memory=2000 depth=1000") {
         (Outcome::Found(Goal::Livelock(Some(begin)), events), progress) => (begin as usize, events, progress),
         other => panic!("{other:?}"),
     }
 }
 
-/// The worlds that events lead through, the first one included.
-fn worlds(start: &World, events: &[Event]) -> Vec<World> {
-    let mut worlds = vec![start.clone()];
+/// Returns every state along a run, including the first.
+fn states_along(start: &World, events: &[Event]) -> Vec<World> {
+    let mut states_along = vec![start.clone()];
     for event in events {
-        let (after, _) = worlds.last().expect("a world").step(event).expect("what was found can happen");
-        worlds.push(after);
+        let (after, _) = states_along.last().expect("a state").step(event).expect("the event is enabled");
+        states_along.push(after);
     }
-    worlds
+    states_along
 }
 
-fn print(world: &World) -> u64 {
-    canonical_fingerprint(world).expect("it is single-decree Paxos")
+fn fingerprint(world: &World) -> u64 {
+    canonical_fingerprint(world).expect("single-decree Paxos")
 }
 
-/// Nothing is chosen, every message that is sent in the loop arrives in it, and at its end all is as it was but for numbers.
-/// Gone around once more, by the moves that lead to the same worlds up to renumbering, it ends there again.
+/// Asserts that nothing is chosen, that every message sent in the loop arrives within it, and that the loop restores
+/// the state up to ballot renumbering. Also asserts that equivalent moves can repeat the loop.
 #[track_caller]
-fn goes_on_for_ever(start: &World, begin: usize, events: &[Event]) {
-    let all = worlds(start, events);
+fn assert_duel(start: &World, begin: usize, events: &[Event]) {
+    let all = states_along(start, events);
     assert!(all.iter().all(|world| world.ledger().chosen.is_empty()));
-    let (first, last) = (&all[begin], all.last().expect("a world"));
+    let (first, last) = (&all[begin], all.last().expect("a state"));
     assert!(first.in_flight().is_empty() && last.in_flight().is_empty());
-    assert_eq!(print(first), print(last));
+    assert_eq!(fingerprint(first), fingerprint(last));
     let prepares = |node: u8| {
-        let is_it = |event: &&Event| matches!(event, Event::Act(id, Act::Prepare { .. }) if id.0 == node);
-        events[begin..].iter().filter(is_it).count()
+        let is_prepare = |event: &&Event| matches!(event, Event::Act(id, Act::Prepare { .. }) if id.0 == node);
+        events[begin..].iter().filter(is_prepare).count()
     };
     assert_eq!([0, 1].map(prepares), [1, 1]);
-    repeats(start, begin, events);
+    assert_repeats(start, begin, events);
 }
 
-/// Each prepares once and sends its accepts once: with three acceptors 1 + 3 + 3 + 1 + 3 steps, twice.
+/// Each proposer prepares once and sends its accepts once. With three acceptors, that takes 1 + 3 + 3 + 1 + 3 steps
+/// each.
 #[test]
-fn two_proposers_duel_and_that_is_the_shortest_loop() {
+fn duel_of_two_proposers_is_the_shortest_loop() {
     let start = world(2, 3, &[]);
     let (begin, events, progress) = livelock(&start);
     assert_eq!((begin, events.len() - begin), (14, 22));
-    goes_on_for_ever(&start, begin, &events);
-    // That is all there is, however high numbers become.
+    assert_duel(&start, begin, &events);
+    // The state space is finite although ballots grow without bound.
     assert_eq!((progress.states, progress.generated, progress.depth), (360_382, 1_074_370, 114));
 }
 
 #[test]
-fn with_fewer_acceptors_the_loop_is_shorter() {
+fn fewer_acceptors_give_a_shorter_loop() {
     for (acceptors, settings, expected) in [
         (1, &[][..], (6, 10)),
-        // One acceptor is enough to be in the way of a quorum of two: B never gets as far as phase 2.
+        // One acceptor can block a quorum of two, so B never reaches phase 2.
         (2, &[], (18, 13)),
         (2, &[("rejections", "answered")], (20, 15)),
         (2, &[("promise-quorum", "1")], (10, 16)),
@@ -85,74 +86,74 @@ fn with_fewer_acceptors_the_loop_is_shorter() {
         let start = world(2, acceptors, settings);
         let (begin, events, _) = livelock(&start);
         assert_eq!((begin, events.len() - begin), expected, "{acceptors} {settings:?}");
-        goes_on_for_ever(&start, begin, &events);
+        assert_duel(&start, begin, &events);
     }
 }
 
-/// Whoever learns has no part in it: its messages only arrive besides, one for each acceptance.
+/// A learner takes no part in the duel. It only adds one delivery for each acceptance.
 #[test]
-fn a_learner_changes_nothing_but_what_it_hears() {
+fn learner_only_adds_deliveries_to_the_loop() {
     let setup = Setup::Synod(Config::apart(2, 2, 1));
     let start = World::new(Rc::new(setup));
     let (begin, events, _) = livelock(&start);
     assert_eq!((begin, events.len() - begin), (19, 14));
-    goes_on_for_ever(&start, begin, &events);
+    assert_duel(&start, begin, &events);
 }
 
 #[test]
-fn one_proposer_comes_to_an_end() {
+fn single_proposer_has_no_livelock() {
     for settings in [&[][..], &[("rejections", "answered")], &[("promise-quorum", "3")]] {
-        let (outcome, progress) = look(&world(1, 3, settings), "");
+        let (outcome, progress) = explore(&world(1, 3, settings), "");
         assert_eq!(outcome, Outcome::Complete, "{settings:?}");
         assert!(progress.states > 10);
     }
 }
 
 #[test]
-fn a_limit_is_no_proof() {
-    assert_eq!(look(&world(2, 3, &[]), "depth=12").0, Outcome::Stopped(Limit::Depth));
+fn search_that_hits_a_limit_is_inconclusive() {
+    assert_eq!(explore(&world(2, 3, &[]), "depth=12").0, Outcome::Stopped(Limit::Depth));
     let split = split_vote("attempt-3");
-    assert_eq!(look(&split, "memory=1 depth=1000").0, Outcome::Stopped(Limit::Memory));
-    // What had been found by then is looked through all the same.
-    let (outcome, progress) = look(&world(2, 3, &[]), "memory=1 depth=1000");
+    assert_eq!(explore(&split, "memory=1 depth=1000").0, Outcome::Stopped(Limit::Memory));
+    // The states visited before the limit are still checked for loops.
+    let (outcome, progress) = explore(&world(2, 3, &[]), "memory=1 depth=1000");
     assert!(matches!(outcome, Outcome::Found(..)) && progress.frontier > 0, "{outcome:?}");
 }
 
-/// Worlds with one fingerprint go on alike: what is possible in one leads where it does in the other.
+/// States with equal fingerprints have successors with equal fingerprints.
 #[test]
-fn renumbering_changes_nothing_of_what_can_follow() {
-    let follow = |world: &World| {
-        let mut prints: Vec<u64> = world
+fn renumbering_ballots_preserves_successors() {
+    let successors = |world: &World| {
+        let mut fingerprints: Vec<u64> = world
             .progress()
             .iter()
             .filter(|event| !matches!(event, Event::Fire(..)))
-            .map(|event| print(&world.step(event).expect("it is enabled").0))
+            .map(|event| fingerprint(&world.step(event).expect("the event is enabled").0))
             .collect();
-        prints.sort_unstable();
-        prints.dedup();
-        prints
+        fingerprints.sort_unstable();
+        fingerprints.dedup();
+        fingerprints
     };
     let mut compared = 0;
     for settings in [&[][..], &[("rejections", "answered")], &[("adoption", "first")]] {
         let mut known: BTreeMap<u64, (u32, Vec<u64>)> = BTreeMap::new();
         for seed in 0..120 {
-            let mut dice = Dice::new(seed);
+            let mut rng = Rng::new(seed);
             let mut world = world(2, 2, settings);
             for _ in 0..120 {
                 let mut events = world.progress();
                 events.retain(|event| !matches!(event, Event::Fire(..)));
-                let place = dice.below(events.len() as u64);
-                let Some(event) = events.get(usize::try_from(place).expect("few")) else { break };
-                let (after, _) = world.step(event).expect("it is enabled");
+                let index = rng.below(events.len() as u64);
+                let Some(event) = events.get(usize::try_from(index).expect("the value fits")) else { break };
+                let (after, _) = world.step(event).expect("the event is enabled");
                 if !after.ledger().chosen.is_empty() {
                     continue;
                 }
                 world = after;
                 let highest = world.setup().proposers().filter_map(|id| world.node(id).last_ballot(id));
                 let highest = highest.map(|ballot| ballot.round).max().unwrap_or(0);
-                let (number, futures) = known.entry(print(&world)).or_insert((highest, follow(&world)));
-                if *number != highest {
-                    assert_eq!(*futures, follow(&world), "{number} and {highest}");
+                let (first_round, expected) = known.entry(fingerprint(&world)).or_insert((highest, successors(&world)));
+                if *first_round != highest {
+                    assert_eq!(*expected, successors(&world), "{first_round} and {highest}");
                     compared += 1;
                 }
             }
@@ -161,9 +162,10 @@ fn renumbering_changes_nothing_of_what_can_follow() {
     assert!(compared > 200, "{compared}");
 }
 
-/// Where it can be looked for there are fingerprints for it, and where it can't the page says why.
+/// A protocol has canonical fingerprints if and only if it supports the livelock goal. Otherwise the page explains why
+/// not.
 #[test]
-fn it_is_a_goal_where_somebody_competes_without_clocks() {
+fn livelock_goal_needs_competing_proposers_without_clocks() {
     for text in ["livelock", "livelock 14"] {
         assert_eq!(Goal::parse(text).map(|goal| goal.write()).as_deref(), Some(text));
     }
@@ -183,50 +185,50 @@ fn it_is_a_goal_where_somebody_competes_without_clocks() {
     );
 }
 
-/// Another construction with these settings, `key=value` separated by spaces.
+/// Builds a protocol's default cluster with space-separated `key=value` settings.
 fn cluster(key: &str, settings: &str) -> World {
-    let mut setup = Setup::usual(key).expect("a construction");
-    for (key, value) in settings.split_whitespace().filter_map(|word| word.split_once('=')) {
+    let mut setup = Setup::usual(key).expect("a known protocol");
+    for (key, value) in settings.split_whitespace().filter_map(|setting| setting.split_once('=')) {
         setup.cluster_mut().set(key, value).expect("a setting");
     }
     World::new(Rc::new(setup))
 }
 
-/// An attempt in which every server wants something else.
+/// Builds one of Helwer's attempts, in which every server wants a different value.
 fn split_vote(key: &str) -> World {
-    let mut setup = Setup::usual(key).expect("a construction");
+    let mut setup = Setup::usual(key).expect("a known protocol");
     setup.cluster_mut().set("servers", "S1 wants a; S2 wants b; S3 wants c").expect("a setting");
     World::new(Rc::new(setup))
 }
 
-/// The same of any construction: nothing is chosen, whatever was on its way has arrived once the run has gone around, and it
-/// can go around again.
+/// Asserts, for any protocol, that nothing is chosen, that the messages in flight at the start of the loop arrive
+/// within it, and that the loop can be repeated.
 #[track_caller]
-fn repeats(start: &World, begin: usize, events: &[Event]) {
-    let all = worlds(start, events);
+fn assert_repeats(start: &World, begin: usize, events: &[Event]) {
+    let all = states_along(start, events);
     assert!(all.iter().all(|world| world.ledger().all_chosen().next().is_none()));
-    let (first, last) = (&all[begin], all.last().expect("a world"));
-    assert_eq!(print(first), print(last));
+    let (first, last) = (&all[begin], all.last().expect("a state"));
+    assert_eq!(fingerprint(first), fingerprint(last));
     assert!(first.in_flight().iter().all(|packet| last.packet(packet.id).is_none()));
     let mut world = last.clone();
     for _ in 0..2 {
         for next in &all[begin + 1..] {
             let leads_there =
-                |event: &Event| world.step(event).is_ok_and(|(to, _)| print(&to) == print(next));
+                |event: &Event| world.step(event).is_ok_and(|(to, _)| fingerprint(&to) == fingerprint(next));
             let event = world.progress().into_iter().find(leads_there).expect("the same move");
-            world.apply(&event).expect("it is enabled");
+            world.apply(&event).expect("the event is enabled");
         }
     }
     assert!(world.ledger().all_chosen().next().is_none());
 }
 
-/// Where the shortest loop begins, and how long it is; none if there is none. It must really be one.
+/// Returns the start and length of the shortest loop, if any, and asserts that the loop repeats.
 #[track_caller]
 fn shortest(start: &World) -> Option<(usize, usize)> {
-    match look(start, "memory=2000 depth=1000").0 {
+    match explore(start, "memory=2000 depth=1000").0 {
         Outcome::Found(Goal::Livelock(Some(begin)), events) => {
             let begin = begin as usize;
-            repeats(start, begin, &events);
+            assert_repeats(start, begin, &events);
             Some((begin, events.len() - begin))
         }
         Outcome::Complete => None,
@@ -234,8 +236,8 @@ fn shortest(start: &World) -> Option<(usize, usize)> {
     }
 }
 
-/// With one acceptor a leader runs, is adopted, asks and is refused, which makes 5 steps; each time the other one has been
-/// elected meanwhile. Whoever runs again at once needs no step for that, which is what the deck warns of.
+/// With one acceptor, a leader needs 5 steps to prepare, be adopted, propose and be rejected, while the other leader is
+/// elected. A leader that retries at once saves a step. The deck warns of this case.
 #[test]
 fn leaders_duel_for_the_slots_of_a_log() {
     let expected = [
@@ -252,25 +254,25 @@ fn leaders_duel_for_the_slots_of_a_log() {
     assert_eq!(found, expected);
 }
 
-/// On the ladder servers take each other's office, since a failure detector may always be wrong. Names run out, and with them
-/// the duel.
+/// On the ladder, servers keep preempting each other, because a failure detector may always be wrong. With names as
+/// ballots, the ballots run out and the duel ends.
 #[test]
-fn servers_on_the_ladder_depose_each_other_as_long_as_they_have_numbers() {
+fn ladder_servers_duel_unless_ballots_run_out() {
     let expected = [("paxos", Some((21, 13))), ("multi-paxos", Some((17, 13))), ("leader-names", None)];
     let found = expected.map(|(rung, _)| (rung, shortest(&cluster(rung, "clients=1"))));
     assert_eq!(found, expected);
 }
 
-/// Three servers, each of which has accepted its own value, ask each other for ever: each sends three messages. Where every value
-/// is taken, somebody comes to a majority.
+/// Three servers that have each accepted their own value retry forever, sending three messages each time. If acceptors
+/// accept every value, one server reaches a majority.
 #[test]
-fn a_split_vote_is_a_livelock_if_everybody_asks_again() {
+fn split_vote_is_a_livelock_if_every_server_retries() {
     let expected = [("attempt-1", Some((27, 12))), ("attempt-2", None)];
     let found = expected.map(|(key, _)| (key, shortest(&split_vote(key))));
     assert_eq!(found, expected);
 }
 
-/// Two acceptors of three are a majority, and what is sent to the third is lost: nobody waits for it.
+/// Two of three acceptors are a majority. Messages to the third are lost, and no proposer waits for it.
 #[test]
 fn proposers_duel_although_a_node_is_down() {
     for (mut start, down) in [
@@ -278,17 +280,17 @@ fn proposers_duel_although_a_node_is_down() {
         (cluster("pmmc", "replicas=1"), Role::Acceptor),
         (cluster("multi-paxos", "clients=1"), Role::Server),
     ] {
-        let node = start.setup().with_role(down).next().expect("one of them");
-        start.apply(&Event::Crash(node)).expect("it runs");
+        let node = start.setup().with_role(down).next().expect("a node with the role");
+        start.apply(&Event::Crash(node)).expect("the node is up");
         assert!(shortest(&start).is_some(), "{}", start.setup().key());
     }
 }
 
-/// Whoever reaches nobody tries again for ever, but that is no livelock: its messages do not arrive.
+/// An isolated proposer retries forever, but that is not a livelock, because its messages never arrive.
 #[test]
-fn who_is_cut_off_is_no_livelock() {
+fn isolated_proposer_is_not_a_livelock() {
     let mut start = world(1, 2, &[]);
-    let proposer = start.setup().proposers().next().expect("one");
+    let proposer = start.setup().proposers().next().expect("a proposer");
     for acceptor in start.setup().with_role(Role::Acceptor).collect::<Vec<_>>() {
         start.apply(&Event::Cut(Link::new(proposer, acceptor))).expect("there is a link");
     }

@@ -11,10 +11,10 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Stands for a protocol's usual settings.
+/// The placeholder for a protocol's default settings.
 const USUAL: &str = "-";
 
-/// The pairs of protocol and setting that the list covers, with their reasons.
+/// Returns the listed pairs of protocol and setting, with their reasons.
 fn entries() -> BTreeMap<(String, String), String> {
     let mut pairs = BTreeMap::new();
     for line in case("safe-settings.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -30,20 +30,20 @@ fn entries() -> BTreeMap<(String, String), String> {
     pairs
 }
 
-/// The part of the matrix that is listed as safe.
+/// Returns the part of the matrix that is listed as safe.
 fn listed() -> BTreeSet<(String, String)> {
     let entries = entries();
     matrix().into_iter().filter(|pair| entries.contains_key(pair)).collect()
 }
 
-/// The cluster with these settings, if they are valid together.
+/// Returns the cluster with these settings, if they are valid together.
 fn with(protocol: &str, settings: &[&str]) -> Option<Setup> {
     let changes = settings.iter().copied().filter(|setting| *setting != USUAL);
     let query: Vec<&str> = std::iter::once(protocol).chain(changes).collect();
     parse_cluster(&format!("protocol={}", query.join("&"))).ok()
 }
 
-/// Every protocol as it is, and with each single setting that changes it.
+/// Pairs every protocol with its defaults, and with each single setting that changes it.
 fn matrix() -> Vec<(String, String)> {
     let mut pairs = Vec::new();
     for protocol in Setup::KEYS {
@@ -84,7 +84,7 @@ fn assert_no_violation(setup: &Setup, seed: u64, runs: u64) {
 }
 
 #[test]
-fn the_list_names_only_existing_settings() {
+fn safe_list_names_only_existing_settings() {
     let unknown: Vec<_> =
         entries().into_keys().filter(|(protocol, it)| with(protocol, &[it]).is_none()).collect();
     assert_eq!(unknown, []);
@@ -133,7 +133,8 @@ fn combinations_of_safe_settings_pass_a_random_sample() {
     }
 }
 
-/// The standard check shows how an inaccurate timeout splits this protocol. The random search keeps to accurate ones.
+/// The standard check shows how an inaccurate timeout causes disagreement. The random search uses only accurate
+/// timeouts.
 #[test]
 fn three_phase_commit_with_termination_passes_a_random_sample() {
     assert_no_violation(&setup("three-phase-commit&termination=yes"), 2, seeds::count(400_000));

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 const GOAL: Goal = Goal::Breaks(Property::SlotAgreement);
 
-/// After how many steps something was found, if it was, and how many worlds were looked at.
+/// Returns the length of the run found, if any, and the number of states visited.
 fn steps((outcome, progress): (Outcome, Progress)) -> (Option<usize>, u64) {
     match outcome {
         Outcome::Found(_, events) => (Some(events.len()), progress.states),
@@ -17,21 +17,21 @@ fn steps((outcome, progress): (Outcome, Progress)) -> (Option<usize>, u64) {
     }
 }
 
-/// Holds both searches against each other; after how many steps they find something, if they do.
+/// Asserts that the full and reduced searches agree. Returns the length of the run found, if any.
 #[track_caller]
-fn compare(settings: &str, within: &str) -> Option<usize> {
+fn compare(settings: &str, bounds_text: &str) -> Option<usize> {
     let world = cluster(&format!("clients=0 application=none {settings}"));
-    let bounds = Bounds::parse(within).expect("bounds");
+    let bounds = Bounds::parse(bounds_text).expect("bounds");
     assert!(Finder::is_reduced(&world, &bounds, &[GOAL]));
-    let (whole, of_whole) = steps(Search::new(world.clone(), bounds, vec![GOAL]).run());
-    let (brief, of_brief) = steps(Finder::new(world, bounds, vec![GOAL]).run());
-    assert_eq!(whole, brief, "{settings} {within}");
-    assert!(of_brief * 10 < of_whole, "{settings} {within}: {of_brief} of {of_whole}");
-    whole
+    let (full, full_states) = steps(Search::new(world.clone(), bounds, vec![GOAL]).run());
+    let (reduced, reduced_states) = steps(Finder::new(world, bounds, vec![GOAL]).run());
+    assert_eq!(full, reduced, "{settings} {bounds_text}");
+    assert!(reduced_states * 10 < full_states, "{settings} {bounds_text}: {reduced_states} of {full_states}");
+    full
 }
 
 #[test]
-fn both_searches_come_to_the_same_end() {
+fn reduced_search_matches_full_search() {
     let mut found = Vec::new();
     for acceptors in ["acceptors=1", "acceptors=2 quorum=one-less"] {
         for accept in ["equal", "at-least", "any"] {
@@ -45,7 +45,7 @@ fn both_searches_come_to_the_same_end() {
 }
 
 #[test]
-fn so_they_do_to_the_end_and_with_settings_that_only_seem_to_matter() {
+fn searches_agree_at_full_depth_and_with_harmless_settings() {
     for settings in ["", "accept=at-least", "adoption=first", "pvalues=latest", "first-slot=0"] {
         assert_eq!(compare(&format!("acceptors=1 {settings}"), ""), None, "{settings}");
     }
@@ -55,7 +55,7 @@ fn so_they_do_to_the_end_and_with_settings_that_only_seem_to_matter() {
 }
 
 #[test]
-fn so_they_do_with_quorums_of_other_sizes() {
+fn searches_agree_with_flexible_quorums() {
     for (quorums, steps) in [
         ("promise-quorum=1 accept-quorum=1", Some(12)),
         ("promise-quorum=1 accept-quorum=2", None),
@@ -66,22 +66,22 @@ fn so_they_do_with_quorums_of_other_sizes() {
     }
 }
 
-/// Where the way is too long for the other search, it finds no shorter end of it.
+/// These runs are too long for the full search, so it checks only that their last nine steps cannot be shortened.
 #[test]
-fn of_a_shortest_run_the_rest_is_shortest() {
+fn suffix_of_a_shortest_run_is_shortest() {
     for key in ["first-pvalue", "most-frequent-pvalue"] {
-        let experiment = Experiment::named(key).expect("it is there");
-        let mut world = World::new(Rc::new(experiment.setup().expect("settings that it has")));
+        let experiment = Experiment::named(key).expect("a known experiment");
+        let mut world = World::new(Rc::new(experiment.setup().expect("valid settings")));
         let (outcome, _) = Finder::new(world.clone(), experiment.bounds(), vec![GOAL]).run();
         let Outcome::Found(_, events) = outcome else { panic!("{key}: {outcome:?}") };
         let (begin, rest) = events.split_at(events.len() - 9);
         for event in begin {
-            world.apply(event).expect("it can happen");
+            world.apply(event).expect("the event is enabled");
         }
-        // By then all leaders have run, and who was not told of a command need not be.
+        // All leaders have prepared by now, and the undelivered proposals are not needed.
         let is_propose = |packet: &&Rc<Packet>| packet.message.kind() == MessageKind::Propose;
         while let Some(packet) = world.in_flight().iter().find(is_propose).map(|packet| packet.id) {
-            world.apply(&Event::Drop(packet)).expect("it is on its way");
+            world.apply(&Event::Drop(packet)).expect("the message is in flight");
         }
         let bounds = Bounds { proposals: 0, ..Bounds::default() };
         let (found, _) = steps(Search::new(world, bounds, vec![GOAL]).run());

@@ -1,5 +1,5 @@
-//! What the search says of each rule of Paxos Made Moderately Complex that is switched off, as it does on the page after one
-//! click, in clusters as small as show it: two replicas whose commands compete for the first slot.
+//! Runs the page's one-click search for each disabled rule of Paxos Made Moderately Complex. The clusters are minimal:
+//! two replicas whose commands compete for the first slot.
 
 use paxoscope::check::{
     Bounds, Damage, Experiment, Finder, Goal, LOG_EXPERIMENTS, Outcome, Search, judge, properties,
@@ -9,12 +9,12 @@ use paxoscope::text::has;
 use std::rc::Rc;
 
 fn start(experiment: &Experiment) -> World {
-    let setup = experiment.setup().expect("settings that it has");
-    setup.cluster().validate().expect("a sound cluster");
+    let setup = experiment.setup().expect("valid settings");
+    setup.cluster().validate().expect("a valid cluster");
     World::new(Rc::new(setup))
 }
 
-/// What the page looks for, within the same bounds but for the length of a run.
+/// Runs the page's search with the same bounds, except for the depth.
 fn search(experiment: &Experiment) -> (Outcome, u64) {
     let world = start(experiment);
     let all = || properties(world.setup()).iter().copied().map(Goal::Breaks).collect();
@@ -28,19 +28,19 @@ fn every_unsafe_switch_has_its_shortest_counterexample() {
     let damages = LOG_EXPERIMENTS.iter().filter_map(|experiment| Some((experiment, experiment.breaks?)));
     for (experiment, Damage { property, steps }) in damages {
         let key = experiment.key;
-        let (Outcome::Found(_, events), _) = search(experiment) else { panic!("{key}: nothing") };
+        let (Outcome::Found(_, events), _) = search(experiment) else { panic!("{key}: no counterexample") };
         assert_eq!(events.len(), steps as usize, "{key}: {events:?}");
         let mut world = start(experiment);
         for event in &events {
-            world.apply(event).expect("it can happen");
+            world.apply(event).expect("the event is enabled");
         }
         assert!(!judge(property, &world).holds());
     }
 }
 
-/// And the rules as they are: all schedules, to the end, within the memory that the page gives a search.
+/// Also covers the unmodified rules. Each search completes within the page's memory limit.
 #[test]
-fn harmless_switches_and_the_rules_themselves_break_nothing() {
+fn harmless_switches_and_default_rules_are_safe() {
     let usual = Experiment {
         settings: &[("clients", "0"), ("application", "none"), ("acceptors", "1")],
         breaks: None,
@@ -49,7 +49,7 @@ fn harmless_switches_and_the_rules_themselves_break_nothing() {
     for experiment in LOG_EXPERIMENTS.iter().filter(|experiment| experiment.breaks.is_none()).chain([&usual])
     {
         assert_eq!(search(experiment).0, Outcome::Complete, "{}", experiment.key);
-        let worlds = match experiment.key {
+        let expected_states = match experiment.key {
             "every-slot" => 1_957_199,
             // Too large without reduction.
             "log-read-all" => continue,
@@ -59,22 +59,21 @@ fn harmless_switches_and_the_rules_themselves_break_nothing() {
         let root = start(experiment);
         let goals = properties(root.setup()).iter().copied().map(Goal::Breaks).collect();
         let (outcome, progress) = Search::new(root, experiment.bounds(), goals).run();
-        assert_eq!((outcome, progress.states), (Outcome::Complete, worlds), "{}", experiment.key);
+        assert_eq!((outcome, progress.states), (Outcome::Complete, expected_states), "{}", experiment.key);
     }
 }
 
-/// In the cluster in which leaders fail that take over the wrong pvalue, no schedule makes those fail that take over the right
-/// one.
+/// In the cluster where adopting the wrong pvalue fails, adopting the right one is safe in every schedule.
 #[test]
-fn three_leaders_and_three_acceptors_keep_their_slots_while_the_rules_hold() {
-    let wrong = Experiment::named("first-pvalue").expect("it is there");
+fn three_leaders_and_three_acceptors_agree_on_slots() {
+    let wrong = Experiment::named("first-pvalue").expect("a known experiment");
     let settings = &[("clients", "0"), ("application", "none"), ("leaders", "3")];
     let right = Experiment { settings, breaks: None, ..*wrong };
     assert_eq!(search(&right), (Outcome::Complete, 54_600));
 }
 
 #[test]
-fn every_one_is_explained() {
+fn every_experiment_has_catalogue_texts() {
     for experiment in &LOG_EXPERIMENTS {
         for key in [experiment.name_key(), experiment.why_key(), experiment.source_key()] {
             assert!(has(&key), "{key}");

@@ -40,7 +40,7 @@ fn search(preset: &Preset) -> (Outcome, Coverage) {
     let root = World::clone(preset.start().expect("an opening").world());
     let mut finder = Finder::new(root, preset.bounds, preset.goals());
     while finder.advance(1_000).is_none() {}
-    (finder.outcome().expect("it has ended").clone(), finder.coverage().expect("not a livelock search"))
+    (finder.outcome().expect("the search has ended").clone(), finder.coverage().expect("not a livelock search"))
 }
 
 #[test]
@@ -71,8 +71,8 @@ fn correct_protocols_complete_with_a_result_and_a_leader_change() {
 }
 
 #[test]
-fn an_empty_pass_gets_a_warning() {
-    for (key, words) in [
+fn vacuous_pass_gets_a_warning() {
+    for (key, warning) in [
         ("bank", "Warning: no run executed a command."),
         ("paxos", "Warning: no run chose a value. Warning: no run changed leader."),
         ("wait-for-learn", "Some runs executed 2 commands. Warning: no run changed leader."),
@@ -81,7 +81,7 @@ fn an_empty_pass_gets_a_warning() {
         (preset.opening, preset.bounds) = (Vec::new(), Bounds::default());
         let (outcome, coverage) = search(&preset);
         assert_eq!((outcome, coverage.is_adequate()), (Outcome::Complete, false), "{key}");
-        assert_eq!(coverage_words(&coverage, &preset.setup), words);
+        assert_eq!(coverage_words(&coverage, &preset.setup), warning);
     }
 }
 

@@ -1,4 +1,4 @@
-//! Flexible quorums: what the rule says of sizes is what a search finds, of the specification and of clusters.
+//! Flexible quorums: the rule for safe sizes agrees with searches of the specification and of simulated clusters.
 
 use paxoscope::check::spec::{Broken, Constants, SpecOptions, explore_spec};
 use paxoscope::check::{Bounds, Goal, Outcome, Property, QuorumPair, Search, quorum_pairs};
@@ -7,21 +7,22 @@ use paxoscope::protocol::synod::Config;
 use paxoscope::sim::World;
 use std::rc::Rc;
 
-/// Every state of the specification with these quorums: the length of the shortest run in which two values are chosen.
-fn specified(acceptors: u32, ballots: u32, pair: &QuorumPair) -> Option<u32> {
+/// Searches the specification with these quorums. Returns the length of the shortest run that chooses two values.
+fn shortest_in_spec(acceptors: u32, ballots: u32, pair: &QuorumPair) -> Option<u32> {
     let options = SpecOptions {
         constants: Constants { acceptors, values: 2, ballots },
         symmetry: true,
         broken: Broken::Quorums { promise: pair.promise, accept: pair.accept },
         states_max: 2_000_000,
     };
-    let report = explore_spec(&options).expect("constants that can be searched");
+    let report = explore_spec(&options).expect("valid constants");
     assert!(!report.is_stopped, "{pair:?}");
-    report.trace.map(|trace| u32::try_from(trace.len()).expect("few"))
+    report.trace.map(|trace| u32::try_from(trace.len()).expect("the value fits"))
 }
 
-/// All schedules of one proposal by each of two proposers: the length of the shortest run that breaks agreement.
-fn scheduled(acceptors: usize, pair: &QuorumPair) -> Option<u32> {
+/// Searches all schedules of two proposers with one proposal each. Returns the length of the shortest violation of
+/// agreement.
+fn shortest_in_cluster(acceptors: usize, pair: &QuorumPair) -> Option<u32> {
     let mut config = Config::apart(2, acceptors, 0);
     (config.promise_quorum, config.accept_quorum) = (Some(pair.promise), Some(pair.accept));
     config.eager = true;
@@ -34,26 +35,26 @@ fn scheduled(acceptors: usize, pair: &QuorumPair) -> Option<u32> {
     }
 }
 
-/// Of each pair, safe ones searched to the end. An unsafe one breaks in two ballots of which each begins, is promised,
-/// proposes and is voted for by acceptors that know nothing of the other.
+/// Covers every pair of sizes, searching the safe ones exhaustively. An unsafe pair fails with two ballots that each
+/// complete both phases without any acceptor reporting the other.
 #[test]
-fn rule_and_specification_agree() {
+fn quorum_rule_matches_the_specification() {
     for (acceptors, ballots) in [(3, 3), (4, 2)] {
         let pairs = quorum_pairs(acceptors);
         assert_eq!(pairs.len(), (acceptors * acceptors) as usize);
         for pair in pairs {
             let shortest = (!pair.is_safe).then_some(2 * (1 + pair.promise + 1 + pair.accept));
-            assert_eq!(specified(acceptors, ballots, &pair), shortest, "{pair:?} of {acceptors}");
+            assert_eq!(shortest_in_spec(acceptors, ballots, &pair), shortest, "{pair:?} of {acceptors}");
         }
     }
 }
 
-/// The same of clusters, as far as they are small enough for a test: all unsafe pairs of three acceptors, and of the safe
-/// ones the majorities. Promises have to arrive there, and accepts are sent at once.
+/// Covers the clusters that are small enough for a test: three acceptors, with every unsafe pair and the safe pairs of
+/// equal size. Delivering a promise is a step here, and accepts are sent eagerly.
 #[test]
-fn rule_and_clusters_agree() {
+fn quorum_rule_matches_simulated_clusters() {
     for pair in quorum_pairs(3).into_iter().filter(|pair| !pair.is_safe || pair.promise == pair.accept) {
         let shortest = (!pair.is_safe).then_some(2 * (1 + 2 * pair.promise + pair.accept));
-        assert_eq!(scheduled(3, &pair), shortest, "{pair:?}");
+        assert_eq!(shortest_in_cluster(3, &pair), shortest, "{pair:?}");
     }
 }

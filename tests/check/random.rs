@@ -37,13 +37,13 @@ fn finds_the_released_bugs() {
 }
 
 #[test]
-fn an_invariant_catches_a_bug_that_violates_no_property() {
+fn invariant_catches_a_bug_that_violates_no_property() {
     let found = search("pmmc&commands=merged", &[], 1, 20_000).expect("a counterexample");
     assert_eq!(found.violation, Violation::Invariant(Invariant::ExactlyOnce));
 }
 
 #[test]
-fn a_seed_determines_the_result() {
+fn seed_determines_the_result() {
     let find = |seed| search("synod&adoption=first", &[], seed, 50_000).expect("a counterexample");
     assert_eq!(find(7), find(7));
     assert!((8..12).any(|seed| find(seed) != find(7)));

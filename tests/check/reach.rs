@@ -1,4 +1,4 @@
-//! "Can this state happen?"
+//! Decides whether a table of acceptor votes is reachable ("Can this state happen?").
 
 use paxoscope::check::{ReachError, Reachability, VoteTable, problem_sheet, reach};
 use paxoscope::protocol::{MessageKind, NodeId, Phase, Role};
@@ -12,7 +12,7 @@ fn is_reachable(table: &str) -> bool {
 }
 
 #[test]
-fn exam_questions_get_their_answers_and_reasons() {
+fn exam_questions_have_the_expected_answers_and_reasons() {
     for (table, is_possible, reason) in [
         ("1:x 2:y 3:x", true, "Ballot 3: promises from A₁, A₃"),
         ("20:x - 22:y 20:x 18:x", true, "Ballot 19, which leaves no trace"),
@@ -32,7 +32,7 @@ fn exam_questions_get_their_answers_and_reasons() {
 }
 
 #[test]
-fn bad_and_oversized_tables_are_refused() {
+fn invalid_and_oversized_tables_are_rejected() {
     for table in ["", "0:x", "x:1", "1:", "100001:x", "1:x:y", "- - - - - - - - - -"] {
         assert!(table.parse::<VoteTable>().is_err(), "{table}");
     }
@@ -40,7 +40,7 @@ fn bad_and_oversized_tables_are_refused() {
     assert_eq!(reach(&hard).err(), Some(ReachError::TooHard));
 }
 
-/// The last votes after every order of messages, with ballots 1 to 3 that start with the values 0 to 2.
+/// Returns the acceptors' last votes under every message order, for ballots 1 to 3 with initial values 0 to 2.
 fn simulated_tables() -> BTreeSet<Vec<Option<(u32, usize)>>> {
     let setup = parse_cluster("proposers=0:1,1:2,2:3&learners=0&numbers=plain&eager=yes").unwrap();
     let mut start = World::new(setup.clone().into());
@@ -92,7 +92,7 @@ fn three_ballots_agree_with_every_message_order() {
 }
 
 #[test]
-fn a_problem_sheet_is_seeded_and_half_reachable() {
+fn problem_sheet_is_seeded_and_half_reachable() {
     for seed in 0..10 {
         let sheet = problem_sheet(seed);
         assert_eq!((sheet.len(), sheet.iter().filter(|it| is_reachable(&it.to_string())).count()), (8, 4));

@@ -1,5 +1,5 @@
-//! Every run of single-decree Paxos is a behaviour of the TLA+ specification: each step is one of its actions or stutters.
-//! What is allowed is written here once more, over sets, as the specification writes it.
+//! Every run of single-decree Paxos is a behaviour of the TLA+ specification: each step is one of its actions or
+//! stutters. The allowed steps are reimplemented here over sets, following the specification.
 
 use paxoscope::check::{Breach, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain};
 use paxoscope::protocol::synod::{Adoption, Config};
@@ -9,7 +9,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
-/// Whether the specification allows the step, action by action.
+/// Whether any action of the specification allows the step.
 fn is_allowed(config: &Config, before: &SpecState, after: &SpecState) -> bool {
     let old: BTreeSet<&SpecMessage> = before.msgs.iter().collect();
     let new: BTreeSet<&SpecMessage> = after.msgs.iter().collect();
@@ -37,7 +37,7 @@ fn is_allowed(config: &Config, before: &SpecState, after: &SpecState) -> bool {
                     _ => None,
                 })
                 .collect();
-            // Every set of promises, as a number in binary, one bit each.
+            // Enumerate the subsets of promises as bit masks.
             let is_shown = (0..1_usize << promises.len()).any(|set| {
                 let chosen = promises.iter().enumerate().filter(|(at, _)| set >> at & 1 == 1);
                 let votes: Vec<&Option<Vote>> = chosen.map(|(_, vote)| *vote).collect();
@@ -58,10 +58,10 @@ fn is_allowed(config: &Config, before: &SpecState, after: &SpecState) -> bool {
     }
 }
 
-/// How often each kind of action was seen, in the order of the specification; stuttering last.
-type Seen = [usize; 5];
+/// The number of occurrences of each action, in the specification's order, with stuttering last.
+type ActionCounts = [usize; 5];
 
-fn note(action: &Taken, seen: &mut Seen) {
+fn record(action: &Taken, seen: &mut ActionCounts) {
     let kind = match action {
         Taken::Phase1a(_) => 0,
         Taken::Phase1b(..) => 1,
@@ -72,18 +72,18 @@ fn note(action: &Taken, seen: &mut Seen) {
     seen[kind] += 1;
 }
 
-/// Plays a run by chance and explains each of its steps; the first breach ends it.
-fn play(config: &Config, seed: u64, counts: &mut Seen) -> Result<(), Breach> {
+/// Plays a random run and maps each step to an action, stopping at the first step that has none.
+fn play(config: &Config, seed: u64, counts: &mut ActionCounts) -> Result<(), Breach> {
     let mut world = World::new(Rc::new(Setup::Synod(config.clone())));
-    let mut state = SpecState::start(&world).expect("it is Paxos");
+    let mut state = SpecState::start(&world).expect("single-decree Paxos");
     let schedule = Schedule::Random(RandomSchedule::stormy(seed));
     for _ in 0..100 {
         let Some(event) = schedule.next(&world) else { break };
-        let did = world.apply(&event).expect("it is enabled");
-        let next = state.after(&world, &did);
+        let step = world.apply(&event).expect("the event is enabled");
+        let next = state.after(&world, &step);
         let taken = explain(config, &state, &next);
         assert_eq!(taken.is_ok(), is_allowed(config, &state, &next), "seed {seed}, {event:?}: {taken:?}");
-        note(&taken?, counts);
+        record(&taken?, counts);
         state = next;
     }
     Ok(())
@@ -100,9 +100,9 @@ fn configs() -> Vec<Config> {
 }
 
 #[test]
-fn storms_are_behaviours_of_the_specification() {
+fn random_runs_refine_the_specification() {
     for config in configs() {
-        let mut seen = Seen::default();
+        let mut seen = ActionCounts::default();
         for seed in 0..1_000 {
             play(&config, seed, &mut seen).unwrap_or_else(|breach| panic!("seed {seed}: {breach:?}"));
         }
@@ -111,34 +111,34 @@ fn storms_are_behaviours_of_the_specification() {
 }
 
 #[test]
-fn without_adoption_some_step_is_none_of_the_specification() {
+fn refinement_fails_without_adoption() {
     let config = Config { adoption: Adoption::Own, ..Config::apart(2, 3, 1) };
     let breaches: BTreeSet<String> = (0..1_000)
-        .filter_map(|seed| play(&config, seed, &mut Seen::default()).err())
+        .filter_map(|seed| play(&config, seed, &mut ActionCounts::default()).err())
         .map(|breach| format!("{breach:?}"))
         .collect();
     assert_eq!(breaches.into_iter().collect::<Vec<_>>(), ["NotShownSafe"]);
 }
 
-/// A world of an exhaustive search, with the state of the specification that it stands for and how many losses, duplicates
-/// and crashes may still be.
+/// A state of the exhaustive search, with the corresponding specification state and the remaining losses, duplicates
+/// and crashes.
 struct Reached {
     world: World,
     state: SpecState,
     faults: [u8; 3],
 }
 
-/// All that can happen while each proposer proposes once.
+/// Returns every possible move, allowing each proposer one proposal.
 fn moves(reached: &Reached) -> Vec<(Event, [u8; 3])> {
     let Reached { world, faults, .. } = reached;
-    let proposers = u32::try_from(world.setup().proposers().count()).expect("few");
-    let is_meant = |event: &Event| match event {
+    let proposers = u32::try_from(world.setup().proposers().count()).expect("the value fits");
+    let is_in_bounds = |event: &Event| match event {
         Event::Act(_, Act::Prepare { round }) => *round <= proposers,
         Event::Fire(..) => false,
         _ => true,
     };
     let mut moves: Vec<_> =
-        world.progress().into_iter().filter(is_meant).map(|event| (event, *faults)).collect();
+        world.progress().into_iter().filter(is_in_bounds).map(|event| (event, *faults)).collect();
     let mut fail = |kind: usize, events: &mut dyn Iterator<Item = Event>| {
         let mut after = *faults;
         if let Some(left) = after[kind].checked_sub(1) {
@@ -154,33 +154,33 @@ fn moves(reached: &Reached) -> Vec<(Event, [u8; 3])> {
     moves
 }
 
-/// What tells worlds apart that stand for different states or can go on differently.
+/// Hashes everything that affects the specification state or the possible continuations.
 fn key(reached: &Reached) -> u64 {
-    fn hash(what: &impl Hash) -> u64 {
+    fn hash(value: &impl Hash) -> u64 {
         let mut hasher = DefaultHasher::new();
-        what.hash(&mut hasher);
+        value.hash(&mut hasher);
         hasher.finish()
     }
     let world = &reached.world;
-    let letters = world.in_flight().iter().map(|packet| hash(&(packet.from, packet.to, &packet.message)));
+    let messages = world.in_flight().iter().map(|packet| hash(&(packet.from, packet.to, &packet.message)));
     let nodes: Vec<_> = world.setup().nodes().map(|node| world.node(node)).collect();
-    hash(&(nodes, letters.fold(0, u64::wrapping_add), world.down(), &reached.state, reached.faults))
+    hash(&(nodes, messages.fold(0, u64::wrapping_add), world.down(), &reached.state, reached.faults))
 }
 
-/// Searches to the end and holds every transition against the specification: how many worlds there are, how many transitions,
-/// and how many of these are each action.
-fn search(config: &Config, faults: [u8; 3]) -> (usize, usize, Seen) {
+/// Searches exhaustively and checks every transition against the specification. Returns the numbers of states, of
+/// transitions and of each action.
+fn search(config: &Config, faults: [u8; 3]) -> (usize, usize, ActionCounts) {
     let world = World::new(Rc::new(Setup::Synod(config.clone())));
-    let state = SpecState::start(&world).expect("it is Paxos");
-    let (mut known, mut seen, mut transitions) = (BTreeSet::new(), Seen::default(), 0);
+    let state = SpecState::start(&world).expect("single-decree Paxos");
+    let (mut known, mut seen, mut transitions) = (BTreeSet::new(), ActionCounts::default(), 0);
     let mut queue = VecDeque::from([Reached { world, state, faults }]);
     while let Some(reached) = queue.pop_front() {
         for (event, faults) in moves(&reached) {
-            let (world, step) = reached.world.step(&event).expect("it is enabled");
+            let (world, step) = reached.world.step(&event).expect("the event is enabled");
             let state = reached.state.after(&world, &step);
             let taken = explain(config, &reached.state, &state);
             assert!(is_allowed(config, &reached.state, &state), "{event:?}: {taken:?}");
-            note(&taken.expect("it is allowed"), &mut seen);
+            record(&taken.expect("the step is allowed"), &mut seen);
             transitions += 1;
             let next = Reached { world, state, faults };
             if known.insert(key(&next)) {
@@ -191,10 +191,10 @@ fn search(config: &Config, faults: [u8; 3]) -> (usize, usize, Seen) {
     (known.len(), transitions, seen)
 }
 
-/// Two proposers and three acceptors, one proposal each, to the end; and a smaller cluster in which a message is lost, one
-/// duplicated, and a node crashes.
+/// Searches two proposers and three acceptors with one proposal each, then a smaller cluster with one loss, one
+/// duplicate and one crash.
 #[test]
-fn every_transition_there_is_is_one_of_the_specification() {
+fn every_transition_refines_the_specification() {
     let config = Config { eager: true, ..Config::apart(2, 3, 0) };
     let found = search(&config, [0; 3]);
     assert_eq!(found, (250_359, 1_122_513, [636, 29_292, 14_154, 228_012, 850_419]));
@@ -203,16 +203,16 @@ fn every_transition_there_is_is_one_of_the_specification() {
 }
 
 #[test]
-fn an_enabled_action_is_what_its_events_take() {
+fn events_of_an_enabled_action_take_that_action() {
     let config = Config::apart(2, 3, 1);
     let mut world = World::new(Rc::new(Setup::Synod(config.clone())));
-    let mut state = SpecState::start(&world).expect("it is Paxos");
-    let mut seen = Seen::default();
+    let mut state = SpecState::start(&world).expect("single-decree Paxos");
+    let mut seen = ActionCounts::default();
     while let Some((taken, events)) = enabled_actions(&world, &state).pop() {
-        let step = world.apply(&events[0]).expect("it is enabled");
+        let step = world.apply(&events[0]).expect("the event is enabled");
         let next = state.after(&world, &step);
         assert_eq!(explain(&config, &state, &next).as_ref(), Ok(&taken));
-        note(&taken, &mut seen);
+        record(&taken, &mut seen);
         state = next;
         if seen[3] > 0 || seen.iter().sum::<usize>() > 40 {
             break;

@@ -1,4 +1,4 @@
-//! The search over all schedules: exact counts, shortest counterexamples, bounds, slices.
+//! The exhaustive search: exact state counts, shortest counterexamples, bounds and incremental execution.
 
 use paxoscope::check::{
     Bounds, BoundsError, Goal, Limit, Outcome, Progress, Property, Search, judge, properties,
@@ -8,11 +8,11 @@ use paxoscope::sim::{Event, World, world_fingerprint};
 use std::rc::Rc;
 
 fn start(key: &str, settings: &[(&str, &str)]) -> World {
-    let mut setup = Setup::usual(key).expect("a construction");
+    let mut setup = Setup::usual(key).expect("a known protocol");
     for (key, value) in settings {
         setup.cluster_mut().set(key, value).expect("a setting");
     }
-    setup.cluster().validate().expect("a cluster that can be built");
+    setup.cluster().validate().expect("a valid cluster");
     World::new(Rc::new(setup))
 }
 
@@ -20,48 +20,48 @@ fn bounds(text: &str) -> Bounds {
     Bounds::parse(text).expect("bounds")
 }
 
-/// Looks for everything that is shown live.
-fn check(world: &World, within: &str) -> (Outcome, Progress) {
+/// Searches for a violation of any property that the safety panel shows.
+fn check(world: &World, limits: &str) -> (Outcome, Progress) {
     let goals = properties(world.setup()).iter().copied().map(Goal::Breaks).collect();
-    Search::new(world.clone(), bounds(within), goals).run()
+    Search::new(world.clone(), bounds(limits), goals).run()
 }
 
-/// What is found breaks what it says, in as many steps as it says and with the last of them.
+/// Asserts that the search finds a run of `steps` steps that violates `property` at its last step and no earlier.
 #[track_caller]
-fn broken(world: &World, within: &str, property: Property, steps: usize) {
-    let (outcome, _) = check(world, within);
+fn assert_violation(world: &World, limits: &str, property: Property, steps: usize) {
+    let (outcome, _) = check(world, limits);
     let Outcome::Found(goal, events) = outcome else { panic!("{outcome:?}") };
     assert_eq!((goal, events.len()), (Goal::Breaks(property), steps), "{events:?}");
     let mut end = world.clone();
     for event in &events {
-        assert!(judge(property, &end).holds(), "not before the last step");
-        end.apply(event).expect("what was found can happen");
+        assert!(judge(property, &end).holds(), "violated before the last step");
+        end.apply(event).expect("the event is enabled");
     }
     assert!(!judge(property, &end).holds());
 }
 
 #[track_caller]
-fn complete(world: &World, within: &str, states: u64, generated: u64, depth: u32) {
-    let (outcome, progress) = check(world, within);
+fn assert_complete(world: &World, limits: &str, states: u64, generated: u64, depth: u32) {
+    let (outcome, progress) = check(world, limits);
     assert_eq!(outcome, Outcome::Complete);
     assert_eq!((progress.states, progress.generated, progress.depth), (states, generated, depth));
 }
 
 #[test]
-fn what_is_broken_breaks_in_the_fewest_steps() {
-    broken(&start("attempt-2", &[]), "proposals=1", Property::Consistency, 6);
-    broken(&start("two-servers", &[]), "proposals=2", Property::ServersAgree, 6);
-    broken(&start("send-accept", &[]), "proposals=2", Property::ServersAgree, 9);
-    broken(&start("three-phase-commit", &[]), "crashes=1 timers=3", Property::SameDecision, 7);
-    broken(&start("election", &[]), "timers=6", Property::OneLeader, 4);
+fn counterexamples_have_the_minimum_length() {
+    assert_violation(&start("attempt-2", &[]), "proposals=1", Property::Consistency, 6);
+    assert_violation(&start("two-servers", &[]), "proposals=2", Property::ServersAgree, 6);
+    assert_violation(&start("send-accept", &[]), "proposals=2", Property::ServersAgree, 9);
+    assert_violation(&start("three-phase-commit", &[]), "crashes=1 timers=3", Property::SameDecision, 7);
+    assert_violation(&start("election", &[]), "timers=6", Property::OneLeader, 4);
 }
 
-/// Whoever is cut off after voting can't decide; without a partition, and with nobody down, everybody can.
+/// A participant that is cut off after voting cannot decide. Without partitions or crashes, every node can.
 #[test]
-fn partitions_are_moves_if_they_are_asked_for() {
+fn partitions_are_explored_if_the_bounds_allow_them() {
     let world = start("two-phase-commit", &[]);
-    broken(&world, "partitions=1 timers=1", Property::NonBlocking, 4);
-    complete(&world, "timers=3", 103_151, 434_645, 23);
+    assert_violation(&world, "partitions=1 timers=1", Property::NonBlocking, 4);
+    assert_complete(&world, "timers=3", 103_151, 434_645, 23);
     let goal = vec![Goal::Stuck];
     let (outcome, _) = Search::new(world, bounds("partitions=1"), goal).run();
     let Outcome::Found(_, events) = outcome else { panic!("{outcome:?}") };
@@ -69,31 +69,31 @@ fn partitions_are_moves_if_they_are_asked_for() {
 }
 
 #[test]
-fn what_holds_is_looked_at_to_the_end() {
-    complete(&start("two-phase-commit", &[]), "crashes=1", 60, 100, 9);
-    complete(&start("paxos", &[]), "proposals=1", 142, 343, 8);
+fn safe_protocols_are_searched_to_completion() {
+    assert_complete(&start("two-phase-commit", &[]), "crashes=1", 60, 100, 9);
+    assert_complete(&start("paxos", &[]), "proposals=1", 142, 343, 8);
 }
 
-/// The same worlds as those that a search of another make finds: every one once, whatever the order.
+/// An independent search visits the same number of states, so each is visited exactly once.
 #[test]
-fn no_world_is_lost_and_none_counted_twice() {
+fn state_count_matches_an_independent_search() {
     let world = start("synod", &[]);
-    let within = bounds("proposals=1 depth=7");
-    let (outcome, progress) = Search::new(world.clone(), within, Vec::new()).run();
+    let limits = bounds("proposals=1 depth=7");
+    let (outcome, progress) = Search::new(world.clone(), limits, Vec::new()).run();
     assert_eq!(outcome, Outcome::Stopped(Limit::Depth));
     let mut level = vec![world];
-    let mut seen: Vec<Vec<u8>> = vec![written(&level[0])];
+    let mut seen: Vec<Vec<u8>> = vec![serialize(&level[0])];
     for _ in 0..7 {
         let mut next = Vec::new();
         for world in &level {
             for event in world.progress() {
-                let opens =
+                let exceeds_bound =
                     matches!(event, Event::Act(_, paxoscope::protocol::Act::Prepare { round }) if round > 2);
-                if opens || matches!(event, Event::Fire(..)) {
+                if exceeds_bound || matches!(event, Event::Fire(..)) {
                     continue;
                 }
-                let (after, _) = world.step(&event).expect("it can happen");
-                let text = written(&after);
+                let (after, _) = world.step(&event).expect("the event is enabled");
+                let text = serialize(&after);
                 if let Err(place) = seen.binary_search(&text) {
                     seen.insert(place, text);
                     next.push(after);
@@ -105,8 +105,8 @@ fn no_world_is_lost_and_none_counted_twice() {
     assert_eq!(progress.states, seen.len() as u64);
 }
 
-/// Everything that tells worlds apart, as text: a second opinion about fingerprints.
-fn written(world: &World) -> Vec<u8> {
+/// Serializes everything that distinguishes states, as an independent check on fingerprints.
+fn serialize(world: &World) -> Vec<u8> {
     let mut packets: Vec<String> = world
         .in_flight()
         .iter()
@@ -122,18 +122,18 @@ fn written(world: &World) -> Vec<u8> {
 }
 
 #[test]
-fn a_limit_is_said_and_never_taken_for_a_proof() {
+fn search_reports_a_limit_instead_of_completing() {
     let world = start("synod", &[]);
     let (outcome, progress) = check(&world, "proposals=2 memory=4");
     assert_eq!(outcome, Outcome::Stopped(Limit::Memory));
-    assert!(progress.bytes < 2 << 20, "what was still to look at is given back: {progress:?}");
+    assert!(progress.bytes < 2 << 20, "the frontier is freed: {progress:?}");
     assert_eq!(check(&world, "depth=3").0, Outcome::Stopped(Limit::Depth));
-    // As deep as it goes is deep enough.
+    // A depth limit equal to the depth of the state space still allows completion.
     assert_eq!(check(&start("paxos", &[]), "depth=8").0, Outcome::Complete);
 }
 
 #[test]
-fn a_search_in_slices_is_the_same_search() {
+fn incremental_search_matches_a_single_run() {
     let world = start("two-phase-commit", &[]);
     let whole = Search::new(world.clone(), bounds("crashes=1"), Vec::new()).run();
     let mut search = Search::new(world, bounds("crashes=1"), Vec::new());
@@ -142,24 +142,24 @@ fn a_search_in_slices_is_the_same_search() {
         slices += 1;
     }
     assert!(slices > 3);
-    assert_eq!(whole, (search.outcome().cloned().expect("it has ended"), search.progress()));
+    assert_eq!(whole, (search.outcome().cloned().expect("the search has ended"), search.progress()));
 }
 
 #[test]
-fn it_goes_on_from_any_world() {
+fn search_can_start_from_any_state() {
     let mut world = start("attempt-2", &[]);
     let (outcome, _) = check(&world, "proposals=1");
     let Outcome::Found(_, events) = outcome else { panic!("{outcome:?}") };
     for (done, event) in events.iter().enumerate() {
         let (rest, _) = check(&world, "proposals=1");
         assert!(matches!(rest, Outcome::Found(_, rest) if rest.len() == events.len() - done));
-        world.apply(event).expect("it can happen");
+        world.apply(event).expect("the event is enabled");
     }
     assert!(matches!(check(&world, "").0, Outcome::Found(_, rest) if rest.is_empty()));
 }
 
 #[test]
-fn a_goal_can_be_reached_instead_of_a_property_broken() {
+fn search_finds_goals_other_than_violations() {
     let world = start("paxos", &[]);
     for goal in ["chosen", "stuck", "agreement", "chosen foo bar"] {
         assert_eq!(Goal::parse(goal).map(|goal| goal.write()).as_deref(), Some(goal));
@@ -170,7 +170,7 @@ fn a_goal_can_be_reached_instead_of_a_property_broken() {
         let goal = vec![Goal::parse(text).expect("a goal")];
         Search::new(synod.clone(), bounds("memory=64"), goal).run().0
     };
-    // Prepare, two promises there and back, accept, two acceptances.
+    // One prepare, two round trips for promises, one accept and two acceptances.
     for text in ["chosen", "chosen foo", "chosen bar"] {
         assert!(matches!(to(text), Outcome::Found(_, events) if events.len() == 8), "{text}");
     }
@@ -178,41 +178,41 @@ fn a_goal_can_be_reached_instead_of_a_property_broken() {
 }
 
 #[test]
-fn bounds_are_read_and_refused() {
+fn bounds_are_parsed_and_validated() {
     let text =
         "proposals=2 crashes=1 restarts=0 drops=0 duplicates=3 timers=0 partitions=1 depth=40 memory=512";
     assert_eq!(bounds(text).write(), text);
-    // What was written before there were partitions means what it did.
+    // Bounds without a `partitions` key allow no partitions.
     let old = bounds("proposals=2 crashes=1 restarts=0 drops=0 duplicates=3 timers=0 depth=40 memory=512");
     assert_eq!(old, Bounds { partitions: 0, ..bounds(text) });
     assert_eq!(Bounds::parse(""), Ok(Bounds::default()));
-    let bad = |text: &str| Bounds::parse(text).expect_err("no bounds");
+    let bad = |text: &str| Bounds::parse(text).expect_err("invalid bounds");
     assert_eq!(bad("proposals=10"), BoundsError::Bad("proposals", "10".into(), 9));
     assert_eq!(bad("depth=-1"), BoundsError::Bad("depth", "-1".into(), 1_000));
     assert_eq!(bad("memory"), BoundsError::Bad("memory", String::new(), 2_048));
     assert_eq!(bad("luck=3"), BoundsError::Unknown("luck".into()));
 }
 
-/// Messages have other numbers, and everything happened at other times: for what can still happen, it is one world.
+/// States that differ only in message IDs and timestamps have the same continuations, so they share a fingerprint.
 #[test]
-fn fingerprints_know_what_counts() {
+fn fingerprints_ignore_message_ids_and_times() {
     let start = start("synod", &[]);
     let after = |events: &[usize]| {
         let mut world = start.clone();
         for &place in events {
             let event = world.progress()[place].clone();
-            world.apply(&event).expect("it can happen");
+            world.apply(&event).expect("the event is enabled");
         }
         world
     };
-    // Both proposers prepare, one after the other; the first message to arrive is another one then.
+    // Both proposers prepare, in either order, so their messages get different IDs.
     let (one, other) = (after(&[0, 1]), after(&[1, 0]));
     assert_ne!(one, other);
     assert_eq!(world_fingerprint(&one), world_fingerprint(&other));
     assert_ne!(world_fingerprint(&one), world_fingerprint(&start));
     let arrived = |world: &World| {
-        let packet = world.in_flight().iter().min_by_key(|packet| (packet.from, packet.to)).expect("one");
-        world.step(&Event::Deliver(packet.id)).expect("it can arrive").0
+        let packet = world.in_flight().iter().min_by_key(|packet| (packet.from, packet.to)).expect("a message");
+        world.step(&Event::Deliver(packet.id)).expect("the message is in flight").0
     };
     assert_eq!(world_fingerprint(&arrived(&one)), world_fingerprint(&arrived(&other)));
 }

@@ -1,5 +1,5 @@
-//! The specification once more, transcribed line by line from `static/spec/Paxos.tla` with sets of messages: the packed search
-//! must come to the same counts. This one is slow and plain, so that it can be held beside the text.
+//! A line-by-line transcription of `static/spec/Paxos.tla` with sets of messages. The packed search must produce the
+//! same counts. This version is slow but simple, so that it can be compared with the specification.
 
 use paxoscope::check::spec::{Broken, Constants, SpecOptions, explore_spec};
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ enum Message {
     TwoB { acc: Acceptor, bal: Ballot, val: Value },
 }
 
-/// The four variables.
+/// The specification's four variables.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct State {
     max_bal: Vec<Ballot>,
@@ -25,7 +25,7 @@ struct State {
     msgs: BTreeSet<Message>,
 }
 
-/// The four constants.
+/// The specification's four constants.
 struct Model {
     acceptors: Vec<Acceptor>,
     values: Vec<Value>,
@@ -40,7 +40,7 @@ impl Model {
             .map(|bits| acceptors.iter().copied().filter(|acceptor| bits >> acceptor & 1 == 1).collect());
         let quorums =
             subsets.filter(|set: &BTreeSet<Acceptor>| set.len() == acceptors.len() / 2 + 1).collect();
-        let ballots = 0..Ballot::try_from(constants.ballots).expect("few");
+        let ballots = 0..Ballot::try_from(constants.ballots).expect("the value fits");
         Model { acceptors, values: (0..constants.values).collect(), quorums, ballots: ballots.collect() }
     }
 
@@ -54,7 +54,7 @@ impl Model {
         }
     }
 
-    /// Next: a state for each way to make it true.
+    /// Implements `Next`, returning one state for each way to satisfy it.
     fn next(&self, state: &State) -> Vec<State> {
         let mut next = Vec::new();
         for &ballot in &self.ballots {
@@ -150,7 +150,7 @@ fn phase_2b(state: &State, a: Acceptor, next: &mut Vec<State>) {
     }
 }
 
-/// Distinct, generated, depth, as TLC counts them.
+/// Returns the numbers of distinct and generated states, and the depth, as TLC counts them.
 fn explore(constants: Constants) -> (u64, u64, u32) {
     let model = Model::new(constants);
     let mut seen = BTreeSet::from([model.init()]);
@@ -173,14 +173,14 @@ fn explore(constants: Constants) -> (u64, u64, u32) {
 }
 
 #[test]
-fn sets_and_packed_states_come_to_the_same_counts() {
+fn packed_search_matches_set_based_counts() {
     for [acceptors, values, ballots] in
         [[1, 1, 1], [1, 2, 3], [2, 2, 2], [2, 3, 2], [3, 1, 2], [3, 2, 1], [3, 2, 2], [4, 2, 1]]
     {
         let constants = Constants { acceptors, values, ballots };
         let options =
             SpecOptions { constants, symmetry: false, broken: Broken::Nothing, states_max: 1_000_000 };
-        let packed = explore_spec(&options).expect("constants that can be searched");
+        let packed = explore_spec(&options).expect("valid constants");
         let counts = (packed.distinct, packed.generated, packed.depth);
         assert_eq!(counts, explore(constants), "{constants:?}");
     }

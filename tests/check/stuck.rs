@@ -16,7 +16,7 @@ fn shortest(query: &str, bounds: &str) -> Option<usize> {
 }
 
 #[test]
-fn timeouts_rescue_a_run_whatever_the_bounds() {
+fn timeouts_prevent_stuck_states_regardless_of_bounds() {
     for (query, bounds) in [
         ("paxos", "timers=0"),
         ("retrans-accept", "timers=0 drops=1"),
@@ -30,14 +30,14 @@ fn timeouts_rescue_a_run_whatever_the_bounds() {
 }
 
 #[test]
-fn a_lost_accept_blocks_the_rungs_without_retransmission() {
+fn lost_accept_blocks_rungs_without_retransmission() {
     for query in ["buffer", "discard"] {
         assert!(shortest(query, "drops=1").is_some(), "{query}");
     }
 }
 
 #[test]
-fn a_takeover_needs_a_majority() {
+fn takeover_needs_a_majority() {
     let is_stuck =
         |script: &str| Goal::Stuck.is_reached(played("protocol: multi-paxos\nclients: 0", script).world());
     assert!(!is_stuck("S1 wants m1; S2 wants m2; crash S1"));
@@ -51,7 +51,7 @@ fn two_phase_commit_blocks_when_the_coordinator_crashes() {
 }
 
 #[test]
-fn a_continuation_that_hits_a_limit_is_inconclusive() {
+fn continuation_that_hits_a_limit_is_inconclusive() {
     let history = played(
         "protocol: pmmc\nclients: 0\nleaders: 3\nacceptors: 5",
         "R1 wants A; R2 wants B; crash a1; crash a2; crash a3",

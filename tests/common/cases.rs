@@ -1,14 +1,14 @@
-//! Clusters and files, by name.
+//! Loads clusters and test case files by name.
 
 use paxoscope::protocol::Setup;
 use paxoscope::share::parse_cluster;
 
-/// A cluster from its protocol and settings: `multi-paxos&servers=5`.
+/// Parses a cluster from its protocol and settings, such as `multi-paxos&servers=5`.
 pub fn setup(query: &str) -> Setup {
     parse_cluster(&format!("protocol={query}")).unwrap_or_else(|error| panic!("{query}: {}", error.words()))
 }
 
-/// The text of a file in `tests/cases`.
+/// Reads a file in `tests/cases`.
 pub fn case(name: &str) -> String {
     let path = format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))

@@ -7,36 +7,36 @@ use super::rungs::nodes;
 use paxoscope::protocol::{Link, NodeId, Role, Timer};
 use paxoscope::sim::{Event, World};
 
-/// What may go wrong, and how often: in a thousand steps, unless something else is said.
+/// The kinds and rates of faults. Rates are per thousand steps unless stated otherwise.
 #[derive(Clone, Copy, Debug)]
 pub struct FaultProfile {
-    /// Of a thousand messages.
+    /// Losses per thousand messages.
     pub lost: u64,
-    /// Of a thousand messages.
-    pub doubled: u64,
-    /// How often a server crashes.
+    /// Duplications per thousand messages.
+    pub duplicated: u64,
+    /// The rate of server crashes.
     pub crash: u64,
-    /// How many crashes there may be in one run.
+    /// The maximum number of crashes in one run.
     pub crashes_max: u32,
-    /// How many servers may be down at once.
+    /// The maximum number of servers that are down at once.
     pub down_max: u32,
-    /// How often one that is down restarts.
+    /// The rate at which crashed servers restart.
     pub restart: u64,
-    /// How often a failure detector speaks.
+    /// The rate at which failure detectors fire.
     pub detect: u64,
-    /// Whether it speaks only where every other server is down.
+    /// Whether a failure detector fires only if every other server is down.
     pub is_accurate: bool,
-    /// How often a link is cut or mended.
+    /// The rate at which links are cut or healed.
     pub cut: u64,
-    /// How often a retransmission timer fires, or a client asks again.
-    pub again: u64,
+    /// The rate at which retransmission and client retry timers fire.
+    pub retry: u64,
 }
 
 impl FaultProfile {
-    /// Messages overtake each other, and nothing fails.
+    /// No faults, although messages may be reordered.
     pub const CALM: FaultProfile = FaultProfile {
         lost: 0,
-        doubled: 0,
+        duplicated: 0,
         crash: 0,
         crashes_max: 0,
         down_max: 0,
@@ -44,20 +44,20 @@ impl FaultProfile {
         detect: 0,
         is_accurate: false,
         cut: 0,
-        again: 20,
+        retry: 20,
     };
 }
 
-/// A source of chance: splitmix64, which needs no crate and is fast without optimisation.
-pub struct Dice(u64);
+/// A splitmix64 random number generator, which needs no crate and is fast without optimisation.
+pub struct Rng(u64);
 
-impl Dice {
-    /// The dice of a run.
+impl Rng {
+    /// Creates a generator from a seed.
     pub fn new(seed: u64) -> Self {
-        Dice(seed.wrapping_mul(0xd134_2543_de82_ef95))
+        Rng(seed.wrapping_mul(0xd134_2543_de82_ef95))
     }
 
-    /// A number below `bound`.
+    /// Returns a random number below `bound`.
     pub fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -67,12 +67,12 @@ impl Dice {
     }
 
     fn pick<T: Clone>(&mut self, choices: &[T]) -> Option<T> {
-        let bound = u64::try_from(choices.len()).expect("few choices");
-        (bound > 0).then(|| choices[usize::try_from(self.below(bound)).expect("below a usize")].clone())
+        let bound = u64::try_from(choices.len()).expect("the value fits");
+        (bound > 0).then(|| choices[usize::try_from(self.below(bound)).expect("the value fits")].clone())
     }
 }
 
-/// Plays so many steps; in some of them nothing happens. What happened, if it is asked for.
+/// Plays `steps` random steps, some of which do nothing. Appends the events to `log`, if given.
 pub fn play(
     world: &mut World,
     fault_profile: &FaultProfile,
@@ -80,89 +80,89 @@ pub fn play(
     steps: u32,
     mut log: Option<&mut Vec<Event>>,
 ) {
-    let mut dice = Dice::new(seed);
+    let mut rng = Rng::new(seed);
     let mut crashes = 0;
     for _ in 0..steps {
-        let event = fault(world, fault_profile, &mut dice, crashes)
-            .or_else(|| progress(world, fault_profile, &mut dice));
+        let event = fault(world, fault_profile, &mut rng, crashes)
+            .or_else(|| progress(world, fault_profile, &mut rng));
         let Some(event) = event else { continue };
         crashes += u32::from(matches!(event, Event::Crash(_)));
         if let Some(log) = &mut log {
             log.push(event.clone());
         }
-        world.apply(&event).expect("it was offered");
+        world.apply(&event).expect("the event is enabled");
     }
 }
 
-fn fault(world: &World, fault_profile: &FaultProfile, dice: &mut Dice, crashes: u32) -> Option<Event> {
+fn fault(world: &World, fault_profile: &FaultProfile, rng: &mut Rng, crashes: u32) -> Option<Event> {
     let rates = [
         fault_profile.crash,
         fault_profile.restart,
         fault_profile.detect,
         fault_profile.cut,
-        fault_profile.again,
+        fault_profile.retry,
     ];
-    let mut roll = dice.below(1000);
+    let mut roll = rng.below(1000);
     let kind = rates.iter().position(|&rate| {
-        let is_it = roll < rate;
+        let is_hit = roll < rate;
         roll = roll.saturating_sub(rate);
-        is_it
+        is_hit
     })?;
     let down = world.down();
     match kind {
         0 => {
             let may_crash = crashes < fault_profile.crashes_max && down.len() < fault_profile.down_max;
             let server =
-                dice.pick(&nodes(world, Role::Server)).filter(|&node| may_crash && !world.is_down(node));
+                rng.pick(&nodes(world, Role::Server)).filter(|&node| may_crash && !world.is_down(node));
             server.map(Event::Crash)
         }
-        1 => dice.pick(&down.iter().collect::<Vec<_>>()).map(Event::Restart),
+        1 => rng.pick(&down.iter().collect::<Vec<_>>()).map(Event::Restart),
         2 => {
-            let others = u32::try_from(nodes(world, Role::Server).len()).expect("few servers") - 1;
-            let speaks = !fault_profile.is_accurate || down.len() == others;
-            fires(world, dice, |timer| speaks && timer == Timer::Detector)
+            let others = u32::try_from(nodes(world, Role::Server).len()).expect("the value fits") - 1;
+            let may_fire = !fault_profile.is_accurate || down.len() == others;
+            random_timeout(world, rng, |timer| may_fire && timer == Timer::Detector)
         }
         3 => {
             let cluster = world.setup().cluster();
-            let is_between = |node| cluster.role(node) == Role::Server;
+            let is_server = |node| cluster.role(node) == Role::Server;
             let links: Vec<Link> = world.setup().links();
-            let link = dice.pick(&links).filter(|link| is_between(link.low) && is_between(link.high))?;
+            let link = rng.pick(&links).filter(|link| is_server(link.low) && is_server(link.high))?;
             Some(if world.cuts().contains(&link) { Event::Mend(link) } else { Event::Cut(link) })
         }
-        _ => fires(world, dice, |timer| timer != Timer::Detector),
+        _ => random_timeout(world, rng, |timer| timer != Timer::Detector),
     }
 }
 
-fn fires(world: &World, dice: &mut Dice, is_it: impl Fn(Timer) -> bool) -> Option<Event> {
-    let timers: Vec<_> = world.timers().iter().filter(|pending| is_it(pending.timer)).collect();
-    dice.pick(&timers).map(|pending| Event::Fire(pending.node, pending.timer))
+fn random_timeout(world: &World, rng: &mut Rng, is_eligible: impl Fn(Timer) -> bool) -> Option<Event> {
+    let timers: Vec<_> = world.timers().iter().filter(|pending| is_eligible(pending.timer)).collect();
+    rng.pick(&timers).map(|pending| Event::Fire(pending.node, pending.timer))
 }
 
-/// A message arrives, or some node takes some step of its own, whatever is there.
-fn progress(world: &World, fault_profile: &FaultProfile, dice: &mut Dice) -> Option<Event> {
-    let acts = |dice: &mut Dice| {
+/// Picks a random message to deliver, drop or duplicate, or a random action of a node.
+fn progress(world: &World, fault_profile: &FaultProfile, rng: &mut Rng) -> Option<Event> {
+    let acts = |rng: &mut Rng| {
         let nodes = world.setup().size();
-        let first = dice.below(u64::try_from(nodes).expect("few nodes"));
-        let mut turns = (0..nodes).map(|turn| (usize::try_from(first).expect("few nodes") + turn) % nodes);
+        let first = rng.below(u64::try_from(nodes).expect("the value fits"));
+        let mut turns = (0..nodes).map(|turn| (usize::try_from(first).expect("the value fits") + turn) % nodes);
         turns.find_map(|index| {
-            let node = NodeId(u8::try_from(index).expect("few nodes"));
-            dice.pick(&world.acts(node)).map(|act| Event::Act(node, act))
+            let node = NodeId(u8::try_from(index).expect("the value fits"));
+            rng.pick(&world.acts(node)).map(|act| Event::Act(node, act))
         })
     };
-    let arrives = |dice: &mut Dice| {
-        let packet = dice.pick(world.in_flight())?;
-        let roll = dice.below(1000);
+    let arrives = |rng: &mut Rng| {
+        let packet = rng.pick(world.in_flight())?;
+        let roll = rng.below(1000);
         Some(match roll.checked_sub(fault_profile.lost) {
             None => Event::Drop(packet.id),
-            Some(roll) if roll < fault_profile.doubled && packet.copy_of.is_none() => {
+            Some(roll) if roll < fault_profile.duplicated && packet.copy_of.is_none() => {
                 Event::Duplicate(packet.id)
             }
             Some(_) => Event::Deliver(packet.id),
         })
     };
-    if dice.below(2) == 0 {
-        acts(dice).or_else(|| arrives(dice))
+    if rng.below(2) == 0 {
+        acts(rng).or_else(|| arrives(rng))
     } else {
-        arrives(dice).or_else(|| acts(dice))
+        arrives(rng).or_else(|| acts(rng))
     }
 }

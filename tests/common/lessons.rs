@@ -1,4 +1,4 @@
-//! Lessons as histories.
+//! Plays lessons and returns their histories.
 
 use paxoscope::lesson::{Lesson, library, parse, run};
 use paxoscope::scene::View;
@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 fn history(lesson: &Lesson) -> History {
     let mut history = History::new(Rc::clone(&lesson.setup));
-    for event in &run(lesson).expect("the lesson holds").events {
+    for event in &run(lesson).expect("the lesson passes").events {
         history.act(event).expect("enabled");
     }
     history

@@ -1,9 +1,9 @@
-//! Clusters, and short words for what happens to them, so that a test reads like the paper.
+//! Test clusters, and a small script language that lets a test read like the paper.
 //!
-//! A word is one event: `A prepares 8`, `A accepts?` for the send of accepts, `A tells` for the send of successes,
-//! `C asks` for the request of votes, `C commits` and `C aborts` for the send of decisions,
-//! `A>top prepare` for a delivery, and `drop`, `twice`, `hold`, `release`, `ask`, `fire`, `suspect` and `again` for
-//! detection and retransmission, `crash`, `restart`, `cut`, `mend`, `split`, `heal` before what they are about.
+//! Each command is one event. `A prepares 8` starts phase 1, `A accepts?` sends accepts and `A tells` sends successes.
+//! `C asks` requests votes, and `C commits` and `C aborts` send the decision. `A>top prepare` delivers a message. The
+//! verbs `drop`, `twice`, `hold`, `release`, `ask`, `fire`, `suspect` (failure detection), `again` (retransmission),
+//! `crash`, `restart`, `cut`, `mend`, `split` and `heal` precede their arguments.
 
 pub mod cases;
 pub mod lessons;
@@ -25,9 +25,9 @@ use paxoscope::sim::{Event, MsgId, NotEnabled, Packet, Step, World};
 use paxoscope::text::{Notation, Terms};
 use std::rc::Rc;
 
-/// Proposers with the values they want, acceptors, learners; everything else as the paper has it.
+/// Builds a cluster from proposers with their values, acceptors and learners. Other settings follow the paper.
 pub fn cluster(proposers: &[(&str, &str)], acceptors: &[&str], learners: &[&str]) -> Config {
-    let words = |names: &[&str]| names.iter().map(|&name| name.to_owned()).collect();
+    let owned = |names: &[&str]| names.iter().map(|&name| name.to_owned()).collect();
     let proposer = |(first, &(name, wants)): (u32, &(&str, &str))| ProposerConfig {
         name: name.to_owned(),
         wants: (!wants.is_empty()).then(|| Value::new(wants)),
@@ -36,8 +36,8 @@ pub fn cluster(proposers: &[(&str, &str)], acceptors: &[&str], learners: &[&str]
     Config {
         layout: Layout::Apart,
         proposers: (1..).zip(proposers).map(proposer).collect(),
-        acceptors: words(acceptors),
-        learners: words(learners),
+        acceptors: owned(acceptors),
+        learners: owned(learners),
         numbering: Numbering::Pairs,
         rejections: Rejections::Silent,
         learning: Learning::ViaProposer,
@@ -49,7 +49,7 @@ pub fn cluster(proposers: &[(&str, &str)], acceptors: &[&str], learners: &[&str]
     }
 }
 
-/// Marshall's second cluster: A wants foo, B wants bar, and there are three acceptors; with a learner.
+/// Marshall's second cluster: A wants foo, B wants bar, and there are three acceptors. One learner is added.
 pub fn two() -> Config {
     cluster(&[("A", "foo"), ("B", "bar")], &["top", "mid", "bot"], &["l1"])
 }
@@ -57,48 +57,48 @@ pub fn two() -> Config {
 /// The three acceptors of [`two`].
 pub const ALL: &str = "top mid bot";
 
-/// A run, moved by words.
+/// A run driven by script commands.
 pub struct Run {
-    /// The world now.
+    /// The current state.
     pub world: World,
-    /// What led here.
+    /// The events applied so far.
     pub events: Vec<Event>,
-    /// What the last event did.
+    /// The effects of the last event.
     pub step: Option<Step>,
 }
 
 impl Run {
-    /// The start of a run of this cluster.
+    /// Starts a run of a single-decree Paxos cluster.
     pub fn new(config: Config) -> Self {
-        config.validate().expect("a sound cluster");
+        config.validate().expect("a valid cluster");
         Run::of(Setup::Synod(config))
     }
 
-    /// The start of a run of a construction, with settings in words: `drives=paxos`.
+    /// Starts a run of a protocol with key–value settings, such as `drives=paxos`.
     pub fn with(key: &str, settings: &[(&str, &str)]) -> Self {
-        let mut setup = Setup::usual(key).expect("a construction");
+        let mut setup = Setup::usual(key).expect("a known protocol");
         for (name, value) in settings {
-            setup.cluster_mut().set(name, value).unwrap_or_else(|why| panic!("{name}={value}: {why:?}"));
+            setup.cluster_mut().set(name, value).unwrap_or_else(|error| panic!("{name}={value}: {error:?}"));
         }
-        setup.cluster().validate().expect("a sound cluster");
+        setup.cluster().validate().expect("a valid cluster");
         Run::of(setup)
     }
 
-    /// The start of a run of any construction.
+    /// Starts a run of any cluster.
     pub fn of(setup: Setup) -> Self {
         Run { world: World::new(Rc::new(setup)), events: Vec::new(), step: None }
     }
 
-    /// Lets these events happen. The properties are judged by [`Run::chosen`] and [`Run::assert_safe`] only.
-    pub fn play(&mut self, words: &[&str]) -> &mut Self {
-        for word in words {
-            let event = self.event(word);
-            self.apply(&event).unwrap_or_else(|why| panic!("{word}: {why:?}"));
+    /// Plays script commands. Only [`Run::chosen`] and [`Run::assert_safe`] check the properties.
+    pub fn play(&mut self, commands: &[&str]) -> &mut Self {
+        for command in commands {
+            let event = self.event(command);
+            self.apply(&event).unwrap_or_else(|error| panic!("{command}: {error:?}"));
         }
         self
     }
 
-    /// Lets an event happen, if it can.
+    /// Applies an event, and asserts that a rejected event leaves the state unchanged.
     pub fn apply(&mut self, event: &Event) -> Result<(), NotEnabled> {
         let before = self.world.clone();
         match self.world.apply(event) {
@@ -107,32 +107,32 @@ impl Run {
                 self.events.push(event.clone());
                 Ok(())
             }
-            Err(why) => {
-                assert_eq!(self.world, before, "what is refused changes nothing");
-                Err(why)
+            Err(error) => {
+                assert_eq!(self.world, before, "a rejected event changes nothing");
+                Err(error)
             }
         }
     }
 
-    /// Lets an event happen and says by which rules, by their keys.
-    pub fn rules(&mut self, word: &str) -> String {
-        self.play(&[word]);
-        let step = self.step.as_ref().expect("it was played");
+    /// Plays a command and returns the keys of the rules that it triggered.
+    pub fn rules(&mut self, command: &str) -> String {
+        self.play(&[command]);
+        let step = self.step.as_ref().expect("a step");
         let keys: Vec<&str> = step.rules.iter().map(|(_, rule)| rule.key()).collect();
         keys.join(" ")
     }
 
-    /// Delivers every message that matches now, oldest first: `A>* prepare`.
-    pub fn every(&mut self, words: &str) -> &mut Self {
-        let ids: Vec<MsgId> = self.flying(words).iter().map(|packet| packet.id).collect();
-        assert!(!ids.is_empty(), "no {words} is in flight");
+    /// Delivers every message in flight that matches the pattern, such as `A>* prepare`, oldest first.
+    pub fn every(&mut self, pattern: &str) -> &mut Self {
+        let ids: Vec<MsgId> = self.flying(pattern).iter().map(|packet| packet.id).collect();
+        assert!(!ids.is_empty(), "no {pattern} is in flight");
         for id in ids {
-            self.apply(&Event::Deliver(id)).expect("it is in flight");
+            self.apply(&Event::Deliver(id)).expect("the message is in flight");
         }
         self
     }
 
-    /// Phase 1 with these acceptors: prepare, and the answers.
+    /// Runs phase 1 with these acceptors, delivering the prepares and promises.
     pub fn phase1(&mut self, proposer: &str, round: u32, acceptors: &str) -> &mut Self {
         self.play(&[&format!("{proposer} prepares {round}")]);
         for acceptor in acceptors.split_whitespace() {
@@ -144,11 +144,11 @@ impl Run {
         self
     }
 
-    /// Phase 2 with these acceptors: accept, and the answers.
+    /// Runs phase 2 with these acceptors, delivering the accepts and their replies.
     pub fn phase2(&mut self, proposer: &str, acceptors: &str) -> &mut Self {
         self.play(&[&format!("{proposer} accepts?")]);
         let round = self.world.node(self.node(proposer)).last_ballot(self.node(proposer));
-        let round = round.expect("it prepared").round;
+        let round = round.expect("the proposer has prepared").round;
         for acceptor in acceptors.split_whitespace() {
             self.play(&[
                 &format!("{proposer}>{acceptor} accept {round}"),
@@ -158,12 +158,13 @@ impl Run {
         self
     }
 
-    /// The messages in flight that match, oldest first: `A>top`, `A>* prepare`, `*>A promise 8`.
-    pub fn flying(&self, words: &str) -> Vec<&Rc<Packet>> {
-        let mut parts = words.split_whitespace();
+    /// Returns the matching messages in flight, oldest first. Example patterns: `A>top`, `A>* prepare`, `*>A promise
+    /// 8`.
+    pub fn flying(&self, pattern: &str) -> Vec<&Rc<Packet>> {
+        let mut parts = pattern.split_whitespace();
         let (from, to) = parts.next().and_then(|path| path.split_once('>')).expect("sender>receiver");
         let (kind, round) = (parts.next(), parts.next());
-        let is_it = |packet: &&Rc<Packet>| {
+        let is_match = |packet: &&Rc<Packet>| {
             let is_named = |name: &str, node: NodeId| name == "*" || self.node(name) == node;
             is_named(from, packet.from)
                 && is_named(to, packet.to)
@@ -171,28 +172,28 @@ impl Run {
                 && round
                     .is_none_or(|round| packet.message.ballot().is_some_and(|b| b.round.to_string() == round))
         };
-        self.world.in_flight().iter().filter(is_it).collect()
+        self.world.in_flight().iter().filter(is_match).collect()
     }
 
-    /// How many messages in flight match.
-    pub fn count(&self, words: &str) -> usize {
-        self.flying(words).len()
+    /// Counts the matching messages in flight.
+    pub fn count(&self, pattern: &str) -> usize {
+        self.flying(pattern).len()
     }
 
-    /// What the oldest message that matches says, in the notation of the page.
-    pub fn says(&self, words: &str) -> String {
-        let packet = self.oldest(words);
+    /// Formats the oldest matching message in the page's notation.
+    pub fn message_text(&self, pattern: &str) -> String {
+        let packet = self.oldest(pattern);
         self.notation().message(&packet.message)
     }
 
-    /// The oldest message in flight that matches.
-    pub fn oldest(&self, words: &str) -> &Packet {
-        self.flying(words).first().unwrap_or_else(|| panic!("no {words} is in flight"))
+    /// Returns the oldest matching message in flight.
+    pub fn oldest(&self, pattern: &str) -> &Packet {
+        self.flying(pattern).first().unwrap_or_else(|| panic!("no {pattern} is in flight"))
     }
 
-    /// The event that a word stands for.
-    pub fn event(&self, word: &str) -> Event {
-        let (first, rest) = word.split_once(' ').unwrap_or((word, ""));
+    /// Parses a script command into an event.
+    pub fn event(&self, command: &str) -> Event {
+        let (first, rest) = command.split_once(' ').unwrap_or((command, ""));
         let message = || self.oldest(rest).id;
         let link = || {
             let (a, b) = rest.split_once(' ').expect("two nodes");
@@ -220,18 +221,18 @@ impl Run {
             }
             "suspect" => Event::Fire(self.node(rest), Timer::Detector),
             "again" => Event::Fire(self.node(rest), Timer::Retransmit),
-            path if path.contains('>') => Event::Deliver(self.oldest(word).id),
+            path if path.contains('>') => Event::Deliver(self.oldest(command).id),
             name => {
                 let node = self.node(name);
-                Event::Act(node, self.order(node, rest).unwrap_or_else(|| act(rest)))
+                Event::Act(node, self.ladder_act(node, rest).unwrap_or_else(|| act(rest)))
             }
         }
     }
 
-    /// A step on the ladder: `sends`, `orders m1`, `resends`, `executes`, `executes m1`, `replies`, `commits`.
-    fn order(&self, node: NodeId, words: &str) -> Option<Act> {
-        let (verb, value) = words.split_once(' ').unwrap_or((words, ""));
-        let is_it = |act: &Act| match verb {
+    /// Finds the ladder action for `sends`, `orders m1`, `resends`, `executes`, `executes m1` or `replies`.
+    fn ladder_act(&self, node: NodeId, command: &str) -> Option<Act> {
+        let (verb, value) = command.split_once(' ').unwrap_or((command, ""));
+        let is_match = |act: &Act| match verb {
             "sends" => *act == Act::Ask,
             "orders" => matches!(act, Act::Propose { .. }),
             "resends" => matches!(act, Act::Resend { .. }),
@@ -239,36 +240,36 @@ impl Run {
             "replies" => matches!(act, Act::Reply { .. }),
             _ => false,
         };
-        let is_about = |act: &Act| {
-            let about = self.world.node(node).act_value(self.world.setup(), node, *act);
-            value.is_empty() || about.is_some_and(|about| about.as_str() == value)
+        let has_value = |act: &Act| {
+            let found = self.world.node(node).act_value(self.world.setup(), node, *act);
+            value.is_empty() || found.is_some_and(|found| found.as_str() == value)
         };
-        self.world.acts(node).into_iter().find(|act| is_it(act) && is_about(act))
+        self.world.acts(node).into_iter().find(|act| is_match(act) && has_value(act))
     }
 
-    /// The timer of a node; if none runs, the one that is refused.
+    /// Returns the node's pending timer, or `Timer::Retry` if there is none, so that firing it is rejected.
     fn timer(&self, node: NodeId) -> Timer {
         let pending = self.world.timers().iter().find(|pending| pending.node == node);
         pending.map_or(Timer::Retry, |pending| pending.timer)
     }
 
-    /// A node by its name.
+    /// Looks up a node by name.
     pub fn node(&self, name: &str) -> NodeId {
         self.world.setup().node_named(name).unwrap_or_else(|| panic!("no node {name}"))
     }
 
-    /// A node's state, for what its fields don't tell.
+    /// Returns a node's state, including details that its displayed fields omit.
     pub fn synod(&self, name: &str) -> &Synod {
         let Node::Synod(node) = self.world.node(self.node(name)) else { panic!("single-decree Paxos") };
         node
     }
 
-    /// Asserts fields of a node: `number=(8,A); phase=preparing; promises=0/3`.
+    /// Asserts a node's displayed fields, such as `number=(8,A); phase=preparing; promises=0/3`.
     pub fn is(&self, name: &str, fields: &str) -> &Self {
         let notation = self.notation();
         let state = self.world.fields(self.node(name));
-        for wanted in fields.split("; ") {
-            let (key, value) = wanted.split_once('=').expect("key=value");
+        for expected in fields.split("; ") {
+            let (key, value) = expected.split_once('=').expect("key=value");
             let field = state.iter().find(|field| field.key.key() == key).expect("a field");
             let events = &self.events;
             assert_eq!(notation.value(&field.value), value, "{key} of {name} after {events:?}");
@@ -276,14 +277,14 @@ impl Run {
         self
     }
 
-    /// The value that is chosen; empty if none is. Panics if a property is broken.
+    /// Returns the chosen value, or an empty string if there is none. Panics if a property is violated.
     pub fn chosen(&self) -> String {
         self.assert_safe();
         let value = self.world.ledger().chosen_value();
         value.map_or_else(String::new, ToString::to_string)
     }
 
-    /// Asserts all properties.
+    /// Asserts that all properties hold.
     pub fn assert_safe(&self) {
         for property in Property::ALL {
             let verdict = judge(property, &self.world);
@@ -296,21 +297,21 @@ impl Run {
     }
 }
 
-fn act(word: &str) -> Act {
-    match word {
+fn act(command: &str) -> Act {
+    match command {
         "accepts?" => Act::SendAccept,
         "asks" => Act::Begin,
         "commits" => Act::SendCommit,
         "aborts" => Act::SendAbort,
         "tells" => Act::SendSuccess,
         _ => {
-            let round = word.strip_prefix("prepares ").expect("a word for an event");
+            let round = command.strip_prefix("prepares ").expect("a known command");
             Act::Prepare { round: round.parse().expect("a number") }
         }
     }
 }
 
-/// The kinds and contents of what a step sent, in order, without receivers: `prepare, prepare`.
+/// Lists the kinds of the messages that a step sent, in order: `prepare prepare`.
 pub fn kinds(step: &Step) -> String {
     let kind = |packet: &Rc<Packet>| packet.message.kind().key();
     step.sent.iter().map(kind).collect::<Vec<_>>().join(" ")

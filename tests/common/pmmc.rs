@@ -1,13 +1,13 @@
-//! Clusters of Paxos Made Moderately Complex.
+//! Helpers for Paxos Made Moderately Complex clusters.
 
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Node, Role, Setup, pmmc};
 use paxoscope::sim::{Event, Schedule, World};
 use std::rc::Rc;
 
-/// The usual cluster with these settings, `key=value` separated by spaces; a `%` in a value stands for a space.
+/// Builds the default cluster with space-separated `key=value` settings. A `%` in a value stands for a space.
 pub fn cluster(settings: &str) -> World {
-    let mut setup = Setup::usual("pmmc").expect("a construction");
+    let mut setup = Setup::usual("pmmc").expect("a known protocol");
     for setting in settings.split_whitespace() {
         let (key, value) = setting.split_once('=').expect("a key and a value");
         setup
@@ -24,31 +24,31 @@ pub fn holds(property: Property, world: &World) -> bool {
     judge(property, world).holds()
 }
 
-/// Lets a schedule go on for so many steps, or to its end; who is down stays down. Whether it came to an end.
-pub fn go_on(world: &mut World, schedule: &Schedule, steps: u32) -> bool {
-    go_on_until(world, schedule, steps, |_| false)
+/// Runs a schedule for at most `steps` steps, stopping before any restart. Returns whether it stopped before the limit.
+pub fn advance(world: &mut World, schedule: &Schedule, steps: u32) -> bool {
+    advance_until(world, schedule, steps, |_| false)
 }
 
-/// Goes on until every client is served, at most for so many steps. Whether it came to that.
+/// Runs a schedule until every client is served, for at most `steps` steps. Returns whether every client was served.
 pub fn serve(world: &mut World, schedule: &Schedule, steps: u32) -> bool {
-    go_on_until(world, schedule, steps, is_served);
+    advance_until(world, schedule, steps, is_served);
     is_served(world)
 }
 
-fn go_on_until(world: &mut World, schedule: &Schedule, steps: u32, is_over: fn(&World) -> bool) -> bool {
+fn advance_until(world: &mut World, schedule: &Schedule, steps: u32, is_over: fn(&World) -> bool) -> bool {
     for _ in 0..steps {
         if is_over(world) {
             return true;
         }
         match schedule.next(world) {
             None | Some(Event::Restart(_)) => return true,
-            Some(event) => world.apply(&event).map(|_| ()).expect("a schedule chooses what is enabled"),
+            Some(event) => world.apply(&event).map(|_| ()).expect("scheduled events are enabled"),
         }
     }
     false
 }
 
-/// Whether every call is answered and nobody has more to ask.
+/// Whether every request has been answered and no client has another to send.
 pub fn is_served(world: &World) -> bool {
     let mut clients = world.setup().with_role(Role::Client);
     clients.all(|client| {

@@ -1,15 +1,16 @@
-//! Whether others read a trace. The rules are those of Apalache's `ItfJsonToTla`, by which `apalache-mc tracee` evaluates expressions
-//! along one; of the crate `itf`, which takes only texts in `#meta`; and of Python's `itf-py`, which makes names of all members.
+//! Checks that other tools can read an ITF trace. The rules come from Apalache's `ItfJsonToTla`, which `apalache-mc
+//! tracee` uses to evaluate expressions on a trace; from the `itf` crate, which allows only strings in `#meta`; and
+//! from Python's `itf-py`, which turns every record field into an identifier.
 
 use serde_json::Value;
 
-const NO_NAMES_IN_PYTHON: &[&str] =
+const PYTHON_KEYWORDS: &[&str] =
     &["as", "class", "del", "from", "global", "import", "in", "is", "pass", "return", "with"];
 
-/// Holds every state of a trace against the types that it says.
+/// Checks every state of a trace against the declared types.
 pub fn check(trace: &str) {
     let trace: Value = serde_json::from_str(trace).expect("JSON");
-    let meta = trace["#meta"].as_object().expect("remarks");
+    let meta = trace["#meta"].as_object().expect("metadata");
     assert!(meta.iter().all(|(key, value)| key == "varTypes" || value.is_string()), "{meta:?}");
     let types = meta["varTypes"].as_object().expect("types");
     let names = trace["vars"].as_array().expect("variables");
@@ -20,15 +21,15 @@ pub fn check(trace: &str) {
         assert_eq!(state["#meta"], serde_json::json!({ "index": index }));
     }
     for name in names.iter().filter_map(Value::as_str) {
-        let whole = types[name].as_str().expect("a type is a text");
-        let mut text = whole;
-        fits(&mut text, &states.iter().map(|state| &state[name]).collect::<Vec<_>>());
-        assert_eq!(text, "", "{name}: {whole}");
+        let declared = types[name].as_str().expect("a type is a string");
+        let mut text = declared;
+        check_type(&mut text, &states.iter().map(|state| &state[name]).collect::<Vec<_>>());
+        assert_eq!(text, "", "{name}: {declared}");
     }
 }
 
-/// Reads one type, and holds against it all values of its place.
-fn fits(text: &mut &str, values: &[&Value]) {
+/// Parses one type from `text` and asserts that all `values` have that type.
+fn check_type(text: &mut &str, values: &[&Value]) {
     let all_of = |key: &str| -> Vec<&Vec<Value>> {
         values.iter().map(|value| only(value, key).as_array().expect("a list")).collect()
     };
@@ -41,16 +42,16 @@ fn fits(text: &mut &str, values: &[&Value]) {
     } else if eat(text, "Bool") {
         assert!(values.iter().all(|value| value.is_boolean()), "{values:?}");
     } else if eat(text, "Seq(") {
-        fits(text, &values.iter().flat_map(|value| value.as_array().expect("a list")).collect::<Vec<_>>());
+        check_type(text, &values.iter().flat_map(|value| value.as_array().expect("a list")).collect::<Vec<_>>());
         expect(text, ")");
     } else if eat(text, "Set(") {
-        fits(text, &all_of("#set").into_iter().flatten().collect::<Vec<_>>());
+        check_type(text, &all_of("#set").into_iter().flatten().collect::<Vec<_>>());
         expect(text, ")");
     } else if eat(text, "<<") {
         let tuples = all_of("#tup");
         let mut length = 0;
         while length == 0 || eat(text, ", ") {
-            fits(text, &tuples.iter().map(|tuple| &tuple[length]).collect::<Vec<_>>());
+            check_type(text, &tuples.iter().map(|tuple| &tuple[length]).collect::<Vec<_>>());
             length += 1;
         }
         expect(text, ">>");
@@ -58,9 +59,9 @@ fn fits(text: &mut &str, values: &[&Value]) {
     } else if eat(text, "(") {
         let pairs: Vec<&Value> = all_of("#map").into_iter().flatten().collect();
         assert!(pairs.iter().all(|pair| pair.as_array().is_some_and(|pair| pair.len() == 2)));
-        fits(text, &pairs.iter().map(|pair| &pair[0]).collect::<Vec<_>>());
+        check_type(text, &pairs.iter().map(|pair| &pair[0]).collect::<Vec<_>>());
         expect(text, " -> ");
-        fits(text, &pairs.iter().map(|pair| &pair[1]).collect::<Vec<_>>());
+        check_type(text, &pairs.iter().map(|pair| &pair[1]).collect::<Vec<_>>());
         expect(text, ")");
     } else {
         expect(text, "[");
@@ -71,12 +72,12 @@ fn fits(text: &mut &str, values: &[&Value]) {
 fn record(text: &mut &str, values: &[&Value]) {
     let mut length = 0;
     while length == 0 || eat(text, ", ") {
-        let (key, rest) = text.split_once(": ").expect("a member has a type");
+        let (key, rest) = text.split_once(": ").expect("a field has a type");
         let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
         assert!(key.starts_with(|c: char| c.is_ascii_alphabetic()) && key.chars().all(is_word), "{key}");
-        assert!(!NO_NAMES_IN_PYTHON.contains(&key), "{key}");
+        assert!(!PYTHON_KEYWORDS.contains(&key), "{key}");
         *text = rest;
-        fits(text, &values.iter().map(|value| value.get(key).expect(key)).collect::<Vec<_>>());
+        check_type(text, &values.iter().map(|value| value.get(key).expect(key)).collect::<Vec<_>>());
         length += 1;
     }
     expect(text, "]");
@@ -85,7 +86,7 @@ fn record(text: &mut &str, values: &[&Value]) {
 
 fn only<'a>(value: &'a Value, key: &str) -> &'a Value {
     let members = value.as_object().filter(|members| members.len() == 1);
-    members.and_then(|members| members.get(key)).unwrap_or_else(|| panic!("{value} is no {key}"))
+    members.and_then(|members| members.get(key)).unwrap_or_else(|| panic!("{value} is not a {key}"))
 }
 
 fn eat(text: &mut &str, start: &str) -> bool {

@@ -1,4 +1,4 @@
-//! Runs to be carried: lines and trees of every kind.
+//! Generates linear and branching runs for serialization tests.
 
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
@@ -7,33 +7,33 @@ use paxoscope::sim::{Event, History, MomentId, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
 use std::rc::Rc;
 
-/// At most this many events of a schedule, in this cluster.
+/// Returns at most `events` events of a schedule in the given cluster.
 pub fn line_in(setup: &Rc<Setup>, schedule: &Schedule, events: usize) -> Vec<Event> {
     let mut history = History::new(Rc::clone(setup));
     while history.position() < events
         && let Some(event) = schedule.next(history.world())
     {
-        history.act(&event).expect("a schedule chooses what is enabled");
+        history.act(&event).expect("scheduled events are enabled");
     }
     history.events().cloned().collect()
 }
 
-/// The same, in the cluster that the sandbox begins with.
+/// Like [`line_in`], for the sandbox's default cluster.
 pub fn line(schedule: &Schedule, events: usize) -> Vec<Event> {
     line_in(&Rc::new(default_cluster()), schedule, events)
 }
 
-/// A run of one line, at its end.
+/// Builds a run without branches, with the cursor at its end.
 pub fn line_of(config: Config, terms: Terms, events: &[Event]) -> Run {
-    config.validate().expect("a sound cluster");
-    let end = MomentId(u32::try_from(events.len()).expect("few"));
+    config.validate().expect("a valid cluster");
+    let end = MomentId(u32::try_from(events.len()).expect("the value fits"));
     let events = (0..).map(MomentId).zip(events.iter().cloned()).collect();
     let setup = Rc::new(Setup::Synod(config));
     Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }
 }
 
-/// A history with branches: a storm that is taken back to an earlier moment now and then, and looked at somewhere on
-/// its line.
+/// Builds a branching history from a random run with faults that occasionally returns to an earlier moment. The seed
+/// also determines the cursor's position on the final line.
 pub fn tree(setup: &Rc<Setup>, seed: u64, events: usize) -> History {
     let mut history = History::new(Rc::clone(setup));
     let mut turn = seed;
@@ -43,19 +43,19 @@ pub fn tree(setup: &Rc<Setup>, seed: u64, events: usize) -> History {
         turn += 1;
         match next {
             Some(event) if turn % 23 != 22 => {
-                history.act(&event).expect("a schedule chooses what is enabled");
+                history.act(&event).expect("scheduled events are enabled");
             }
-            // A number of its own for every turn, so that no branch is the one before.
+            // Derive the moment from the turn, so that consecutive branches differ.
             _ => {
-                let ids = u64::try_from(history.len()).expect("few");
-                history.travel(MomentId(u32::try_from(turn * 7919 % ids).expect("few")));
+                let ids = u64::try_from(history.len()).expect("the value fits");
+                history.travel(MomentId(u32::try_from(turn * 7919 % ids).expect("the value fits")));
                 let enabled = history.world().enabled();
-                let event = &enabled[usize::try_from(turn).expect("few") % enabled.len()];
-                history.act(event).expect("it is enabled");
+                let event = &enabled[usize::try_from(turn).expect("the value fits") % enabled.len()];
+                history.act(event).expect("the event is enabled");
             }
         }
     }
-    let line = u64::try_from(history.line().len()).expect("few");
-    history.seek(usize::try_from(seed % line).expect("few"));
+    let line = u64::try_from(history.line().len()).expect("the value fits");
+    history.seek(usize::try_from(seed % line).expect("the value fits"));
     history
 }

@@ -1,4 +1,4 @@
-//! Breadth-first search through worlds: the shortest run to something, or the certainty that there is none.
+//! A breadth-first search that finds the shortest run to a goal, or proves that there is none.
 
 use foldhash::quality::FixedState;
 use paxoscope::protocol::{Node, ladder};
@@ -7,89 +7,87 @@ use std::collections::{BTreeMap, VecDeque};
 use std::hash::{BuildHasher, Hash, Hasher};
 use std::rc::Rc;
 
-/// An event that a search considers.
+/// A transition that the search may take.
 pub struct Move<B> {
-    /// The event.
     pub event: Event,
-    /// Whether it counts as a step: a shortest run is one with the fewest of them.
+    /// Whether the event counts towards the length of a run.
     pub counts: bool,
-    /// What is left of a budget after it, such as the number of crashes.
+    /// The remaining budget after the event, such as the number of crashes.
     pub left: B,
 }
 
 impl<B> Move<B> {
-    /// An event that counts.
+    /// Creates a move that counts as a step.
     pub fn step(event: Event, left: B) -> Self {
         Move { event, counts: true, left }
     }
 
-    /// An event that does not.
+    /// Creates a move that does not count as a step.
     pub fn free(event: Event, left: B) -> Self {
         Move { event, counts: false, left }
     }
 }
 
-/// What a search found.
+/// The result of a search.
 #[derive(Debug)]
 pub struct Found {
-    /// A shortest run to what was looked for, with its number of steps; none if all worlds were seen and none was it.
+    /// The length and events of a shortest run to the goal, or `None` if the goal is unreachable.
     pub run: Option<(usize, Vec<Event>)>,
-    /// How many different worlds were seen. Where nothing was found, these are all that there are.
-    pub worlds: usize,
+    /// The number of distinct states visited. If the goal is unreachable, this is the size of the state space.
+    pub states: usize,
 }
 
-/// A world that was reached, and how.
+/// A visited state and the path to it.
 struct Reached<B> {
     world: World,
     budget: B,
-    print: u128,
+    key: u128,
     cost: usize,
-    way: Option<Rc<Way>>,
+    path: Option<Rc<Path>>,
 }
 
-/// The last event of a way, and the way before it.
-struct Way {
+/// A linked list of events, from last to first.
+struct Path {
     event: Event,
-    before: Option<Rc<Way>>,
+    before: Option<Rc<Path>>,
 }
 
-/// More worlds are too many for a test.
-const WORLDS_MAX: usize = 1_500_000;
+/// The maximum number of states that a test may visit.
+const STATES_MAX: usize = 1_500_000;
 
-/// Looks for a world in which the goal is reached, through those that moves lead to. From each world `moves` lists what
-/// is considered, given what is left of the budget.
+/// Searches for a state that satisfies `goal`. `moves` lists the transitions from a state, given the remaining budget.
 ///
-/// Worlds are the same that have the same future for all that a goal asks: what is said below at [`fingerprint`].
+/// States that no goal can distinguish, now or later, are merged. See [`fingerprint`].
 ///
 /// # Panics
 ///
-/// Where an event is considered that can't happen, or more worlds are found than a test should look at.
+/// Panics if a move is not enabled, or if there are more than [`STATES_MAX`] states.
 pub fn search<B: Clone + Hash>(
     start: World,
     budget: B,
     moves: impl Fn(&World, &B) -> Vec<Move<B>>,
     goal: impl Fn(&World) -> bool,
 ) -> Found {
-    let print = fingerprint(&start, &budget);
-    let mut costs = BTreeMap::from([(print, 0)]);
-    let mut queue = VecDeque::from([Reached { world: start, budget, print, cost: 0, way: None }]);
-    while let Some(Reached { world, budget, print, cost, way }) = queue.pop_front() {
-        if costs[&print] < cost {
+    let key = fingerprint(&start, &budget);
+    let mut costs = BTreeMap::from([(key, 0)]);
+    let mut queue = VecDeque::from([Reached { world: start, budget, key, cost: 0, path: None }]);
+    while let Some(Reached { world, budget, key, cost, path }) = queue.pop_front() {
+        if costs[&key] < cost {
             continue;
         }
         if goal(&world) {
-            return Found { run: Some((cost, unrolled(way.as_ref()))), worlds: costs.len() };
+            return Found { run: Some((cost, events_of(path.as_ref()))), states: costs.len() };
         }
         for Move { event, counts, left } in moves(&world, &budget) {
-            let (next, _) = world.step(&event).unwrap_or_else(|why| panic!("{event:?}: {why:?}"));
-            let (print, cost) = (fingerprint(&next, &left), cost + usize::from(counts));
-            if costs.get(&print).is_some_and(|&known| known <= cost) {
+            let (next, _) = world.step(&event).unwrap_or_else(|error| panic!("{event:?}: {error:?}"));
+            let (key, cost) = (fingerprint(&next, &left), cost + usize::from(counts));
+            if costs.get(&key).is_some_and(|&known| known <= cost) {
                 continue;
             }
-            costs.insert(print, cost);
-            assert!(costs.len() <= WORLDS_MAX, "too many worlds");
-            let way = Some(Rc::new(Way { event, before: way.clone() }));
-            let reached = Reached { world: next, budget: left, print, cost, way };
+            costs.insert(key, cost);
+            assert!(costs.len() <= STATES_MAX, "too many states");
+            let path = Some(Rc::new(Path { event, before: path.clone() }));
+            let reached = Reached { world: next, budget: left, key, cost, path };
             if counts {
                 queue.push_back(reached);
             } else {
@@ -97,10 +95,10 @@ pub fn search<B: Clone + Hash>(
             }
         }
     }
-    Found { run: None, worlds: costs.len() }
+    Found { run: None, states: costs.len() }
 }
 
-/// The same without a budget: each event, and whether it counts.
+/// Like [`search`], without a budget. `moves` pairs each event with whether it counts as a step.
 pub fn shortest(
     start: World,
     moves: impl Fn(&World) -> Vec<(Event, bool)>,
@@ -112,42 +110,42 @@ pub fn shortest(
     search(start, (), moves, goal)
 }
 
-fn unrolled(way: Option<&Rc<Way>>) -> Vec<Event> {
-    let mut last = way;
+fn events_of(path: Option<&Rc<Path>>) -> Vec<Event> {
+    let mut last = path;
     let mut events = Vec::new();
-    while let Some(way) = last {
-        events.push(way.event.clone());
-        last = way.before.as_ref();
+    while let Some(path) = last {
+        events.push(path.event.clone());
+        last = path.before.as_ref();
     }
     events.reverse();
     events
 }
 
-/// What is to be hashed, one thing after the other.
-struct Written(Vec<u8>);
+/// A `Hasher` that collects its input, so that the bytes can be hashed twice.
+struct ByteSink(Vec<u8>);
 
-impl Hasher for Written {
+impl Hasher for ByteSink {
     fn write(&mut self, bytes: &[u8]) {
         self.0.extend_from_slice(bytes);
     }
 
     fn finish(&self) -> u64 {
-        unreachable!("it is hashed when all is written")
+        unreachable!("only the collected bytes are hashed")
     }
 }
 
-/// What tells worlds apart: nodes, messages without their numbers and their order, timers, who is down, links; and of the
-/// past what properties ask for and nodes don't know. It is kept as 128 bits of a hash, so that a million worlds take
-/// little room. Two of a million are taken for one with a probability below 10⁻²⁶.
+/// Hashes the nodes, messages (ignoring IDs and order), timers, crashed nodes, cut links and the parts of the ledger
+/// that properties read. The hash has 128 bits, so a million states need little memory and collide with a probability
+/// below 10⁻²⁶.
 fn fingerprint<B: Hash>(world: &World, budget: &B) -> u128 {
-    let mut written = Written(Vec::with_capacity(2_000));
+    let mut sink = ByteSink(Vec::with_capacity(2_000));
     for id in world.setup().nodes() {
         match world.node(id) {
-            // What a client has seen changes nothing that it does, and the ledger knows what comes of it.
+            // The replies that a client has received do not affect its behaviour, and the ledger records their effect.
             Node::Ladder(ladder::Node::Client(client)) => {
-                (client.sent, &client.waits_for).hash(&mut written);
+                (client.sent, &client.waits_for).hash(&mut sink);
             }
-            other => other.hash(&mut written),
+            other => other.hash(&mut sink),
         }
     }
     let mut in_flight: Vec<_> = world
@@ -158,18 +156,18 @@ fn fingerprint<B: Hash>(world: &World, budget: &B) -> u128 {
     in_flight.sort();
     let mut timers: Vec<_> = world.timers().iter().map(|pending| (pending.node, pending.timer)).collect();
     timers.sort();
-    (in_flight, timers, world.down(), world.cuts()).hash(&mut written);
+    (in_flight, timers, world.down(), world.cuts()).hash(&mut sink);
     let ledger = world.ledger();
     let chosen: Vec<_> = ledger.chosen.iter().map(|choice| &choice.proposal).collect();
     let learned: Vec<_> =
         ledger.learned.iter().map(|learning| (learning.node, &learning.value, learning.was_chosen)).collect();
     let seen = ledger.seen.as_ref().map(|sight| &sight.state);
-    (&ledger.acceptances, chosen, learned, seen, ledger.contradiction.is_some(), budget).hash(&mut written);
-    let half = |seed| u128::from(FixedState::with_seed(seed).hash_one(&written.0));
+    (&ledger.acceptances, chosen, learned, seen, ledger.contradiction.is_some(), budget).hash(&mut sink);
+    let half = |seed| u128::from(FixedState::with_seed(seed).hash_one(&sink.0));
     half(0) << 64 | half(1)
 }
 
-/// The first of the seeds whose run comes to something, at most `seeds` of them, each of at most so many steps.
+/// Returns the first seed whose run, of at most `steps` steps, ends in a state that satisfies `is_found`.
 pub fn first_seed(
     start: &World,
     seeds: std::ops::Range<u64>,
@@ -182,7 +180,7 @@ pub fn first_seed(
         let mut world = start.clone();
         for _ in 0..steps {
             let Some(event) = schedule.next(&world) else { break };
-            world.apply(&event).expect("a schedule chooses what is enabled");
+            world.apply(&event).expect("scheduled events are enabled");
         }
         is_found(&world)
     })

@@ -1,24 +1,24 @@
-//! How many random runs the tests try: a fixed tenth, or all with `PAXOSCOPE_ALL_SEEDS` (`cargo xtask test --full`).
+//! Selects the seeds for random tests: a fixed tenth, or all with `PAXOSCOPE_ALL_SEEDS` (`cargo xtask test --full`).
 
 use proptest::test_runner::{Config, RngSeed};
 use std::ops::Range;
 
-/// One case in this many is tried.
+/// Returns the sampling interval: one case in every `stride()` is run.
 pub fn stride() -> u8 {
     if std::env::var_os("PAXOSCOPE_ALL_SEEDS").is_some() { 1 } else { 10 }
 }
 
-/// How many of `all` seeds are tried.
+/// Returns the number of seeds to run out of `all`.
 pub fn count(all: u64) -> u64 {
     all.div_ceil(stride().into())
 }
 
-/// The seeds of a range that are tried.
+/// Returns the part of a range of seeds to run.
 pub fn of(all: Range<u64>) -> Range<u64> {
     all.start..all.start + count(all.end - all.start)
 }
 
-/// A seeded property test.
+/// Returns a proptest configuration with a fixed seed that runs a sample of `all` cases.
 pub fn proptest(all: u32) -> Config {
     Config {
         rng_seed: RngSeed::Fixed(1),

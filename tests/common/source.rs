@@ -1,78 +1,78 @@
-//! Reading the repository's own source: its files, and each file's code, comments and literals apart.
+//! Reads the repository's source files and splits them into code, comments and literals.
 
 use std::fs;
 use std::path::Path;
 
-/// A file of the repository.
+/// A file in the repository.
 pub struct File {
-    /// Its path from the repository's root, with `/`.
+    /// The path from the repository's root, separated by `/`.
     pub path: String,
-    /// What it holds.
+    /// The file's contents.
     pub text: String,
 }
 
-/// The files below these folders, or these files, with one of these endings, in order; what is not there is left
-/// out.
-pub fn files(places: &[&str], endings: &[&str]) -> Vec<File> {
+/// Returns the files at or below `paths` whose names end with one of `suffixes`, sorted by path. Missing paths are
+/// skipped.
+pub fn files(paths: &[&str], suffixes: &[&str]) -> Vec<File> {
     let mut files = Vec::new();
-    for place in places {
-        collect(place, endings, &mut files);
+    for relative in paths {
+        collect(relative, suffixes, &mut files);
     }
     files.sort_by(|a, b| a.path.cmp(&b.path));
     files
 }
 
-fn collect(place: &str, endings: &[&str], files: &mut Vec<File>) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(place);
+fn collect(relative: &str, suffixes: &[&str], files: &mut Vec<File>) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(relative);
     if let Ok(entries) = fs::read_dir(&path)
-        && !place.ends_with("node_modules")
+        && !relative.ends_with("node_modules")
     {
         for entry in entries {
             let name = entry.expect("readable").file_name();
-            collect(&format!("{place}/{}", name.to_string_lossy()), endings, files);
+            collect(&format!("{relative}/{}", name.to_string_lossy()), suffixes, files);
         }
-    } else if path.exists() && endings.iter().any(|ending| place.ends_with(ending)) {
-        let text = fs::read_to_string(&path).unwrap_or_else(|why| panic!("{place}: {why}"));
-        files.push(File { path: place.to_owned(), text });
+    } else if path.exists() && suffixes.iter().any(|suffix| relative.ends_with(suffix)) {
+        let text = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{relative}: {error}"));
+        files.push(File { path: relative.to_owned(), text });
     }
 }
 
-/// What a piece of source is.
+/// The kind of a source fragment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Code, the quotes of literals left out.
+    /// Code, excluding the quotes around literals.
     Code,
-    /// A comment.
+    /// A line or block comment, including its markers.
     Comment,
-    /// What stands between the quotes of a string.
+    /// The contents of a string literal.
     Literal,
 }
 
-/// A Rust source in pieces, in order: every character but quotes belongs to one.
+/// Splits Rust source into fragments, in order. Every character except string delimiters belongs to one fragment.
 pub fn pieces(source: &str) -> Vec<(Kind, &str)> {
     let mut pieces = Vec::new();
     let (mut start, mut at) = (0, 0);
     while at < source.len() {
         let rest = &source[at..];
         let before = source[..at].chars().next_back();
-        if let Some((kind, skip, length)) = special(rest, before) {
+        if let Some((kind, skip, length)) = comment_or_string(rest, before) {
             pieces.push((Kind::Code, &source[start..at]));
             let end = at + skip + length;
             pieces.push((kind, &source[at + skip..end]));
-            // A literal's closing mark is as long as its opening one, but for the `r`.
+            // A literal's closing delimiter is as long as its opening delimiter without the `r`.
             let opening = rest[..skip].trim_start_matches(['r', 'b']).len();
             start = (end + opening).min(source.len());
             at = start;
         } else {
-            at += plain(rest);
+            at += code_length(rest);
         }
     }
     pieces.push((Kind::Code, &source[start..]));
     pieces
 }
 
-/// A comment or a literal that begins here: its kind, the length of its opening mark, and of what it holds.
-fn special(rest: &str, before: Option<char>) -> Option<(Kind, usize, usize)> {
+/// If `rest` starts with a comment or string, returns its kind and the lengths of its opening delimiter and contents.
+fn comment_or_string(rest: &str, before: Option<char>) -> Option<(Kind, usize, usize)> {
     if rest.starts_with("//") {
         return Some((Kind::Comment, 0, rest.find('\n').unwrap_or(rest.len())));
     }
@@ -99,8 +99,8 @@ fn special(rest: &str, before: Option<char>) -> Option<(Kind, usize, usize)> {
     Some((Kind::Literal, 1, end.unwrap_or(inner.len())))
 }
 
-/// The length of the next character of code, or of a character literal, which may be a quote.
-fn plain(rest: &str) -> usize {
+/// Returns the length of the next character of code, or of a whole character literal, which may contain a quote.
+fn code_length(rest: &str) -> usize {
     let mut chars = rest.chars();
     let first = chars.next().map_or(1, char::len_utf8);
     if !rest.starts_with('\'') {
@@ -116,12 +116,12 @@ fn plain(rest: &str) -> usize {
     }
 }
 
-/// The code of a source, line for line, without comments and without what literals hold.
+/// Removes comments and string literals from source, preserving line numbers.
 pub fn code(source: &str) -> String {
     blank(source, &[Kind::Code])
 }
 
-/// The code and literals of a source, line for line, without comments.
+/// Removes comments from source, preserving line numbers.
 pub fn code_and_literals(source: &str) -> String {
     blank(source, &[Kind::Code, Kind::Literal])
 }
@@ -137,13 +137,13 @@ fn blank(source: &str, kept: &[Kind]) -> String {
     pieces(source).into_iter().map(keep).collect()
 }
 
-/// What the literals of a source hold.
+/// Returns the contents of all string literals.
 pub fn literals(source: &str) -> Vec<&str> {
     let pieces = pieces(source).into_iter();
     pieces.filter(|(kind, _)| *kind == Kind::Literal).map(|(_, text)| text).collect()
 }
 
-/// Where a word stands on its own in a line of code: not inside a longer name.
+/// Whether `line` contains `word` other than as part of a longer identifier.
 pub fn has_word(line: &str, word: &str) -> bool {
     let is_name = |c: char| c.is_alphanumeric() || c == '_';
     line.match_indices(word).any(|(at, _)| {

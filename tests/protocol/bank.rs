@@ -1,4 +1,4 @@
-//! The replicated bank account: its rules one by one, and that replicas agree because of the log and not otherwise.
+//! The replicated bank account: each of its rules, and agreement among replicas with the log but not without it.
 
 use crate::common::Run;
 use paxoscope::check::{Property, Verdict, judge};
@@ -12,7 +12,7 @@ fn bank(order: &str) -> Run {
 }
 
 #[test]
-fn commands_are_read_and_applied() {
+fn commands_are_parsed_and_applied() {
     let read = |text: &str| Command::parse(&Value::new(text));
     assert_eq!(read("Withdraw $20"), Some(Command::Withdraw(20)));
     assert_eq!(read("Deposit $9999"), Some(Command::Deposit(9999)));
@@ -35,13 +35,13 @@ fn commands_are_read_and_applied() {
 }
 
 #[test]
-fn a_request_goes_to_the_first_replica_which_numbers_it_and_tells_everybody() {
+fn first_replica_numbers_and_broadcasts_requests() {
     let mut run = bank("log");
     assert_eq!(run.rules("ask R2 Withdraw $20"), "forward-command");
-    assert_eq!(run.says("R2>R1"), "forward Withdraw $20");
+    assert_eq!(run.message_text("R2>R1"), "forward Withdraw $20");
     assert_eq!(run.rules("R2>R1 forward"), "number-command");
     assert_eq!((run.count("R1>* learn"), run.count("R1>R1 learn")), (3, 1));
-    assert_eq!(run.says("R1>R3"), "learn 0: Withdraw $20");
+    assert_eq!(run.message_text("R1>R3"), "learn 0: Withdraw $20");
     assert_eq!(run.rules("ask R1 Deposit $50"), "number-command");
     assert_eq!(run.count("R1>* learn"), 6);
     assert_eq!(run.rules("ask R3 give me all"), "not-a-command");
@@ -65,13 +65,13 @@ fn five_replicas_take_the_account_from_100_to_30() {
 }
 
 #[test]
-fn an_entry_waits_for_those_before_it() {
+fn entry_waits_for_earlier_entries() {
     let mut run = bank("log");
     run.play(&["ask R1 Withdraw $20", "ask R1 Deposit $50", "ask R1 Withdraw $100"]);
     let ids: Vec<_> = run.flying("R1>R2 learn").iter().map(|packet| packet.id).collect();
     let rules = |run: &mut Run, index: usize| {
         run.apply(&Event::Deliver(ids[index])).expect("in flight");
-        let step = run.step.clone().expect("it was played");
+        let step = run.step.clone().expect("a step");
         step.rules.iter().map(|(_, rule)| rule.key()).collect::<Vec<_>>().join(" ")
     };
     assert_eq!(rules(&mut run, 2), "log-entry await-entry");
@@ -84,7 +84,7 @@ fn an_entry_waits_for_those_before_it() {
 }
 
 #[test]
-fn a_withdrawal_beyond_the_balance_is_executed_and_refused() {
+fn overdraft_is_executed_and_refused() {
     let mut run = bank("log");
     run.play(&["ask R1 Withdraw $101"]);
     assert_eq!(run.rules("R1>R2 learn"), "log-entry refuse-withdrawal");
@@ -92,19 +92,19 @@ fn a_withdrawal_beyond_the_balance_is_executed_and_refused() {
 }
 
 #[test]
-fn copies_and_crashes_change_nothing_that_was_executed() {
+fn duplicates_and_crashes_preserve_executed_commands() {
     let mut run = bank("log");
     run.play(&["ask R1 Withdraw $20", "twice R1>R2 learn", "R1>R2 learn"]);
     assert_eq!(run.rules("R1>R2 learn"), "know-entry");
     run.play(&["crash R2", "restart R2"]);
     run.is("R2", "balance=$80; log=[Withdraw $20]; executed=[Withdraw $20]");
-    // The place of the next entry survives as well, or two commands would have one place.
+    // The next log index also survives, or two commands would share an index.
     run.play(&["crash R1", "restart R1", "ask R1 Deposit $50"]);
-    assert_eq!(run.says("R1>R2 learn"), "learn 1: Deposit $50");
+    assert_eq!(run.message_text("R1>R2 learn"), "learn 1: Deposit $50");
 }
 
 #[test]
-fn in_order_of_arrival_replicas_diverge() {
+fn replicas_diverge_in_arrival_order() {
     let mut run = bank("arrival");
     run.play(&["ask R1 Withdraw $100", "R1>R2 learn", "ask R1 Deposit $50", "R1>R2 learn"]);
     let late = run.flying("R1>R3 learn")[1].id;
@@ -113,16 +113,16 @@ fn in_order_of_arrival_replicas_diverge() {
     assert_eq!(verdict, Verdict::Diverged(NodeId(1), NodeId(2), 1));
     run.play(&["R1>R3 learn"]);
     run.is("R2", "balance=$50").is("R3", "balance=$50");
-    assert!(!judge(Property::SameState, &run.world).holds(), "equal sums, and yet two histories");
+    assert!(!judge(Property::SameState, &run.world).holds(), "the balances match but the histories differ");
 }
 
 #[test]
-fn settings_are_read_as_they_are_written() {
+fn settings_round_trip() {
     let setup =
         Run::with("bank", &[("replicas", "9"), ("balance", "7"), ("order", "arrival")]).world.setup().clone();
-    let mut other = Setup::usual("bank").expect("a construction");
+    let mut other = Setup::usual("bank").expect("a known protocol");
     for (key, value) in setup.cluster().settings() {
-        other.cluster_mut().set(key, &value).expect("it was written so");
+        other.cluster_mut().set(key, &value).expect("a valid setting");
     }
     assert_eq!(*setup, other);
     for (key, value) in
@@ -131,22 +131,22 @@ fn settings_are_read_as_they_are_written() {
         assert_eq!(other.cluster_mut().set(key, value), Err(SettingError::Bad), "{key}={value}");
     }
     assert_eq!(other.cluster_mut().set("leader", "R1"), Err(SettingError::Unknown));
-    other.cluster_mut().set("replicas", "1").expect("it can be read");
+    other.cluster_mut().set("replicas", "1").expect("a valid setting");
     assert!(other.cluster().validate().is_err());
 }
 
-/// Commands among which the order matters, asked for at every replica.
+/// Commands whose order affects the balance, submitted across all replicas.
 const COMMANDS: [&str; 4] = ["Withdraw $80", "Withdraw $50", "Deposit $30", "Withdraw $100"];
 
-/// Plays a run to its end, and says whether replicas ever differed, whether all executed everything, and what the
-/// balances were.
+/// Plays a run to its end. Returns whether the replicas always agreed, whether all of them executed every command, and
+/// their balances.
 fn play(start: &World, schedule: &RandomSchedule) -> (bool, bool, Vec<u32>) {
     let mut world = start.clone();
     let mut same = true;
     for _ in 0..60 {
         let Some(event) = schedule.next(&world) else { break };
-        let step = world.apply(&event).expect("a schedule chooses what is enabled");
-        // Only who learns something executes something.
+        let step = world.apply(&event).expect("scheduled events are enabled");
+        // Replicas execute commands only in steps that apply a rule.
         same &= step.rules.is_empty() || judge(Property::SameState, &world).holds();
     }
     let replicas: Vec<_> = world
@@ -161,19 +161,19 @@ fn play(start: &World, schedule: &RandomSchedule) -> (bool, bool, Vec<u32>) {
     (same, all, replicas.iter().map(|replica| replica.balance).collect())
 }
 
-fn asked(order: &str) -> World {
+fn with_requests(order: &str) -> World {
     let mut run = bank(order);
     for (index, command) in COMMANDS.iter().enumerate() {
-        let node = NodeId(u8::try_from(index % 3).expect("small"));
-        run.apply(&Event::Request(node, Value::new(command))).expect("it is up");
+        let node = NodeId(u8::try_from(index % 3).expect("the value fits"));
+        run.apply(&Event::Request(node, Value::new(command))).expect("the node is up");
     }
     World::clone(&run.world)
 }
 
-/// With the next test, a hundred thousand random runs.
+/// This test and the next play 100,000 random runs in total.
 #[test]
-fn with_a_log_replicas_agree_in_random_runs_without_faults() {
-    let start = asked("log");
+fn log_keeps_replicas_consistent_without_faults() {
+    let start = with_requests("log");
     let mut balances = std::collections::BTreeSet::new();
     for seed in 0..20_000 {
         let (same, all, end) = play(&start, &RandomSchedule::calm(seed));
@@ -181,12 +181,12 @@ fn with_a_log_replicas_agree_in_random_runs_without_faults() {
         assert!(end.iter().all(|balance| *balance == end[0]), "{seed}: {end:?}");
         balances.insert(end[0]);
     }
-    assert!(balances.len() > 1, "the order matters to the account: {balances:?}");
+    assert!(balances.len() > 1, "the order affects the balance: {balances:?}");
 }
 
 #[test]
-fn with_a_log_replicas_never_diverge_in_random_runs_with_faults() {
-    let start = asked("log");
+fn log_keeps_replicas_consistent_with_faults() {
+    let start = with_requests("log");
     let mut incomplete = 0;
     for seed in 20_000..100_000 {
         let stormy = RandomSchedule { cut: 20, mend: 60, ..RandomSchedule::stormy(seed) };
@@ -194,25 +194,25 @@ fn with_a_log_replicas_never_diverge_in_random_runs_with_faults() {
         assert!(same, "{seed}");
         incomplete += u32::from(!all);
     }
-    assert!(incomplete > 1_000, "faults keep entries from replicas: {incomplete}");
+    assert!(incomplete > 1_000, "faults make replicas miss entries: {incomplete}");
 }
 
 #[test]
-fn in_order_of_arrival_a_random_search_finds_replicas_that_differ_for_ever() {
-    let start = asked("arrival");
-    let mut differ_for_ever = 0;
+fn arrival_order_causes_permanent_divergence_in_random_runs() {
+    let start = with_requests("arrival");
+    let mut diverged = 0;
     for seed in 0..500 {
         let (same, all, end) = play(&start, &RandomSchedule::calm(seed));
         let differs = end.iter().any(|balance| *balance != end[0]);
-        assert!(!(same && all && differs), "{seed}: what differs at the end has differed before");
-        differ_for_ever += u32::from(all && differs);
+        assert!(!(same && all && differs), "{seed}: the balances differ but no violation was reported");
+        diverged += u32::from(all && differs);
     }
-    assert!(differ_for_ever > 50, "{differ_for_ever}");
+    assert!(diverged > 50, "{diverged}");
 }
 
 #[test]
-fn the_first_replica_alone_numbers() {
+fn replicas_link_only_to_the_first_replica() {
     let setup = Rc::clone(bank("log").world.setup());
     let links: Vec<_> = setup.links().iter().map(|link| (link.low.0, link.high.0)).collect();
-    assert_eq!(links, [(0, 1), (0, 2)], "replicas talk to the one that numbers, and to nobody else");
+    assert_eq!(links, [(0, 1), (0, 2)], "only the first replica assigns log indices");
 }

@@ -1,14 +1,14 @@
-//! The rules of two-phase and three-phase commit, one by one.
+//! The individual rules of two-phase and three-phase commit.
 
 use crate::common::{Run, kinds};
 use paxoscope::check::{Property, Verdict, judge};
 use paxoscope::protocol::{ConfigError, NodeId, NodeSet, SettingError, Setup, Value};
 use paxoscope::sim::{Event, NotEnabled};
 
-/// A coordinator C and two participants, of which P2 may vote no.
+/// Starts a run with coordinator C and the given participants.
 fn run(protocol: &str, participants: &str) -> Run {
     let mut setup = Setup::usual(protocol).expect("a protocol");
-    setup.cluster_mut().set("participants", participants).expect("they can be read");
+    setup.cluster_mut().set("participants", participants).expect("a valid setting");
     Run::of(setup)
 }
 
@@ -20,13 +20,13 @@ fn three() -> Run {
     run("three-phase-commit", "P1; P2")
 }
 
-/// Both are asked and vote; the votes are on their way.
+/// Plays until both participants have voted and their votes are in flight.
 fn voted(mut run: Run) -> Run {
     run.play(&["C asks"]).every("C>*");
     run
 }
 
-/// The votes have arrived too.
+/// Plays until the coordinator has received both votes.
 fn counted(run: Run) -> Run {
     let mut run = voted(run);
     run.every("*>C vote");
@@ -42,22 +42,22 @@ fn set(nodes: &[u8]) -> NodeSet {
 }
 
 #[test]
-fn a_yes_is_logged_before_it_is_said() {
+fn yes_vote_is_logged_before_it_is_sent() {
     let mut run = two();
     run.is("P1", "state=INIT; log=none; vote=yes");
     run.play(&["C asks"]).is("C", "state=WAIT; log=none");
     assert_eq!(run.rules("C>P1 prepare"), "vote-yes");
     run.is("P1", "state=READY; log=READY");
-    assert_eq!(run.says("P1>C"), "vote yes");
+    assert_eq!(run.message_text("P1>C"), "vote yes");
 }
 
 #[test]
-fn everybody_yes_is_commit() {
+fn unanimous_yes_commits() {
     let mut run = voted(two());
     assert_eq!(run.rules("P1>C vote"), "count-yes");
     assert_eq!(run.rules("P2>C vote"), "decide-commit");
     run.is("C", "state=COMMIT; log=COMMIT; yes-votes=2/2");
-    assert_eq!(run.count("*>*"), 0, "the decision is told in a step of its own");
+    assert_eq!(run.count("*>*"), 0, "sending the decision is a separate step");
     assert_eq!(run.rules("C commits"), "tell-decision");
     assert_eq!(kinds(run.step.as_ref().expect("a step")), "commit commit");
     assert_eq!(run.rules("C>P1 commit"), "obey-decision");
@@ -67,7 +67,7 @@ fn everybody_yes_is_commit() {
 }
 
 #[test]
-fn one_no_is_abort() {
+fn single_no_vote_aborts() {
     let mut run = run("two-phase-commit", "P1; P2 wants no");
     run.play(&["C asks"]).is("P2", "vote=no");
     assert_eq!(run.rules("C>P2 prepare"), "vote-no");
@@ -82,7 +82,7 @@ fn one_no_is_abort() {
 }
 
 #[test]
-fn a_participant_votes_once_and_counts_once() {
+fn participant_votes_once_and_counts_once() {
     let mut run = two();
     run.play(&["C asks", "twice C>P1 prepare", "C>P1 prepare"]);
     assert_eq!(run.rules("C>P1 prepare"), "vote-once");
@@ -90,7 +90,7 @@ fn a_participant_votes_once_and_counts_once() {
 }
 
 #[test]
-fn a_vote_can_be_changed_until_it_is_given() {
+fn vote_can_change_until_it_is_cast() {
     let mut run = two();
     assert_eq!(run.rules("ask P1 no"), "change-vote");
     run.is("P1", "vote=no");
@@ -102,16 +102,16 @@ fn a_vote_can_be_changed_until_it_is_given() {
 }
 
 #[test]
-fn whoever_has_not_voted_may_abort() {
+fn participant_may_abort_before_voting() {
     let mut run = two();
     assert_eq!(run.rules("fire P1"), "abort-unasked");
     run.play(&["C asks"]);
     assert_eq!(run.rules("C>P1 prepare"), "vote-aborted");
-    assert_eq!(run.says("P1>C"), "vote no");
+    assert_eq!(run.message_text("P1>C"), "vote no");
 }
 
 #[test]
-fn a_coordinator_may_give_up_waiting() {
+fn coordinator_may_abort_on_timeout() {
     let mut run = two();
     run.play(&["C asks", "C>P1 prepare", "P1>C vote"]);
     assert_eq!(run.rules("fire C"), "abort-unanswered");
@@ -121,23 +121,23 @@ fn a_coordinator_may_give_up_waiting() {
 }
 
 #[test]
-fn in_ready_two_phase_commit_asks_and_waits() {
+fn ready_participant_inquires_and_blocks_in_two_phase_commit() {
     let mut run = counted(two());
     run.play(&["crash C"]);
-    assert_eq!(verdict(&run, Property::NonBlocking), Verdict::Holds, "nobody has asked yet");
+    assert_eq!(verdict(&run, Property::NonBlocking), Verdict::Holds, "no participant has inquired yet");
     assert_eq!(run.rules("fire P1"), "ask-around");
     assert_eq!(run.rules("P1>P2 inquire"), "tell-doubt");
-    assert_eq!(run.says("P2>P1 state"), "state READY");
+    assert_eq!(run.message_text("P2>P1 state"), "state READY");
     assert_eq!(run.rules("P2>P1 state"), "note-doubt");
     run.is("P1", "state=READY; undecided=1/2");
     assert_eq!(verdict(&run, Property::NonBlocking), Verdict::WaitForDown(set(&[1]), set(&[0])));
     run.play(&["fire P2", "P2>P1 inquire", "P1>P2 state"]);
     assert_eq!(verdict(&run, Property::NonBlocking), Verdict::WaitForDown(set(&[1, 2]), set(&[0])));
-    assert_eq!(run.rules("fire P1"), "ask-around", "it asks again, and that is all");
+    assert_eq!(run.rules("fire P1"), "ask-around", "the participant can only inquire again");
 }
 
 #[test]
-fn a_coordinator_that_returns_ends_the_wait() {
+fn coordinator_restart_unblocks_participants() {
     let mut run = counted(two());
     run.play(&["crash C", "fire P1", "P1>P2 inquire", "P2>P1 state"]);
     assert_eq!(run.rules("restart C"), "recover-decision");
@@ -147,7 +147,7 @@ fn a_coordinator_that_returns_ends_the_wait() {
 }
 
 #[test]
-fn a_coordinator_without_a_decision_aborts_when_it_returns() {
+fn undecided_coordinator_aborts_on_restart() {
     for mut run in [voted(two()), voted(three())] {
         run.play(&["crash C"]).is("C", "state=INIT; log=none");
         assert_eq!(run.rules("restart C"), "presume-abort");
@@ -158,14 +158,14 @@ fn a_coordinator_without_a_decision_aborts_when_it_returns() {
 }
 
 #[test]
-fn the_others_help_who_is_in_doubt() {
-    // One has heard the decision.
+fn uncertain_participant_learns_the_outcome_from_a_peer() {
+    // The peer has received the decision.
     let mut run = counted(two());
     run.play(&["C commits", "C>P1 commit", "drop C>P2 commit", "crash C", "fire P2"]);
     assert_eq!(run.rules("P2>P1 inquire"), "tell-state");
     assert_eq!(run.rules("P1>P2 state"), "obey-decision");
     run.is("P2", "state=COMMIT").assert_safe();
-    // One has not voted.
+    // The peer has not voted.
     let mut run = two();
     run.play(&["C asks", "C>P1 prepare", "crash C", "fire P1"]);
     assert_eq!(run.rules("P1>P2 inquire"), "abort-when-asked");
@@ -175,7 +175,7 @@ fn the_others_help_who_is_in_doubt() {
 }
 
 #[test]
-fn a_message_on_its_way_is_hope() {
+fn decision_in_flight_prevents_blocking() {
     let mut run = counted(two());
     run.play(&["C commits", "crash C", "drop C>P1 commit", "fire P1", "P1>P2 inquire", "P2>P1 state"]);
     assert_eq!(verdict(&run, Property::NonBlocking), Verdict::Holds);
@@ -184,7 +184,7 @@ fn a_message_on_its_way_is_hope() {
 }
 
 #[test]
-fn whoever_is_cut_off_waits_too() {
+fn partitioned_participant_blocks() {
     let mut run = counted(two());
     run.play(&["split C P1,P2", "C commits", "fire P1", "P1>P2 inquire"]);
     run.play(&["P2>P1 state"]);
@@ -195,7 +195,7 @@ fn whoever_is_cut_off_waits_too() {
 }
 
 #[test]
-fn a_participant_goes_by_its_log() {
+fn participant_recovers_from_its_log() {
     let mut run = counted(two());
     run.play(&["crash P1"]).is("P1", "state=READY; log=READY");
     assert_eq!(run.rules("restart P1"), "recover-in-doubt");
@@ -210,13 +210,13 @@ fn a_participant_goes_by_its_log() {
 }
 
 #[test]
-fn a_crash_forgets_how_somebody_was_told_to_vote() {
+fn crash_resets_a_changed_vote() {
     let mut run = two();
     run.play(&["ask P1 no", "crash P1"]).is("P1", "vote=yes");
 }
 
 #[test]
-fn three_phase_commit_tells_before_it_decides() {
+fn three_phase_commit_sends_pre_commit_before_deciding() {
     let mut run = voted(three());
     run.play(&["P1>C vote"]);
     assert_eq!(run.rules("P2>C vote"), "send-pre-commit");
@@ -232,7 +232,7 @@ fn three_phase_commit_tells_before_it_decides() {
 }
 
 #[test]
-fn three_phase_commit_goes_by_time_outs() {
+fn three_phase_commit_decides_on_timeout() {
     let mut run = counted(three());
     run.play(&["C>P1 pre-commit"]);
     assert_eq!(run.rules("fire P1"), "commit-pre-committed");
@@ -247,7 +247,7 @@ fn three_phase_commit_goes_by_time_outs() {
 }
 
 #[test]
-fn after_a_crash_no_time_out_counts_in_three_phase_commit() {
+fn restarted_nodes_do_not_decide_on_timeout_in_three_phase_commit() {
     let mut run = counted(three());
     run.play(&["crash P2"]);
     assert_eq!(run.rules("restart P2"), "recover-in-doubt");
@@ -261,7 +261,7 @@ fn after_a_crash_no_time_out_counts_in_three_phase_commit() {
 }
 
 #[test]
-fn an_answer_that_nobody_waits_for_changes_nothing() {
+fn stale_answer_is_ignored() {
     let mut run = counted(two());
     run.play(&["fire P1", "P1>P2 inquire", "twice P2>P1 state", "P2>P1 state", "crash P1", "restart P1"]);
     run.play(&["P1>C inquire", "C>P1 state"]).is("P1", "state=COMMIT");
@@ -269,7 +269,7 @@ fn an_answer_that_nobody_waits_for_changes_nothing() {
 }
 
 #[test]
-fn a_cluster_is_checked() {
+fn invalid_clusters_are_rejected() {
     let mut setup = Setup::usual("two-phase-commit").expect("a protocol");
     let mut set = |key: &str, value: &str| setup.cluster_mut().set(key, value);
     assert_eq!(set("participants", "P1; P2 wants maybe"), Err(SettingError::Bad));
@@ -278,6 +278,6 @@ fn a_cluster_is_checked() {
     assert_eq!(set("acceptors", "A"), Err(SettingError::Unknown));
     assert_eq!(set("coordinator", "P1"), Ok(()));
     assert_eq!(setup.cluster().validate(), Err(ConfigError::Names));
-    setup.cluster_mut().set("participants", "Q").expect("it can be read");
+    setup.cluster_mut().set("participants", "Q").expect("a valid setting");
     assert_eq!(setup.cluster().validate(), Err(ConfigError::Members(1)));
 }

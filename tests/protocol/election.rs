@@ -1,4 +1,4 @@
-//! Leader election by heartbeats: the rules one by one, that two may lead at once, and that Paxos bears it.
+//! Leader election by heartbeats: each of its rules, simultaneous leaders, and the safety of Paxos despite them.
 
 use crate::common::Run;
 use paxoscope::check::{Property, judge, properties};
@@ -22,11 +22,11 @@ fn leaders(run: &Run) -> String {
     names.join(" ")
 }
 
-/// A tick of everybody who is up, and all heartbeats that follow from it.
+/// Ticks every live node and delivers all heartbeats.
 fn tick(run: &mut Run) {
     let up: Vec<NodeId> = run.world.setup().nodes().filter(|&node| !run.world.is_down(node)).collect();
     for node in up {
-        run.apply(&Event::Fire(node, Timer::Heartbeat)).expect("its clock runs");
+        run.apply(&Event::Fire(node, Timer::Heartbeat)).expect("the heartbeat timer is set");
     }
     if run.count("*>* heartbeat") > 0 {
         run.every("*>* heartbeat");
@@ -34,11 +34,11 @@ fn tick(run: &mut Run) {
 }
 
 #[test]
-fn everybody_starts_with_a_heartbeat_to_every_other_and_a_clock() {
+fn every_node_starts_with_heartbeats_and_a_timer() {
     let run = election();
     assert_eq!(run.count("*>* heartbeat"), 6);
     for name in ["S1", "S2", "S3"] {
-        assert_eq!(run.count(&format!("{name}>{name}")), 0, "nobody needs to tell itself");
+        assert_eq!(run.count(&format!("{name}>{name}")), 0, "no node sends itself a heartbeat");
         run.is(name, "leads=no; silence=0/2");
     }
     let timers: Vec<_> = run.world.timers().iter().map(|pending| (pending.node, pending.timer)).collect();
@@ -47,7 +47,7 @@ fn everybody_starts_with_a_heartbeat_to_every_other_and_a_clock() {
 }
 
 #[test]
-fn a_tick_sends_a_heartbeat_counts_silence_and_sets_the_clock_again() {
+fn tick_sends_heartbeats_counts_silence_and_resets_the_timer() {
     let mut run = election();
     run.every("*>* heartbeat");
     assert_eq!(run.rules("tick S1"), "beat");
@@ -60,7 +60,7 @@ fn a_tick_sends_a_heartbeat_counts_silence_and_sets_the_clock_again() {
 }
 
 #[test]
-fn only_higher_processes_break_the_silence() {
+fn only_higher_processes_reset_the_silence_counter() {
     let mut run = election();
     run.every("*>* heartbeat").play(&["tick S1", "tick S2", "tick S3"]);
     assert_eq!(run.rules("S1>S2 heartbeat"), "hear-lower");
@@ -72,7 +72,7 @@ fn only_higher_processes_break_the_silence() {
 }
 
 #[test]
-fn a_leader_steps_down_when_it_hears_a_higher_process_and_only_then() {
+fn leader_steps_down_only_for_a_higher_process() {
     let mut run = election();
     run.every("*>* heartbeat").play(&["tick S2", "tick S2", "tick S1", "tick S3"]);
     assert_eq!(leaders(&run), "S2");
@@ -82,16 +82,16 @@ fn a_leader_steps_down_when_it_hears_a_higher_process_and_only_then() {
     run.is("S2", "leads=no; silence=0/2");
 }
 
-/// Who leads after each tick, from the start on: crash at `crash`, restart at `restart`.
+/// Records the leaders after each tick. S5 crashes at t = 4 and restarts at t = 9.
 #[test]
-fn the_highest_live_process_leads_after_two_ticks_of_silence() {
+fn highest_live_process_leads_after_two_silent_ticks() {
     let mut run = Run::with("election", &[]);
     run.every("*>* heartbeat");
     let mut history = vec![leaders(&run)];
     for t in 1..=11 {
         match t {
             4 => drop(run.play(&["crash S5"])),
-            // It starts by a heartbeat of its own, and its clock first ticks at t = 10.
+            // S5 sends a heartbeat on restart, and its timer first fires at t = 10.
             9 => {
                 run.play(&["restart S5", "tick S1", "tick S2", "tick S3", "tick S4"]).every("*>* heartbeat");
                 history.push(leaders(&run));
@@ -106,7 +106,7 @@ fn the_highest_live_process_leads_after_two_ticks_of_silence() {
 }
 
 #[test]
-fn a_crash_forgets_leadership_and_stops_the_clock() {
+fn crash_clears_leadership_and_stops_the_timer() {
     let mut run = election();
     run.every("*>* heartbeat").play(&["tick S3", "tick S3", "crash S3"]);
     assert_eq!(leaders(&run), "");
@@ -118,7 +118,7 @@ fn a_crash_forgets_leadership_and_stops_the_clock() {
 }
 
 #[test]
-fn a_partition_makes_two_leaders_and_its_end_leaves_one() {
+fn partition_creates_two_leaders_until_it_heals() {
     let mut run = Run::with("election", &[]);
     run.every("*>* heartbeat");
     for _ in 1..=3 {
@@ -138,7 +138,7 @@ fn a_partition_makes_two_leaders_and_its_end_leaves_one() {
 }
 
 #[test]
-fn without_paxos_nobody_is_asked_for_anything() {
+fn election_without_paxos_takes_no_requests() {
     let mut run = election();
     run.every("*>* heartbeat").play(&["tick S3", "tick S3"]);
     let request = Event::Request(NodeId(2), Value::new("foo"));
@@ -150,7 +150,7 @@ fn without_paxos_nobody_is_asked_for_anything() {
 }
 
 #[test]
-fn a_leader_opens_phase_1_at_once_and_nobody_else_does() {
+fn only_the_leader_starts_phase_1() {
     let mut run = paxos();
     for node in run.world.setup().nodes() {
         let prepare = Event::Act(node, Act::Prepare { round: 1 });
@@ -159,25 +159,25 @@ fn a_leader_opens_phase_1_at_once_and_nobody_else_does() {
     run.every("*>* heartbeat");
     assert_eq!(run.rules("tick S3"), "beat");
     assert_eq!(run.rules("tick S3"), "beat elect prepare");
-    assert_eq!(run.count("S3>* prepare"), 3, "to itself too");
+    assert_eq!(run.count("S3>* prepare"), 3, "the leader also sends itself a prepare");
     run.every("S3>* prepare").every("*>S3 promise").play(&["S3 accepts?"]);
     run.every("S3>* accept").every("*>S3 accepted");
     assert_eq!(run.chosen(), "baz");
-    assert_eq!(run.rules("tick S3"), "beat-as-leader", "it knows that its value is chosen");
+    assert_eq!(run.rules("tick S3"), "beat-as-leader", "the leader knows that its value is chosen");
 }
 
 #[test]
-fn a_leader_that_wants_nothing_serves_the_first_request_at_once() {
+fn idle_leader_serves_the_first_request_immediately() {
     let mut run = Run::with("election", &[("servers", "S1; S2; S3"), ("drives", "paxos")]);
     run.every("*>* heartbeat").play(&["tick S3"]);
     assert_eq!(run.rules("tick S3"), "beat elect");
-    assert_eq!(run.rules("ask S1 foo"), "want", "a follower keeps it for later");
+    assert_eq!(run.rules("ask S1 foo"), "want", "a follower keeps the request for later");
     assert_eq!(run.rules("ask S3 baz"), "want prepare");
-    assert_eq!(run.rules("ask S3 foo"), "want", "it is at work already");
+    assert_eq!(run.rules("ask S3 foo"), "want", "phase 1 is already running");
 }
 
 #[test]
-fn one_that_steps_down_stops_trying_and_one_that_leads_again_goes_on() {
+fn deposed_leader_stops_and_retries_when_reelected() {
     let mut run = paxos();
     run.every("*>* heartbeat").play(&["tick S2", "tick S2"]);
     run.every("S2>* prepare").every("*>S2 promise").play(&["tick S3", "S3>S2 heartbeat"]);
@@ -192,43 +192,43 @@ fn one_that_steps_down_stops_trying_and_one_that_leads_again_goes_on() {
 }
 
 #[test]
-fn a_leader_that_knows_the_choice_does_not_ask_again() {
+fn leader_does_not_prepare_again_after_a_value_is_chosen() {
     let mut run = paxos();
     run.every("*>* heartbeat").play(&["tick S2", "tick S2"]);
     run.every("S2>* prepare").every("*>S2 promise").play(&["S2 accepts?"]);
     run.every("S2>* accept").every("*>S2 accepted").play(&["tick S3", "S3>S2 heartbeat", "tick S2"]);
     assert_eq!(run.rules("tick S2"), "beat elect");
     run.play(&["crash S2", "restart S2", "tick S2"]);
-    assert_eq!(run.rules("tick S2"), "beat elect prepare-again", "a crash made it forget");
+    assert_eq!(run.rules("tick S2"), "beat elect prepare-again", "the crash erased the outcome");
 }
 
 #[test]
-fn settings_are_read_as_they_are_written() {
+fn settings_round_trip() {
     for drives in ["nothing", "paxos"] {
         let setup = Run::with("election", &[("servers", THREE), ("drives", drives)]).world.setup().clone();
-        let mut other = Setup::usual("election").expect("a construction");
+        let mut other = Setup::usual("election").expect("a known protocol");
         for (key, value) in setup.cluster().settings() {
-            other.cluster_mut().set(key, &value).expect("it was written so");
+            other.cluster_mut().set(key, &value).expect("a valid setting");
         }
         assert_eq!(*setup, other);
     }
-    let mut setup = Setup::usual("election").expect("a construction");
+    let mut setup = Setup::usual("election").expect("a known protocol");
     assert_eq!(setup.cluster_mut().set("drives", "raft"), Err(SettingError::Bad));
     assert_eq!(setup.cluster_mut().set("timeout", "2"), Err(SettingError::Unknown));
-    setup.cluster_mut().set("servers", "S1").expect("it can be read");
-    assert!(setup.cluster().validate().is_err(), "one process has nobody to hear");
+    setup.cluster_mut().set("servers", "S1").expect("a valid setting");
+    assert!(setup.cluster().validate().is_err(), "an election needs two processes");
 }
 
-/// Where nothing fails, schedules elect the highest process once and for all, and what is in flight stays little.
+/// Without faults, each schedule elects the highest process permanently, and few messages are in flight at once.
 #[test]
-fn schedules_elect_the_highest_process_and_never_come_to_an_end() {
+fn schedules_elect_the_highest_process_and_run_forever() {
     for schedule in [Schedule::InOrder, Schedule::Synchronous, Schedule::RoundRobin] {
         let mut run = Run::with("election", &[("drives", "paxos")]);
         for _ in 0..2_000 {
             let event = schedule.next(&run.world).expect("clocks never stop");
             let is_tick = matches!(event, Event::Fire(_, Timer::Heartbeat));
             assert!(!is_tick || run.world.in_flight().is_empty(), "{schedule:?}: ticks come last");
-            run.apply(&event).expect("a schedule chooses what is enabled");
+            run.apply(&event).expect("scheduled events are enabled");
             assert!(run.world.leaders().0 & !(1 << 4) == 0, "{schedule:?}: only S5 leads");
             assert!(run.world.in_flight().len() <= 30, "{schedule:?}");
             assert!(run.world.enabled().len() <= 160, "{schedule:?}");
@@ -237,27 +237,27 @@ fn schedules_elect_the_highest_process_and_never_come_to_an_end() {
     }
 }
 
-/// What some random runs came to.
+/// The totals over a set of random runs.
 #[derive(Debug, Default)]
 struct Tally {
     runs: u32,
     chose: u32,
-    two_led: u32,
+    two_leaders: u32,
     inconsistent: u32,
 }
 
-/// Plays one short run per seed, and counts. Consistency is judged wherever something is chosen.
-fn storm(setup: &Setup, seeds: std::ops::Range<u64>, steps: u32, rates: &RandomSchedule) -> Tally {
+/// Plays one short run per seed and tallies the results. Checks consistency whenever a value is chosen.
+fn random_runs(setup: &Setup, seeds: std::ops::Range<u64>, steps: u32, rates: &RandomSchedule) -> Tally {
     let setup = Rc::new(setup.clone());
     let start = World::new(Rc::clone(&setup));
     let mut tally = Tally::default();
     for seed in seeds {
         let schedule = RandomSchedule { seed, ..rates.clone() };
-        let (mut world, mut two_led) = (start.clone(), false);
+        let (mut world, mut two_leaders) = (start.clone(), false);
         for _ in 0..steps {
             let Some(event) = schedule.next(&world) else { break };
-            let step = world.apply(&event).expect("a schedule chooses what is enabled");
-            two_led |= world.leaders().len() > 1;
+            let step = world.apply(&event).expect("scheduled events are enabled");
+            two_leaders |= world.leaders().len() > 1;
             if step.chosen > 0 && !judge(Property::Consistency, &world).holds() {
                 tally.inconsistent += 1;
                 break;
@@ -265,13 +265,13 @@ fn storm(setup: &Setup, seeds: std::ops::Range<u64>, steps: u32, rates: &RandomS
         }
         tally.runs += 1;
         tally.chose += u32::from(world.ledger().chosen_value().is_some());
-        tally.two_led += u32::from(two_led);
+        tally.two_leaders += u32::from(two_leaders);
     }
     tally
 }
 
-/// Crashes, loss, duplicates, cuts, and clocks that are often too fast for the network.
-fn rough() -> RandomSchedule {
+/// A schedule with crashes, loss, duplicates, cut links, and timers that are often too fast for the network.
+fn faulty_schedule() -> RandomSchedule {
     RandomSchedule {
         loss: 60,
         duplication: 40,
@@ -286,7 +286,7 @@ fn rough() -> RandomSchedule {
     }
 }
 
-fn driven(servers: &str, adoption: Adoption) -> Setup {
+fn paxos_setup(servers: &str, adoption: Adoption) -> Setup {
     let run = Run::with("election", &[("servers", servers), ("drives", "paxos")]);
     let mut setup = Setup::clone(run.world.setup());
     if let Setup::Election(config) = &mut setup {
@@ -298,58 +298,58 @@ fn driven(servers: &str, adoption: Adoption) -> Setup {
 fn assert_safe(tally: &Tally) {
     assert_eq!(tally.inconsistent, 0, "{tally:?}");
     assert!(tally.chose > tally.runs / 20, "{tally:?}");
-    assert!(tally.two_led > tally.runs / 20, "{tally:?}");
+    assert!(tally.two_leaders > tally.runs / 20, "{tally:?}");
 }
 
-/// With the next three tests, a hundred thousand random runs.
+/// This test and the next three play 100,000 random runs in total.
 #[test]
-fn paxos_bears_two_leaders_of_three_in_random_runs() {
-    assert_safe(&storm(&driven(THREE, Adoption::Highest), 0..32_000, 45, &rough()));
-}
-
-#[test]
-fn paxos_bears_two_leaders_of_three_in_more_random_runs() {
-    assert_safe(&storm(&driven(THREE, Adoption::Highest), 32_000..64_000, 45, &rough()));
+fn paxos_tolerates_two_leaders_of_three_in_random_runs() {
+    assert_safe(&random_runs(&paxos_setup(THREE, Adoption::Highest), 0..32_000, 45, &faulty_schedule()));
 }
 
 #[test]
-fn paxos_bears_two_leaders_of_three_where_clocks_run_wild() {
-    let wild = RandomSchedule { patience: 2, latency_max: 25, ..rough() };
-    let tally = storm(&driven(THREE, Adoption::Highest), 64_000..96_000, 45, &wild);
+fn paxos_tolerates_two_leaders_of_three_in_more_random_runs() {
+    assert_safe(&random_runs(&paxos_setup(THREE, Adoption::Highest), 32_000..64_000, 45, &faulty_schedule()));
+}
+
+#[test]
+fn paxos_tolerates_two_leaders_of_three_with_fast_timers() {
+    let fast = RandomSchedule { patience: 2, latency_max: 25, ..faulty_schedule() };
+    let tally = random_runs(&paxos_setup(THREE, Adoption::Highest), 64_000..96_000, 45, &fast);
     assert_eq!((tally.runs, tally.inconsistent), (32_000, 0), "{tally:?}");
-    assert!(tally.chose > 300 && tally.two_led > 10_000, "{tally:?}");
+    assert!(tally.chose > 300 && tally.two_leaders > 10_000, "{tally:?}");
 }
 
 #[test]
-fn paxos_bears_two_leaders_of_four_in_random_runs() {
-    let four = driven("S1 wants a; S2 wants b; S3 wants c; S4 wants d", Adoption::Highest);
-    assert_safe(&storm(&four, 96_000..100_000, 140, &rough()));
+fn paxos_tolerates_two_leaders_of_four_in_random_runs() {
+    let four = paxos_setup("S1 wants a; S2 wants b; S3 wants c; S4 wants d", Adoption::Highest);
+    assert_safe(&random_runs(&four, 96_000..100_000, 140, &faulty_schedule()));
 }
 
-/// The same search finds what is wrong where something is: leaders that don't adopt what was accepted.
+/// The same random runs detect a real bug: leaders that do not adopt accepted values.
 #[test]
-fn the_search_notices_leaders_that_insist_on_their_own_value() {
-    let tally = storm(&driven(THREE, Adoption::Own), 0..2_000, 90, &rough());
+fn random_runs_detect_leaders_that_skip_adoption() {
+    let tally = random_runs(&paxos_setup(THREE, Adoption::Own), 0..2_000, 90, &faulty_schedule());
     assert!(tally.inconsistent > 0, "{tally:?}");
 }
 
 #[test]
-fn a_random_search_finds_two_leaders_even_where_nothing_fails() {
-    let setup = Setup::usual("election").expect("a construction");
+fn fast_timers_cause_two_leaders_without_faults() {
+    let setup = Setup::usual("election").expect("a known protocol");
     let hasty = RandomSchedule { patience: 5, ..RandomSchedule::calm(0) };
-    assert!(storm(&setup, 0..200, 200, &hasty).two_led > 0, "clocks outrun messages");
-    // Where T is long, compared with what messages take, one leader is elected and stays.
+    assert!(random_runs(&setup, 0..200, 200, &hasty).two_leaders > 0, "clocks outrun messages");
+    // If the period T is long compared with message delays, one leader is elected and remains.
     let slow = RandomSchedule { patience: 200, ..RandomSchedule::calm(0) };
-    assert_eq!(storm(&setup, 0..50, 1_500, &slow).two_led, 0);
+    assert_eq!(random_runs(&setup, 0..50, 1_500, &slow).two_leaders, 0);
 }
 
 #[test]
-fn calm_play_elects_the_highest_process() {
+fn fault_free_random_runs_elect_the_highest_process() {
     for seed in 0..20 {
         let mut run = Run::with("election", &[("drives", "paxos")]);
         for _ in 0..1_500 {
             let event = RandomSchedule { patience: 200, ..RandomSchedule::calm(seed) }.next(&run.world);
-            run.apply(&event.expect("clocks never stop")).expect("a schedule chooses what is enabled");
+            run.apply(&event.expect("clocks never stop")).expect("scheduled events are enabled");
         }
         assert_eq!((leaders(&run).as_str(), run.chosen().as_str()), ("S5", "Deposit $50"), "{seed}");
         assert_eq!(run.world.leaders(), NodeSet(1 << 4));

@@ -59,7 +59,7 @@ fn unsafe_schedules_need_the_deliberate_bug() {
 }
 
 #[test]
-fn the_deliberate_overwrite_is_narrated() {
+fn deliberate_overwrite_reports_its_rule() {
     let history = Experiment::named("overwritten-slot").expect("listed").start().expect("an opening");
     let late = history.world().in_flight()[0].id;
     let (_, step) = history.world().step(&Event::Deliver(late)).expect("in flight");
@@ -67,7 +67,7 @@ fn the_deliberate_overwrite_is_narrated() {
 }
 
 #[test]
-fn ties_follow_the_names_in_any_listing() {
+fn ties_are_broken_by_name_in_any_listing_order() {
     for proposers in
         ["P1 wants X; P5 wants Y", "P5 wants Y; P1 wants X", "P5 wants Y; P12 wants Z; P1 wants X"]
     {

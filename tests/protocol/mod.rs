@@ -1,4 +1,4 @@
-//! Protocol rules, one by one and in random runs.
+//! Protocol rules, tested individually and in random runs.
 
 mod attempts;
 mod bank;

@@ -1,4 +1,4 @@
-//! Every construction plays, is carried and is shown as any other: links, files, diagrams, pictures of what happened.
+//! Every protocol supports playback, links, files, traces, diagrams and pictures.
 
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::protocol::{NodeId, Setup, Value};
@@ -11,20 +11,20 @@ use paxoscope::sim::{Causality, Event, History, Schedule};
 use paxoscope::text::{self, Terms};
 use std::rc::Rc;
 
-/// Every construction as it is first opened, and its variants.
+/// Returns every protocol's default cluster, and two variants.
 fn setups() -> Vec<Setup> {
-    let usual = |key: &str| Setup::usual(key).expect("a construction");
+    let usual = |key: &str| Setup::usual(key).expect("a known protocol");
     let mut setups: Vec<Setup> = Setup::KEYS.map(usual).to_vec();
-    for (key, name, word) in [("election", "drives", "paxos"), ("bank", "order", "arrival")] {
+    for (key, name, value) in [("election", "drives", "paxos"), ("bank", "order", "arrival")] {
         let mut setup = usual(key);
-        setup.cluster_mut().set(name, word).expect("a setting");
+        setup.cluster_mut().set(name, value).expect("a setting");
         setups.push(setup);
     }
     setups
 }
 
-/// A storm with requests in between, on one line.
-fn storm(setup: &Setup, seed: u64, events: usize) -> History {
+/// Plays a random run with faults and a few requests, without branches.
+fn random_run(setup: &Setup, seed: u64, events: usize) -> History {
     let mut history = History::new(Rc::new(setup.clone()));
     let schedule = Schedule::Random(paxoscope::sim::RandomSchedule {
         cut: 20,
@@ -33,23 +33,23 @@ fn storm(setup: &Setup, seed: u64, events: usize) -> History {
     });
     let commands = ["Withdraw $80", "Deposit $50", "Withdraw $40", "nothing at all"];
     for (index, command) in commands.into_iter().enumerate() {
-        let node = NodeId(u8::try_from(index % setup.size()).expect("small"));
-        // Who takes no requests refuses.
+        let node = NodeId(u8::try_from(index % setup.size()).expect("the value fits"));
+        // Nodes that take no requests reject the event.
         let _refused = history.act(&Event::Request(node, Value::new(command)));
     }
     while history.position() < events
         && let Some(event) = schedule.next(history.world())
     {
-        history.act(&event).expect("a schedule chooses what is enabled");
+        history.act(&event).expect("scheduled events are enabled");
     }
     history
 }
 
 #[test]
-fn links_and_files_carry_every_construction() {
+fn links_and_files_round_trip_every_protocol() {
     for setup in setups() {
         for seed in 0..8 {
-            let run = Run::of_line(&storm(&setup, seed, 60), Terms::Helwer, None);
+            let run = Run::of_line(&random_run(&setup, seed, 60), Terms::Helwer, None);
             let link = write_link(&run).expect("short enough");
             assert_eq!(parse_link(&link).as_ref(), Ok(&run), "{}", setup.key());
             assert_eq!(parse_file(&write_file(&run)).as_ref(), Ok(&run), "{}", setup.key());
@@ -58,9 +58,9 @@ fn links_and_files_carry_every_construction() {
 }
 
 #[test]
-fn traces_tell_of_every_construction() {
+fn traces_support_every_protocol() {
     for setup in setups() {
-        let run = Run::of_line(&storm(&setup, 3, 40), Terms::Standard, None);
+        let run = Run::of_line(&random_run(&setup, 3, 40), Terms::Standard, None);
         let trace = write_itf(&run);
         assert_eq!(parse_itf(&trace).as_ref(), Ok(&run), "{}", setup.key());
         crate::common::readers::check(&trace);
@@ -77,26 +77,26 @@ fn traces_tell_of_every_construction() {
 }
 
 #[test]
-fn everything_that_happens_has_words() {
+fn every_step_has_complete_narration() {
     for setup in setups() {
         for seed in 0..4 {
-            let mut history = storm(&setup, seed, 80);
+            let mut history = random_run(&setup, seed, 80);
             for position in 0..history.line().len() {
                 history.seek(position);
                 for (_, terms) in Terms::ALL {
                     let view = View::of(&history, terms);
-                    let said = [spoken(&view), format!("{:?}", safety(&view))].join(" ");
-                    assert!(!said.contains("{ $") && !said.contains("[rule"), "{said}");
+                    let narration = [spoken(&view), format!("{:?}", safety(&view))].join(" ");
+                    assert!(!narration.contains("{ $") && !narration.contains("[rule"), "{narration}");
                 }
             }
         }
     }
 }
 
-/// What is sent at the start, before anything has happened, is under way in diagrams from their beginning.
+/// Messages sent before the first event are in flight from the start of a diagram.
 #[test]
-fn diagrams_and_pictures_begin_with_what_is_sent_at_the_start() {
-    let setup = Setup::usual("election").expect("a construction");
+fn diagrams_include_messages_sent_at_the_start() {
+    let setup = Setup::usual("election").expect("a known protocol");
     let mut history = History::new(Rc::new(setup));
     let first = history.world().in_flight()[0].id;
     history.act(&Event::Deliver(first)).expect("in flight");
@@ -108,9 +108,9 @@ fn diagrams_and_pictures_begin_with_what_is_sent_at_the_start() {
 }
 
 #[test]
-fn pictures_and_knowledge_of_every_construction_can_be_made() {
+fn pictures_and_knowledge_views_support_every_protocol() {
     for setup in setups() {
-        let history = storm(&setup, 7, 60);
+        let history = random_run(&setup, 7, 60);
         let subject =
             Subject { history: &history, terms: Terms::Helwer, lanes: &Lanes::default(), title: "" };
         let all = Stretch::all(&history);
@@ -126,16 +126,16 @@ fn pictures_and_knowledge_of_every_construction_can_be_made() {
             assert_eq!(past.len(), setup.size());
             let knowledge = Knowledge::of(&history, node, Terms::Helwer);
             for step in (1..=history.position()).filter(|&step| knowledge.knows_step(step)) {
-                let place = causality.place(u32::try_from(step).expect("few steps")).expect("at a node");
-                assert!(step <= past[place.index()] as usize, "{node:?} can't have heard of {step}");
+                let place = causality.place(u32::try_from(step).expect("the value fits")).expect("at a node");
+                assert!(step <= past[place.index()] as usize, "step {step} is not in the past of {node:?}");
             }
         }
     }
 }
 
-/// In storms in which clocks are fast, whatever can be sent is sent.
+/// Random runs with faults and fast timers send every kind of message that the protocol has.
 #[test]
-fn the_kinds_of_messages_of_a_cluster_are_those_that_it_sends() {
+fn declared_message_kinds_match_those_sent() {
     let mut setups = setups();
     let others = [
         "protocol=attempt-4-continued&rejections=silent",
@@ -147,14 +147,14 @@ fn the_kinds_of_messages_of_a_cluster_are_those_that_it_sends() {
         let kinds = setup.cluster().kinds();
         let mut unseen = kinds.clone();
         for seed in 0..60 {
-            let patience = 5 + 20 * u32::try_from(seed % 3).expect("small");
+            let patience = 5 + 20 * u32::try_from(seed % 3).expect("the value fits");
             let schedule =
                 paxoscope::sim::RandomSchedule { patience, ..paxoscope::sim::RandomSchedule::stormy(seed) };
             let mut world = paxoscope::sim::World::new(Rc::new(setup.clone()));
             let _refused = world.apply(&Event::Request(NodeId(1), Value::new("Withdraw $80")));
             for _ in 0..200 {
                 let Some(event) = Schedule::Random(schedule.clone()).next(&world) else { break };
-                let step = world.apply(&event).expect("a schedule chooses what is enabled");
+                let step = world.apply(&event).expect("scheduled events are enabled");
                 for packet in &step.sent {
                     let kind = packet.message.kind();
                     assert!(kinds.contains(&kind), "{}: {kind:?}", setup.key());
@@ -165,12 +165,12 @@ fn the_kinds_of_messages_of_a_cluster_are_those_that_it_sends() {
                 break;
             }
         }
-        assert!(unseen.is_empty(), "{}: never {unseen:?}", setup.key());
+        assert!(unseen.is_empty(), "{}: never sent {unseen:?}", setup.key());
     }
 }
 
 #[test]
-fn errors_name_their_cause_as_standard_errors() {
+fn errors_implement_std_error_and_name_their_cause() {
     use paxoscope::{check, protocol, share, sim};
     let errors: [(Box<dyn std::error::Error>, &str); 4] = [
         (sim::NotEnabled::NodeIsDown.into(), "down"),

@@ -11,8 +11,8 @@ fn cluster(termination: &str, participants: &str) -> World {
     Run::with("three-phase-commit", &[("termination", termination), ("participants", participants)]).world
 }
 
-/// A timeout is accurate if nothing else can happen. A crash may cut a broadcast short, and a restart takes longer than
-/// any message.
+/// Returns the enabled events under accurate timeouts, which fire only if nothing else can happen. A crash may cut a
+/// broadcast short, and a restart takes longer than any message.
 fn accurate_events(world: &World, may_crash: bool) -> Vec<Event> {
     let mut events = world.enabled();
     let is_quiet = !events.iter().any(|event| matches!(event, Event::Deliver(_) | Event::Act(..)));
@@ -35,7 +35,7 @@ fn fingerprint(world: &World) -> u64 {
     hasher.hash_one((nodes, messages, world.down()))
 }
 
-/// Whether `holds` is true of every state that is reachable with so many crashes.
+/// Whether `holds` is true of every state that is reachable with at most `crashes` crashes.
 fn always(start: World, crashes: u8, holds: impl Fn(&World) -> bool) -> bool {
     let (mut stack, mut seen) = (vec![(start, crashes)], BTreeSet::new());
     while let Some((world, crashes)) = stack.pop() {
@@ -70,7 +70,7 @@ fn terminates(world: &World) -> bool {
 }
 
 #[test]
-fn one_crash_splits_the_simplified_protocol() {
+fn one_crash_causes_disagreement_without_termination() {
     assert!(always(cluster("no", "P1; P2"), 0, is_safe));
     assert!(!always(cluster("no", "P1; P2"), 1, is_safe));
 }
@@ -87,6 +87,6 @@ fn survivors_decide() {
 }
 
 #[test]
-fn everyone_decides_after_a_total_failure() {
+fn all_nodes_decide_after_a_total_failure() {
     assert!(always(cluster("yes", "P1; P2"), 3, |world| !world.down().is_empty() || terminates(world)));
 }

@@ -1,4 +1,4 @@
-//! What could have influenced what: vector clocks against the definition, written down plainly.
+//! Checks vector clocks against a direct implementation of the happened-before relation.
 
 use crate::common::runs::line_in;
 use paxoscope::protocol::{Act, NodeId};
@@ -15,13 +15,13 @@ fn steps(history: &History) -> Vec<Step> {
 fn play(events: &[Event]) -> History {
     let mut history = History::new(Rc::new(default_cluster()));
     for event in events {
-        history.act(event).expect("it can happen");
+        history.act(event).expect("the event is enabled");
     }
     history
 }
 
-/// Lamport's definition: a step is in the past of a later one if both are of one node, or if the later one receives
-/// what the earlier one sent, or by way of a third.
+/// Computes Lamport's relation: a step precedes a later one if both are at the same node, if the later one receives its
+/// message, or transitively. Returns each step's node and causal past.
 fn past(steps: &[Step]) -> (Vec<Option<NodeId>>, Vec<Vec<bool>>) {
     let place = |step: &Step| match &step.event {
         Event::Deliver(_) if step.notice == Some(Notice::LostAtCrashedNode) => None,
@@ -53,7 +53,7 @@ fn past(steps: &[Step]) -> (Vec<Option<NodeId>>, Vec<Vec<bool>>) {
 }
 
 #[test]
-fn clocks_say_what_the_definition_says() {
+fn vector_clocks_match_happened_before() {
     let setup = Rc::new(default_cluster());
     for seed in 0..60 {
         let schedule = Schedule::Random(RandomSchedule::stormy(seed));
@@ -61,7 +61,7 @@ fn clocks_say_what_the_definition_says() {
         let steps = steps(&history);
         let causality = Causality::at(&history);
         let (places, past) = past(&steps);
-        let number = |index: usize| u32::try_from(index + 1).expect("few");
+        let number = |index: usize| u32::try_from(index + 1).expect("the value fits");
         for later in 0..steps.len() {
             assert_eq!(causality.place(number(later)), places[later]);
             for (earlier, &expected) in past[later].iter().enumerate() {
@@ -81,9 +81,9 @@ fn clocks_say_what_the_definition_says() {
 }
 
 #[test]
-fn what_does_an_acceptor_know() {
+fn acceptor_knows_only_its_causal_past() {
     let prepare = |node| Event::Act(NodeId(node), Act::Prepare { round: u32::from(node) + 1 });
-    // B prepares, A prepares; A₁ hears from A alone, and a copy of B's prepare is lost.
+    // B prepares, then A. A₁ receives only A's prepare. B's prepare to A₁ is duplicated, and the original is lost.
     let history = play(&[
         prepare(1),
         prepare(0),
@@ -94,7 +94,7 @@ fn what_does_an_acceptor_know() {
     let causality = Causality::at(&history);
     assert_eq!(causality.knows(NodeId(2)), [2, 0, 5, 0, 0, 0]);
     assert_eq!(causality.knows(NodeId(0)), [2, 0, 0, 0, 0, 0]);
-    assert_eq!(causality.knows(NodeId(3)), [0; 6], "nothing happened there");
+    assert_eq!(causality.knows(NodeId(3)), [0; 6], "this node took no step");
     assert_eq!((causality.place(3), causality.clock(4)), (None, None));
     assert_eq!(causality.clock(5), Some(&[1, 0, 1, 0, 0, 0][..]));
     // The copy carries what B knew when it sent the original.

@@ -1,4 +1,5 @@
-//! What the network, crashes and eager mode do, whatever the protocol: order, loss, duplication, holding, cuts.
+//! Protocol-independent behaviour of the network, crashes and eager mode: reordering, loss, duplication, held messages
+//! and cut links.
 
 use crate::common::{ALL, Run, kinds, two};
 use paxoscope::protocol::synod::Config;
@@ -18,7 +19,7 @@ fn messages_arrive_in_any_order() {
 }
 
 #[test]
-fn nothing_arrives_by_itself() {
+fn messages_are_not_delivered_automatically() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1"]);
     let waiting = run.world.in_flight().len();
@@ -27,7 +28,7 @@ fn nothing_arrives_by_itself() {
 }
 
 #[test]
-fn messages_are_numbered_in_the_order_in_which_they_are_sent() {
+fn message_ids_follow_send_order() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>mid", "twice A>bot"]);
     let ids: Vec<u32> = run.world.in_flight().iter().map(|packet| packet.id.0).collect();
@@ -35,7 +36,7 @@ fn messages_are_numbered_in_the_order_in_which_they_are_sent() {
 }
 
 #[test]
-fn a_dropped_message_is_gone() {
+fn dropped_message_cannot_be_delivered() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "drop A>top"]);
     assert_eq!(notice(&run), Some(Notice::Dropped));
@@ -45,14 +46,14 @@ fn a_dropped_message_is_gone() {
 }
 
 #[test]
-fn a_delivered_message_does_not_arrive_again() {
+fn delivered_message_cannot_be_delivered_again() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top"]);
     assert_eq!(run.apply(&Event::Deliver(MsgId(0))), Err(NotEnabled::NoSuchMessage));
 }
 
 #[test]
-fn a_duplicate_arrives_on_its_own() {
+fn duplicate_survives_the_loss_of_the_original() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "twice A>top", "drop A>top prepare"]);
     assert_eq!(run.oldest("A>top").copy_of, Some(MsgId(0)));
@@ -60,16 +61,16 @@ fn a_duplicate_arrives_on_its_own() {
 }
 
 #[test]
-fn a_duplicate_of_a_duplicate_is_a_message_too() {
+fn duplicate_can_be_duplicated() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "twice A>top"]);
     let copy = run.world.in_flight().last().expect("the copy").id;
-    run.apply(&Event::Duplicate(copy)).expect("it is in flight");
+    run.apply(&Event::Duplicate(copy)).expect("the message is in flight");
     assert_eq!(run.count("A>top"), 3);
 }
 
 #[test]
-fn a_duplicated_promise_counts_once() {
+fn duplicated_promise_counts_once() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top", "twice top>A"]);
     assert_eq!(run.rules("top>A"), "count-promise");
@@ -80,7 +81,7 @@ fn a_duplicated_promise_counts_once() {
 }
 
 #[test]
-fn a_duplicated_acceptance_counts_once() {
+fn duplicated_acceptance_counts_once() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?", "A>top accept", "twice top>A"]);
     assert_eq!(run.rules("top>A"), "count-accepted");
@@ -90,7 +91,7 @@ fn a_duplicated_acceptance_counts_once() {
 }
 
 #[test]
-fn a_duplicated_accept_is_accepted_again_without_harm() {
+fn duplicated_accept_is_harmless() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?", "twice A>top accept"]).every("A>top accept");
     run.is("top", "accepted=((1,A), foo)");
@@ -99,7 +100,7 @@ fn a_duplicated_accept_is_accepted_again_without_harm() {
 }
 
 #[test]
-fn a_held_message_stays_until_it_is_moved() {
+fn schedules_skip_a_held_message_until_it_is_released() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "hold A>top"]);
     assert!(run.oldest("A>top").is_held);
@@ -110,7 +111,7 @@ fn a_held_message_stays_until_it_is_moved() {
             let mut world = run.world.clone();
             for _ in 0..200 {
                 let Some(event) = schedule.next(&world) else { break };
-                assert_ne!(event.message(), Some(MsgId(0)), "schedules leave it alone");
+                assert_ne!(event.message(), Some(MsgId(0)), "schedules skip held messages");
                 world.apply(&event).expect("enabled");
             }
         }
@@ -121,20 +122,20 @@ fn a_held_message_stays_until_it_is_moved() {
 }
 
 #[test]
-fn a_person_may_deliver_a_held_message() {
+fn held_message_can_be_delivered_manually() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "hold A>top", "A>top"]).is("top", "promised=(1,A)");
 }
 
 #[test]
-fn a_copy_of_a_held_message_is_not_held() {
+fn copy_of_a_held_message_is_not_held() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "hold A>top", "twice A>top"]);
     assert!(!run.flying("A>top")[1].is_held);
 }
 
 #[test]
-fn a_cut_loses_what_is_sent_from_now_on() {
+fn cut_link_loses_new_messages() {
     let mut run = Run::new(two());
     run.play(&["cut A top", "A prepares 1"]);
     assert_eq!((run.count("A>top"), run.count("A>*")), (0, 2));
@@ -143,7 +144,7 @@ fn a_cut_loses_what_is_sent_from_now_on() {
 }
 
 #[test]
-fn a_cut_lets_what_is_in_flight_arrive() {
+fn cut_link_still_delivers_messages_in_flight() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "cut A top", "A>top"]).is("top", "promised=(1,A)");
     assert_eq!(run.count("top>A"), 0, "the answer was sent across the cut");
@@ -152,17 +153,17 @@ fn a_cut_lets_what_is_in_flight_arrive() {
 }
 
 #[test]
-fn a_partition_cuts_the_links_between_its_groups_and_no_other() {
+fn partition_cuts_only_links_between_groups() {
     let mut run = Run::new(two());
     run.play(&["split A,top B,mid,bot,l1", "A prepares 1", "B prepares 2"]);
     assert_eq!((run.count("A>*"), run.count("B>*")), (1, 2));
     run.every("B>*").every("*>B").phase2("B", "mid bot");
-    assert_eq!(run.chosen(), "bar", "the majority's side goes on");
+    assert_eq!(run.chosen(), "bar", "the majority side makes progress");
     run.play(&["B tells", "B>l1"]).is("l1", "learned=bar");
 }
 
 #[test]
-fn a_partition_replaces_the_one_before() {
+fn partition_replaces_earlier_cuts() {
     let mut run = Run::new(two());
     run.play(&["cut A bot", "split A,top,mid,bot,l1 B"]);
     let names: Vec<u8> = run.world.cuts().iter().map(|link| link.low.0).collect();
@@ -170,7 +171,7 @@ fn a_partition_replaces_the_one_before() {
 }
 
 #[test]
-fn healing_mends_every_link_and_brings_nothing_back() {
+fn healing_restores_links_but_not_lost_messages() {
     let mut run = Run::new(two());
     run.play(&["split A,top B,mid,bot,l1", "A prepares 1", "heal"]);
     assert!(run.world.cuts().is_empty());
@@ -180,16 +181,16 @@ fn healing_mends_every_link_and_brings_nothing_back() {
 }
 
 #[test]
-fn a_crash_leaves_messages_in_flight() {
+fn crash_leaves_messages_in_flight() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "crash A", "A>top", "A>mid", "crash mid"]);
     assert_eq!(run.count("*>*"), 3);
     run.play(&["restart A"]);
-    assert_eq!(run.rules("mid>A"), "stale-promise", "A forgot in between");
+    assert_eq!(run.rules("mid>A"), "stale-promise", "A lost its phase in the crash");
 }
 
 #[test]
-fn what_arrives_at_a_crashed_node_is_lost() {
+fn message_to_a_crashed_node_is_lost() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "crash top", "A>top"]);
     assert_eq!(notice(&run), Some(Notice::LostAtCrashedNode));
@@ -198,13 +199,13 @@ fn what_arrives_at_a_crashed_node_is_lost() {
 }
 
 #[test]
-fn what_arrives_after_the_restart_is_received() {
+fn message_arriving_after_a_restart_is_received() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "crash top", "restart top", "A>top"]).is("top", "promised=(1,A)");
 }
 
 #[test]
-fn a_crash_stops_the_timers_of_the_node() {
+fn crash_cancels_the_nodes_timers() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "B prepares 2", "crash A"]);
     assert_eq!(run.world.timers().len(), 1);
@@ -215,16 +216,16 @@ fn a_crash_stops_the_timers_of_the_node() {
 }
 
 #[test]
-fn a_timer_that_fires_makes_a_proposer_prepare_again() {
+fn timeout_makes_a_proposer_prepare_again() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?"]);
     assert_eq!(run.rules("fire A"), "retry");
     run.is("A", "number=(3,A); phase=preparing; promises=0/3");
-    assert_eq!(run.world.timers().len(), 1, "it runs again");
+    assert_eq!(run.world.timers().len(), 1, "the timer is set again");
 }
 
 #[test]
-fn a_proposer_that_knows_the_choice_has_no_timer() {
+fn proposer_cancels_its_timer_once_a_value_is_chosen() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top mid");
     assert!(run.world.timers().is_empty());
@@ -247,14 +248,14 @@ fn eager_mode_sends_accept_and_success_at_once() {
 }
 
 #[test]
-fn eager_mode_never_prepares_by_itself() {
+fn eager_mode_does_not_prepare_automatically() {
     let run = Run::new(Config { eager: true, ..two() });
     assert!(run.world.in_flight().is_empty());
     assert_eq!(run.world.acts(run.node("A")).len(), 1);
 }
 
 #[test]
-fn a_proposer_with_no_value_does_nothing_until_it_is_asked() {
+fn proposer_without_a_value_waits_for_a_request() {
     let config = crate::common::cluster(&[("A", "")], &["top"], &[]);
     let mut run = Run::new(config);
     assert!(run.world.acts(run.node("A")).is_empty());

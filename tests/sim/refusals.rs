@@ -1,4 +1,4 @@
-//! What is refused: every reason an event can't happen for, every cluster that can't be built or is unwise.
+//! Every reason for rejecting an event, and every error and warning for a cluster's configuration.
 
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::protocol::synod::{Adoption, Config};
@@ -9,8 +9,8 @@ fn value(text: &str) -> Value {
     Value::new(text)
 }
 
-/// A world in which every reason has its case: A has prepared and is up, B is down, A's link to top is cut, message
-/// 1 is held.
+/// Returns a run that can trigger each rejection: A has prepared and is up, B is down, A's link to top is cut, and
+/// message 1 is held.
 fn world() -> Run {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "hold A>mid", "crash B", "cut A top"]);
@@ -19,17 +19,17 @@ fn world() -> Run {
 
 fn cases(run: &Run) -> Vec<(Event, NotEnabled)> {
     let [a, b, top, mid] = ["A", "B", "top", "mid"].map(|name| run.node(name));
-    let (nobody, long) = (NodeId(6), "x".repeat(Value::LENGTH_MAX + 1));
+    let (unknown, long) = (NodeId(6), "x".repeat(Value::LENGTH_MAX + 1));
     let set = |nodes: &[NodeId]| nodes.iter().copied().collect::<NodeSet>();
     let all: NodeSet = run.world.setup().nodes().collect();
     let far = Link { low: a, high: NodeId(255) };
     vec![
-        (Event::Request(nobody, value("x")), NotEnabled::NoSuchNode),
+        (Event::Request(unknown, value("x")), NotEnabled::NoSuchNode),
         (Event::Request(b, value("x")), NotEnabled::NodeIsDown),
         (Event::Request(top, value("x")), NotEnabled::TakesNoRequests),
         (Event::Request(a, value("")), NotEnabled::BadValue),
         (Event::Request(a, value(&long)), NotEnabled::BadValue),
-        (Event::Act(nobody, Act::SendAccept), NotEnabled::NoSuchNode),
+        (Event::Act(unknown, Act::SendAccept), NotEnabled::NoSuchNode),
         (Event::Act(NodeId(255), Act::SendAccept), NotEnabled::NoSuchNode),
         (Event::Act(b, Act::Prepare { round: 2 }), NotEnabled::NodeIsDown),
         (Event::Act(a, Act::Prepare { round: 1 }), NotEnabled::ActNotAllowed),
@@ -44,10 +44,10 @@ fn cases(run: &Run) -> Vec<(Event, NotEnabled)> {
         (Event::Release(MsgId(99)), NotEnabled::NoSuchMessage),
         (Event::Hold(MsgId(1)), NotEnabled::IsHeld),
         (Event::Release(MsgId(0)), NotEnabled::IsNotHeld),
-        (Event::Fire(nobody, Timer::Retry), NotEnabled::NoSuchNode),
+        (Event::Fire(unknown, Timer::Retry), NotEnabled::NoSuchNode),
         (Event::Fire(b, Timer::Retry), NotEnabled::NodeIsDown),
         (Event::Fire(top, Timer::Retry), NotEnabled::TimerNotSet),
-        (Event::Crash(nobody), NotEnabled::NoSuchNode),
+        (Event::Crash(unknown), NotEnabled::NoSuchNode),
         (Event::Crash(b), NotEnabled::NodeIsDown),
         (Event::Restart(NodeId(99)), NotEnabled::NoSuchNode),
         (Event::Restart(a), NotEnabled::NodeIsUp),
@@ -68,20 +68,20 @@ fn cases(run: &Run) -> Vec<(Event, NotEnabled)> {
 }
 
 #[test]
-fn every_refusal_names_its_reason_and_changes_nothing() {
+fn rejected_event_names_its_reason_and_changes_nothing() {
     let run = world();
     let before = run.world.clone();
     for (event, reason) in cases(&run) {
         let mut world = before.clone();
         assert_eq!(world.apply(&event).map(|_| ()), Err(reason), "{event:?}");
-        assert_eq!(world, before, "{event:?} was refused, so nothing has changed");
+        assert_eq!(world, before, "rejected event {event:?} changed the state");
         assert_eq!(world.check(&event), Err(reason), "{event:?}");
         assert!(world.step(&event).is_err());
     }
 }
 
 #[test]
-fn every_reason_has_a_case() {
+fn every_rejection_reason_has_a_case() {
     let run = world();
     let mut seen: Vec<&str> = cases(&run).iter().map(|(_, reason)| reason.key()).collect();
     let healed = Run::new(two());
@@ -93,7 +93,7 @@ fn every_reason_has_a_case() {
 }
 
 #[test]
-fn everything_that_enabled_lists_can_happen() {
+fn every_enabled_event_can_be_applied() {
     let mut run = world();
     run.play(&["heal", "restart B", "B prepares 2", "B>top prepare", "A prepares 3"]);
     for event in run.world.enabled() {
@@ -102,7 +102,7 @@ fn everything_that_enabled_lists_can_happen() {
 }
 
 #[test]
-fn enabled_lists_in_a_fixed_order() {
+fn enabled_events_have_a_fixed_order() {
     let mut run = Run::new(cluster(&[("A", "foo")], &["top"], &[]));
     run.play(&["A prepares 1", "cut A top"]);
     let (a, top, m) = (run.node("A"), run.node("top"), MsgId(0));
@@ -134,7 +134,7 @@ fn enabled_lists_in_a_fixed_order() {
 }
 
 #[test]
-fn step_leaves_its_world_alone_and_apply_does_the_same() {
+fn step_matches_apply_without_mutating_the_state() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL);
     let before = run.world.clone();
@@ -145,18 +145,18 @@ fn step_leaves_its_world_alone_and_apply_does_the_same() {
     assert_eq!(run.step, Some(step));
 }
 
-/// However large a number a person types, nothing overflows: there is a largest one, and above it nothing.
+/// Rounds have a maximum, so no ballot that a user enters can overflow.
 #[test]
-fn the_largest_number_is_the_last() {
+fn rounds_stop_at_the_maximum() {
     let mut run = Run::new(two());
     let beyond = run.event(&format!("A prepares {}", Config::ROUND_MAX + 1));
     assert_eq!(run.apply(&beyond), Err(NotEnabled::ActNotAllowed));
     run.phase1("A", Config::ROUND_MAX, ALL);
-    assert_eq!(run.world.acts(run.node("A")), [Act::SendAccept], "it can't prepare again");
+    assert_eq!(run.world.acts(run.node("A")), [Act::SendAccept], "A cannot prepare again");
     run.play(&["fire A"]).is("A", &format!("number=({},A); promises=3/3", Config::ROUND_MAX));
     run.phase2("A", ALL);
     assert_eq!(run.chosen(), "foo");
-    // Another proposer hears of that number, and has none above it either.
+    // Another proposer that sees the maximum round cannot prepare above it either.
     let mut run = Run::new(Config { rejections: paxoscope::protocol::synod::Rejections::Answered, ..two() });
     run.phase1("A", Config::ROUND_MAX, ALL).play(&["B prepares 2"]).every("B>*");
     run.every("*>B").play(&["fire B"]).is("B", "number=(2,B)");
@@ -174,7 +174,7 @@ fn many(count: usize) -> Vec<String> {
 }
 
 #[test]
-fn a_cluster_that_cannot_be_built_says_why() {
+fn invalid_cluster_reports_its_error() {
     let proposers = |count: usize| with(|c| c.proposers = vec![c.proposers[0].clone(); count]);
     let long = "é".repeat(Value::LENGTH_MAX + 1);
     let cases = [
@@ -200,7 +200,7 @@ fn a_cluster_that_cannot_be_built_says_why() {
 }
 
 #[test]
-fn an_unwise_cluster_says_what_is_unwise() {
+fn unsafe_cluster_reports_its_warnings() {
     let plain = |firsts: [u32; 2]| {
         with(|c| {
             c.numbering = Numbering::Plain;
@@ -227,7 +227,7 @@ fn an_unwise_cluster_says_what_is_unwise() {
 }
 
 #[test]
-fn the_largest_cluster_can_be_built() {
+fn largest_cluster_is_valid() {
     let proposers: Vec<(&str, &str)> = ["A", "B", "C", "D", "E"].map(|name| (name, name)).to_vec();
     let acceptors = many(Config::ACCEPTORS_MAX);
     let acceptors: Vec<&str> = acceptors.iter().map(String::as_str).collect();

@@ -1,4 +1,4 @@
-//! Runs can be replayed, on every machine and in every release; the history tree loses nothing.
+//! Runs replay identically on every machine and in every release, and the history tree never loses a moment.
 
 use crate::common::{Run, cluster, two};
 use paxoscope::protocol::synod::{Config, Learning, Rejections};
@@ -21,26 +21,26 @@ fn play(schedule: &Schedule, config: Config, steps: usize) -> (World, Vec<Event>
     while events.len() < steps
         && let Some(event) = schedule.next(&world)
     {
-        world.apply(&event).expect("a schedule chooses what is enabled");
+        world.apply(&event).expect("scheduled events are enabled");
         events.push(event);
     }
     (world, events)
 }
 
-/// A digest (FNV-1a, 64 bits) of what happened, as the events print themselves.
+/// Returns a 64-bit FNV-1a hash of the events' `Debug` output.
 fn digest(events: &[Event]) -> u64 {
     let text = format!("{events:?}");
     text.bytes()
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
-/// Fixed runs: seed in, events out. A change here means that links and lessons which name a seed play differently
-/// than before, so it needs a reason and a word in the changes.
+/// Each seed must keep producing the same events. Otherwise links and lessons that name a seed play differently, so a
+/// change needs a reason and a changelog entry.
 #[test]
 fn golden_runs_do_not_change() {
     let calm = |seed| Schedule::Random(RandomSchedule::calm(seed));
     let stormy = |seed| Schedule::Random(RandomSchedule::stormy(seed));
-    let storm = |latency| {
+    let faulty = |latency| {
         let links = RandomSchedule { cut: 20, mend: 100, ..RandomSchedule::stormy(7) };
         Schedule::Random(RandomSchedule { latency, latency_min: 2, reordering: 300, ..links })
     };
@@ -53,10 +53,10 @@ fn golden_runs_do_not_change() {
         ("stormy 2026", stormy(2026), 60, 0x65c7_7210_d7ec_f126),
         ("synchronous", Schedule::Synchronous, 67, 0x3d75_108c_552e_27e4),
         ("round-robin", Schedule::RoundRobin, 67, 0x404f_9311_d5f0_83cc),
-        ("links 7", storm(Latency::Memoryless), 80, 0xed33_36e0_f0ae_05fe),
-        ("fixed 7", storm(Latency::Fixed), 76, 0x6f68_e784_3016_1a30),
-        ("uniform 7", storm(Latency::Uniform), 75, 0x6637_d42c_4d35_6f85),
-        ("heavy-tailed 7", storm(Latency::HeavyTailed), 76, 0xc330_bfdd_43e7_329f),
+        ("links 7", faulty(Latency::Memoryless), 80, 0xed33_36e0_f0ae_05fe),
+        ("fixed 7", faulty(Latency::Fixed), 76, 0x6f68_e784_3016_1a30),
+        ("uniform 7", faulty(Latency::Uniform), 75, 0x6637_d42c_4d35_6f85),
+        ("heavy-tailed 7", faulty(Latency::HeavyTailed), 76, 0xc330_bfdd_43e7_329f),
         ("duel", Schedule::Duel, 400, 0xea99_edcd_62f7_7dd6),
     ];
     let mut changed = Vec::new();
@@ -71,41 +71,41 @@ fn golden_runs_do_not_change() {
 }
 
 #[test]
-fn replaying_the_events_gives_the_same_world() {
+fn replaying_events_gives_the_same_state() {
     for seed in 0..100 {
         let (world, events) = play(&Schedule::Random(RandomSchedule::stormy(seed)), five(), 500);
-        let mut again = start(five());
+        let mut replayed = start(five());
         for event in &events {
-            again.apply(event).expect("it could happen before");
+            replayed.apply(event).expect("the event is enabled");
         }
-        assert_eq!(again, world, "seed {seed}");
+        assert_eq!(replayed, world, "seed {seed}");
     }
 }
 
 #[test]
-fn the_same_seed_gives_the_same_run_and_another_seed_another() {
+fn seed_determines_the_run() {
     let run = |seed| play(&Schedule::Random(RandomSchedule::stormy(seed)), five(), 300).1;
     assert_eq!(run(5), run(5));
     assert_ne!(run(5), run(6));
 }
 
 #[test]
-fn a_schedule_can_be_taken_up_anywhere() {
+fn schedule_can_resume_from_any_moment() {
     let schedule = Schedule::Random(RandomSchedule::stormy(3));
     let (_, events) = play(&schedule, five(), 300);
     let mut history = History::new(Rc::new(Setup::Synod(five())));
     for event in &events[..30] {
-        history.act(event).expect("it could happen before");
+        history.act(event).expect("the event is enabled");
     }
     for event in &events[30..] {
         assert_eq!(schedule.next(history.world()).as_ref(), Some(event));
-        history.act(event).expect("it could happen before");
+        history.act(event).expect("the event is enabled");
     }
     assert!(history.events().eq(&events));
 }
 
 #[test]
-fn in_order_ends_with_the_value_chosen_and_learned() {
+fn in_order_schedule_chooses_and_learns_a_value() {
     for (rejections, learning) in [
         (Rejections::Silent, Learning::ViaProposer),
         (Rejections::Silent, Learning::Direct),
@@ -114,30 +114,30 @@ fn in_order_ends_with_the_value_chosen_and_learned() {
     ] {
         for eager in [false, true] {
             let config = Config { rejections, learning, eager, ..five() };
-            assert_ends_well(&Schedule::InOrder, &config, 200);
+            assert_value_learned(&Schedule::InOrder, &config, 200);
         }
     }
 }
 
 #[test]
-fn calm_chance_ends_with_the_value_chosen_and_learned() {
+fn fault_free_random_schedule_chooses_and_learns_a_value() {
     for seed in 0..200 {
-        assert_ends_well(&Schedule::Random(RandomSchedule::calm(seed)), &five(), 5000);
+        assert_value_learned(&Schedule::Random(RandomSchedule::calm(seed)), &five(), 5000);
     }
 }
 
 #[test]
-fn stormy_chance_ends_too_since_crashed_nodes_restart() {
+fn random_schedule_with_faults_eventually_chooses_a_value() {
     for seed in 0..200 {
         let (world, events) = play(&Schedule::Random(RandomSchedule::stormy(seed)), five(), 20_000);
-        assert!(events.len() < 20_000, "seed {seed} goes on for ever");
+        assert!(events.len() < 20_000, "seed {seed} does not terminate");
         assert!(world.ledger().chosen_value().is_some(), "seed {seed}");
     }
 }
 
-fn assert_ends_well(schedule: &Schedule, config: &Config, steps: usize) {
+fn assert_value_learned(schedule: &Schedule, config: &Config, steps: usize) {
     let (world, events) = play(schedule, config.clone(), steps);
-    assert!(events.len() < steps, "{schedule:?} goes on for ever");
+    assert!(events.len() < steps, "{schedule:?} does not terminate");
     let run = Run { world, events, step: None };
     let chosen = run.chosen();
     for learner in &config.learners {
@@ -147,7 +147,7 @@ fn assert_ends_well(schedule: &Schedule, config: &Config, steps: usize) {
 }
 
 #[test]
-fn a_duel_goes_on_for_ever_and_nothing_is_accepted() {
+fn duel_runs_forever_without_an_acceptance() {
     let base = [two(), five(), cluster(&[("A", "1"), ("B", "2"), ("C", "3")], &["x", "y"], &[])];
     for eager in [false, true] {
         for rejections in [Rejections::Silent, Rejections::Answered] {
@@ -168,15 +168,15 @@ fn assert_duels(config: Config) {
         _ => None,
     });
     let rounds: Vec<u32> = prepares.collect();
-    assert!(rounds.len() > 30, "{} numbers", rounds.len());
-    assert!(rounds.is_sorted_by(|a, b| a < b), "numbers grow: {rounds:?}");
-    assert!(world.ledger().led.len() > 10, "phase 1 succeeds again and again");
+    assert!(rounds.len() > 30, "{} ballots", rounds.len());
+    assert!(rounds.is_sorted_by(|a, b| a < b), "ballots increase: {rounds:?}");
+    assert!(world.ledger().led.len() > 10, "phase 1 succeeds repeatedly");
     let phases = world.setup().nodes().map(|node| world.node(node).phase());
     assert!(phases.into_iter().all(|phase| phase != Phase::Chosen));
 }
 
 #[test]
-fn a_duel_needs_two_that_want_something() {
+fn duel_needs_two_proposers_with_values() {
     let config = cluster(&[("A", "foo"), ("B", "")], &["top"], &[]);
     assert_eq!(Schedule::Duel.next(&start(config)), None);
 }
@@ -190,7 +190,7 @@ fn prepare(node: u8, round: u32) -> Event {
 }
 
 #[test]
-fn acting_in_the_past_adds_a_branch_and_the_same_event_follows_the_one_there_is() {
+fn acting_in_the_past_adds_a_branch_or_reuses_a_matching_one() {
     let mut history = history();
     let a = history.act(&prepare(0, 1)).expect("enabled");
     let delivered = history.act(&Event::Deliver(MsgId(0))).expect("enabled");
@@ -206,7 +206,7 @@ fn acting_in_the_past_adds_a_branch_and_the_same_event_follows_the_one_there_is(
 }
 
 #[test]
-fn following_the_line_keeps_what_comes_after() {
+fn repeating_the_next_event_keeps_later_moments() {
     let mut history = history();
     for event in [prepare(0, 1), Event::Deliver(MsgId(0)), Event::Deliver(MsgId(1))] {
         history.act(&event).expect("enabled");
@@ -218,7 +218,7 @@ fn following_the_line_keeps_what_comes_after() {
 }
 
 #[test]
-fn what_is_refused_adds_no_moment() {
+fn rejected_event_adds_no_moment() {
     let mut history = history();
     let refused = history.act(&Event::Deliver(MsgId(0)));
     assert_eq!(refused, Err(NotEnabled::NoSuchMessage));
@@ -226,7 +226,7 @@ fn what_is_refused_adds_no_moment() {
 }
 
 #[test]
-fn seeking_past_the_end_means_to_the_end() {
+fn seeking_past_the_end_stops_at_the_end() {
     let mut history = history();
     history.act(&prepare(0, 1)).expect("enabled");
     history.seek(99);
@@ -247,38 +247,38 @@ fn travelling_to_another_branch_follows_it_to_its_end() {
     assert_eq!(history.line(), [MomentId(0), b]);
 }
 
-/// Undo returns to where the cursor was, through branches and back; redo likewise, as often as there were actions.
+/// Undo and redo restore every earlier cursor position, across branches, for any number of actions.
 #[test]
 fn undo_and_redo_have_no_limit() {
     let mut history = history();
-    let mut places = vec![history.cursor()];
+    let mut cursors = vec![history.cursor()];
     let schedule = Schedule::Duel;
     for turn in 0..10_000_usize {
         history.remember();
         if turn % 1000 == 999 {
             history.seek(turn / 2);
         } else {
-            let event = schedule.next(history.world()).expect("a duel goes on for ever");
+            let event = schedule.next(history.world()).expect("a duel never ends");
             history.act(&event).expect("enabled");
         }
-        places.push(history.cursor());
+        cursors.push(history.cursor());
     }
-    for place in places.iter().rev().skip(1) {
+    for cursor in cursors.iter().rev().skip(1) {
         history.undo();
-        assert_eq!(history.cursor(), *place);
+        assert_eq!(history.cursor(), *cursor);
     }
     assert!(!history.can_undo() && history.can_redo());
-    for place in &places[1..] {
+    for cursor in &cursors[1..] {
         history.redo();
-        assert_eq!(history.cursor(), *place);
+        assert_eq!(history.cursor(), *cursor);
     }
     assert!(!history.can_redo());
     history.redo();
-    assert_eq!(history.cursor(), *places.last().expect("many"));
+    assert_eq!(history.cursor(), *cursors.last().expect("a cursor"));
 }
 
 #[test]
-fn an_action_after_an_undo_ends_the_redo_but_loses_no_moment() {
+fn action_after_undo_clears_redo_but_keeps_all_moments() {
     let mut history = history();
     history.remember();
     let a = history.act(&prepare(0, 1)).expect("enabled");
@@ -301,11 +301,11 @@ fn every_moment_of_a_tree_is_reached_by_its_events() {
             history.seek(turn % 11);
         }
     }
-    for index in 0..u32::try_from(history.len()).expect("few") {
+    for index in 0..u32::try_from(history.len()).expect("the value fits") {
         history.travel(MomentId(index));
         let mut world = start(two());
         for event in history.events() {
-            world.apply(event).expect("it could happen before");
+            world.apply(event).expect("the event is enabled");
         }
         assert_eq!(world, **history.world(), "moment {index}");
     }

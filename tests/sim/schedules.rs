@@ -1,4 +1,4 @@
-//! Schedules do what they say: rounds are rounds, turns are turns, queues are queues, and rates come out.
+//! Schedulers behave as documented: synchronous rounds, round-robin turns, FIFO links and fault rates.
 
 use crate::common::{cluster, two};
 use paxoscope::protocol::synod::Config;
@@ -15,13 +15,13 @@ fn five() -> Config {
     cluster(&[("P1", "foo"), ("P2", "bar")], &["A1", "A2", "A3", "A4", "A5"], &["L1", "L2"])
 }
 
-/// Plays at most `steps` events, and shows each with the world before it and what it did.
-fn watch(schedule: &Schedule, config: Config, steps: usize, mut look: impl FnMut(&World, &Step)) -> World {
+/// Plays at most `steps` events, and calls `observe` with each step and the state before it.
+fn watch(schedule: &Schedule, config: Config, steps: usize, mut observe: impl FnMut(&World, &Step)) -> World {
     let mut world = start(config);
     for _ in 0..steps {
         let Some(event) = schedule.next(&world) else { break };
-        let (next, step) = world.step(&event).expect("a schedule chooses what is enabled");
-        look(&world, &step);
+        let (next, step) = world.step(&event).expect("scheduled events are enabled");
+        observe(&world, &step);
         world = next;
     }
     world
@@ -32,7 +32,7 @@ fn ids(world: &World) -> BTreeSet<MsgId> {
 }
 
 #[test]
-fn a_synchronous_round_delivers_what_was_in_flight_when_it_began_and_then_the_nodes_step() {
+fn synchronous_round_delivers_messages_before_nodes_act() {
     for config in [two(), five()] {
         let (mut round, mut waiting, mut acted) = (0, BTreeSet::new(), false);
         let end = watch(&Schedule::Synchronous, config, 500, |world, step| match &step.event {
@@ -40,16 +40,16 @@ fn a_synchronous_round_delivers_what_was_in_flight_when_it_began_and_then_the_no
                 if waiting.is_empty() {
                     (waiting, acted, round) = (ids(world), false, round + 1);
                 }
-                assert_eq!(Some(id), waiting.first(), "in the order in which they were sent");
-                assert!(!acted, "first the messages, then the nodes");
+                assert_eq!(Some(id), waiting.first(), "messages arrive in send order");
+                assert!(!acted, "deliveries precede actions");
                 waiting.pop_first();
             }
             Event::Act(..) => {
-                assert!(waiting.is_empty(), "a node steps while messages of the round are on their way");
+                assert!(waiting.is_empty(), "a node acted before the round's messages arrived");
                 acted = true;
             }
-            Event::Fire(..) => assert!(world.in_flight().is_empty(), "patience ends last"),
-            other => panic!("nothing fails: {other:?}"),
+            Event::Fire(..) => assert!(world.in_flight().is_empty(), "timeouts come last"),
+            other => panic!("unexpected fault: {other:?}"),
         });
         assert_eq!(round, end.round());
         assert!(round >= 4, "prepare, promise, accept, accepted");
@@ -57,7 +57,7 @@ fn a_synchronous_round_delivers_what_was_in_flight_when_it_began_and_then_the_no
     }
 }
 
-/// The textbook count: with one proposer and nothing failing a value is learned after five message delays.
+/// The textbook count: with one proposer and no faults, a value is learned after five message delays.
 #[test]
 fn one_proposer_needs_five_synchronous_rounds() {
     let one = cluster(&[("A", "foo")], &["top", "mid", "bot"], &["l1", "l2"]);
@@ -65,7 +65,7 @@ fn one_proposer_needs_five_synchronous_rounds() {
     assert_eq!((end.round(), end.ledger().learned.len()), (5, 2));
 }
 
-fn mover(step: &Step) -> Option<NodeId> {
+fn acting_node(step: &Step) -> Option<NodeId> {
     match &step.event {
         Event::Act(node, _) | Event::Fire(node, _) => Some(*node),
         _ => step.consumed.as_ref().map(|packet| packet.to),
@@ -73,21 +73,21 @@ fn mover(step: &Step) -> Option<NodeId> {
 }
 
 #[test]
-fn round_robin_gives_everybody_its_turn_and_its_oldest_message() {
+fn round_robin_delivers_each_nodes_oldest_message_in_turn() {
     let mut turns = Vec::new();
     let end = watch(&Schedule::RoundRobin, five(), 500, |world, step| {
-        let node = mover(step).expect("somebody moves");
+        let node = acting_node(step).expect("a node takes the step");
         if let Event::Deliver(id) = step.event {
             let oldest = world.in_flight().iter().find(|packet| packet.to == node);
             assert_eq!(oldest.map(|packet| packet.id), Some(id));
         }
-        // Who is passed over has nothing to receive.
+        // A skipped node has no messages to receive.
         let last = turns.last().copied().unwrap_or(NodeId(8));
-        let size = u8::try_from(world.setup().size()).expect("small");
+        let size = u8::try_from(world.setup().size()).expect("the value fits");
         let between = (1..size).map(|offset| NodeId((last.0 + offset) % size)).take_while(|&it| it != node);
         if !matches!(step.event, Event::Fire(..)) {
             for passed in between {
-                assert!(world.in_flight().iter().all(|packet| packet.to != passed), "{passed:?} had mail");
+                assert!(world.in_flight().iter().all(|packet| packet.to != passed), "{passed:?} was skipped with a message waiting");
             }
         }
         turns.push(node);
@@ -97,11 +97,11 @@ fn round_robin_gives_everybody_its_turn_and_its_oldest_message() {
 }
 
 #[test]
-fn schedules_by_turns_leave_alone_what_is_held_and_who_is_down() {
+fn turn_based_schedules_skip_held_messages_and_crashed_nodes() {
     for schedule in [Schedule::Synchronous, Schedule::RoundRobin] {
         let mut world = start(two());
-        world.apply(&Event::Crash(NodeId(0))).expect("it is up");
-        let first = schedule.next(&world).expect("B goes on");
+        world.apply(&Event::Crash(NodeId(0))).expect("the node is up");
+        let first = schedule.next(&world).expect("B can act");
         world.apply(&first).expect("enabled");
         let held = world.in_flight()[0].id;
         world.apply(&Event::Hold(held)).expect("in flight");
@@ -116,11 +116,11 @@ fn schedules_by_turns_leave_alone_what_is_held_and_who_is_down() {
     }
 }
 
-fn storm() -> RandomSchedule {
+fn faulty_schedule() -> RandomSchedule {
     RandomSchedule { cut: 20, mend: 100, ..RandomSchedule::stormy(0) }
 }
 
-/// Messages of one way that arrive although earlier ones of it are still in flight.
+/// Counts the deliveries that overtake an earlier message between the same nodes, and all deliveries.
 fn overtakings(random: &RandomSchedule, seeds: u64) -> (u32, u32) {
     let (mut overtook, mut delivered) = (0, 0);
     for seed in 0..seeds {
@@ -138,32 +138,32 @@ fn overtakings(random: &RandomSchedule, seeds: u64) -> (u32, u32) {
 }
 
 #[test]
-fn without_reordering_every_way_is_a_queue() {
+fn links_are_fifo_without_reordering() {
     for latency in Latency::ALL {
-        let queue = RandomSchedule { latency, reordering: 0, ..storm() };
+        let queue = RandomSchedule { latency, reordering: 0, ..faulty_schedule() };
         assert_eq!(overtakings(&queue, 60).0, 0, "{latency:?}");
-        let loose = RandomSchedule { latency, reordering: 1000, ..storm() };
+        let loose = RandomSchedule { latency, reordering: 1000, ..faulty_schedule() };
         let some = overtakings(&loose, 60).0;
-        // Times that are all the same let nobody overtake.
+        // With a fixed latency, no message can overtake another.
         assert_eq!(some > 0, latency != Latency::Fixed, "{latency:?}: {some}");
     }
 }
 
 #[test]
-fn the_rate_of_reordering_lies_between_none_and_all() {
-    let count = |reordering| overtakings(&RandomSchedule { reordering, ..storm() }, 60).0;
+fn higher_reordering_rate_reorders_more_messages() {
+    let count = |reordering| overtakings(&RandomSchedule { reordering, ..faulty_schedule() }, 60).0;
     let counts = [count(0), count(200), count(1000)];
     assert!(counts.is_sorted_by(|a, b| a < b), "{counts:?}");
 }
 
-/// How often in a thousand something happened.
+/// Returns `part` as a rate per thousand.
 fn rate(part: u32, of: u32) -> u32 {
-    assert!(of > 1500, "{of} are too few to tell");
+    assert!(of > 1500, "a sample of {of} is too small");
     part * 1000 / of
 }
 
 #[test]
-fn rates_are_what_they_say() {
+fn observed_fault_rates_match_the_settings() {
     let random = RandomSchedule {
         loss: 200,
         duplication: 100,
@@ -180,7 +180,7 @@ fn rates_are_what_they_say() {
         watch(&schedule, five(), 200, |world, step| {
             let mut add = |name| *counts.entry(name).or_default() += 1;
             add("steps");
-            (!world.down().is_empty()).then(|| add("with somebody down"));
+            (!world.down().is_empty()).then(|| add("with a node down"));
             (!world.cuts().is_empty()).then(|| add("with a cut"));
             match step.event {
                 Event::Drop(_) => add("loss"),
@@ -197,21 +197,21 @@ fn rates_are_what_they_say() {
     let count = |name| counts[name];
     let fates = count("loss") + count("duplication") + count("deliver");
     let near = |found: u32, wanted: u32, name| {
-        assert!(found.abs_diff(wanted) <= wanted / 4, "{name}: {found} and not {wanted} of 1000");
+        assert!(found.abs_diff(wanted) <= wanted / 4, "{name}: {found} per 1000, expected {wanted}");
     };
     near(rate(count("loss"), fates), 200, "loss");
     near(rate(count("crash"), count("steps")), 30, "crash");
-    near(rate(count("restart"), count("with somebody down")), 150, "restart");
+    near(rate(count("restart"), count("with a node down")), 150, "restart");
     near(rate(count("cut"), count("steps")), 40, "cut");
     near(rate(count("mend"), count("with a cut")), 120, "mend");
-    // A copy is not copied again, and what is lost can't be.
+    // Copies and lost messages are never duplicated, so the observed rate is lower.
     let copies = rate(count("duplication"), fates);
     assert!((50..=90).contains(&copies), "duplication: {copies}");
 }
 
-/// A message that is duplicated stays in flight, and its turn comes again: it must arrive some time.
+/// A duplicated message stays in flight and is scheduled again, so it must eventually arrive.
 #[test]
-fn what_is_always_duplicated_arrives_all_the_same() {
+fn messages_arrive_even_if_always_duplicated() {
     for latency in Latency::ALL {
         let random = RandomSchedule { latency, duplication: 1000, ..RandomSchedule::calm(1) };
         let mut originals = 0;
@@ -222,9 +222,9 @@ fn what_is_always_duplicated_arrives_all_the_same() {
     }
 }
 
-/// How the times themselves are spread is tested beside them, in `sim/random.rs`.
+/// The latency distributions are tested in `sim/random.rs`.
 #[test]
-fn messages_that_all_take_the_same_time_arrive_in_their_order() {
+fn fixed_latency_preserves_send_order() {
     let fixed = RandomSchedule { latency: Latency::Fixed, latency_max: 9, ..RandomSchedule::calm(1) };
     watch(&Schedule::Random(fixed), five(), 300, |world, step| {
         if let Some(packet) = &step.consumed {
@@ -234,14 +234,14 @@ fn messages_that_all_take_the_same_time_arrive_in_their_order() {
 }
 
 #[test]
-fn a_seed_gives_one_run_under_every_setting() {
+fn seed_determines_the_run_for_every_latency() {
     let run = |random: RandomSchedule| {
         let mut events = Vec::new();
         watch(&Schedule::Random(random), five(), 200, |_, step| events.push(step.event.clone()));
         events
     };
     for latency in Latency::ALL {
-        let with = |seed| RandomSchedule { seed, latency, reordering: 500, ..storm() };
+        let with = |seed| RandomSchedule { seed, latency, reordering: 500, ..faulty_schedule() };
         assert_eq!(run(with(5)), run(with(5)));
         assert_ne!(run(with(5)), run(with(6)));
     }

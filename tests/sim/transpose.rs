@@ -1,4 +1,4 @@
-//! The same schedule on the rung above or below.
+//! Replays a run on the rung above or below.
 
 use paxoscope::app::{Action, AppState, Page, Progress};
 use paxoscope::check::{Property, judge};
@@ -17,23 +17,23 @@ fn node(history: &History, name: &str) -> NodeId {
     history.world().setup().node_named(name).expect("a node")
 }
 
-/// Lets the oldest message between two nodes arrive, or get lost.
+/// Delivers or drops the oldest message between two nodes.
 fn message(history: &mut History, from: &str, to: &str, is_lost: bool) {
     let (from, to) = (node(history, from), node(history, to));
     let mut packets = history.world().in_flight().iter();
     let id = packets.find(|packet| (packet.from, packet.to) == (from, to)).expect("a message").id;
-    history.act(&if is_lost { Event::Drop(id) } else { Event::Deliver(id) }).expect("it is in flight");
+    history.act(&if is_lost { Event::Drop(id) } else { Event::Deliver(id) }).expect("the message is in flight");
 }
 
-/// Lets a node take the first step of its own of a kind.
+/// Applies an action of the named node.
 fn act(history: &mut History, name: &str, act: Act) {
     let event = Event::Act(node(history, name), act);
-    history.act(&event).unwrap_or_else(|why| panic!("{name} {act:?}: {why:?}"));
+    history.act(&event).unwrap_or_else(|error| panic!("{name} {act:?}: {error:?}"));
 }
 
 const FIRST: u32 = 0;
 
-/// Both clients ask, and both servers hear both: C1 first.
+/// Sends both clients' requests and delivers them to both servers, C1's first.
 fn ask(history: &mut History) {
     act(history, "C1", Act::Ask);
     act(history, "C2", Act::Ask);
@@ -50,7 +50,7 @@ fn state(history: &History, name: &str) -> String {
     Notation { setup, terms: Terms::Meling }.state(executed, None)
 }
 
-/// Two accepts, of which the second overtakes the first (M07).
+/// Plays two accepts, of which the second overtakes the first (M07).
 fn overtaking() -> History {
     let mut history = on("send-accept");
     ask(&mut history);
@@ -59,15 +59,15 @@ fn overtaking() -> History {
     act(&mut history, "S1", Act::Execute { place: FIRST });
     act(&mut history, "S1", Act::Propose { place: FIRST });
     let second = history.world().in_flight().last().expect("an accept").id;
-    history.act(&Event::Deliver(second)).expect("it overtakes");
+    history.act(&Event::Deliver(second)).expect("the second accept is in flight");
     act(&mut history, "S2", Act::Execute { place: FIRST });
-    history.act(&Event::Deliver(first)).expect("it arrives at last");
+    history.act(&Event::Deliver(first)).expect("the first accept is in flight");
     act(&mut history, "S2", Act::Execute { place: FIRST });
     history
 }
 
 #[test]
-fn numbers_alone_change_nothing() {
+fn unused_sequence_numbers_change_nothing() {
     let history = overtaking();
     let other = transpose(&history, &Rc::new(Setup::usual("sequence-numbers").expect("a rung")));
     assert_eq!(other.refused, Vec::<usize>::new());
@@ -76,10 +76,10 @@ fn numbers_alone_change_nothing() {
 }
 
 #[test]
-fn what_a_rung_forbids_is_refused_and_the_rest_goes_on() {
+fn forbidden_steps_are_skipped_and_the_rest_replay() {
     let history = overtaking();
     let other = transpose(&history, &Rc::new(Setup::usual("discard").expect("a rung")));
-    // S2 discards what overtook, so it has nothing to execute then, and executes m1 in the end.
+    // S2 discards the out-of-order accept, so its first execution is rejected. It executes m1 later.
     assert_eq!(other.refused, [history.position() - 2]);
     assert_eq!(
         (state(&other.history, "S1"), state(&other.history, "S2")),
@@ -89,8 +89,8 @@ fn what_a_rung_forbids_is_refused_and_the_rest_goes_on() {
 }
 
 #[test]
-fn requests_are_the_same_by_what_they_are_and_nodes_by_their_names() {
-    // A third server makes clients other nodes; the third does nothing, since nobody told it anything.
+fn requests_are_matched_by_value_and_nodes_by_name() {
+    // A third server shifts the clients' node IDs. It takes no steps, because no message is delivered to it.
     let mut history = on("wait-for-learn");
     ask(&mut history);
     act(&mut history, "S1", Act::Propose { place: 1 });
@@ -105,16 +105,16 @@ fn requests_are_the_same_by_what_they_are_and_nodes_by_their_names() {
 }
 
 #[test]
-fn partitions_and_timers_go_along() {
+fn partitions_and_timers_are_transposed() {
     let mut history = on("round-numbers");
     let groups = [vec!["S1"], vec!["S2", "S3"]];
     let groups = groups.map(|group| group.into_iter().map(|name| node(&history, name)).collect());
-    history.act(&Event::Partition(groups.to_vec())).expect("it splits");
+    history.act(&Event::Partition(groups.to_vec())).expect("a valid partition");
     history.act(&Event::Fire(NodeId(1), Timer::Detector)).expect("S2 suspects");
     let above = transpose(&history, &Rc::new(Setup::usual("leader-change").expect("a rung")));
     assert_eq!((above.refused.len(), above.history.world().cuts()), (0, history.world().cuts()));
     let below = transpose(&history, &Rc::new(Setup::usual("wait-for-learn").expect("a rung")));
-    assert_eq!((below.refused.len(), below.history.world().cuts().len()), (0, 1), "S3 is not there");
+    assert_eq!((below.refused.len(), below.history.world().cuts().len()), (0, 1), "this rung has no S3");
 }
 
 #[test]
@@ -128,23 +128,23 @@ fn ends_of_the_ladder_have_one_neighbour() {
 }
 
 #[test]
-fn as_many_clients_ask_as_often() {
+fn neighbouring_rung_keeps_client_settings() {
     let mut setup = Setup::usual("discard").expect("a rung");
     setup.cluster_mut().set("clients", "4").expect("a setting");
     setup.cluster_mut().set("requests", "7").expect("a setting");
     let above = neighbour_setup(&setup, true).expect("a rung above");
-    let told = above.cluster().settings();
-    assert!(told.contains(&("clients", "4".to_owned())) && told.contains(&("requests", "7".to_owned())));
+    let settings = above.cluster().settings();
+    assert!(settings.contains(&("clients", "4".to_owned())) && settings.contains(&("requests", "7".to_owned())));
     assert_eq!(above.key(), "buffer");
 }
 
 #[test]
-fn what_could_not_happen_is_said() {
+fn rejected_steps_are_listed() {
     let history = overtaking();
     let mut on_numbers = on("sequence-numbers");
     for place in 1..history.line().len() {
         let step = history.moment(history.line()[place]).step.as_ref().expect("a step");
-        on_numbers.act(&step.event).expect("numbers change nothing");
+        on_numbers.act(&step.event).expect("the event is enabled");
     }
     let pair = neighbour(&on_numbers, Terms::Meling, &Lanes::default(), true).expect("a rung above");
     let step = on_numbers.position() - 2;
@@ -154,7 +154,7 @@ fn what_could_not_happen_is_said() {
 }
 
 #[test]
-fn the_run_goes_on_there_and_undo_comes_back() {
+fn climbing_a_rung_keeps_the_run_and_can_be_undone() {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Sandbox(Setup::usual("two-servers").expect("a rung"))));
     for _ in 0..4 {
@@ -162,7 +162,7 @@ fn the_run_goes_on_there_and_undo_comes_back() {
     }
     state.reduce(Action::Climb { is_above: true });
     let key = |state: &AppState| state.session().expect("a run").history.world().setup().key();
-    // The fourth step executed the request, which needs an order there.
+    // The fourth step executed the request, which the next rung must order first.
     assert_eq!((key(&state), state.session().expect("a run").history.position()), ("send-accept", 3));
     state.reduce(Action::Undo);
     assert_eq!(key(&state), "two-servers");

@@ -1,6 +1,6 @@
-//! The tree of runs: names, deleting and its undo, and two runs side by side. Nothing is ever lost.
+//! The history tree: naming moments, deleting branches, undo, and comparing two runs. No moment is ever lost.
 
-#![expect(clippy::many_single_char_names, reason = "moments of a small tree, as in a drawing")]
+#![expect(clippy::many_single_char_names, reason = "single letters label the moments of a small tree")]
 
 use crate::common::two;
 use paxoscope::protocol::{Act, NodeId, Setup};
@@ -22,7 +22,8 @@ fn act(history: &mut History, event: &Event) -> MomentId {
     history.act(event).expect("enabled")
 }
 
-/// A run that forks after its first step: deliver the first message or drop it, and deliver the second.
+/// Builds a history that forks after its first step. One branch delivers the first message and the other drops it. Both
+/// then deliver the second.
 fn forked() -> (History, [MomentId; 5]) {
     let mut history = history();
     let a = act(&mut history, &prepare(0, 1));
@@ -50,15 +51,15 @@ fn branches_are_paths_from_a_fork_to_a_leaf() {
 }
 
 #[test]
-fn deleting_the_branch_one_is_on_leads_to_the_fork_and_undo_leads_back() {
+fn deleting_the_current_branch_moves_to_the_fork_until_undone() {
     let (mut history, [a, b, c, d, e]) = forked();
     assert!(history.delete(d));
     assert_eq!(history.cursor(), a);
-    assert_eq!(history.line(), [MomentId(0), a, b, c], "the line goes on along what is left");
+    assert_eq!(history.line(), [MomentId(0), a, b, c], "the line follows the remaining branch");
     assert_eq!(history.forks().count(), 0);
     assert_eq!(branches(&history), [(MomentId(0), c)]);
     history.travel(e);
-    assert_eq!(history.cursor(), a, "what is deleted can't be gone to");
+    assert_eq!(history.cursor(), a, "a deleted moment cannot be visited");
     assert!(!history.delete(d) && !history.delete(MomentId(0)));
     history.undo();
     assert_eq!(history.cursor(), e);
@@ -69,7 +70,7 @@ fn deleting_the_branch_one_is_on_leads_to_the_fork_and_undo_leads_back() {
 }
 
 #[test]
-fn deleting_the_first_branch_leaves_the_other_and_undo_restores_the_order() {
+fn undoing_a_deletion_restores_the_branch_order() {
     let (mut history, [a, b, _, d, e]) = forked();
     assert!(history.delete(b));
     assert_eq!(history.cursor(), e, "the cursor is elsewhere and stays");
@@ -80,7 +81,7 @@ fn deleting_the_first_branch_leaves_the_other_and_undo_restores_the_order() {
 }
 
 #[test]
-fn a_deleted_end_is_on_the_line_again_after_undo() {
+fn undo_restores_a_deleted_leaf_to_the_line() {
     let (mut history, [a, b, c, ..]) = forked();
     history.travel(a);
     history.travel(b);
@@ -91,19 +92,19 @@ fn a_deleted_end_is_on_the_line_again_after_undo() {
 }
 
 #[test]
-fn acting_again_as_a_deleted_branch_began_starts_a_new_one() {
+fn repeating_a_deleted_event_starts_a_new_branch() {
     let (mut history, [_, _, _, d, _]) = forked();
     history.delete(d);
     let again = act(&mut history, &Event::Drop(MsgId(0)));
     assert_ne!(again, d);
-    assert_eq!(history.moment(again).children, [], "nothing of what was deleted follows");
+    assert_eq!(history.moment(again).children, [], "the deleted moments are not reattached");
     history.undo();
     history.undo();
-    assert_eq!(history.forks().collect::<Vec<_>>(), [(1, 2)], "both are there");
+    assert_eq!(history.forks().collect::<Vec<_>>(), [(1, 2)], "both branches exist");
 }
 
 #[test]
-fn what_was_deleted_before_stays_so_when_more_is_deleted_and_returns() {
+fn undoing_a_deletion_keeps_earlier_deletions() {
     let (mut history, [_, b, c, d, e]) = forked();
     history.travel(b);
     history.delete(c);
@@ -116,14 +117,14 @@ fn what_was_deleted_before_stays_so_when_more_is_deleted_and_returns() {
 }
 
 #[test]
-fn names_come_and_go_by_undo_in_their_order() {
+fn naming_is_undone_and_redone_in_order() {
     let (mut history, [a, _, _, d, e]) = forked();
     history.set_name(a, "  asked  ");
     history.set_name(d, "lost");
     history.set_name(d, "lost");
     assert_eq!(history.names().collect::<Vec<_>>(), [(a, "asked"), (d, "lost")]);
     history.delete(d);
-    assert_eq!(history.names().count(), 1, "what is deleted is not listed");
+    assert_eq!(history.names().count(), 1, "names of deleted moments are not listed");
     act(&mut history, &Event::Deliver(MsgId(0)));
     history.undo();
     history.undo();
@@ -144,7 +145,7 @@ fn names_come_and_go_by_undo_in_their_order() {
 }
 
 #[test]
-fn a_name_given_where_one_acts_next_is_an_action_of_its_own() {
+fn naming_the_current_moment_is_a_separate_undo_step() {
     let mut history = history();
     act(&mut history, &prepare(0, 1));
     history.set_name(history.cursor(), "here");
@@ -156,7 +157,7 @@ fn a_name_given_where_one_acts_next_is_an_action_of_its_own() {
 }
 
 #[test]
-fn what_leads_to_the_cursor_keeps_its_names() {
+fn history_up_to_the_cursor_keeps_its_names() {
     let (mut history, [a, b, _, d, e]) = forked();
     for (id, name) in [(a, "fork"), (b, "elsewhere"), (d, "lost"), (e, "later")] {
         history.set_name(id, name);
@@ -166,20 +167,20 @@ fn what_leads_to_the_cursor_keeps_its_names() {
     assert_eq!(past.names().collect::<Vec<_>>(), [(MomentId(1), "fork"), (MomentId(2), "lost")]);
 }
 
-/// Whatever is deleted, undone and redone: undoing all restores the very tree.
+/// After any sequence of actions and deletions, undoing everything restores every moment.
 #[test]
 fn undoing_everything_restores_the_tree() {
     let mut history = history();
     let mut trees = Vec::new();
     let tree = |history: &History| {
-        let ids = (0..u32::try_from(history.len()).expect("few")).map(MomentId);
+        let ids = (0..u32::try_from(history.len()).expect("the value fits")).map(MomentId);
         let of = |id: MomentId| (history.moment(id).children.clone(), history.glance(id));
         (history.cursor(), ids.map(of).collect::<Vec<_>>())
     };
     for turn in 0..400_usize {
         let before = tree(&history);
         if turn % 29 == 28 {
-            let id = MomentId(u32::try_from(turn * 13 % history.len()).expect("few"));
+            let id = MomentId(u32::try_from(turn * 13 % history.len()).expect("the value fits"));
             if !history.delete(id) {
                 continue;
             }
@@ -198,11 +199,11 @@ fn undoing_everything_restores_the_tree() {
         history.undo();
     }
     assert_eq!((history.cursor(), history.len()), (MomentId(0), full), "nothing is lost");
-    for id in (1..u32::try_from(full).expect("few")).map(MomentId) {
-        let parent = history.moment(id).parent.expect("not the start");
-        assert!(history.moment(parent).children.contains(&id), "{id:?} is back");
+    for id in (1..u32::try_from(full).expect("the value fits")).map(MomentId) {
+        let parent = history.moment(id).parent.expect("not the root");
+        assert!(history.moment(parent).children.contains(&id), "{id:?} is restored");
         assert!(!history.glance(id).is_hidden);
-        assert!(history.moment(parent).children.is_sorted(), "in the order in which they were reached");
+        assert!(history.moment(parent).children.is_sorted(), "children are in creation order");
     }
     assert!(trees.len() > 40);
     let leaves = history.branches().count();
@@ -211,7 +212,7 @@ fn undoing_everything_restores_the_tree() {
 }
 
 #[test]
-fn comparing_finds_the_fork_the_first_difference_and_where_runs_agree_again() {
+fn comparison_finds_the_fork_first_difference_and_convergence() {
     let mut history = history();
     let a = act(&mut history, &prepare(0, 1));
     let b = act(&mut history, &Event::Deliver(MsgId(0)));
@@ -237,14 +238,14 @@ fn comparing_finds_the_fork_the_first_difference_and_where_runs_agree_again() {
     let same = compare(&history, f, f);
     assert_eq!((same.ancestor, same.difference, same.agreement), (f, None, None));
     let (history, [_, _, c, _, e]) = forked();
-    assert_eq!(compare(&history, c, e).agreement, None, "a message that is lost is missed");
+    assert_eq!(compare(&history, c, e).agreement, None, "the runs never converge after a lost message");
 }
 
 #[test]
-fn ten_thousand_steps_and_hundreds_of_branches_are_one_tree() {
+fn tree_handles_ten_thousand_steps_and_hundreds_of_branches() {
     let mut history = history();
     while history.len() < 10_000 {
-        let event = Schedule::Duel.next(history.world()).expect("a duel goes on for ever");
+        let event = Schedule::Duel.next(history.world()).expect("a duel never ends");
         history.act(&event).expect("enabled");
     }
     for turn in 0..500 {
@@ -260,7 +261,7 @@ fn ten_thousand_steps_and_hundreds_of_branches_are_one_tree() {
 }
 
 #[test]
-fn a_moment_of_another_run_is_like_one_that_is_deleted() {
+fn unknown_moment_is_treated_as_deleted() {
     let (mut history, [.., e]) = forked();
     let elsewhere = MomentId(99);
     history.travel(elsewhere);

@@ -1,27 +1,27 @@
-//! What rules of Paxos Made Moderately Complex are for: without them, chance finds runs in which replicas or clients are
-//! misled, and with them none, though nodes crash and messages come twice. `tests/check/pmmc_experiments.rs` has the shortest ones,
-//! and what chance does not come upon: an equal command that was accepted with another ballot (`answers=command`).
+//! Each rule of Paxos Made Moderately Complex is necessary. Random runs with crashes and duplicates find a violation
+//! without the rule, and none with it. `tests/check/pmmc_experiments.rs` has the shortest counterexamples, including
+//! one that random runs miss: an equal command accepted with another ballot (`answers=command`).
 
-use crate::common::fault_profile::Dice;
+use crate::common::fault_profile::Rng;
 use crate::common::pmmc::{cluster, holds};
 use paxoscope::check::Property;
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::sim::{Event, RandomSchedule, World};
 
-/// What is at stake.
-const AT_STAKE: [Property; 3] = [Property::SlotAgreement, Property::LogsAgree, Property::Linearizable];
+/// The properties to check.
+const PROPERTIES: [Property; 3] = [Property::SlotAgreement, Property::LogsAgree, Property::Linearizable];
 
-/// Few slots, and leaders that run all the time.
+/// Settings with few slots and constantly competing leaders.
 const USUAL: &str = "clients=2 requests=4 office=at-once";
 
-/// Some leader runs for office, if one may.
-fn usurp(world: &World, dice: &mut Dice) -> Option<Event> {
+/// Returns an event that makes a random leader start an election, if it can.
+fn force_election(world: &World, rng: &mut Rng) -> Option<Event> {
     let leaders: Vec<NodeId> = world.setup().with_role(Role::Leader).collect();
-    let node = leaders[usize::try_from(dice.below(leaders.len() as u64)).expect("few")];
+    let node = leaders[usize::try_from(rng.below(leaders.len() as u64)).expect("the value fits")];
     world.acts(node).first().map(|&act| Event::Act(node, act))
 }
 
-fn stormy(seed: u64) -> RandomSchedule {
+fn faulty_schedule(seed: u64) -> RandomSchedule {
     RandomSchedule {
         duplication: 250,
         crash: 40,
@@ -33,33 +33,33 @@ fn stormy(seed: u64) -> RandomSchedule {
     }
 }
 
-/// Which of the properties the run of this seed breaks at last, in the order of [`AT_STAKE`].
-fn broken(start: &World, seed: u64) -> [bool; 3] {
-    let (mut world, mut dice) = (start.clone(), Dice::new(seed));
-    let schedule = stormy(seed);
+/// Returns whether each of [`PROPERTIES`] is violated at the end of this seed's run.
+fn violations(start: &World, seed: u64) -> [bool; 3] {
+    let (mut world, mut rng) = (start.clone(), Rng::new(seed));
+    let schedule = faulty_schedule(seed);
     for _ in 0..300 {
-        let event = if dice.below(1000) < 40 { usurp(&world, &mut dice) } else { None };
+        let event = if rng.below(1000) < 40 { force_election(&world, &mut rng) } else { None };
         let Some(event) = event.or_else(|| schedule.next(&world)) else { break };
-        world.apply(&event).expect("a schedule chooses what is enabled");
+        world.apply(&event).expect("scheduled events are enabled");
     }
-    AT_STAKE.map(|property| !holds(property, &world))
+    PROPERTIES.map(|property| !holds(property, &world))
 }
 
-/// How many of so many seeds break each.
+/// Counts the runs that violate each property.
 fn count(settings: &str, seeds: u64) -> [u32; 3] {
     let start = cluster(&format!("{USUAL} {settings}"));
     let mut counts = [0; 3];
     for seed in 0..seeds {
-        for (count, is_broken) in counts.iter_mut().zip(broken(&start, seed)) {
-            *count += u32::from(is_broken);
+        for (count, is_violated) in counts.iter_mut().zip(violations(&start, seed)) {
+            *count += u32::from(is_violated);
         }
     }
     counts
 }
 
-/// A variant that lacks a rule breaks what is said of slots or of logs, and the same cluster with the rule breaks nothing.
+/// Asserts that `variant` violates slot or log agreement, and that the same cluster with `rule` violates nothing.
 #[track_caller]
-fn is_needed(variant: &str, rule: &str) {
+fn assert_needed(variant: &str, rule: &str) {
     let without = count(variant, SEEDS);
     assert!(without[0] + without[1] > 0, "{variant}: {without:?} of {SEEDS}");
     assert_eq!(count(rule, SEEDS), [0; 3], "{rule}");
@@ -68,67 +68,67 @@ fn is_needed(variant: &str, rule: &str) {
 const SEEDS: u64 = 1_500;
 
 #[test]
-fn acceptors_must_refuse_lower_ballots() {
-    is_needed("accept=any", "accept=at-least");
+fn acceptors_must_reject_lower_ballots() {
+    assert_needed("accept=any", "accept=at-least");
 }
 
 #[test]
 fn leaders_must_wait_for_a_majority() {
-    is_needed("quorum=one-less", "quorum=majority");
+    assert_needed("quorum=one-less", "quorum=majority");
 }
 
 #[test]
-fn commanders_must_mind_the_ballot_of_an_answer() {
-    is_needed("answers=any", "answers=matching");
+fn commanders_must_check_the_ballot_of_a_reply() {
+    assert_needed("answers=any", "answers=matching");
 }
 
 #[test]
 fn acceptors_must_adopt_higher_ballots_only() {
-    is_needed("ballots=every", "ballots=higher");
+    assert_needed("ballots=every", "ballots=higher");
 }
 
 #[test]
-fn quorums_of_the_two_phases_must_meet() {
-    is_needed("promise-quorum=2 accept-quorum=1", "promise-quorum=3 accept-quorum=1");
+fn quorums_of_the_two_phases_must_intersect() {
+    assert_needed("promise-quorum=2 accept-quorum=1", "promise-quorum=3 accept-quorum=1");
 }
 
 #[test]
-fn acceptors_must_keep_what_they_promised() {
-    is_needed("accept=at-least keep-ballot-num=no", "accept=at-least");
+fn acceptors_must_persist_promises() {
+    assert_needed("accept=at-least keep-ballot-num=no", "accept=at-least");
 }
 
 #[test]
-fn acceptors_must_keep_what_they_accepted() {
-    is_needed("keep-accepted=no", "");
+fn acceptors_must_persist_pvalues() {
+    assert_needed("keep-accepted=no", "");
 }
 
-/// One leader is enough: it uses its first ballot again.
+/// A single leader is enough, because it reuses its first ballot after a restart.
 #[test]
 fn leaders_must_never_use_a_ballot_twice() {
-    is_needed("keep-leader-ballot=no leaders=1", "leaders=1");
+    assert_needed("keep-leader-ballot=no leaders=1", "leaders=1");
 }
 
-/// Two clients take $80 each from an account with $100, at two replicas and through two leaders. In so many of these runs
-/// both are told that $20 are left, or else what no single copy of the bank would say.
-fn misled(variant: &str) -> usize {
+/// Counts the runs that are not linearizable. Two clients each withdraw $80 from an account with $100, through two
+/// replicas and two leaders. In a typical violation, both see a balance of $20.
+fn count_nonlinearizable(variant: &str) -> usize {
     let bank =
         "clients=2 requests=1 leaders=2 replicas=2 office=at-once application=bank operations=Withdraw%$80";
     let start = cluster(&format!("{bank} {variant}"));
-    let is_misled = |seed: &u64| {
+    let is_nonlinearizable = |seed: &u64| {
         let mut world = start.clone();
         for _ in 0..150 {
-            let Some(event) = stormy(*seed).next(&world) else { break };
-            world.apply(&event).expect("a schedule chooses what is enabled");
+            let Some(event) = faulty_schedule(*seed).next(&world) else { break };
+            world.apply(&event).expect("scheduled events are enabled");
         }
         !holds(Property::Linearizable, &world)
     };
-    (0..SEEDS).filter(is_misled).count()
+    (0..SEEDS).filter(is_nonlinearizable).count()
 }
 
 #[test]
-fn without_these_rules_chance_misleads_clients_too() {
+fn missing_rules_violate_linearizability_in_random_runs() {
     for variant in ["accept=any", "quorum=one-less", "answers=any"] {
-        assert!(misled(variant) > 0, "{variant}");
+        assert!(count_nonlinearizable(variant) > 0, "{variant}");
     }
-    assert_eq!(misled(""), 0);
+    assert_eq!(count_nonlinearizable(""), 0);
 }

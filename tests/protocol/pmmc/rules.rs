@@ -1,4 +1,4 @@
-//! The rules of Paxos Made Moderately Complex, one by one, where the lessons don't show them.
+//! The rules of Paxos Made Moderately Complex that the lessons do not cover.
 
 use crate::common::pmmc::{cluster, holds};
 use paxoscope::check::Property;
@@ -34,20 +34,20 @@ fn settle(world: &mut World, schedule: &Schedule, steps: u32) -> bool {
 }
 
 fn fields(world: &World, node: NodeId, key: FieldKey) -> FieldValue {
-    world.fields(node).into_iter().find(|field| field.key == key).expect("such a field").value
+    world.fields(node).into_iter().find(|field| field.key == key).expect("the field exists").value
 }
 
 #[test]
 fn every_client_is_served_if_nothing_fails() {
-    for office in ["by-hand", "ping"] {
+    for policy in ["by-hand", "ping"] {
         for schedule in [Schedule::InOrder, Schedule::Synchronous, Schedule::RoundRobin] {
-            let mut world = cluster(&format!("clients=3 requests=5 replicas=3 office={office}"));
+            let mut world = cluster(&format!("clients=3 requests=5 replicas=3 office={policy}"));
             settle(&mut world, &schedule, 4_000);
             for index in 0..3 {
-                assert_eq!(replica(&world, index).executed.len(), 15, "{office} {schedule:?}");
+                assert_eq!(replica(&world, index).executed.len(), 15, "{policy} {schedule:?}");
             }
             let answered = world.ledger().calls.iter().filter(|call| call.answer.is_some()).count();
-            assert_eq!(answered, 15, "{office} {schedule:?}");
+            assert_eq!(answered, 15, "{policy} {schedule:?}");
             assert!(holds(Property::Linearizable, &world));
         }
     }
@@ -55,8 +55,8 @@ fn every_client_is_served_if_nothing_fails() {
 
 #[test]
 fn another_leader_takes_over_when_the_first_has_crashed() {
-    for office in ["by-hand", "ping", "at-once"] {
-        let mut world = cluster(&format!("clients=1 requests=6 office={office}"));
+    for policy in ["by-hand", "ping", "at-once"] {
+        let mut world = cluster(&format!("clients=1 requests=6 office={policy}"));
         let schedule = Schedule::Random(RandomSchedule::calm(7));
         settle(&mut world, &schedule, 60);
         let crashed = world.leaders().iter().next().unwrap_or(of(&world, Role::Leader)[0]);
@@ -67,13 +67,13 @@ fn another_leader_takes_over_when_the_first_has_crashed() {
                 Some(event) => apply(&mut world, &event),
             }
         }
-        assert_eq!(replica(&world, 0).executed.len(), 6, "{office}");
+        assert_eq!(replica(&world, 0).executed.len(), 6, "{policy}");
         assert!(!world.leaders().contains(crashed));
     }
 }
 
 #[test]
-fn a_window_that_is_full_lets_nothing_more_be_proposed() {
+fn full_window_blocks_further_proposals() {
     let mut world = cluster("clients=0 window=2 application=none");
     let first = of(&world, Role::Replica)[0];
     for value in ["A", "B", "C"] {
@@ -84,12 +84,12 @@ fn a_window_that_is_full_lets_nothing_more_be_proposed() {
 }
 
 #[test]
-fn who_is_preempted_waits_twice_as_long_and_a_decision_shortens_it() {
+fn preemption_doubles_the_timeout_and_a_decision_shortens_it() {
     let mut world = cluster("clients=0 office=ping application=none acceptors=1");
     let [l0, l1] = of(&world, Role::Leader)[..] else { panic!("two leaders") };
     let replica = of(&world, Role::Replica)[0];
     assert_eq!(leader(&world, 0).rival.patience(), 1);
-    // The only acceptor adopts 0.0 and then 0.1; L0 hears of it when it wants A decided.
+    // The only acceptor adopts 0.0 and then 0.1. L0 finds out when it proposes A.
     deliver_all(&mut world);
     apply(&mut world, &Event::Request(replica, Value::new("A")));
     deliver_all(&mut world);
@@ -104,7 +104,7 @@ fn who_is_preempted_waits_twice_as_long_and_a_decision_shortens_it() {
     assert_eq!((leader(&world, 0).is_active, leader(&world, 0).rival.patience()), (true, 1));
 }
 
-/// Delivers all but pings and their answers.
+/// Delivers all messages except pings and their replies.
 fn deliver_all(world: &mut World) {
     use paxoscope::protocol::MessageKind::{Ack, Heartbeat};
     loop {
@@ -115,7 +115,7 @@ fn deliver_all(world: &mut World) {
 }
 
 #[test]
-fn a_preempted_scout_brings_the_next_ballot_and_a_commander_does_not() {
+fn only_a_preempted_scout_advances_the_ballot() {
     let mut world = cluster("clients=0 acceptors=1 application=none");
     let [l0, l1] = of(&world, Role::Leader)[..] else { panic!("two leaders") };
     apply(&mut world, &Event::Act(l1, Act::Prepare { round: 0 }));
@@ -126,14 +126,14 @@ fn a_preempted_scout_brings_the_next_ballot_and_a_commander_does_not() {
     deliver_all(&mut world);
     let replica = of(&world, Role::Replica)[0];
     apply(&mut world, &Event::Request(replica, Value::new("A")));
-    assert!(leader(&world, 1).is_active, "it does not know yet");
+    assert!(leader(&world, 1).is_active, "L1 has not been preempted yet");
     deliver_all(&mut world);
     assert_eq!((leader(&world, 1).ballot.round, leader(&world, 1).is_active), (0, false), "p2b(1.0)");
     assert_eq!(world.acts(l1), [Act::Prepare { round: 1 }]);
 }
 
 #[test]
-fn what_all_have_executed_is_forgotten_and_a_replica_that_lost_it_catches_up() {
+fn slots_executed_by_all_replicas_are_collected() {
     let mut world = cluster("clients=2 requests=10 collect=yes replicas=3");
     settle(&mut world, &Schedule::InOrder, 4_000);
     let acceptor = of(&world, Role::Acceptor)[0];
@@ -143,7 +143,7 @@ fn what_all_have_executed_is_forgotten_and_a_replica_that_lost_it_catches_up() {
 }
 
 #[test]
-fn a_replica_that_has_lost_its_log_has_the_same_state_again() {
+fn replica_recovers_its_state_after_losing_its_log() {
     let mut world = cluster("clients=1 requests=6 replicas=3 keep-decisions=no");
     settle(&mut world, &Schedule::InOrder, 4_000);
     let (before, node) = (replica(&world, 1).clone(), of(&world, Role::Replica)[1]);
@@ -159,7 +159,7 @@ fn a_replica_that_has_lost_its_log_has_the_same_state_again() {
 }
 
 #[test]
-fn only_the_latest_pvalue_is_kept_where_that_is_enough() {
+fn acceptor_can_keep_only_the_latest_pvalue() {
     for (pvalues, count) in [("all", 2), ("latest", 1)] {
         let mut world = cluster(&format!("clients=0 acceptors=1 application=none pvalues={pvalues}"));
         let [l0, l1] = of(&world, Role::Leader)[..] else { panic!("two leaders") };
@@ -175,7 +175,7 @@ fn only_the_latest_pvalue_is_kept_where_that_is_enough() {
     }
 }
 
-/// A leader that stays asks once; one that is elected for every slot asks once for each.
+/// A stable leader prepares once. With an election per slot, it prepares once per command.
 #[test]
 fn costs_are_counted() {
     let served = |settings: &str| {
@@ -187,7 +187,7 @@ fn costs_are_counted() {
     let (once, each) = (served(""), served("phase-1=every-slot"));
     assert_eq!((once.prepares, once.accepts), (1, 20));
     assert_eq!((each.prepares, each.accepts), (20, 20));
-    // A write for each promise, each acceptance, each decision at a replica, and the leader's ballot.
+    // One write for each promise, each acceptance, each decision at a replica, and the leader's ballot.
     assert_eq!((once.writes, each.writes), (1 + 3 + 20 * (3 + 2), 20 * (1 + 3 + 3 + 2)));
     assert!(each.messages > once.messages + 19 * 6 - 1, "{} and {}", once.messages, each.messages);
 }

@@ -1,5 +1,5 @@
-//! That Paxos Made Moderately Complex is safe whatever the network does, with every switch that claims to be harmless, and
-//! that each deliberately broken variant is caught.
+//! Paxos Made Moderately Complex is safe under network faults with every harmless setting, and each deliberate bug is
+//! caught.
 
 use crate::common::pmmc::{cluster, holds};
 use crate::common::seeds;
@@ -7,13 +7,14 @@ use paxoscope::check::{Property, judge, properties};
 use paxoscope::protocol::{NodeId, Value};
 use paxoscope::sim::{Event, RandomSchedule, World};
 
-/// Loss, duplicates, reordering, crashes, restarts, cut links: everything that the paper claims to survive.
-fn storm(seed: u64) -> RandomSchedule {
-    let odd = u32::try_from(seed % 4).expect("below 4");
+/// A schedule with every fault that the paper claims to tolerate: loss, duplicates, reordering, crashes, restarts and
+/// cut links.
+fn faulty_schedule(seed: u64) -> RandomSchedule {
+    let severity = u32::try_from(seed % 4).expect("below 4");
     RandomSchedule {
-        loss: 20 * odd,
+        loss: 20 * severity,
         duplication: 60,
-        crash: 10 * odd,
+        crash: 10 * severity,
         restart: 80,
         crashed_max: 3,
         cut: 10,
@@ -23,18 +24,20 @@ fn storm(seed: u64) -> RandomSchedule {
     }
 }
 
-/// Plays so many steps of each seed's run, and holds the properties against its end. How many slots were decided.
-fn survive(settings: &str, seeds: u64, steps: u32) -> usize {
+/// Plays `steps` steps per seed and checks the properties in the final state. Returns the total number of decided
+/// slots.
+fn play(settings: &str, seeds: u64, steps: u32) -> usize {
     let start = cluster(settings);
     let mut decided = 0;
     for seed in 0..seeds {
         let mut world = start.clone();
-        let schedule = storm(seed);
+        let schedule = faulty_schedule(seed);
         for step in 0..steps {
-            // Leaders that have been preempted, or wait, run now and then all the same: nothing may depend on manners.
-            let event = if step % 40 == 39 { usurp(&world, seed + u64::from(step)) } else { None };
+            // Occasionally force a preempted or waiting leader to start an election. Safety must not depend on backing
+            // off.
+            let event = if step % 40 == 39 { force_election(&world, seed + u64::from(step)) } else { None };
             let Some(event) = event.or_else(|| schedule.next(&world)) else { break };
-            world.apply(&event).expect("a schedule chooses what is enabled");
+            world.apply(&event).expect("scheduled events are enabled");
         }
         for property in properties(world.setup()).iter().copied() {
             assert!(holds(property, &world), "{settings}, seed {seed}: {:?}", judge(property, &world));
@@ -44,91 +47,91 @@ fn survive(settings: &str, seeds: u64, steps: u32) -> usize {
     decided
 }
 
-/// Some leader runs for office, if one may.
-fn usurp(world: &World, salt: u64) -> Option<Event> {
+/// Returns an event that makes the leader selected by `salt` start an election, if it can.
+fn force_election(world: &World, salt: u64) -> Option<Event> {
     let leaders: Vec<NodeId> = world.setup().proposers().collect();
-    let node = leaders[usize::try_from(salt).expect("small") % leaders.len()];
+    let node = leaders[usize::try_from(salt).expect("the value fits") % leaders.len()];
     world.acts(node).first().map(|&act| Event::Act(node, act))
 }
 
 #[track_caller]
-fn is_safe(settings: &str, seeds: u64, steps: u32) {
+fn assert_safe(settings: &str, seeds: u64, steps: u32) {
     let seeds = seeds::count(seeds);
-    let decided = survive(settings, seeds, steps);
-    let least = usize::try_from(seeds).expect("few") / 2;
+    let decided = play(settings, seeds, steps);
+    let least = usize::try_from(seeds).expect("the value fits") / 2;
     assert!(decided >= least, "{settings}: only {decided} slots in {seeds} runs");
 }
 
 const USUAL: &str = "clients=2 requests=4";
 
 #[test]
-fn the_decks_acceptors_are_safe() {
-    is_safe(USUAL, 15_000, 160);
+fn default_acceptors_are_safe() {
+    assert_safe(USUAL, 15_000, 160);
 }
 
 #[test]
 fn acceptors_that_accept_higher_ballots_are_safe() {
-    is_safe("clients=2 requests=4 accept=at-least leaders=3", 15_000, 160);
+    assert_safe("clients=2 requests=4 accept=at-least leaders=3", 15_000, 160);
 }
 
 #[test]
-fn leaders_without_patience_are_safe() {
-    is_safe("clients=2 requests=4 office=at-once replicas=3", 15_000, 160);
+fn leaders_that_retry_at_once_are_safe() {
+    assert_safe("clients=2 requests=4 office=at-once replicas=3", 15_000, 160);
 }
 
 #[test]
 fn leaders_that_ping_are_safe() {
-    is_safe("clients=2 requests=4 office=ping acceptors=5", 15_000, 160);
+    assert_safe("clients=2 requests=4 office=ping acceptors=5", 15_000, 160);
 }
 
 #[test]
-fn an_election_for_every_slot_is_safe() {
-    is_safe("clients=2 requests=4 phase-1=every-slot", 10_000, 160);
+fn election_per_slot_is_safe() {
+    assert_safe("clients=2 requests=4 phase-1=every-slot", 10_000, 160);
 }
 
 #[test]
-fn acceptors_that_keep_the_latest_pvalue_and_forget_old_slots_are_safe() {
-    is_safe("clients=2 requests=4 pvalues=latest", 10_000, 160);
-    is_safe("clients=2 requests=4 pvalues=latest collect=yes", 10_000, 200);
+fn keeping_the_latest_pvalue_and_collecting_old_slots_is_safe() {
+    assert_safe("clients=2 requests=4 pvalues=latest", 10_000, 160);
+    assert_safe("clients=2 requests=4 pvalues=latest collect=yes", 10_000, 200);
 }
 
 #[test]
-fn quorums_of_any_sizes_that_meet_are_safe() {
-    is_safe("clients=2 requests=4 promise-quorum=3 accept-quorum=1", 5_000, 160);
-    is_safe("clients=2 requests=4 promise-quorum=1 accept-quorum=3", 5_000, 160);
+fn intersecting_quorums_of_any_size_are_safe() {
+    assert_safe("clients=2 requests=4 promise-quorum=3 accept-quorum=1", 5_000, 160);
+    assert_safe("clients=2 requests=4 promise-quorum=1 accept-quorum=3", 5_000, 160);
 }
 
 #[test]
-fn what_may_be_lost_may_be_lost() {
-    is_safe("clients=2 requests=4 keep-decisions=no", 5_000, 160);
-    is_safe("clients=2 requests=4 keep-requests=yes keep-leader-proposals=yes", 5_000, 160);
+fn optional_persistence_settings_are_safe() {
+    assert_safe("clients=2 requests=4 keep-decisions=no", 5_000, 160);
+    assert_safe("clients=2 requests=4 keep-requests=yes keep-leader-proposals=yes", 5_000, 160);
 }
 
-/// The second configuration decides from slot 4 on at the earliest.
+/// The second configuration takes effect at slot 4 at the earliest.
 #[test]
 fn reconfiguration_is_safe() {
     let settings = "clients=2 requests=4 configurations=2 window=2 leaders=1 operations=Put%k%1;Reconfigure%2;Get%k;Append%k%2";
-    is_safe(settings, 5_000, 220);
+    assert_safe(settings, 5_000, 220);
     let mut world = cluster(settings);
     let calm = RandomSchedule::calm(1);
     while let Some(event) = calm.next(&world).filter(|_| world.steps() < 3_000) {
-        world.apply(&event).expect("a schedule chooses what is enabled");
+        world.apply(&event).expect("scheduled events are enabled");
     }
     let executed = world.node(NodeId(0)).executed().expect("a replica");
     assert!(executed.contains(&Value::new("B")) && executed.len() == 8, "{executed:?}");
 }
 
-/// How many of three hundred seeds break what is said of slots, logs or results.
-fn broken(settings: &str) -> usize {
+/// Counts the runs, out of 300, that violate slot or log agreement.
+fn count_violations(settings: &str) -> usize {
     let start = cluster(settings);
-    let is_broken = |seed: &u64| {
+    let is_violated = |seed: &u64| {
         let mut world = start.clone();
-        // Old messages come late, to nodes that have just been down.
-        let schedule = RandomSchedule { crash: 40, restart: 400, duplication: 250, loss: 0, ..storm(*seed) };
+        // Delay old messages, so that they reach nodes that have just restarted.
+        let schedule = RandomSchedule { crash: 40, restart: 400, duplication: 250, loss: 0, ..faulty_schedule(*seed) };
         (0..400).any(|step| {
-            let event = if step % 25 == 24 { usurp(&world, seed + step) } else { None };
+            let event = if step % 25 == 24 { force_election(&world, seed + step) } else { None };
             if let Some(event) = event.or_else(|| schedule.next(&world)) {
-                world.apply(&event).expect("a schedule chooses what is enabled");
+                world.apply(&event).expect("scheduled events are enabled");
             }
             step % 20 == 19
                 && [Property::SlotAgreement, Property::LogsAgree]
@@ -136,11 +139,11 @@ fn broken(settings: &str) -> usize {
                     .any(|property| !holds(*property, &world))
         })
     };
-    (0..300).filter(is_broken).count()
+    (0..300).filter(is_violated).count()
 }
 
 #[test]
-fn every_broken_variant_is_caught_by_chance() {
+fn random_runs_catch_every_unsafe_variant() {
     for variant in [
         "accept=any",
         "quorum=one-less",
@@ -149,8 +152,8 @@ fn every_broken_variant_is_caught_by_chance() {
         "keep-accepted=no",
         "keep-leader-ballot=no leaders=1 office=by-hand",
     ] {
-        let caught = broken(&format!("clients=2 requests=6 office=at-once {variant}"));
+        let caught = count_violations(&format!("clients=2 requests=6 office=at-once {variant}"));
         assert!(caught > 0, "{variant} was never caught");
     }
-    assert_eq!(broken("clients=2 requests=6 office=at-once"), 0, "the rules themselves are not to blame");
+    assert_eq!(count_violations("clients=2 requests=6 office=at-once"), 0, "the unmodified rules are safe");
 }

@@ -1,25 +1,25 @@
-//! That Paxos Made Moderately Complex is safe with any mixture of its harmless switches, in whatever weather: both are drawn
-//! anew for every run, and runs are judged on their way as well as at their end.
+//! Paxos Made Moderately Complex is safe with any combination of harmless settings and fault rates. Both are drawn for
+//! each run, and runs are checked periodically as well as at the end.
 
-use crate::common::fault_profile::Dice;
+use crate::common::fault_profile::Rng;
 use crate::common::pmmc::{cluster, holds};
 use crate::common::seeds;
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Node, NodeId, Role, pmmc};
 use paxoscope::sim::{Event, RandomSchedule, World};
 
-/// What must hold in every run.
+/// The properties that must hold in every run.
 const SAFETY: [Property; 4] =
     [Property::SlotAgreement, Property::LogsAgree, Property::PromisesKept, Property::Linearizable];
 
-/// One of these words.
-fn pick<'a>(dice: &mut Dice, words: &[&'a str]) -> &'a str {
-    let place = dice.below(words.len() as u64);
-    words[usize::try_from(place).expect("few")]
+/// Picks a random option.
+fn pick<'a>(rng: &mut Rng, options: &[&'a str]) -> &'a str {
+    let index = rng.below(options.len() as u64);
+    options[usize::try_from(index).expect("the value fits")]
 }
 
-/// Settings by chance, after what all runs of a test have in common.
-fn mixture(common: &str, keeps: &[&str], dice: &mut Dice) -> String {
+/// Returns random settings, followed by the `common` settings that all runs of a test share.
+fn random_settings(common: &str, storage: &[&str], rng: &mut Rng) -> String {
     let drawn = [
         ("clients", ["1", "2", "2", "3"].as_slice()),
         ("replicas", &["2", "2", "3"]),
@@ -33,18 +33,18 @@ fn mixture(common: &str, keeps: &[&str], dice: &mut Dice) -> String {
         ("first-slot", &["1", "0"]),
         ("requests", &["2", "4"]),
     ];
-    let mut words: Vec<String> = Vec::new();
+    let mut settings: Vec<String> = Vec::new();
     for (key, values) in drawn {
-        words.push(format!("{key}={}", pick(dice, values)));
+        settings.push(format!("{key}={}", pick(rng, values)));
     }
-    words.push(pick(dice, keeps).to_owned());
-    words.push(common.to_owned());
-    words.join(" ")
+    settings.push(pick(rng, storage).to_owned());
+    settings.push(common.to_owned());
+    settings.join(" ")
 }
 
-/// Weather by chance: now and then nothing is lost, and now and then a lot.
-fn fault_profile(seed: u64, dice: &mut Dice) -> RandomSchedule {
-    let mut rate = |rates: &[&str]| pick(dice, rates).parse().expect("a number");
+/// Returns a schedule with random fault rates, from no loss to heavy loss.
+fn random_schedule(seed: u64, rng: &mut Rng) -> RandomSchedule {
+    let mut rate = |rates: &[&str]| pick(rng, rates).parse().expect("a number");
     RandomSchedule {
         loss: rate(&["0", "30", "150"]),
         duplication: rate(&["0", "60", "300"]),
@@ -60,16 +60,16 @@ fn fault_profile(seed: u64, dice: &mut Dice) -> RandomSchedule {
     }
 }
 
-/// Some leader runs for office, if one may: nothing may depend on good manners.
-fn usurp(world: &World, dice: &mut Dice) -> Option<Event> {
+/// Returns an event that makes a random leader start an election, if it can. Safety must not depend on backing off.
+fn force_election(world: &World, rng: &mut Rng) -> Option<Event> {
     let leaders: Vec<NodeId> = world.setup().with_role(Role::Leader).collect();
-    let node = leaders[usize::try_from(dice.below(leaders.len() as u64)).expect("few")];
+    let node = leaders[usize::try_from(rng.below(leaders.len() as u64)).expect("the value fits")];
     world.acts(node).first().map(|&act| Event::Act(node, act))
 }
 
-/// What the properties say nothing of: no replica executes anything twice, and whoever has executed the same is in the same
-/// state; and no two of them hold different decisions for a slot.
-fn check_replicas(world: &World, place: &str) {
+/// Checks invariants that the properties do not cover: no replica executes a command twice, replicas at the same slot
+/// have the same state, and no two replicas hold different decisions for a slot.
+fn check_replicas(world: &World, context: &str) {
     let mut replicas: Vec<&pmmc::Replica> = Vec::new();
     for node in world.setup().with_role(Role::Replica) {
         let Node::Pmmc(pmmc::Node::Replica(replica)) = world.node(node) else { panic!("a replica") };
@@ -77,7 +77,7 @@ fn check_replicas(world: &World, place: &str) {
         values.sort_unstable();
         let all = values.len();
         values.dedup();
-        assert_eq!(values.len(), all, "{place}: {node:?} has executed something twice");
+        assert_eq!(values.len(), all, "{context}: {node:?} has executed a command twice");
         replicas.push(replica);
     }
     for (index, a) in replicas.iter().enumerate() {
@@ -87,30 +87,30 @@ fn check_replicas(world: &World, place: &str) {
                     && a.store == b.store
                     && a.answers == b.answers
                     && a.configurations == b.configurations);
-            assert!(is_same, "{place}: replicas differ after the same slots");
+            assert!(is_same, "{context}: replicas differ after the same slots");
             let differs = |(slot, command): (u32, &pmmc::Command)| {
                 b.decisions.get(slot).is_some_and(|other| other != command)
             };
-            assert!(!a.decisions.iter().any(differs), "{place}: two decisions for a slot");
+            assert!(!a.decisions.iter().any(differs), "{context}: two decisions for a slot");
         }
     }
 }
 
-/// Plays so many runs. How many slots were decided, how many calls were answered, in how many runs something was decided.
-fn play(common: &str, keeps: &[&str], seeds: u64, steps: u32) -> (usize, usize, u64) {
+/// Plays one run per seed. Returns the numbers of decided slots, answered requests and runs with a decision.
+fn play(common: &str, storage: &[&str], seeds: u64, steps: u32) -> (usize, usize, u64) {
     let (mut decided, mut answered, mut runs) = (0, 0, 0);
-    // Each test has seeds of its own.
+    // Derive the seeds from the settings, so that each test uses different ones.
     let first: u64 = common.bytes().map(u64::from).sum::<u64>() * 1_000_000;
     for seed in first..first + seeds {
-        let mut dice = Dice::new(seed);
-        let settings = mixture(common, keeps, &mut dice);
-        let schedule = fault_profile(seed, &mut dice);
-        let usurps = dice.below(60);
+        let mut rng = Rng::new(seed);
+        let settings = random_settings(common, storage, &mut rng);
+        let schedule = random_schedule(seed, &mut rng);
+        let election_rate = rng.below(60);
         let mut world = cluster(&settings);
         for step in 0..steps {
-            let event = if dice.below(1000) < usurps { usurp(&world, &mut dice) } else { None };
+            let event = if rng.below(1000) < election_rate { force_election(&world, &mut rng) } else { None };
             let Some(event) = event.or_else(|| schedule.next(&world)) else { break };
-            world.apply(&event).expect("a schedule chooses what is enabled");
+            world.apply(&event).expect("scheduled events are enabled");
             if step % 50 == 49 {
                 assert!(holds(Property::LogsAgree, &world), "{settings}, seed {seed}, step {step}");
                 check_replicas(&world, &format!("{settings}, seed {seed}, step {step}"));
@@ -129,17 +129,17 @@ fn play(common: &str, keeps: &[&str], seeds: u64, steps: u32) -> (usize, usize, 
     (decided, answered, runs)
 }
 
-/// Asserts that no run breaks anything, and that there was something to break.
+/// Asserts that no run violates safety, and that enough runs make progress.
 #[track_caller]
-fn are_safe(common: &str, keeps: &[&str], seeds: u64, steps: u32) {
+fn assert_safe(common: &str, storage: &[&str], seeds: u64, steps: u32) {
     let seeds = seeds::count(seeds);
-    let (decided, answered, runs) = play(common, keeps, seeds, steps);
-    assert!(runs * 2 > seeds, "{common}: something was decided in {runs} of {seeds} runs only");
+    let (decided, answered, runs) = play(common, storage, seeds, steps);
+    assert!(runs * 2 > seeds, "{common}: only {runs} of {seeds} runs decided a slot");
     assert!(decided as u64 > seeds && answered as u64 > seeds / 2, "{common}: {decided}, {answered}");
 }
 
-/// What may be on stable storage and what need not be.
-const KEEPS: [&str; 5] = [
+/// The combinations of optional stable storage settings.
+const STORAGE: [&str; 5] = [
     "",
     "keep-decisions=no",
     "keep-requests=yes",
@@ -148,37 +148,37 @@ const KEEPS: [&str; 5] = [
 ];
 
 #[test]
-fn mixtures_are_safe() {
-    are_safe("", &KEEPS, 12_000, 200);
+fn random_settings_are_safe() {
+    assert_safe("", &STORAGE, 12_000, 200);
 }
 
-/// This one once decided nothing and told it: a refusal was taken for an acceptance.
+/// Guards against counting a rejection as an acceptance, which announces a decision that was never made.
 #[test]
-fn elections_for_every_slot_at_odds_are_safe() {
-    are_safe("office=at-once leaders=2 acceptors=3 phase-1=every-slot window=1", &KEEPS, 12_000, 200);
-}
-
-#[test]
-fn mixtures_that_collect_are_safe() {
-    are_safe("collect=yes", &["", "keep-requests=yes", "keep-leader-proposals=yes"], 12_000, 220);
+fn competing_leaders_with_an_election_per_slot_are_safe() {
+    assert_safe("office=at-once leaders=2 acceptors=3 phase-1=every-slot window=1", &STORAGE, 12_000, 200);
 }
 
 #[test]
-fn mixtures_with_two_leaders_at_odds_are_safe() {
-    are_safe("office=at-once leaders=2 acceptors=3", &KEEPS, 12_000, 200);
+fn random_settings_with_garbage_collection_are_safe() {
+    assert_safe("collect=yes", &["", "keep-requests=yes", "keep-leader-proposals=yes"], 12_000, 220);
+}
+
+#[test]
+fn random_settings_with_competing_leaders_are_safe() {
+    assert_safe("office=at-once leaders=2 acceptors=3", &STORAGE, 12_000, 200);
 }
 
 #[test]
 fn long_runs_are_safe() {
-    are_safe("requests=9", &KEEPS, 2_000, 1_000);
+    assert_safe("requests=9", &STORAGE, 2_000, 1_000);
 }
 
 const RECONFIGURES: &str = "operations=Put%k%1;Reconfigure%2;Get%k;Append%k%2;Reconfigure%1;Get%k";
 
 #[test]
-fn mixtures_with_two_configurations_are_safe() {
+fn random_settings_with_two_configurations_are_safe() {
     let common = format!("configurations=2 requests=4 {RECONFIGURES}");
-    are_safe(
+    assert_safe(
         &common,
         &["", "keep-decisions=no", "keep-requests=yes", "keep-leader-proposals=yes"],
         10_000,
@@ -187,14 +187,14 @@ fn mixtures_with_two_configurations_are_safe() {
 }
 
 #[test]
-fn mixtures_with_two_configurations_that_collect_are_safe() {
+fn two_configurations_with_garbage_collection_are_safe() {
     let common = format!("configurations=2 collect=yes requests=4 {RECONFIGURES}");
-    are_safe(&common, &["", "keep-requests=yes"], 8_000, 300);
+    assert_safe(&common, &["", "keep-requests=yes"], 8_000, 300);
 }
 
-/// The first one serves again at the end.
+/// The last reconfiguration returns to the first configuration.
 #[test]
-fn mixtures_with_three_configurations_are_safe() {
+fn random_settings_with_three_configurations_are_safe() {
     let common = "configurations=3 requests=5 leaders=2 acceptors=3 operations=Reconfigure%2;Put%k%1;Reconfigure%3;Append%k%x;Reconfigure%1";
-    are_safe(common, &["", "keep-decisions=no"], 4_000, 500);
+    assert_safe(common, &["", "keep-decisions=no"], 4_000, 500);
 }

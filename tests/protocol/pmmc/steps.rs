@@ -1,4 +1,4 @@
-//! Single steps of Paxos Made Moderately Complex: what each node does with each message, by the rules' keys.
+//! Single steps of Paxos Made Moderately Complex: the rules that each node applies to each message.
 
 use crate::common::Run;
 use crate::common::pmmc::holds;
@@ -6,7 +6,7 @@ use paxoscope::check::{Lack, Property, lack};
 use paxoscope::protocol::{Ballot, Node, Value, pmmc};
 use paxoscope::sim::Event;
 
-/// The usual cluster with these settings.
+/// Starts a run of the default cluster with these settings.
 fn run(settings: &[(&str, &str)]) -> Run {
     Run::with("pmmc", settings)
 }
@@ -21,7 +21,7 @@ fn leader<'a>(run: &'a Run, name: &str) -> &'a pmmc::Leader {
     leader
 }
 
-/// The acceptor's ballot, as round and leader's name, and how many pvalues it has.
+/// Returns the acceptor's ballot, as a round and a leader's name, and its number of pvalues.
 fn acceptor(run: &Run, name: &str) -> (Option<(u32, String)>, usize) {
     let Node::Pmmc(pmmc::Node::Acceptor(acceptor)) = run.world.node(run.node(name)) else { panic!("{name}") };
     let name = |ballot: paxoscope::protocol::Ballot| {
@@ -30,21 +30,21 @@ fn acceptor(run: &Run, name: &str) -> (Option<(u32, String)>, usize) {
     (acceptor.ballot.map(name), acceptor.accepted.len())
 }
 
-/// What a leader is to have decided for a slot.
+/// Returns the leader's proposal for a slot, and whether it is decided.
 fn proposal(run: &Run, name: &str, slot: u32) -> Option<(String, bool)> {
     let proposal = leader(run, name).proposals.get(slot)?;
     Some((proposal.command.value.as_str().to_owned(), proposal.is_decided))
 }
 
-/// Delivers everything in flight, and what follows from it.
+/// Delivers messages until none is in flight.
 fn settle(run: &mut Run) {
     while let Some(id) = run.world.in_flight().first().map(|packet| packet.id) {
-        run.apply(&Event::Deliver(id)).expect("it is in flight");
+        run.apply(&Event::Deliver(id)).expect("the message is in flight");
     }
 }
 
-/// Asserts what must hold of a replicated log.
-fn is_safe(run: &Run) {
+/// Asserts the safety properties of a replicated log.
+fn assert_safe(run: &Run) {
     for property in
         [Property::SlotAgreement, Property::LogsAgree, Property::PromisesKept, Property::Linearizable]
     {
@@ -52,7 +52,7 @@ fn is_safe(run: &Run) {
     }
 }
 
-/// A leader is elected by all acceptors.
+/// Completes phase 1 for a leader with all acceptors.
 fn elect(run: &mut Run, name: &str, round: u32) {
     run.play(&[&format!("{name} prepares {round}")]);
     for acceptor in ["a1", "a2", "a3"] {
@@ -63,45 +63,45 @@ fn elect(run: &mut Run, name: &str, round: u32) {
     }
 }
 
-fn on(round: u32, leader: &str) -> (u32, String) {
+fn named_ballot(round: u32, leader: &str) -> (u32, String) {
     (round, leader.to_owned())
 }
 
 #[test]
-fn an_acceptor_adopts_higher_ballots_only_and_always_answers_with_its_own() {
+fn acceptor_adopts_only_higher_ballots_and_replies_with_its_own() {
     for accept in ["equal", "at-least", "any"] {
         let mut run = run(&[("accept", accept)]);
         run.play(&["L1 prepares 0", "L0 prepares 0", "twice L1>a1 prepare"]);
         assert_eq!(run.rules("L1>a1 prepare"), "adopt-ballot");
-        assert_eq!(run.rules("L1>a1 prepare"), "keep-ballot", "the same once more");
-        assert_eq!(run.rules("L0>a1 prepare"), "keep-ballot", "a lower one");
-        assert_eq!(acceptor(&run, "a1"), (Some(on(0, "L1")), 0));
-        let answer = run.oldest("a1>L0 promise").message.ballot().expect("its ballot");
+        assert_eq!(run.rules("L1>a1 prepare"), "keep-ballot", "the same ballot again");
+        assert_eq!(run.rules("L0>a1 prepare"), "keep-ballot", "a lower ballot");
+        assert_eq!(acceptor(&run, "a1"), (Some(named_ballot(0, "L1")), 0));
+        let answer = run.oldest("a1>L0 promise").message.ballot().expect("a ballot");
         assert_eq!(answer.proposer, run.node("L1"), "{accept}");
     }
 }
 
-/// The paper's and the deck's guard, that of TLA+, and none.
+/// Compares the accept guard of the paper and the deck, the guard of the TLA+ specification, and no guard.
 #[test]
-fn guards_differ_in_pvalues_of_other_ballots() {
+fn accept_guards_differ_on_unadopted_ballots() {
     let tries = |accept: &str| {
         let mut run = run(&[("accept", accept), ("clients", "0"), ("application", "none")]);
         let value = Value::new("A");
         run.apply(&Event::Request(run.node("R1"), value)).expect("replicas take requests");
         run.play(&["R1>L0 propose", "R1>L1 propose"]);
-        // L1 is elected by a2 and a3; a1 has adopted nothing when L1's pvalue comes.
+        // L1 is elected by a2 and a3. When L1's pvalue arrives, a1 has adopted no ballot.
         run.play(&["L1 prepares 0", "L1>a2 prepare", "L1>a3 prepare", "a2>L1 promise", "a3>L1 promise"]);
         let unadopted = run.rules("L1>a1 accept");
         let own = run.rules("L1>a2 accept");
         (unadopted, own, acceptor(&run, "a1"))
     };
     assert_eq!(tries("equal"), ("refuse-unadopted".into(), "accept-pvalue".into(), (None, 0)));
-    assert_eq!(tries("at-least"), ("accept-pvalue".into(), "accept-pvalue".into(), (Some(on(0, "L1")), 1)));
-    assert_eq!(tries("any"), ("accept-pvalue".into(), "accept-pvalue".into(), (Some(on(0, "L1")), 1)));
+    assert_eq!(tries("at-least"), ("accept-pvalue".into(), "accept-pvalue".into(), (Some(named_ballot(0, "L1")), 1)));
+    assert_eq!(tries("any"), ("accept-pvalue".into(), "accept-pvalue".into(), (Some(named_ballot(0, "L1")), 1)));
 }
 
 #[test]
-fn a_pvalue_of_a_lower_ballot_is_refused_unless_nothing_is_promised() {
+fn lower_ballot_pvalue_is_rejected_unless_unguarded() {
     for (accept, rule) in
         [("equal", "refuse-pvalue"), ("at-least", "refuse-pvalue"), ("any", "accept-pvalue")]
     {
@@ -113,23 +113,23 @@ fn a_pvalue_of_a_lower_ballot_is_refused_unless_nothing_is_promised() {
     }
 }
 
-/// A lower ballot takes the place of a higher one, and both leaders are elected.
+/// A lower ballot replaces a higher one, so the acceptor promises both leaders.
 #[test]
-fn an_acceptor_without_promises_adopts_lower_ballots_too() {
+fn acceptor_without_promises_adopts_lower_ballots() {
     let mut run = run(&[("ballots", "every")]);
     run.play(&["L1 prepares 0", "L0 prepares 0", "twice L0>a1 prepare", "L1>a1 prepare"]);
     assert_eq!(run.rules("L0>a1 prepare"), "adopt-lower-ballot");
-    assert_eq!(run.rules("L0>a1 prepare"), "keep-ballot", "the same once more");
-    assert_eq!(acceptor(&run, "a1").0, Some(on(0, "L0")));
+    assert_eq!(run.rules("L0>a1 prepare"), "keep-ballot", "the same ballot again");
+    assert_eq!(acceptor(&run, "a1").0, Some(named_ballot(0, "L0")));
     let answers: Vec<_> = run.flying("a1>* promise").iter().map(|packet| packet.message.ballot()).collect();
     let of = |name| Some(Ballot { round: 0, proposer: run.node(name) });
     assert_eq!(answers, [of("L1"), of("L0"), of("L0")]);
 }
 
-/// a1 accepted A on the ballot of L0, a3 on that of L1: no pvalue has a majority. Then two others have B chosen, and the replicas
-/// differ for ever.
+/// The leader counts acceptances of A from two different ballots, so no pvalue has a majority. B is then chosen, and
+/// the replicas diverge permanently.
 #[test]
-fn who_counts_equal_commands_tells_of_a_decision_that_never_was() {
+fn counting_equal_commands_announces_a_false_decision() {
     let mut run = run(&[("clients", "0"), ("application", "none"), ("answers", "command")]);
     run.play(&["ask R1 A", "R1>L0 propose", "ask R2 B", "R2>L1 propose"]);
     run.play(&["L0 prepares 0", "L0>a1 prepare", "L0>a2 prepare", "a1>L0 promise", "a2>L0 promise"]);
@@ -144,7 +144,7 @@ fn who_counts_equal_commands_tells_of_a_decision_that_never_was() {
     assert!(holds(Property::LearnedIsChosen, &run.world));
     run.play(&["L0>R1 success"]);
     assert!(run.world.ledger().chosen.is_empty() && !holds(Property::LearnedIsChosen, &run.world));
-    // L1 hears of A on 0.0 and of B on 0.1.
+    // L1 receives reports of A on 0.0 and B on 0.1.
     run.play(&["L1>a3 accept", "a3>L1 accepted", "L1 prepares 1", "L1>a1 prepare 1", "L1>a2 prepare 1"]);
     run.play(&["a1>L1 promise 1", "a2>L1 promise 1", "L1>a1 accept 1", "L1>a2 accept 1"]);
     assert!(holds(Property::LogsAgree, &run.world));
@@ -152,9 +152,9 @@ fn who_counts_equal_commands_tells_of_a_decision_that_never_was() {
     assert!(!holds(Property::LogsAgree, &run.world));
 }
 
-/// What it proposes needs the quorum of phase 2 only, until somebody else must be elected.
+/// An elected leader needs only the phase 2 quorum. The phase 1 quorum is needed again at the next election.
 #[test]
-fn an_elected_leader_goes_on_with_fewer_acceptors_than_have_elected_it() {
+fn elected_leader_needs_only_the_accept_quorum() {
     let mut run = run(&[("promise-quorum", "3"), ("accept-quorum", "1")]);
     run.play(&["L0 prepares 0"]).every("L0>* prepare").every("*>L0 promise");
     run.play(&["crash a1"]);
@@ -163,41 +163,41 @@ fn an_elected_leader_goes_on_with_fewer_acceptors_than_have_elected_it() {
     assert_eq!(lack(&run.world), Some((Lack::Voters(2), 3)));
 }
 
-/// Slot by slot, what was accepted on the highest ballot goes before what the leader was to propose.
+/// For each slot, the pvalue with the highest ballot overrides the leader's own proposal.
 #[test]
-fn who_is_elected_takes_over_the_pvalue_of_the_highest_ballot() {
+fn new_leader_adopts_the_pvalue_with_the_highest_ballot() {
     let mut run = run(&[("clients", "2"), ("requests", "1")]);
     run.play(&["C1 sends", "C1>R1 request", "R1>L0 propose", "C2 sends", "C2>R2 request", "R2>L1 propose"]);
     elect(&mut run, "L0", 0);
     run.play(&["L0>a1 accept 0"]);
-    // L1 does not hear from a1 and proposes B; a2 accepts it on a higher ballot.
+    // L1 gets no promise from a1 and proposes B, which a2 accepts on a higher ballot.
     run.play(&["L1 prepares 0", "L1>a2 prepare", "L1>a3 prepare", "a2>L1 promise", "a3>L1 promise"]);
     run.play(&["L1>a2 accept 0"]);
     assert_eq!(proposal(&run, "L1", 1), Some(("B".into(), false)));
-    // L0 hears from both and takes over B.
+    // L0 receives both pvalues and adopts B.
     run.play(&["L0>a2 accept 0", "a2>L0 accepted", "L0 prepares 1", "L0>a1 prepare 1", "L0>a2 prepare 1"]);
     assert_eq!(run.rules("a1>L0 promise 1"), "count-adoption");
     assert_eq!(run.rules("a2>L0 promise 1"), "count-adoption adopted take-over-pvalue send-commander");
     assert_eq!(proposal(&run, "L0", 1), Some(("B".into(), false)));
     settle(&mut run);
     assert_eq!(replica(&run, "R1").executed.first(1), replica(&run, "R2").executed.first(1));
-    is_safe(&run);
+    assert_safe(&run);
 }
 
 #[test]
-fn the_first_proposal_for_a_slot_counts() {
+fn leader_keeps_the_first_proposal_for_a_slot() {
     let mut run = run(&[("clients", "2"), ("requests", "1"), ("leaders", "1")]);
     run.play(&["C1 sends", "C1>R1 request", "C2 sends", "C2>R2 request", "twice R1>L0 propose"]);
     assert_eq!(run.rules("R1>L0 propose"), "note-proposal");
     assert_eq!(run.rules("R1>L0 propose"), "know-proposal");
     assert_eq!(run.rules("R2>L0 propose"), "slot-taken");
     assert_eq!(proposal(&run, "L0", 1), Some(("A".into(), false)));
-    // It is not forgotten: once A is decided, R2 takes B back and proposes it for the next slot.
+    // B is not lost: once A is decided, R2 proposes B again for the next slot.
     elect(&mut run, "L0", 0);
     run.play(&["L0>a1 accept", "L0>a2 accept", "a1>L0 accepted", "a2>L0 accepted"]);
     assert_eq!(run.rules("L0>R2 success"), "note-decision take-back execute-slot propose-slot");
     assert_eq!((replica(&run, "R2").slot_in, replica(&run, "R2").slot_out), (3, 2));
-    // Whoever asks for slot 1 again is told.
+    // The leader answers a repeated proposal for slot 1 with the decision.
     run.play(&["again R1"]);
     assert_eq!(run.rules("R1>L0 propose"), "tell-decided");
     settle(&mut run);
@@ -207,7 +207,7 @@ fn the_first_proposal_for_a_slot_counts() {
 }
 
 #[test]
-fn a_command_that_is_decided_twice_is_executed_once() {
+fn command_decided_twice_is_executed_once() {
     let mut run = run(&[("clients", "2"), ("requests", "1"), ("leaders", "1")]);
     elect(&mut run, "L0", 0);
     // R1 proposes A for slot 1; R2 proposes B for it, and A for slot 2.
@@ -220,11 +220,11 @@ fn a_command_that_is_decided_twice_is_executed_once() {
     assert_eq!(replica(&run, "R1").executed.values(), [&Value::new("A")]);
     assert_eq!(replica(&run, "R1").slot_out, 3);
     settle(&mut run);
-    is_safe(&run);
+    assert_safe(&run);
 }
 
 #[test]
-fn a_lost_response_is_given_again_and_is_the_same() {
+fn lost_response_is_resent_unchanged() {
     let mut run =
         run(&[("requests", "2"), ("operations", "Append k x; Get k"), ("leaders", "1"), ("replicas", "1")]);
     elect(&mut run, "L0", 0);
@@ -238,12 +238,12 @@ fn a_lost_response_is_given_again_and_is_the_same() {
     assert_eq!(replica(&run, "R1").executed.len(), 1, "appended once");
     run.play(&["C1 sends"]);
     settle(&mut run);
-    let told: Vec<_> = run.world.ledger().calls.iter().filter_map(|call| call.answer.clone()).collect();
-    assert_eq!(told[1].0, Value::new("x"));
+    let responses: Vec<_> = run.world.ledger().calls.iter().filter_map(|call| call.answer.clone()).collect();
+    assert_eq!(responses[1].0, Value::new("x"));
 }
 
 #[test]
-fn who_has_missed_a_decision_waits_and_catches_up() {
+fn replica_catches_up_after_missing_a_decision() {
     let mut run = run(&[("requests", "2"), ("leaders", "1")]);
     elect(&mut run, "L0", 0);
     for lost in [true, false] {
@@ -268,9 +268,9 @@ fn who_has_missed_a_decision_waits_and_catches_up() {
     );
 }
 
-/// A configuration begins WINDOW slots after the command, and what comes before is filled with nothing if need be.
+/// A configuration takes effect WINDOW slots after its command. Unused slots before that are filled with no-ops.
 #[test]
-fn another_configuration_serves_from_a_window_later_on() {
+fn new_configuration_takes_effect_one_window_later() {
     for window in [1, 2, 5] {
         let mut run = run(&[
             ("requests", "2"),
@@ -291,20 +291,20 @@ fn another_configuration_serves_from_a_window_later_on() {
         run.play(&["C1 sends"]);
         let second = run.world.setup().proposers().nth(1).expect("a leader of the other configuration");
         let request = run.oldest("C1>R1 request").id;
-        run.apply(&Event::Deliver(request)).expect("it is in flight");
+        run.apply(&Event::Deliver(request)).expect("the message is in flight");
         let to: Vec<_> = run.world.in_flight().iter().map(|packet| packet.to).collect();
-        assert_eq!(to, [second], "{window}: proposed to its leader");
+        assert_eq!(to, [second], "{window}: the proposal goes to the new leader");
     }
 }
 
-/// Of a configuration that there is not, the log says no.
+/// A `Reconfigure` command that names an unknown configuration returns "no".
 #[test]
-fn no_configuration_is_made_up() {
+fn unknown_configuration_is_rejected() {
     let mut run = run(&[("requests", "1"), ("leaders", "1"), ("operations", "Reconfigure 2")]);
     elect(&mut run, "L0", 0);
     run.play(&["C1 sends"]);
     settle(&mut run);
-    let call = run.world.ledger().calls.get(0).expect("it asked").clone();
+    let call = run.world.ledger().calls.get(0).expect("a request was sent").clone();
     assert_eq!(call.answer.map(|(result, _)| result), Some(Value::new("no")));
     assert_eq!(replica(&run, "R1").configurations, [(1, 0)]);
 }

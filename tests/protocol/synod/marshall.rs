@@ -4,25 +4,25 @@ use crate::common::{Run, cluster, two};
 use paxoscope::protocol::Numbering;
 use paxoscope::protocol::synod::{Config, ProposerConfig};
 
-/// Events with what they leave: `(event, node, fields)`.
+/// A list of `(event, node, fields)`: an event, and the fields that the node must have afterwards.
 type Script<'a> = &'a [(&'a str, &'a str, &'a str)];
 
 fn follow(run: &mut Run, script: Script<'_>) {
-    for (word, node, fields) in script {
-        run.play(&[word]).is(node, fields).assert_safe();
+    for (command, node, fields) in script {
+        run.play(&[command]).is(node, fields).assert_safe();
     }
 }
 
-fn first_at(config: Config, firsts: &[u32]) -> Config {
+fn with_first_ballots(config: Config, firsts: &[u32]) -> Config {
     let with = |(p, &first): (&ProposerConfig, &u32)| ProposerConfig { first, ..p.clone() };
     let proposers = config.proposers.iter().zip(firsts).map(with).collect();
     Config { proposers, ..config }
 }
 
 #[test]
-fn example_one() {
+fn first_example_matches_the_slides() {
     let one = cluster(&[("P", "foo")], &["top", "mid", "bot"], &["l1", "l2", "l3"]);
-    let mut run = Run::new(Config { numbering: Numbering::Plain, ..first_at(one, &[8]) });
+    let mut run = Run::new(Config { numbering: Numbering::Plain, ..with_first_ballots(one, &[8]) });
     follow(
         &mut run,
         &[
@@ -53,9 +53,9 @@ fn example_one() {
 }
 
 #[test]
-fn example_one_plays_itself_in_order() {
+fn in_order_schedule_reproduces_the_first_example() {
     let one = cluster(&[("P", "foo")], &["top", "mid", "bot"], &["l1", "l2", "l3"]);
-    let mut run = Run::new(Config { numbering: Numbering::Plain, ..first_at(one, &[8]) });
+    let mut run = Run::new(Config { numbering: Numbering::Plain, ..with_first_ballots(one, &[8]) });
     while let Some(event) = paxoscope::sim::Schedule::InOrder.next(&run.world) {
         run.apply(&event).expect("enabled");
     }
@@ -63,7 +63,7 @@ fn example_one_plays_itself_in_order() {
     assert_eq!(run.events.len(), 18, "the same steps, in the same order as the slides");
 }
 
-/// Slides 1 to 7: A's phase 1 reaches everybody; 8 to 13: B's reaches mid and bot.
+/// Slides 1 to 13: A's prepare reaches every acceptor (1 to 7), and B's reaches mid and bot (8 to 13).
 const BOTH_PREPARE: Script<'_> = &[
     ("A prepares 8", "A", "number=(8,A); phase=preparing; promises=0/3"),
     ("A>top prepare", "top", "promised=(8,A)"),
@@ -80,7 +80,7 @@ const BOTH_PREPARE: Script<'_> = &[
     ("bot>B promise", "B", "promises=2/3; reported=none"),
 ];
 
-/// Slides 14 to 24: A's accept comes too late but at top; B's proposal is chosen.
+/// Slides 14 to 24: only top accepts A's proposal, and B's proposal is chosen.
 const BOTH_ACCEPT: Script<'_> = &[
     ("A accepts?", "A", "phase=accepting; proposing=foo; acceptances=0/3"),
     ("A>top accept", "top", "promised=(8,A); accepted=((8,A), foo)"),
@@ -114,8 +114,8 @@ const A_ADOPTS: Script<'_> = &[
 ];
 
 #[test]
-fn example_two() {
-    let mut run = Run::new(first_at(two(), &[8, 9]));
+fn second_example_matches_the_slides() {
+    let mut run = Run::new(with_first_ballots(two(), &[8, 9]));
     follow(&mut run, BOTH_PREPARE);
     follow(&mut run, BOTH_ACCEPT);
     assert_eq!(run.chosen(), "bar");
@@ -130,21 +130,21 @@ fn example_two() {
 }
 
 #[test]
-fn example_two_messages_say_what_the_slides_say() {
-    let mut run = Run::new(first_at(two(), &[8, 9]));
+fn second_example_messages_match_the_slides() {
+    let mut run = Run::new(with_first_ballots(two(), &[8, 9]));
     follow(&mut run, BOTH_PREPARE);
     follow(&mut run, BOTH_ACCEPT);
     run.play(&["A prepares 10"]).every("A>* prepare");
-    assert_eq!(run.says("top>A"), "promise (10,A), ((8,A), foo)");
-    assert_eq!(run.says("mid>A"), "promise (10,A), ((9,B), bar)");
-    assert_eq!(run.says("bot>A"), "promise (10,A), ((9,B), bar)");
+    assert_eq!(run.message_text("top>A"), "promise (10,A), ((8,A), foo)");
+    assert_eq!(run.message_text("mid>A"), "promise (10,A), ((9,B), bar)");
+    assert_eq!(run.message_text("bot>A"), "promise (10,A), ((9,B), bar)");
     run.every("*>A").play(&["A accepts?"]);
-    assert_eq!(run.says("A>top"), "accept (10,A) bar");
+    assert_eq!(run.message_text("A>top"), "accept (10,A) bar");
 }
 
 #[test]
-fn if_b_had_reached_top_foo_would_never_have_been_accepted() {
-    let mut run = Run::new(first_at(two(), &[8, 9]));
+fn foo_is_never_accepted_if_b_reaches_top() {
+    let mut run = Run::new(with_first_ballots(two(), &[8, 9]));
     run.phase1("A", 8, crate::common::ALL).phase1("B", 9, crate::common::ALL);
     run.play(&["A accepts?"]).every("A>* accept");
     assert!(run.world.ledger().acceptances.is_empty());

@@ -1,4 +1,4 @@
-//! Safety under every fault, in thousands of random runs; and the same with a rule broken, which must be noticed.
+//! Safety under every fault in thousands of random runs. With a rule disabled, the same runs must find a violation.
 
 use crate::common::seeds;
 use paxoscope::check::{Property, judge};
@@ -12,26 +12,26 @@ use proptest::test_runner::{TestError, TestRunner};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Clusters of every size and with every option that the rules of Paxos allow.
+/// Generates clusters of every size, with every option that Paxos allows.
 fn clusters() -> impl Strategy<Value = Config> {
     let sizes = (1..=5_usize, 1..=9_usize, 0..=3_usize);
     let options = (any::<bool>(), any::<bool>(), any::<bool>(), any::<bool>(), prop::option::of(0..9_u32));
-    let wishes = prop::collection::vec((prop::option::weighted(0.9, 0..3_u8), 0..3_u32), 5);
-    (sizes, options, wishes).prop_map(|((proposers, acceptors, learners), options, wishes)| {
+    let values = prop::collection::vec((prop::option::weighted(0.9, 0..3_u8), 0..3_u32), 5);
+    (sizes, options, values).prop_map(|((proposers, acceptors, learners), options, values)| {
         let (pairs, silent, direct, eager, promises) = options;
-        let stride = u32::try_from(proposers).expect("small");
-        // Whatever numbers the proposers start from, they draw from disjoint sequences.
+        let stride = u32::try_from(proposers).expect("the value fits");
+        // Proposers draw from disjoint sequences of ballots, whatever their first ballots are.
         let proposer = |(index, (wants, lap)): (u32, &(Option<u8>, u32))| ProposerConfig {
             name: format!("P{index}"),
             wants: wants.map(|value| Value::new(&format!("v{value}"))),
             first: 1 + index + lap * stride,
         };
-        let count = u32::try_from(acceptors).expect("small");
-        // Quorums of different sizes, as long as every promise quorum meets every accept quorum.
+        let count = u32::try_from(acceptors).expect("the value fits");
+        // Quorums may differ in size, as long as every promise quorum intersects every accept quorum.
         let promise_quorum = promises.map(|quorum| quorum % count + 1);
         Config {
             layout: Layout::Apart,
-            proposers: (0..stride).zip(&wishes).map(proposer).collect(),
+            proposers: (0..stride).zip(&values).map(proposer).collect(),
             acceptors: names("A", acceptors),
             learners: names("L", learners),
             numbering: if pairs { Numbering::Pairs } else { Numbering::Plain },
@@ -46,8 +46,8 @@ fn clusters() -> impl Strategy<Value = Config> {
     })
 }
 
-fn names(letter: &str, count: usize) -> Vec<String> {
-    (1..=count).map(|index| format!("{letter}{index}")).collect()
+fn names(prefix: &str, count: usize) -> Vec<String> {
+    (1..=count).map(|index| format!("{prefix}{index}")).collect()
 }
 
 fn schedules() -> impl Strategy<Value = RandomSchedule> {
@@ -76,10 +76,10 @@ fn schedules() -> impl Strategy<Value = RandomSchedule> {
     })
 }
 
-/// One arbitrary choice: what kind of event, and which of them.
+/// A random choice of an event: its category, and its index within that category.
 type Pick = (u8, u16);
 
-/// An event that is enabled, chosen by number: mostly progress, but anything that can happen does.
+/// Maps a pick to an enabled event. Most picks make progress, but any enabled event is possible.
 fn pick(world: &World, (kind, which): Pick) -> Option<Event> {
     let index = usize::from(which);
     let of = |events: Vec<Event>| (!events.is_empty()).then(|| events[index % events.len()].clone());
@@ -94,24 +94,24 @@ fn pick(world: &World, (kind, which): Pick) -> Option<Event> {
         }
         _ => {
             let proposers = world.setup().with_role(Role::Proposer).count();
-            let node = NodeId(u8::try_from(index % proposers).expect("small"));
+            let node = NodeId(u8::try_from(index % proposers).expect("the value fits"));
             Some(Event::Request(node, Value::new(&format!("asked{}", index % 3))))
                 .filter(|event| world.check(event).is_ok())
         }
     }
 }
 
-/// What must hold between the moments of one run.
+/// Checks the invariants that relate successive states of a run.
 #[derive(Default)]
-struct Watch {
+struct Monitor {
     promised: BTreeMap<NodeId, Ballot>,
     accepted: BTreeMap<NodeId, Ballot>,
     last: BTreeMap<NodeId, u32>,
     chosen: Option<Value>,
 }
 
-impl Watch {
-    fn look(&mut self, world: &World) -> Result<(), String> {
+impl Monitor {
+    fn observe(&mut self, world: &World) -> Result<(), String> {
         for property in Property::ALL {
             let verdict = judge(property, world);
             if !verdict.holds() {
@@ -123,12 +123,12 @@ impl Watch {
             match node {
                 SynodNode::Proposer(proposer) => {
                     let before = self.last.insert(id, proposer.last.unwrap_or(0));
-                    ensure(proposer.last >= before.filter(|&last| last > 0), "a number was forgotten")?;
+                    ensure(proposer.last >= before.filter(|&last| last > 0), "a proposer's last ballot decreased")?;
                 }
                 SynodNode::Acceptor(acceptor) => {
                     let accepted = acceptor.accepted.as_ref().map(|proposal| proposal.ballot);
-                    grows(world, &mut self.promised, id, acceptor.promised)?;
-                    grows(world, &mut self.accepted, id, accepted)?;
+                    ensure_monotonic(world, &mut self.promised, id, acceptor.promised)?;
+                    ensure_monotonic(world, &mut self.accepted, id, accepted)?;
                     let order = accepted.zip(acceptor.promised);
                     let fits = order.is_none_or(|(a, p)| world.setup().numbering().compare(a, p).is_le());
                     ensure(fits, "accepted above the promise")?;
@@ -137,18 +137,18 @@ impl Watch {
                 SynodNode::Server(_) => unreachable!("roles are apart"),
             }
         }
-        self.look_at_choice(world)
+        self.check_chosen_value(world)
     }
 
-    /// The choice, found independently of the ledger from what the acceptors hold now.
-    fn look_at_choice(&mut self, world: &World) -> Result<(), String> {
+    /// Checks the ledger's chosen value against one computed independently from the acceptors' current state.
+    fn check_chosen_value(&mut self, world: &World) -> Result<(), String> {
         let ledger = world.ledger();
         if let Some(proposal) = chosen_now(world) {
             ensure(ledger.chosen_values().contains(&&proposal.value), "the ledger missed a choice")?;
             self.chosen.get_or_insert_with(|| proposal.value.clone());
         }
-        ensure(self.chosen.is_none() || self.chosen.as_ref() == ledger.chosen_value(), "a choice changed")?;
-        // P2b: what is issued above a chosen number has the chosen value.
+        ensure(self.chosen.is_none() || self.chosen.as_ref() == ledger.chosen_value(), "the chosen value changed")?;
+        // P2b: every proposal issued above a chosen ballot has the chosen value.
         let Some(first) = ledger.chosen.get(0) else {
             return Ok(());
         };
@@ -156,18 +156,18 @@ impl Watch {
         for packet in world.in_flight() {
             if let Message::Synod(Synod::Accept(proposal)) = &packet.message {
                 let agrees = proposal.value == first.proposal.value;
-                ensure(agrees || !is_above(proposal.ballot), "P2b is broken")?;
+                ensure(agrees || !is_above(proposal.ballot), "P2b is violated")?;
             }
         }
         Ok(())
     }
 }
 
-fn ensure(condition: bool, otherwise: &str) -> Result<(), String> {
-    if condition { Ok(()) } else { Err(otherwise.to_owned()) }
+fn ensure(condition: bool, failure: &str) -> Result<(), String> {
+    if condition { Ok(()) } else { Err(failure.to_owned()) }
 }
 
-fn grows(
+fn ensure_monotonic(
     world: &World,
     before: &mut BTreeMap<NodeId, Ballot>,
     id: NodeId,
@@ -176,9 +176,9 @@ fn grows(
     match (before.get(&id), now) {
         (Some(&old), Some(new)) => {
             let order = world.setup().numbering().compare(new, old);
-            ensure(order.is_ge(), "an acceptor's number went down")?;
+            ensure(order.is_ge(), "an acceptor's ballot decreased")?;
         }
-        (Some(_), None) => return Err("an acceptor forgot".to_owned()),
+        (Some(_), None) => return Err("an acceptor lost its ballot".to_owned()),
         (None, _) => {}
     }
     if let Some(new) = now {
@@ -203,31 +203,32 @@ fn chosen_now(world: &World) -> Option<Proposal> {
     chosen.next().map(|(proposal, _)| proposal)
 }
 
-/// Runs until the schedule has nothing left or the steps are used up; what was broken is the error.
+/// Runs until the schedule ends or `steps` steps have been played. Returns the first violation as an error.
 fn drive(
     config: &Config,
     steps: usize,
     next: impl FnMut(&World, usize) -> Option<Event>,
 ) -> Result<(), String> {
-    let mut watch = Watch::default();
-    drive_watched(config, steps, next, |world| watch.look(world))
+    let mut monitor = Monitor::default();
+    drive_observed(config, steps, next, |world| monitor.observe(world))
 }
 
-/// The same, where only this is looked at after each event.
-fn drive_watched(
+/// Like [`drive`], but checks only `observe` after each event.
+fn drive_observed(
     config: &Config,
     steps: usize,
     mut next: impl FnMut(&World, usize) -> Option<Event>,
-    mut look: impl FnMut(&World) -> Result<(), String>,
+    mut observe: impl FnMut(&World) -> Result<(), String>,
 ) -> Result<(), String> {
     let mut world = World::new(Rc::new(Setup::Synod(config.clone())));
     for at in 0..steps {
         let Some(event) = next(&world, at) else { break };
         let step =
-            world.apply(&event).map_err(|why| format!("{event:?} was chosen and is refused: {why:?}"))?;
-        // Whatever a node did, it says by which rule, also if it ignored a message. The rest the network did, or a crash.
-        ensure(!step.rules.is_empty() || step.notice.is_some(), "a node did something by no rule")?;
-        look(&world)?;
+            world.apply(&event).map_err(|error| format!("{event:?} was scheduled but rejected: {error:?}"))?;
+        // Every step of a node names a rule, even if it ignores a message. Network events and crashes have a notice
+        // instead.
+        ensure(!step.rules.is_empty() || step.notice.is_some(), "a step has neither a rule nor a notice")?;
+        observe(&world)?;
     }
     Ok(())
 }
@@ -256,36 +257,36 @@ proptest! {
     #![proptest_config(seeds::proptest(500))]
 
     #[test]
-    fn schedules_by_turns_are_safe(config in clusters(), is_synchronous in any::<bool>()) {
+    fn synchronous_and_round_robin_schedules_are_safe(config in clusters(), is_synchronous in any::<bool>()) {
         let schedule = if is_synchronous { Schedule::Synchronous } else { Schedule::RoundRobin };
         let run = drive(&config, 150, |world, _| schedule.next(world));
         prop_assert!(run.is_ok(), "{}", run.unwrap_err());
     }
 }
 
-/// A cluster of two proposers that want different values.
+/// Builds a cluster of two proposers that want different values.
 fn duellists(acceptors: usize) -> Config {
     let names = names("A", acceptors);
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     crate::common::cluster(&[("P", "foo"), ("Q", "bar")], &names, &[])
 }
 
-/// In which of the seeds agreement breaks, at most `seeds` of them.
+/// Returns the first seed below `seeds` whose run violates agreement.
 fn first_disagreement(config: &Config, seeds: u64) -> Option<u64> {
     let agrees = |world: &World| ensure(judge(Property::Agreement, world).holds(), DISAGREEMENT);
     (0..seeds).find(|&seed| {
         let schedule = RandomSchedule::stormy(seed);
-        let run = drive_watched(config, 300, |world, _| schedule.next(world), agrees);
-        assert!(run.as_ref().err().is_none_or(|why| why == DISAGREEMENT), "{run:?}");
+        let run = drive_observed(config, 300, |world, _| schedule.next(world), agrees);
+        assert!(run.as_ref().err().is_none_or(|error| error == DISAGREEMENT), "{run:?}");
         run.is_err()
     })
 }
 
 const DISAGREEMENT: &str = "two values are chosen";
 
-/// What finds nothing in the rules of Paxos finds what is wrong without adoption, in the same clusters and schedules.
+/// The clusters and schedules that find no violation in Paxos do find one without adoption.
 #[test]
-fn random_schedules_notice_a_broken_rule() {
+fn random_schedules_detect_a_disabled_rule() {
     let clusters = clusters().prop_map(|config| Config { adoption: Adoption::Own, ..config });
     let mut runner = TestRunner::new(ProptestConfig { max_shrink_iters: 0, ..seeds::proptest(10_000) });
     let result = runner.run(&(clusters, schedules()), |(config, schedule)| {
@@ -295,14 +296,14 @@ fn random_schedules_notice_a_broken_rule() {
 }
 
 #[test]
-fn without_adoption_agreement_breaks() {
+fn agreement_fails_without_adoption() {
     let config = Config { adoption: Adoption::Own, ..duellists(3) };
     assert!(first_disagreement(&config, 200).is_some());
     assert_eq!(first_disagreement(&duellists(3), 200), None);
 }
 
 #[test]
-fn with_quorums_that_do_not_meet_agreement_breaks() {
+fn agreement_fails_with_disjoint_quorums() {
     let quorums = |promise, accept| Config {
         promise_quorum: Some(promise),
         accept_quorum: Some(accept),
@@ -318,25 +319,25 @@ fn with_quorums_that_do_not_meet_agreement_breaks() {
     }
 }
 
-/// Bare numbers that both proposers use, and one promise opens phase 2: both lead under one number, acceptors accept
-/// both proposals, and each is accepted by all.
+/// Both proposers use the same plain ballots, and one promise is enough for phase 2. Both can then lead with the same
+/// ballot, and every acceptor accepts both proposals.
 #[test]
-fn with_shared_numbers_and_promises_that_do_not_meet_agreement_breaks() {
+fn agreement_fails_with_shared_ballots_and_disjoint_promise_quorums() {
     let mut config = Config {
         numbering: Numbering::Plain,
         promise_quorum: Some(1),
         accept_quorum: Some(3),
         ..duellists(3)
     };
-    assert_eq!(first_disagreement(&config, 200), None, "as long as the numbers differ");
+    assert_eq!(first_disagreement(&config, 200), None, "distinct ballots are safe");
     config.proposers[1].first = config.proposers[0].first;
     assert!(first_disagreement(&config, 1000).is_some());
 }
 
-/// Sharing bare numbers alone does no harm: an acceptor promises a number once, so if promise quorums meet each
-/// other, one proposer leads under it.
+/// Shared plain ballots alone are harmless. An acceptor promises each ballot once, so if promise quorums intersect,
+/// only one proposer leads with it.
 #[test]
-fn with_shared_numbers_and_majorities_one_proposer_leads() {
+fn shared_ballots_are_safe_with_majority_quorums() {
     let mut config = Config { numbering: Numbering::Plain, ..duellists(3) };
     config.proposers[1].first = config.proposers[0].first;
     for seed in 0..300 {

@@ -16,10 +16,10 @@ fn only_a_proposed_value_is_chosen() {
     assert_eq!(run.chosen(), "foo");
 }
 
-// §2.1: if no value is proposed, then no value should be chosen. Whoever wants none can't even prepare, and promises alone
-// choose nothing, however many there are.
+// §2.1: if no value is proposed, then no value should be chosen. A proposer without a value cannot prepare, and no
+// number of promises chooses a value.
 #[test]
-fn where_no_value_is_proposed_none_is_chosen() {
+fn no_value_is_chosen_unless_proposed() {
     let mut run = Run::new(cluster(&[("A", "foo"), ("B", "")], &["top", "mid", "bot"], &["l1"]));
     let prepares = run.event("B prepares 1");
     assert_eq!(run.apply(&prepares), Err(NotEnabled::ActNotAllowed));
@@ -43,7 +43,7 @@ fn only_a_single_value_is_chosen() {
 
 // §2.1: a process never learns that a value has been chosen unless it has been.
 #[test]
-fn nobody_learns_a_value_before_it_is_chosen() {
+fn learner_does_not_learn_before_a_value_is_chosen() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top");
     let tells = run.event("A tells");
@@ -52,9 +52,9 @@ fn nobody_learns_a_value_before_it_is_chosen() {
     run.assert_safe();
 }
 
-// §2.1: agents may fail by stopping and may restart; what is chosen must be remembered even if all of them do.
+// §2.1: agents may fail by stopping and may restart. The chosen value must survive even if all of them do.
 #[test]
-fn what_is_chosen_survives_the_crash_of_everybody() {
+fn chosen_value_survives_a_crash_of_every_node() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top mid");
     for name in ["A", "B", "top", "mid", "bot", "l1"] {
@@ -79,7 +79,7 @@ fn one_process_plays_several_roles() {
 
 // §2.1: messages can take arbitrarily long, can be duplicated and can be lost, but are not corrupted.
 #[test]
-fn a_copy_says_exactly_what_the_original_says() {
+fn duplicate_equals_the_original_message() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "twice A>top prepare"]);
     let both = run.flying("A>top prepare");
@@ -90,7 +90,7 @@ fn a_copy_says_exactly_what_the_original_says() {
 
 // §2.2: the easiest way is a single acceptor, which chooses the first proposed value that it receives.
 #[test]
-fn a_single_acceptor_chooses_what_it_accepts_first() {
+fn single_acceptor_chooses_the_first_value_it_accepts() {
     let mut run = Run::new(cluster(&[("A", "foo"), ("B", "bar")], &["one"], &[]));
     run.phase1("A", 1, "one").phase2("A", "one");
     run.phase1("B", 2, "one").phase2("B", "one");
@@ -99,7 +99,7 @@ fn a_single_acceptor_chooses_what_it_accepts_first() {
 
 // §2.2: but the failure of that acceptor makes any further progress impossible.
 #[test]
-fn a_single_acceptor_that_fails_stops_everything() {
+fn crash_of_a_single_acceptor_blocks_progress() {
     let mut run = Run::new(cluster(&[("A", "foo")], &["one"], &[]));
     run.play(&["crash one", "A prepares 1"]).every("A>one");
     assert_eq!(run.count("*>*"), 0);
@@ -107,9 +107,10 @@ fn a_single_acceptor_that_fails_stops_everything() {
     assert_eq!(run.apply(&accept), Err(NotEnabled::ActNotAllowed));
 }
 
-// §2.2: the value is chosen when a large enough set has accepted it; a majority is, for every number of acceptors.
+// §2.2: a value is chosen when a large enough set has accepted it. A majority is large enough for any number of
+// acceptors.
 #[test]
-fn a_majority_chooses_and_one_acceptor_less_does_not() {
+fn value_is_chosen_exactly_at_a_majority() {
     for count in 1..=Config::ACCEPTORS_MAX {
         let names: Vec<String> = (1..=count).map(|i| format!("A{i}")).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -124,8 +125,8 @@ fn a_majority_chooses_and_one_acceptor_less_does_not() {
 
 // §2.2: any two majorities have at least one acceptor in common.
 #[test]
-fn any_two_majorities_meet() {
-    for count in 1..=u32::try_from(Config::ACCEPTORS_MAX).expect("small") {
+fn any_two_majorities_intersect() {
+    for count in 1..=u32::try_from(Config::ACCEPTORS_MAX).expect("the value fits") {
         let majorities: Vec<u32> = (0..1 << count).filter(|set: &u32| set.count_ones() > count / 2).collect();
         for a in &majorities {
             assert!(majorities.iter().all(|b| a & b != 0));
@@ -135,7 +136,7 @@ fn any_two_majorities_meet() {
 
 // §2.2, P1: an acceptor must accept the first proposal that it receives. It need not have answered a prepare.
 #[test]
-fn an_acceptor_accepts_the_first_proposal_it_receives() {
+fn acceptor_accepts_the_first_proposal_it_receives() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").play(&["A accepts?"]);
     run.is("bot", "promised=none; accepted=none");
@@ -146,7 +147,7 @@ fn an_acceptor_accepts_the_first_proposal_it_receives() {
 // §2.2: each acceptor could have accepted a value with no single one accepted by a majority; so an acceptor must be
 // allowed to accept more than one proposal.
 #[test]
-fn an_acceptor_may_accept_more_than_one_proposal() {
+fn acceptor_may_accept_more_than_one_proposal() {
     let mut run = Run::new(cluster(&[("A", "1"), ("B", "2"), ("C", "3")], &["top", "mid", "bot"], &[]));
     run.phase1("A", 1, "top mid").phase2("A", "top");
     run.phase1("B", 2, "mid bot").phase2("B", "mid");
@@ -154,13 +155,13 @@ fn an_acceptor_may_accept_more_than_one_proposal() {
     run.play(&["C>mid prepare", "mid>C promise"]).phase2("C", "bot");
     assert_eq!(run.chosen(), "", "three acceptors, three proposals");
     run.phase1("A", 4, ALL).phase2("A", ALL);
-    assert_eq!(run.chosen(), "2", "C adopted 2, so A must");
+    assert_eq!(run.chosen(), "2", "C adopted 2, so A must adopt it");
     run.is("top", "accepted=((4,A), 2)");
 }
 
-// §2.2: different proposals have different numbers: pairs differ by their proposers.
+// §2.2: different proposals have different numbers. Ballots with the same round differ in their proposer.
 #[test]
-fn equal_rounds_of_two_proposers_are_different_numbers() {
+fn equal_rounds_of_two_proposers_are_different_ballots() {
     let mut run = Run::new(two());
     run.phase1("A", 5, "top mid").play(&["B prepares 5"]);
     assert_eq!(run.rules("B>top prepare"), "promise-fresh", "(5,B) is above (5,A)");
@@ -168,9 +169,9 @@ fn equal_rounds_of_two_proposers_are_different_numbers() {
     assert_eq!(run.rules("A>top accept"), "ignore-accept");
 }
 
-// §2.2: chosen means that a single proposal was accepted by a majority. Equal values under different numbers aren't.
+// §2.2: a value is chosen when a majority accepts a single proposal. Equal values with different ballots do not add up.
 #[test]
-fn equal_values_under_different_numbers_are_not_a_choice() {
+fn equal_values_with_different_ballots_are_not_chosen() {
     let mut run = Run::new(cluster(&[("A", "foo"), ("B", "foo")], &["top", "mid", "bot"], &[]));
     run.phase1("A", 1, "top mid").phase1("B", 2, "mid bot");
     run.phase2("A", "top").phase2("B", "bot");
@@ -180,7 +181,7 @@ fn equal_values_under_different_numbers_are_not_a_choice() {
 
 // §2.2, P2: several proposals may be chosen, all with the same value.
 #[test]
-fn every_higher_numbered_proposal_that_is_chosen_has_the_chosen_value() {
+fn higher_chosen_proposals_have_the_same_value() {
     let mut run = Run::new(two());
     for (round, proposer) in [(1, "A"), (2, "B"), (3, "A"), (4, "B")] {
         run.phase1(proposer, round, ALL).phase2(proposer, ALL);
@@ -189,9 +190,10 @@ fn every_higher_numbered_proposal_that_is_chosen_has_the_chosen_value() {
     assert_eq!(run.world.ledger().chosen.len(), 4);
 }
 
-// §2.2, P2a: every higher-numbered proposal accepted by any acceptor has the chosen value, even one that slept.
+// §2.2, P2a: every higher-numbered proposal accepted by any acceptor has the chosen value, even if the acceptor missed
+// the earlier ballot.
 #[test]
-fn an_acceptor_that_slept_accepts_nothing_but_the_chosen_value() {
+fn lagging_acceptor_accepts_only_the_chosen_value() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").phase2("A", "top mid");
     run.phase1("B", 2, "bot mid").play(&["B accepts?", "B>bot accept"]);
@@ -200,41 +202,41 @@ fn an_acceptor_that_slept_accepts_nothing_but_the_chosen_value() {
 
 // §2.2, P2b: every higher-numbered proposal issued by any proposer has the chosen value.
 #[test]
-fn a_proposer_issues_the_chosen_value() {
+fn later_proposer_issues_the_chosen_value() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").phase2("A", "top mid");
     run.phase1("B", 2, "bot top").play(&["B accepts?"]);
-    assert_eq!(run.says("B>bot accept"), "accept (2,B) foo");
+    assert_eq!(run.message_text("B>bot accept"), "accept (2,B) foo");
 }
 
 // §2.2, P2c (a): if no acceptor of a majority has accepted anything below n, any value may be proposed under n.
 #[test]
-fn a_proposer_is_free_if_its_majority_accepted_nothing() {
+fn proposer_uses_its_own_value_if_none_is_reported() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").phase2("A", "top");
     run.phase1("B", 2, "mid bot");
     assert_eq!(run.rules("B accepts?"), "propose-own");
-    assert_eq!(run.says("B>mid accept"), "accept (2,B) bar");
+    assert_eq!(run.message_text("B>mid accept"), "accept (2,B) bar");
 }
 
-// §2.2, P2c (b): else the value is that of the highest-numbered proposal that the majority accepted, in whatever
-// order the answers come.
+// §2.2, P2c (b): otherwise the value is that of the highest-numbered proposal that the majority accepted, in whatever
+// order the promises arrive.
 #[test]
-fn a_proposer_takes_the_value_of_the_highest_numbered_proposal_reported() {
+fn proposer_adopts_the_highest_reported_proposal() {
     for order in ["top mid", "mid top", "bot top", "top bot"] {
         let mut run = Run::new(two());
         run.phase1("A", 1, ALL).phase1("B", 2, "mid bot");
         run.phase2("A", "top").phase2("B", "mid bot");
         run.phase1("A", 3, order);
         assert_eq!(run.rules("A accepts?"), "adopt");
-        assert_eq!(run.says("A>top accept"), "accept (3,A) bar", "order {order}");
+        assert_eq!(run.message_text("A>top accept"), "accept (3,A) bar", "order {order}");
         assert_eq!(run.chosen(), "bar");
     }
 }
 
-// §2.2: without P2c agreement breaks. That is what it is for.
+// §2.2: P2c exists because agreement fails without it.
 #[test]
-fn without_adoption_two_values_are_chosen() {
+fn two_values_are_chosen_without_adoption() {
     let mut run = Run::new(Config { adoption: Adoption::Own, ..two() });
     run.phase1("A", 1, "top mid").phase2("A", "top mid");
     run.phase1("B", 2, "mid bot");

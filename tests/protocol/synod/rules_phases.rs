@@ -1,26 +1,26 @@
-//! *Paxos Made Simple* §2.2 after P2c, sentence by sentence: the two phases, abandoning, ignoring.
+//! *Paxos Made Simple* §2.2 after P2c, sentence by sentence: the two phases, abandoned proposals and ignored requests.
 
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::protocol::synod::{Config, Rejections};
 use paxoscope::sim::NotEnabled;
 
-// §2.2, phase 1: a promise means to accept nothing numbered below n any more, and it reports the last acceptance.
+// §2.2, phase 1: an acceptor promises to accept no more proposals numbered below n, and reports its last acceptance.
 #[test]
-fn a_promise_binds_the_acceptor_and_reports_what_it_accepted() {
+fn promise_binds_the_acceptor_and_reports_its_acceptance() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top");
     run.play(&["B prepares 2"]);
     assert_eq!(run.rules("B>top prepare"), "promise-report");
-    assert_eq!(run.says("top>B promise"), "promise (2,B), ((1,A), foo)");
+    assert_eq!(run.message_text("top>B promise"), "promise (2,B), ((1,A), foo)");
     assert_eq!(run.rules("B>mid prepare"), "promise-fresh");
-    assert_eq!(run.says("mid>B promise"), "promise (2,B)");
+    assert_eq!(run.message_text("mid>B promise"), "promise (2,B)");
     assert_eq!(run.rules("A>mid accept"), "ignore-accept");
     run.is("mid", "promised=(2,B); accepted=none");
 }
 
 // §2.2, P1a: an acceptor can accept a proposal numbered n iff it has not responded to a prepare above n.
 #[test]
-fn an_acceptor_accepts_its_promised_number_and_higher_ones_and_none_below() {
+fn acceptor_accepts_only_ballots_at_or_above_its_promise() {
     for (promised, accepted) in [(1, true), (3, true), (5, true), (7, false)] {
         let mut run = Run::new(two());
         run.phase1("B", 5, "mid bot").play(&["B accepts?", "A prepares 1"]);
@@ -32,9 +32,9 @@ fn an_acceptor_accepts_its_promised_number_and_higher_ones_and_none_below() {
     }
 }
 
-// §2.2: a proposer that has answers from a majority may issue its proposal; with one less it may not.
+// §2.2: a proposer may issue its proposal once a majority has responded, and no earlier.
 #[test]
-fn a_proposer_issues_its_proposal_only_with_a_majority_of_answers() {
+fn proposer_needs_a_majority_of_promises() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top");
     let accept = run.event("A accepts?");
@@ -43,7 +43,7 @@ fn a_proposer_issues_its_proposal_only_with_a_majority_of_answers() {
     assert_eq!(run.rules("bot>A promise"), "promise-quorum");
     run.play(&["A accepts?"]);
     let again = run.event("A accepts?");
-    assert_eq!(run.apply(&again), Err(NotEnabled::ActNotAllowed), "once per number");
+    assert_eq!(run.apply(&again), Err(NotEnabled::ActNotAllowed), "once per ballot");
 }
 
 // §2.2: the acceptors that are asked to accept need not be those that answered the prepare.
@@ -54,7 +54,7 @@ fn acceptors_that_did_not_promise_may_accept() {
     assert_eq!(run.chosen(), "foo");
 }
 
-// §2.2: an acceptor can ignore any request without compromising safety: what it never sees, it ignores.
+// §2.2: an acceptor can ignore any request without compromising safety. Dropping a request has the same effect.
 #[test]
 fn ignoring_any_request_is_safe() {
     let mut run = Run::new(two());
@@ -64,9 +64,9 @@ fn ignoring_any_request_is_safe() {
     assert_eq!(run.chosen(), "foo");
 }
 
-// §2.2: there is no reason to answer a prepare numbered n after one above n, nor one that was answered already.
+// §2.2: there is no reason to answer a prepare numbered n after one above n, or to answer the same prepare twice.
 #[test]
-fn a_prepare_that_is_not_above_the_promise_is_ignored() {
+fn prepare_not_above_the_promise_is_ignored() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "twice A>top prepare", "B prepares 2", "B>mid prepare"]);
     assert_eq!(run.rules("A>mid prepare"), "ignore-prepare");
@@ -77,7 +77,7 @@ fn a_prepare_that_is_not_above_the_promise_is_ignored() {
 
 // §2.2: an acceptor also ignores a prepare for a proposal that it has accepted already.
 #[test]
-fn a_prepare_for_an_accepted_proposal_is_ignored() {
+fn prepare_for_an_accepted_proposal_is_ignored() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").play(&["A accepts?", "A>bot accept"]);
     assert_eq!(run.rules("A>bot prepare"), "ignore-prepare");
@@ -85,7 +85,7 @@ fn a_prepare_for_an_accepted_proposal_is_ignored() {
 
 // §2.2: an acceptor needs to remember only the highest number it promised and the highest proposal it accepted.
 #[test]
-fn an_acceptor_remembers_one_number_and_one_proposal() {
+fn acceptor_stores_one_ballot_and_one_proposal() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top");
     run.phase1("B", 2, "mid bot").play(&["B accepts?", "B>top accept"]);
@@ -93,9 +93,9 @@ fn an_acceptor_remembers_one_number_and_one_proposal() {
     assert_eq!(run.world.fields(run.node("top")).len(), 2);
 }
 
-// §2.2: it must remember them even if it fails and restarts.
+// §2.2: an acceptor must remember its promise and its accepted proposal even if it fails and restarts.
 #[test]
-fn an_acceptor_remembers_through_a_crash() {
+fn acceptor_state_survives_a_crash() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top").play(&["B prepares 2", "B>top prepare"]);
     run.play(&["crash top", "restart top"]);
@@ -106,7 +106,7 @@ fn an_acceptor_remembers_through_a_crash() {
 
 // §2.2: a proposer can abandon a proposal at any time and forget all about it, but not use its number again.
 #[test]
-fn a_proposer_may_abandon_a_proposal_at_any_time() {
+fn proposer_may_abandon_a_proposal_at_any_time() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL);
     assert_eq!(run.rules("A prepares 3"), "prepare-again");
@@ -117,9 +117,9 @@ fn a_proposer_may_abandon_a_proposal_at_any_time() {
     }
 }
 
-// §2.2: it may abandon in the middle of phase 2 too; answers to what it gave up come late and are ignored.
+// §2.2: a proposer may also abandon a proposal during phase 2. It ignores late replies to that proposal.
 #[test]
-fn answers_to_an_abandoned_proposal_are_ignored() {
+fn replies_to_an_abandoned_proposal_are_ignored() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").play(&["A accepts?", "A>top accept", "A>bot prepare"]);
     run.play(&["A prepares 3"]);
@@ -131,7 +131,7 @@ fn answers_to_an_abandoned_proposal_are_ignored() {
 
 // §2.2: a proposer may make multiple proposals; requests of an abandoned one may still be accepted long after.
 #[test]
-fn an_abandoned_proposal_may_still_be_chosen() {
+fn abandoned_proposal_may_still_be_chosen() {
     let mut run = Run::new(two());
     run.phase1("A", 1, "top mid").play(&["A accepts?", "A prepares 3"]);
     run.every("A>* accept 1");
@@ -140,9 +140,9 @@ fn an_abandoned_proposal_may_still_be_chosen() {
     assert_eq!(run.chosen(), "foo");
 }
 
-/// A second copy of a prepare is refused, and that says nothing against its number.
+/// A duplicate prepare is rejected, but that does not mean that its ballot was preempted.
 #[test]
-fn a_rejection_of_a_second_copy_is_none_of_the_number() {
+fn rejected_duplicate_does_not_preempt_the_ballot() {
     let mut run = Run::new(Config { rejections: Rejections::Answered, ..two() });
     run.play(&["A prepares 1", "twice A>top prepare", "A>top prepare"]);
     assert_eq!(run.rules("A>top prepare"), "reject-prepare");
@@ -150,15 +150,15 @@ fn a_rejection_of_a_second_copy_is_none_of_the_number() {
     run.play(&["top>A promise"]).is("A", "number=(1,A); phase=preparing");
 }
 
-// §2.2: an acceptor that ignores a request because of a higher number should tell, and the proposer should then abandon: an
-// optimisation. Here it notes the higher number and abandons when it prepares again, by hand or by its timer; until then a
-// quorum may still promise.
+// §2.2: as an optimisation, an acceptor that ignores a request because of a higher number should inform the proposer,
+// which should abandon its proposal. Here the proposer records the higher ballot and abandons only when it prepares
+// again, manually or on a timeout. Until then, a quorum may still promise.
 #[test]
-fn a_rejection_tells_the_higher_number_and_the_next_one_is_above_it() {
+fn proposer_retries_above_the_ballot_in_a_rejection() {
     let mut run = Run::new(Config { rejections: Rejections::Answered, ..two() });
     run.play(&["B prepares 8", "B>top prepare", "A prepares 1"]);
     assert_eq!(run.rules("A>top prepare"), "reject-prepare");
-    assert_eq!(run.says("top>A"), "reject (1,A) ≤ (8,B)");
+    assert_eq!(run.message_text("top>A"), "reject (1,A) ≤ (8,B)");
     assert_eq!(run.rules("top>A"), "hear-rejection");
     run.is("A", "number=(1,A); phase=preparing");
     run.play(&["fire A"]).is("A", "number=(9,A)");
@@ -169,9 +169,10 @@ fn a_rejection_tells_the_higher_number_and_the_next_one_is_above_it() {
     assert_eq!(run.rules("mid>A reject"), "stale-rejection");
 }
 
-// §2.2: this is an optimisation that does not affect correctness: the state of the acceptors is the same without.
+// §2.2: rejections are an optimisation that does not affect correctness. The acceptors reach the same state without
+// them.
 #[test]
-fn rejections_change_no_acceptor() {
+fn rejections_do_not_change_acceptor_state() {
     let state = |rejections: Rejections| {
         let mut run = Run::new(Config { rejections, ..two() });
         run.phase1("A", 1, ALL).phase1("B", 2, ALL).play(&["A accepts?"]).every("A>* accept");

@@ -9,9 +9,9 @@ fn direct() -> Config {
     Config { learning: Learning::Direct, learners: vec!["l1".to_owned(), "l2".to_owned()], ..two() }
 }
 
-// §2.3: the obvious way: each acceptor, whenever it accepts, tells all learners.
+// §2.3: in the obvious algorithm, each acceptor notifies all learners whenever it accepts a proposal.
 #[test]
-fn each_acceptor_tells_every_learner_whenever_it_accepts() {
+fn acceptor_notifies_every_learner_on_accepting() {
     let mut run = Run::new(direct());
     run.phase1("A", 1, ALL).play(&["A accepts?", "A>top accept"]);
     assert_eq!(run.count("top>l1 accepted"), 1);
@@ -21,7 +21,7 @@ fn each_acceptor_tells_every_learner_whenever_it_accepts() {
 
 // §2.3: to learn, a learner must find out that a proposal was accepted by a majority.
 #[test]
-fn a_learner_learns_from_a_majority_and_not_before() {
+fn learner_needs_a_majority_of_votes() {
     let mut run = Run::new(direct());
     run.phase1("A", 1, ALL).play(&["A accepts?"]).every("A>* accept");
     assert_eq!(run.rules("top>l1 accepted"), "count-vote");
@@ -32,21 +32,21 @@ fn a_learner_learns_from_a_majority_and_not_before() {
     run.assert_safe();
 }
 
-// §2.3 with §2.2: acceptances of equal values under different numbers don't make a learner learn.
+// §2.3 with §2.2: a learner does not combine acceptances of equal values with different ballots.
 #[test]
-fn a_learner_does_not_add_acceptances_of_different_proposals() {
+fn learner_counts_each_proposal_separately() {
     let config = cluster(&[("A", "foo"), ("B", "foo")], &["top", "mid", "bot"], &["l1"]);
     let mut run = Run::new(Config { learning: Learning::Direct, ..config });
     run.phase1("A", 1, "top mid").phase1("B", 2, "mid bot");
     run.phase2("A", "top").phase2("B", "bot").every("*>l1");
-    let Synod::Learner(learner) = run.is("l1", "learned=none").synod("l1") else { panic!("l1 learns") };
+    let Synod::Learner(learner) = run.is("l1", "learned=none").synod("l1") else { panic!("a learner") };
     let votes: Vec<u32> = learner.votes.iter().map(|(_, voters)| voters.len()).collect();
     assert_eq!(votes, [1, 1]);
 }
 
-// §2.2 with bare numbers: a proposal is a number and a value; who sent it does not matter to those who count.
+// §2.2 with plain ballots: a proposal is a ballot and a value. Its sender does not affect the count.
 #[test]
-fn with_bare_numbers_a_proposal_is_the_same_from_two_proposers() {
+fn equal_plain_proposals_from_two_proposers_count_together() {
     let config = cluster(&[("A", "foo"), ("B", "foo")], &["top", "mid", "bot"], &["l1"]);
     let mut run = Run::new(Config {
         numbering: Numbering::Plain,
@@ -62,18 +62,18 @@ fn with_bare_numbers_a_proposal_is_the_same_from_two_proposers() {
 
 // §2.3 with §2.1: a duplicated acceptance counts once.
 #[test]
-fn a_duplicated_vote_counts_once() {
+fn duplicated_vote_counts_once() {
     let mut run = Run::new(direct());
     run.phase1("A", 1, ALL).play(&["A accepts?", "A>top accept"]);
     run.play(&["twice top>l1 accepted"]).every("top>l1");
     run.is("l1", "learned=none; votes=((1,A), foo) 1/3");
 }
 
-// §2.1: only a single value may be chosen. In a variant that breaks it a learner that hears of both says so, and does
-// not change its mind.
+// §2.1: only a single value may be chosen. In an unsafe variant, a learner that receives two chosen values reports the
+// contradiction and keeps the first.
 #[test]
-fn a_learner_that_hears_of_two_chosen_values_says_so() {
-    for (learning, hears) in
+fn learner_reports_conflicting_chosen_values() {
+    for (learning, delivery) in
         [(Learning::Direct, "bot>l1 accepted 2"), (Learning::ViaProposer, "B>l1 success")]
     {
         let mut run = Run::new(Config { adoption: Adoption::Own, learning, ..two() });
@@ -84,15 +84,15 @@ fn a_learner_that_hears_of_two_chosen_values_says_so() {
         };
         run.is("l1", "learned=foo");
         let before = run.world.ledger().learned.len();
-        assert_eq!(run.rules(hears), "learn-contradiction");
+        assert_eq!(run.rules(delivery), "learn-contradiction");
         run.is("l1", "learned=foo");
         assert_eq!(run.world.ledger().learned.len(), before + 1);
     }
 }
 
-// §2.3: fewer messages: acceptors tell one distinguished process, which informs the learners.
+// §2.3: to save messages, acceptors notify one distinguished process, which informs the learners.
 #[test]
-fn via_the_proposer_acceptors_tell_only_the_proposer() {
+fn acceptors_can_notify_only_the_proposer() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", ALL);
     assert_eq!(run.count("*>l1"), 0);
@@ -102,10 +102,10 @@ fn via_the_proposer_acceptors_tell_only_the_proposer() {
     assert_eq!(run.apply(&again), Err(NotEnabled::ActNotAllowed));
 }
 
-// §2.3: because of message loss a value could be chosen and no learner ever find out; then a proposer can issue a
-// proposal, by the algorithm as always, and the learner finds out.
+// §2.3: because of message loss, a value could be chosen without any learner finding out. A proposer can then issue a
+// new proposal, using the normal algorithm, from which the learner learns the value.
 #[test]
-fn a_learner_finds_out_later_through_a_new_proposal() {
+fn learner_catches_up_through_a_new_proposal() {
     let mut run = Run::new(direct());
     run.phase1("A", 1, ALL).play(&["A accepts?"]).every("A>* accept");
     let lost = run.flying("*>l1").len();
@@ -118,9 +118,9 @@ fn a_learner_finds_out_later_through_a_new_proposal() {
     run.is("l1", "learned=foo");
 }
 
-// §2.3: a learner that restarts has forgotten, and can be told again.
+// §2.3: a learner loses its value in a crash, and can learn it again.
 #[test]
-fn a_learner_that_forgot_is_told_again() {
+fn restarted_learner_can_learn_again() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", ALL).play(&["A tells", "twice A>l1", "A>l1"]);
     run.is("l1", "learned=foo");
@@ -132,7 +132,7 @@ fn a_learner_that_forgot_is_told_again() {
 // §2.4: p completes phase 1 for n1, q for n2 > n1; p's accepts are ignored; p begins again with n3 > n2, q's accepts
 // are ignored, and so on.
 #[test]
-fn two_proposers_can_duel_for_ever() {
+fn two_proposers_can_duel_forever() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL);
     for round in 1..100 {
@@ -148,7 +148,7 @@ fn two_proposers_can_duel_for_ever() {
 
 // §2.4: a distinguished proposer that can reach a majority, with a number above all others, has a proposal accepted.
 #[test]
-fn a_distinguished_proposer_with_a_majority_succeeds() {
+fn distinguished_proposer_with_a_majority_succeeds() {
     let mut run = Run::new(two());
     run.phase1("B", 8, ALL).play(&["crash B", "crash bot"]);
     run.phase1("A", 9, "top mid").phase2("A", "top mid").play(&["A tells", "A>l1"]);
@@ -156,47 +156,47 @@ fn a_distinguished_proposer_with_a_majority_succeeds() {
     assert_eq!(run.chosen(), "foo");
 }
 
-// §2.4: by abandoning and trying again when it learns of a higher number, it eventually chooses one high enough.
+// §2.4: a proposer that abandons and retries on learning of a higher number eventually picks one that is high enough.
 #[test]
-fn a_proposer_that_tries_again_reaches_a_number_that_is_high_enough() {
+fn retrying_proposer_reaches_a_high_enough_ballot() {
     for rejections in [Rejections::Silent, Rejections::Answered] {
         let mut run = Run::new(Config { rejections, ..two() });
         run.phase1("B", 40, ALL).play(&["crash B"]);
         let mut tries = 0;
         while run.chosen().is_empty() {
-            let event = Schedule::InOrder.next(&run.world).expect("A goes on");
+            let event = Schedule::InOrder.next(&run.world).expect("A keeps retrying");
             tries += usize::from(matches!(event, paxoscope::sim::Event::Fire(..)));
-            run.apply(&event).expect("a schedule chooses what is enabled");
+            run.apply(&event).expect("scheduled events are enabled");
         }
-        let by_itself = rejections == Rejections::Silent;
-        assert_eq!(tries > 15, by_itself, "{tries} tries: a rejection saves most of them");
+        let is_silent = rejections == Rejections::Silent;
+        assert_eq!(tries > 15, is_silent, "{tries} tries: a rejection saves most of them");
     }
 }
 
-// §2.4: safety does not depend on the election: two that both think they lead do no harm.
+// §2.4: safety does not depend on the election, even if two proposers both act as leader.
 #[test]
 fn two_leaders_at_once_are_safe() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase1("B", 2, ALL).play(&["A accepts?", "B accepts?"]);
-    for words in ["A>top", "B>top", "B>mid", "A>mid", "A>bot", "B>bot"] {
-        run.play(&[&format!("{words} accept")]);
+    for route in ["A>top", "B>top", "B>mid", "A>mid", "A>bot", "B>bot"] {
+        run.play(&[&format!("{route} accept")]);
     }
     run.is("top", "accepted=((2,B), bar)");
     assert_eq!(run.chosen(), "bar");
 }
 
-// §2.5: stable storage is what survives: an acceptor's promise binds it after a restart.
+// §2.5: stable storage survives a crash, so an acceptor's promise still binds it after a restart.
 #[test]
-fn a_promise_binds_after_a_restart() {
+fn promise_binds_after_a_restart() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase1("B", 2, ALL);
     run.play(&["crash mid", "restart mid", "A accepts?"]);
     assert_eq!(run.rules("A>mid accept"), "ignore-accept");
 }
 
-// §2.5: an acceptor records its answer before it sends it: after an answer left, a crash takes nothing back.
+// §2.5: an acceptor records its response before sending it, so a later crash cannot undo the response.
 #[test]
-fn what_an_acceptor_answered_it_remembers() {
+fn acceptor_persists_its_response_before_sending() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["A accepts?", "A>top accept"]);
     assert_eq!(run.count("top>A accepted"), 1);
@@ -204,9 +204,9 @@ fn what_an_acceptor_answered_it_remembers() {
     run.play(&["top>A accepted"]).is("A", "acceptances=1/3");
 }
 
-// §2.5: different proposers choose their numbers from disjoint sets, whatever they hear of.
+// §2.5: different proposers choose their numbers from disjoint sets, whichever ballots they have seen.
 #[test]
-fn proposers_draw_from_disjoint_sets_of_numbers() {
+fn proposers_use_disjoint_sets_of_ballots() {
     let config = Config {
         numbering: Numbering::Plain,
         ..cluster(&[("A", "1"), ("B", "2"), ("C", "3")], &["top"], &[])
@@ -215,7 +215,7 @@ fn proposers_draw_from_disjoint_sets_of_numbers() {
     let mut owners = std::collections::BTreeMap::new();
     for proposer in config.proposer_ids() {
         for floor in 0..200 {
-            let next = config.next_round(proposer, floor).expect("far below the largest");
+            let next = config.next_round(proposer, floor).expect("the round is below the maximum");
             assert!(next > floor);
             assert_eq!(*owners.entry(next).or_insert(proposer), proposer);
         }
@@ -224,7 +224,7 @@ fn proposers_draw_from_disjoint_sets_of_numbers() {
 
 // §2.5: each proposer remembers, in stable storage, the highest number it used, and begins again above it.
 #[test]
-fn a_proposer_that_restarts_never_reuses_a_number() {
+fn restarted_proposer_never_reuses_a_ballot() {
     let mut run = Run::new(two());
     run.phase1("A", 7, "top").play(&["crash A", "restart A"]);
     run.is("A", "number=(7,A); phase=idle; promises=0/3");
@@ -235,14 +235,14 @@ fn a_proposer_that_restarts_never_reuses_a_number() {
     run.play(&["A prepares 8"]);
 }
 
-// §2.5: everything else a proposer forgets, the value that it was asked for later included.
+// §2.5: a proposer loses all other state in a crash, including a value requested during the run.
 #[test]
-fn a_proposer_that_restarts_has_forgotten_everything_but_its_number() {
+fn restarted_proposer_keeps_only_its_ballot() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).play(&["ask A other"]).phase2("A", "top mid");
     assert_eq!(run.chosen(), "other");
     run.play(&["crash A", "restart A"]);
     run.is("A", "wants=foo; phase=idle; acceptances=0/3; proposing=none");
-    let Synod::Proposer(proposer) = run.synod("A") else { panic!("A proposes") };
+    let Synod::Proposer(proposer) = run.synod("A") else { panic!("a proposer") };
     assert!(!proposer.announced);
 }

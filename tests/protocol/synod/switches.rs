@@ -1,15 +1,15 @@
-//! What comes of switching off a rule of single-decree Paxos: for each unsafe one a run that goes wrong, and seeded random
-//! searches, which find nothing in the harmless ones.
+//! Disabled rules of single-decree Paxos. Each unsafe change has a scripted counterexample, and seeded random runs find
+//! no violation for the harmless ones.
 
 use crate::common::Run;
-use crate::common::fault_profile::Dice;
+use crate::common::fault_profile::Rng;
 use paxoscope::check::{EXPERIMENTS, Experiment, Property, Trouble, Verdict, judge};
 use paxoscope::protocol::{Act, NodeId};
 use paxoscope::sim::{Event, World};
 use paxoscope::text::has;
 use std::rc::Rc;
 
-/// Runs that go wrong, without their deliveries in vain. The bounds of the experiment suffice.
+/// A counterexample for each unsafe experiment, within its bounds. Unnecessary deliveries are omitted.
 const RUNS: &[(&str, &str)] = &[
     (
         "without-promises",
@@ -23,8 +23,8 @@ const RUNS: &[(&str, &str)] = &[
         "without-adopting",
         "P A 1 A1 A2; A accepts?; A>A1 accept; A>A2 accept; P B 2 A2 A3; B accepts?; B>A2 accept; B>A3 accept",
     ),
-    ("adopt-first", TWICE),
-    ("adopt-most-frequent", TWICE),
+    ("adopt-first", TWO_REPORTS),
+    ("adopt-most-frequent", TWO_REPORTS),
     ("minority-quorums", "P A 1 A1; A accepts?; A>A1 accept; P B 2 A2; B accepts?; B>A2 accept"),
     ("quorums-apart", "P A 1 A1 A2; A accepts?; A>A1 accept; P B 2 A2 A3; B accepts?; B>A2 accept"),
     (
@@ -60,8 +60,8 @@ const RUNS: &[(&str, &str)] = &[
     ),
 ];
 
-/// A proposal that is accepted once, a choice, and a proposer that hears of both.
-const TWICE: &str = "P A 1 A1 A3; A accepts?; A>A3 accept; P B 2 A1 A2; B accepts?; B>A1 accept; B>A2 accept; P A 3 A3 A1; \
+/// One proposal is accepted once, a second is chosen, and a proposer then receives reports of both.
+const TWO_REPORTS: &str = "P A 1 A1 A3; A accepts?; A>A3 accept; P B 2 A1 A2; B accepts?; B>A1 accept; B>A2 accept; P A 3 A3 A1; \
                      A accepts?; A>A3 accept 3; A>A1 accept 3";
 
 fn experiment(key: &str) -> &'static Experiment {
@@ -69,44 +69,44 @@ fn experiment(key: &str) -> &'static Experiment {
 }
 
 fn start(experiment: &Experiment) -> World {
-    let setup = experiment.setup().expect("settings that it has");
-    setup.cluster().validate().expect("a sound cluster");
+    let setup = experiment.setup().expect("valid settings");
+    setup.cluster().validate().expect("a valid cluster");
     World::new(Rc::new(setup))
 }
 
-fn is_broken(property: Property, world: &World) -> bool {
+fn is_violated(property: Property, world: &World) -> bool {
     judge(property, world) != Verdict::Holds
 }
 
-/// Plays a run; `P A 1 A1 A2` is phase 1 with these acceptors.
-fn play(run: &mut Run, words: &str) {
-    for word in words.split("; ").map(str::trim) {
-        if let Some(phase) = word.strip_prefix("P ") {
-            let mut words = phase.splitn(3, ' ');
-            let mut next = || words.next().expect("proposer, number, acceptors");
+/// Plays a script. `P A 1 A1 A2` runs phase 1 for proposer A in round 1 with acceptors A1 and A2.
+fn play(run: &mut Run, script: &str) {
+    for command in script.split("; ").map(str::trim) {
+        if let Some(phase) = command.strip_prefix("P ") {
+            let mut parts = phase.splitn(3, ' ');
+            let mut next = || parts.next().expect("proposer, round, acceptors");
             let (proposer, round) = (next(), next().parse().expect("a number"));
             run.phase1(proposer, round, next());
         } else {
-            run.play(&[word]);
+            run.play(&[command]);
         }
     }
 }
 
-fn run(key: &str, words: &str) -> Run {
-    let mut run = Run::of(experiment(key).setup().expect("settings that it has"));
-    play(&mut run, words);
+fn run(key: &str, script: &str) -> Run {
+    let mut run = Run::of(experiment(key).setup().expect("valid settings"));
+    play(&mut run, script);
     run
 }
 
 #[test]
-fn every_unsafe_switch_has_a_run_that_goes_wrong_within_its_bounds() {
-    for (key, words) in RUNS {
+fn every_unsafe_switch_has_a_counterexample_within_bounds() {
+    for (key, script) in RUNS {
         let experiment = experiment(key);
-        let run = run(key, words);
-        let property = experiment.breaks.expect("it is unsafe").property;
-        assert!(is_broken(property, &run.world), "{key}: {property:?} holds");
-        let count = |is_it: fn(&Event) -> bool| {
-            u32::try_from(run.events.iter().filter(|event| is_it(event)).count()).expect("few")
+        let run = run(key, script);
+        let property = experiment.breaks.expect("an unsafe experiment").property;
+        assert!(is_violated(property, &run.world), "{key}: {property:?} holds");
+        let count = |is_match: fn(&Event) -> bool| {
+            u32::try_from(run.events.iter().filter(|event| is_match(event)).count()).expect("the value fits")
         };
         let needs = Trouble {
             proposals: count(|event| matches!(event, Event::Act(_, Act::Prepare { .. }))),
@@ -117,11 +117,11 @@ fn every_unsafe_switch_has_a_run_that_goes_wrong_within_its_bounds() {
     }
     let shown = RUNS.iter().map(|(key, _)| *key);
     let unsafe_ones = EXPERIMENTS.iter().filter(|experiment| experiment.breaks.is_some());
-    assert!(shown.eq(unsafe_ones.map(|experiment| experiment.key)), "one run for each, in their order");
+    assert!(shown.eq(unsafe_ones.map(|experiment| experiment.key)), "one run per unsafe experiment, in order");
 }
 
-/// What may happen next: steps and deliveries, and what is left of the bounds.
-fn next(world: &World, left: &mut Trouble, dice: &mut Dice) -> Option<Event> {
+/// Picks a random enabled event within the remaining budget, and deducts its cost.
+fn next(world: &World, left: &mut Trouble, rng: &mut Rng) -> Option<Event> {
     let may = |event: &Event| match event {
         Event::Act(_, Act::Prepare { .. }) => left.proposals > 0,
         Event::Act(..) | Event::Deliver(_) | Event::Restart(_) => true,
@@ -133,8 +133,8 @@ fn next(world: &World, left: &mut Trouble, dice: &mut Dice) -> Option<Event> {
     if events.is_empty() {
         return None;
     }
-    let place = dice.below(events.len() as u64);
-    let event = events[usize::try_from(place).expect("few")].clone();
+    let index = rng.below(events.len() as u64);
+    let event = events[usize::try_from(index).expect("the value fits")].clone();
     match event {
         Event::Act(_, Act::Prepare { .. }) => left.proposals -= 1,
         Event::Crash(_) => left.crashes -= 1,
@@ -144,25 +144,26 @@ fn next(world: &World, left: &mut Trouble, dice: &mut Dice) -> Option<Event> {
     Some(event)
 }
 
-/// In how many of these random runs a property breaks.
+/// Counts the random runs that violate `property`.
 fn count(experiment: &Experiment, property: Property, seeds: u64) -> u32 {
-    let goes_wrong = |seed: &u64| {
-        let (mut world, mut left, mut dice) = (start(experiment), experiment.trouble, Dice::new(*seed));
-        while let Some(event) = next(&world, &mut left, &mut dice) {
-            world.apply(&event).expect("it is enabled");
-            if is_broken(property, &world) {
+    let violates = |seed: &u64| {
+        let (mut world, mut left, mut rng) = (start(experiment), experiment.trouble, Rng::new(*seed));
+        while let Some(event) = next(&world, &mut left, &mut rng) {
+            world.apply(&event).expect("the event is enabled");
+            if is_violated(property, &world) {
                 return true;
             }
         }
         false
     };
-    u32::try_from((0..seeds).filter(goes_wrong).count()).expect("few")
+    u32::try_from((0..seeds).filter(violates).count()).expect("the value fits")
 }
 
 #[test]
-fn random_search_finds_what_two_proposals_break_and_nothing_in_what_is_harmless() {
+fn random_runs_find_shallow_bugs_and_pass_harmless_switches() {
     for experiment in &EXPERIMENTS {
-        // What needs three proposals, or a crash at the right moment, chance finds too rarely; `experiments.rs` searches.
+        // Random runs rarely find bugs that need three proposals or a well-timed crash. `experiments.rs` searches for
+        // those.
         let is_rare = experiment.trouble.proposals > 2 || experiment.trouble.crashes > 0;
         match experiment.breaks {
             Some(damage) if !is_rare => {
@@ -175,7 +176,7 @@ fn random_search_finds_what_two_proposals_break_and_nothing_in_what_is_harmless(
 }
 
 #[test]
-fn the_same_schedules_break_nothing_while_all_rules_hold() {
+fn random_runs_find_no_violation_with_all_rules() {
     for (key, trouble) in [("promise-again", Trouble { proposals: 3, crashes: 2, duplicates: 2 })] {
         let paxos = Experiment { settings: &[], trouble, ..*experiment(key) };
         for property in [Property::Agreement, Property::Validity, Property::PromisesKept] {
@@ -190,14 +191,14 @@ fn every_experiment_is_explained_and_changes_its_cluster() {
         for key in [experiment.name_key(), experiment.why_key(), experiment.source_key()] {
             assert!(has(&key), "{key}");
         }
-        let setup = experiment.setup().expect("settings that it has");
+        let setup = experiment.setup().expect("valid settings");
         let usual = Experiment { settings: &[], shares_numbers: false, ..*experiment }.setup();
         assert_ne!(Ok(setup), usual, "{}", experiment.key);
     }
 }
 
 #[test]
-fn a_crash_takes_what_is_not_on_stable_storage() {
+fn crash_erases_only_volatile_state() {
     let mut run = run("forgotten-promise", "P A 1 A1 A2; A accepts?; A>A1 accept; crash A1");
     let acceptor = NodeId(2);
     assert_eq!(run.world.node(acceptor).promised(), None);
