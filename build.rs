@@ -11,8 +11,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 fn main() -> io::Result<()> {
-    let files = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo sets it")).join("static");
-    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
+    let files = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets this variable")).join("static");
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets this variable"));
     write_languages(&files.join("text"), &out)?;
     write_fonts(&files.join("fonts"), &out)?;
     if let Err(problem) = write_lessons(&files, &out) {
@@ -21,7 +21,7 @@ fn main() -> io::Result<()> {
     Ok(())
 }
 
-/// Writes the style sheet that brings letters into a picture: `static/fonts/README.md` says which.
+/// Writes the style sheet that embeds fonts in an exported picture. `static/fonts/README.md` describes the fonts.
 fn write_fonts(fonts: &Path, out: &Path) -> io::Result<()> {
     rerun_if_changed(fonts);
     let mut sheet = String::new();
@@ -62,35 +62,35 @@ fn write_languages(languages: &Path, out: &Path) -> io::Result<()> {
     fs::write(out.join("translations.rs"), format!("&[{translations}]"))
 }
 
-/// What a language says of lessons: in `titles.txt`, and in the heads of the lessons that are translated, which are returned
-/// with their paths. And its pseudo-code, in `code.txt`, with the comments of the specification.
+/// Reads a language's lesson titles from `titles.txt` and from the front matter of its translated lessons, and its
+/// pseudo-code and specification comments from `code.txt`. Also returns the translated lessons with their paths.
 fn read_translations(
     directory: &Path,
     tag: &str,
 ) -> io::Result<(language::Lessons, Vec<(lessons::Lesson, PathBuf)>)> {
     let titles = directory.join("titles.txt");
     let source = if titles.exists() { fs::read_to_string(&titles)? } else { String::new() };
-    let mut known = language::titles(&source).map_err(io::Error::other)?;
+    let mut translations = language::titles(&source).map_err(io::Error::other)?;
     let code = directory.join("code.txt");
     if code.exists() {
         let files = directory.join("../..");
         let mut rules = read_file(&files, "rules.txt").map_err(io::Error::other)?;
         rules += &read_file(&files, "spec/Paxos.tla").map_err(io::Error::other)?;
-        known.code = language::code(&fs::read_to_string(code)?, &rules).map_err(io::Error::other)?;
+        translations.code = language::code(&fs::read_to_string(code)?, &rules).map_err(io::Error::other)?;
     }
     let folder = directory.join("lessons");
     let mut translated = Vec::new();
     for path in if folder.exists() { entries(&folder)? } else { Vec::new() } {
         let slug = name(&path).trim_end_matches(".md").to_owned();
         let lesson = lessons::Lesson { slug, source: fs::read_to_string(&path)? };
-        let words = lessons::title_and_summary(&lesson).map_err(io::Error::other)?;
-        known.words.insert(lesson.slug.clone(), [words[0].to_owned(), words[1].to_owned(), tag.to_owned()]);
+        let heading = lessons::title_and_summary(&lesson).map_err(io::Error::other)?;
+        translations.titles.insert(lesson.slug.clone(), [heading[0].to_owned(), heading[1].to_owned(), tag.to_owned()]);
         translated.push((lesson, path));
     }
-    Ok((known, translated))
+    Ok((translations, translated))
 }
 
-/// Writes what the page knows of lessons and starts.
+/// Writes the indexes of lessons, scenarios and decks that the page embeds.
 fn write_lessons(files: &Path, out: &Path) -> Result<(), String> {
     let write =
         |name: &str, text: &str| fs::write(out.join(name), text).map_err(|error| format!("{name}: {error}"));
@@ -101,17 +101,17 @@ fn write_lessons(files: &Path, out: &Path) -> Result<(), String> {
     write("library.rs", &lessons::library("lessons", &lessons))?;
     let list = read_file(files, "starts.txt")?;
     let (groups, slugs): (Vec<&str>, Vec<&str>) = lessons::groups(&list)?.into_iter().unzip();
-    // Lessons and starts share the places where texts are kept, by name.
+    // Lessons and scenarios are looked up by slug in the same tables, so slugs must be unique across both.
     if let Some(slug) = slugs.iter().find(|slug| names.contains(slug)) {
         return Err(format!("static/starts.txt: there is a lesson called {slug}"));
     }
-    let starts = read_lessons(files, "starts", &slugs)?;
-    let index = lessons::index(&starts)?;
+    let scenarios = read_lessons(files, "starts", &slugs)?;
+    let index = lessons::index(&scenarios)?;
     let lines: Vec<String> =
         groups.iter().zip(index.lines()).map(|(group, line)| format!("{group}\t{line}")).collect();
     write("starts.txt", &lines.join("\n"))?;
-    write("start_library.rs", &lessons::library("starts", &starts))?;
-    let contents = lessons::contents(lessons.iter().chain(&starts))?;
+    write("start_library.rs", &lessons::library("starts", &scenarios))?;
+    let contents = lessons::contents(lessons.iter().chain(&scenarios))?;
     write("contents.txt", &contents)?;
     let [decks, scenes] = lessons::deck_lines(&read_file(files, "scenes.txt")?, &lessons)?;
     write("decks.txt", &decks)?;
@@ -123,7 +123,7 @@ fn read_file(files: &Path, name: &str) -> Result<String, String> {
     fs::read_to_string(files.join(name)).map_err(|error| format!("static/{name}: {error}"))
 }
 
-/// The lessons with these names in a folder, in which there may be no other file.
+/// Reads the named lessons from a folder. Any other file in the folder is an error.
 fn read_lessons(files: &Path, folder: &str, slugs: &[&str]) -> Result<Vec<lessons::Lesson>, String> {
     let path = files.join(folder);
     rerun_if_changed(&path);
@@ -154,7 +154,7 @@ fn read_messages(directory: &Path) -> io::Result<String> {
     Ok(messages)
 }
 
-/// What stands in a directory, sorted, so that two builds of the same files are the same.
+/// Lists a directory in sorted order, so that builds are reproducible.
 fn entries(directory: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths =
         fs::read_dir(directory)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;

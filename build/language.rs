@@ -2,29 +2,29 @@
 
 use std::collections::BTreeMap;
 
-/// What a language says of lessons.
+/// A language's translations of lesson titles, chapter names and pseudo-code.
 #[derive(Default)]
 pub struct Lessons {
-    /// For each lesson or start its title, its one line, and the tag of the language that its text has.
-    pub words: BTreeMap<String, [String; 3]>,
-    /// Chapters of decks, and what they are called.
+    /// The title, summary and text language of each lesson or scenario, by slug.
+    pub titles: BTreeMap<String, [String; 3]>,
+    /// Translated chapter names, by English name.
     pub chapters: BTreeMap<String, String>,
-    /// Lines of pseudo-code, and how they are written in this language.
+    /// Translated lines of pseudo-code, by English line.
     pub code: BTreeMap<String, String>,
 }
 
 impl Lessons {
-    /// All translations as one table, sorted by key.
+    /// Returns all translations as one table, sorted by key.
     pub fn phrases(self) -> Vec<(String, String)> {
         let mut phrases = self.chapters;
         phrases.extend(self.code);
-        phrases.extend(self.words.into_iter().map(|(slug, words)| (slug, words.join("\t"))));
+        phrases.extend(self.titles.into_iter().map(|(slug, columns)| (slug, columns.join("\t"))));
         phrases.into_iter().collect()
     }
 }
 
-/// Reads `titles.txt`: a line `[chapter] words` for a chapter; for a lesson or start `name: title`, and indented below its one
-/// line. Their texts are English until there is a file.
+/// Parses `titles.txt`. A chapter has a line `[chapter] translation`. A lesson or scenario has a line `slug: title`,
+/// followed by its indented summary. Its text is English unless a translated file exists.
 pub fn titles(source: &str) -> Result<Lessons, String> {
     let mut lessons = Lessons::default();
     let mut latest = None;
@@ -32,14 +32,14 @@ pub fn titles(source: &str) -> Result<Lessons, String> {
         let not_understood = || format!("titles.txt: \"{line}\" is not understood");
         if let Some(summary) = line.strip_prefix(' ') {
             let slug: String = latest.take().ok_or_else(not_understood)?;
-            let words = lessons.words.get_mut(&slug).ok_or_else(not_understood)?;
-            summary.trim().clone_into(&mut words[1]);
-        } else if let Some((chapter, words)) = line.strip_prefix('[').and_then(|line| line.split_once("] ")) {
-            lessons.chapters.insert(chapter.to_owned(), words.to_owned());
+            let columns = lessons.titles.get_mut(&slug).ok_or_else(not_understood)?;
+            summary.trim().clone_into(&mut columns[1]);
+        } else if let Some((chapter, name)) = line.strip_prefix('[').and_then(|line| line.split_once("] ")) {
+            lessons.chapters.insert(chapter.to_owned(), name.to_owned());
         } else {
             let (slug, title) = line.split_once(": ").ok_or_else(not_understood)?;
-            let words = [title.to_owned(), String::new(), "en".to_owned()];
-            if lessons.words.insert(slug.to_owned(), words).is_some() {
+            let columns = [title.to_owned(), String::new(), "en".to_owned()];
+            if lessons.titles.insert(slug.to_owned(), columns).is_some() {
                 return Err(format!("titles.txt: {slug} stands twice"));
             }
             latest = Some(slug.to_owned());
@@ -48,21 +48,21 @@ pub fn titles(source: &str) -> Result<Lessons, String> {
     Ok(lessons)
 }
 
-/// Reads `code.txt`, with a line `English | translated` for each line of code, however far that is indented. What is not
-/// there stays English.
+/// Parses `code.txt`, which has a line `English | translated` for each line of code, ignoring indentation. Lines that
+/// are not listed stay in English.
 pub fn code(source: &str, code: &str) -> Result<BTreeMap<String, String>, String> {
     let lines = source.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let pair = |line: &'_ str| {
-        let (english, own) =
+        let (english, translation) =
             line.split_once(" | ").ok_or(format!("code.txt: \"{line}\" is not understood"))?;
-        Ok((english.trim().to_owned(), own.trim().to_owned()))
+        Ok((english.trim().to_owned(), translation.trim().to_owned()))
     };
     let known = lines.map(pair).collect::<Result<BTreeMap<_, _>, String>>()?;
     let text = |line: &str| line.split('@').next().unwrap_or_default().trim_end().to_owned();
     let translated = |line: String| {
         let indent = line.len() - line.trim_start().len();
-        let own = [&line[..indent], known.get(line.trim_start())?].concat();
-        Some((line, own))
+        let translation = [&line[..indent], known.get(line.trim_start())?].concat();
+        Some((line, translation))
     };
     let lines: BTreeMap<String, String> = code.lines().map(text).filter_map(translated).collect();
     match known.keys().find(|english| !lines.keys().any(|line| line.trim_start() == **english)) {

@@ -1,33 +1,33 @@
-//! From the lists of lessons and starts, their files and the list of scenes to what the page knows of them.
+//! Generates the page's indexes from the lesson and scenario files, their lists and the list of scenes.
 //!
-//! Part of the build script. Only what the catalogue shows and searches is read here: the head, the headings, and which
-//! properties the file expects to be broken at its end. Whether a lesson is sound, and whether this reading is the same
-//! as that of `src/lesson`, is for the tests.
+//! This part of the build script reads only what the catalogue shows and searches: the front matter, the headings and
+//! the properties that a lesson expects to be violated at its end. Tests check that the lessons are valid and that this
+//! parser agrees with `src/lesson`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-/// A lesson's file.
+/// A lesson file.
 pub struct Lesson {
-    /// Its name in addresses, which is also that of the file.
+    /// The name in URLs, which is also the file's stem.
     pub slug: String,
-    /// What it holds.
+    /// The Markdown source.
     pub source: String,
 }
 
-/// The names in the list of lessons, in order.
+/// Returns the slugs in a list of lessons, in order.
 pub fn names(list: &str) -> impl Iterator<Item = &str> {
     list.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
-/// A line for each lesson, its columns separated by tabs: name, deck, chapter, title, summary, properties
-/// that fail at its end, separated by commas, construction.
+/// Returns one line per lesson, with these tab-separated columns: slug, deck, chapter, title, summary, the
+/// comma-separated properties that are violated at its end, and protocol.
 pub fn index(lessons: &[Lesson]) -> Result<String, String> {
     let mut index = String::new();
     for lesson in lessons {
         let Lesson { slug, source } = lesson;
-        let deck = head_entry(source, "deck").unwrap_or("none");
-        let chapter = head_entry(source, "chapter").unwrap_or_default();
+        let deck = front_matter_value(source, "deck").unwrap_or("none");
+        let chapter = front_matter_value(source, "chapter").unwrap_or_default();
         let [title, summary] = title_and_summary(lesson)?;
         if !slug.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
             return Err(format!("{slug}.md: the name may have small letters, digits and dashes"));
@@ -38,8 +38,8 @@ pub fn index(lessons: &[Lesson]) -> Result<String, String> {
             chapter,
             title,
             summary,
-            &broken(source).join(","),
-            head_entry(source, "protocol").unwrap_or("synod"),
+            &violated_properties(source).join(","),
+            front_matter_value(source, "protocol").unwrap_or("synod"),
         ];
         if columns.iter().any(|text| text.contains('\t')) {
             return Err(format!("{slug}.md: there is a tab in the head"));
@@ -49,14 +49,13 @@ pub fn index(lessons: &[Lesson]) -> Result<String, String> {
     Ok(index)
 }
 
-/// The title of a lesson and its one line.
 pub fn title_and_summary(lesson: &Lesson) -> Result<[&str; 2], String> {
     let entry =
-        |key| head_entry(&lesson.source, key).ok_or_else(|| format!("{}.md: has no {key}", lesson.slug));
+        |key| front_matter_value(&lesson.source, key).ok_or_else(|| format!("{}.md: has no {key}", lesson.slug));
     Ok([entry("title")?, entry("summary")?])
 }
 
-/// A line for each lesson and start: name, scenes, separated by commas, titles of parts, separated by slashes.
+/// Returns one line per lesson or scenario: its slug, its comma-separated scenes and its slash-separated part titles.
 pub fn contents<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Result<String, String> {
     let mut lines = String::new();
     for Lesson { slug, source } in lessons {
@@ -70,10 +69,10 @@ pub fn contents<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Result<String,
     Ok(lines)
 }
 
-/// What stands between the titles of parts, none of which has it.
+/// The separator between part titles. No title contains it.
 const PART_SEPARATOR: &str = " // ";
 
-/// The titles of a lesson's parts, and the ids of the scenes that they cover, each once.
+/// Returns the titles of a lesson's parts and the distinct ids of the scenes that they cover.
 fn headings(source: &str) -> (Vec<&str>, Vec<&str>) {
     let (mut parts, mut scenes) = (Vec::new(), Vec::new());
     for heading in outside_fences(source).filter_map(|line| line.strip_prefix("## ")) {
@@ -91,7 +90,7 @@ fn headings(source: &str) -> (Vec<&str>, Vec<&str>) {
     (parts, scenes)
 }
 
-/// The lines that stand in no fenced block.
+/// Returns the lines outside fenced blocks.
 fn outside_fences(source: &str) -> impl Iterator<Item = &str> {
     let mut is_inside = false;
     source.lines().filter(move |line| {
@@ -101,41 +100,41 @@ fn outside_fences(source: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// The properties that a lesson says last are broken, by key. What it says is checked whenever lessons are.
-fn broken(source: &str) -> Vec<&str> {
-    let mut said = BTreeMap::new();
+/// Returns the keys of the properties whose last expectation is `broken`. The lesson checks verify these expectations.
+fn violated_properties(source: &str) -> Vec<&str> {
+    let mut verdicts = BTreeMap::new();
     for line in source.lines().filter_map(|line| line.trim().strip_prefix("expect ")) {
         let words: Vec<&str> = line.split(" # ").next().unwrap_or_default().split_whitespace().collect();
         if let [property, verdict @ ("holds" | "broken")] = words[..] {
-            said.insert(property, verdict == "broken");
+            verdicts.insert(property, verdict == "broken");
         }
     }
-    said.into_iter().filter_map(|(property, is_broken)| is_broken.then_some(property)).collect()
+    verdicts.into_iter().filter_map(|(property, is_broken)| is_broken.then_some(property)).collect()
 }
 
-/// The groups of starts and the names of their files: a line `[key]` opens a group.
+/// Returns the group and slug of each scenario. A line `[key]` starts a group.
 pub fn groups(list: &str) -> Result<Vec<(&str, &str)>, String> {
     let mut group = None;
-    let mut starts = Vec::new();
+    let mut scenarios = Vec::new();
     for line in names(list) {
         match line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
             Some(key) => group = Some(key),
-            None => starts.push((group.ok_or_else(|| format!("starts.txt: {line} is in no group"))?, line)),
+            None => scenarios.push((group.ok_or_else(|| format!("starts.txt: {line} is in no group"))?, line)),
         }
     }
-    let unique: BTreeSet<&str> = starts.iter().map(|(_, slug)| *slug).collect();
-    if unique.len() == starts.len() { Ok(starts) } else { Err("starts.txt: a name stands twice".to_owned()) }
+    let unique: BTreeSet<&str> = scenarios.iter().map(|(_, slug)| *slug).collect();
+    if unique.len() == scenarios.len() { Ok(scenarios) } else { Err("starts.txt: a name stands twice".to_owned()) }
 }
 
-/// The value of a key in a lesson's head.
-fn head_entry<'a>(source: &'a str, key: &str) -> Option<&'a str> {
-    let head = source.lines().skip(1).take_while(|line| line.trim() != "---");
-    let mut entries = head.filter_map(|line| line.split_once(':'));
+/// Returns the value of a key in a lesson's front matter.
+fn front_matter_value<'a>(source: &'a str, key: &str) -> Option<&'a str> {
+    let front_matter = source.lines().skip(1).take_while(|line| line.trim() != "---");
+    let mut entries = front_matter.filter_map(|line| line.split_once(':'));
     let (_, value) = entries.find(|(found, _)| found.trim() == key)?;
     Some(value.split(" # ").next()?.trim()).filter(|value| !value.is_empty())
 }
 
-/// A Rust expression: the names and sources of the lessons in a folder below `static/`.
+/// Returns a Rust expression for the slugs and sources of the lessons in a folder of `static/`.
 pub fn library(folder: &str, lessons: &[Lesson]) -> String {
     let mut table = "&[\n".to_owned();
     for Lesson { slug, .. } in lessons {
@@ -148,16 +147,16 @@ pub fn library(folder: &str, lessons: &[Lesson]) -> String {
     table
 }
 
-/// The decks in the list of scenes: key, title, author, ids.
+/// A deck in the list of scenes: its key, title, author and scene ids.
 type Deck<'a> = (&'a str, &'a str, &'a str, Vec<&'a str>);
 
 fn decks(scenes: &str) -> Result<Vec<Deck<'_>>, String> {
     let mut decks: Vec<Deck<'_>> = Vec::new();
     for line in scenes.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         if let Some((key, name)) = line.strip_prefix('[').and_then(|line| line.split_once("] ")) {
-            let (title, by) =
+            let (title, author) =
                 name.split_once(" / ").ok_or_else(|| format!("a deck has an author: {line}"))?;
-            decks.push((key, title, by, Vec::new()));
+            decks.push((key, title, author, Vec::new()));
         } else {
             let (_, _, _, ids) = decks.last_mut().ok_or_else(|| format!("{line} is in no deck"))?;
             ids.push(line.split(' ').next().unwrap_or_default());
@@ -166,14 +165,14 @@ fn decks(scenes: &str) -> Result<Vec<Deck<'_>>, String> {
     Ok(decks)
 }
 
-/// A line for each deck, its columns separated by tabs: key, title, author, how many scenes it has, how many of them its
-/// lessons cover. And another text with a line for each: key, the ids of its scenes.
+/// Returns two tables with one tab-separated line per deck. The first has the key, title, author, number of scenes and
+/// number of scenes covered by lessons. The second has the key and the scene ids.
 pub fn deck_lines(scenes: &str, lessons: &[Lesson]) -> Result<[String; 2], String> {
     let (mut lines, mut ids_of_decks) = (String::new(), String::new());
-    for (key, title, by, ids) in decks(scenes)? {
-        let of_deck = lessons.iter().filter(|lesson| head_entry(&lesson.source, "deck") == Some(key));
+    for (key, title, author, ids) in decks(scenes)? {
+        let of_deck = lessons.iter().filter(|lesson| front_matter_value(&lesson.source, "deck") == Some(key));
         let covered: BTreeSet<&str> = of_deck.flat_map(|lesson| headings(&lesson.source).1).collect();
-        let _ = writeln!(lines, "{key}\t{title}\t{by}\t{}\t{}", ids.len(), covered.len());
+        let _ = writeln!(lines, "{key}\t{title}\t{author}\t{}\t{}", ids.len(), covered.len());
         let _ = writeln!(ids_of_decks, "{key}\t{}", ids.join(" "));
     }
     Ok([lines, ids_of_decks])

@@ -1,8 +1,8 @@
-//! How many events per second the simulator runs, with chance choosing them: five acceptors, two proposers.
+//! Measures the simulator's events per second under a random scheduler, with five acceptors and two proposers.
 //!
-//! `cargo run --profile tool --no-default-features --example events_per_second`; with `calm` or `stormy` as an
-//! argument, and the number of events, which are 5,000,000.
-#![expect(clippy::disallowed_methods, reason = "a measurement reads the clock; it is no part of the page")]
+//! Run `cargo run --profile tool --no-default-features --example events_per_second`. The optional arguments are `calm`
+//! or `stormy`, and the number of events (default: 5,000,000).
+#![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 
 use paxoscope::protocol::synod::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections, Switches};
 use paxoscope::protocol::{Numbering, Setup, Value};
@@ -24,9 +24,9 @@ fn main() {
             (seed, runs) = (seed + 1, runs + 1);
             schedule = fault_profile(is_calm, seed);
             world = World::new(Rc::clone(&setup));
-            schedule.next(&world).expect("something can happen at the start")
+            schedule.next(&world).expect("the initial state has an enabled event")
         });
-        world.apply(&event).expect("a schedule chooses what is enabled");
+        world.apply(&event).expect("the scheduler picks enabled events");
     }
     let seconds = start.elapsed().as_secs_f64();
     let rate = f64::from(events) / seconds;

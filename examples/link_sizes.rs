@@ -1,7 +1,7 @@
-//! How many characters links have, by the number of events, and how long it takes to write and read files.
+//! Measures the length of links for different numbers of events, and the time to write and parse a run file.
 //!
 //! `cargo run --profile tool --no-default-features --example link_sizes`
-#![expect(clippy::disallowed_methods, reason = "a measurement reads the clock; it is no part of the page")]
+#![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 use std::time::Instant;
 
 fn main() {
-    let usual = default_cluster().apart().expect("roles are apart").clone();
+    let usual = default_cluster().apart().expect("the default cluster has separate roles").clone();
     let five = Config { acceptors: (1..=5).map(|index| format!("A{index}")).collect(), ..usual.clone() };
     for (name, config) in [("3 acceptors", usual), ("5 acceptors", five)] {
         for events in [60, 200, 1000] {
@@ -28,7 +28,7 @@ fn main() {
     let text = write_file(&run);
     let written = start.elapsed();
     let start = Instant::now();
-    parse_file(&text).expect("it was just written");
+    parse_file(&text).expect("a written file parses");
     let read = start.elapsed();
     println!(
         "file of {} events: {} bytes, written in {written:?}, read in {read:?}",
@@ -38,10 +38,10 @@ fn main() {
 }
 
 fn default_config() -> Config {
-    default_cluster().apart().expect("roles are apart").clone()
+    default_cluster().apart().expect("the default cluster has separate roles").clone()
 }
 
-/// A run of so many events. A storm ends when all has been said, so somebody asks for something new then.
+/// Returns a random run with this many events. When the scheduler runs out of events, a proposer starts a new ballot.
 fn stormy(config: &Config, seed: u64, events: usize) -> Run {
     let mut history = History::new(Rc::new(Setup::Synod(config.clone())));
     let mut schedule = Schedule::Random(RandomSchedule::stormy(seed));
@@ -51,16 +51,16 @@ fn stormy(config: &Config, seed: u64, events: usize) -> Run {
             let acts = history.world().progress();
             acts.into_iter().next().expect("a proposer can always prepare again")
         });
-        history.act(&event).expect("it can happen");
+        history.act(&event).expect("the event is enabled");
     }
     Run::of(&history, Terms::Standard, None)
 }
 
-/// The length of a run's link, whether it is too long for one or not.
+/// Returns the length of a run's link, even if it exceeds the limit.
 fn length(run: &Run) -> usize {
     match write_link(run) {
         Ok(link) => {
-            assert!(parse_link(&link).is_ok(), "it was just written");
+            assert!(parse_link(&link).is_ok(), "a written link parses");
             link.len()
         }
         Err(error) => error.length,

@@ -1,9 +1,9 @@
-//! How many requests per second Multi-Paxos serves, and what each costs: a real log, three clients, nothing fails but the
-//! leader, once, in the middle.
+//! Measures the throughput of Multi-Paxos and the cost per request, with a full log and three clients. The only fault
+//! is one leader crash halfway through.
 //!
-//! `cargo run --profile tool --no-default-features --example multi_paxos`; with the number of requests of each client as
-//! an argument, which is 1,000.
-#![expect(clippy::disallowed_methods, reason = "a measurement reads the clock; it is no part of the page")]
+//! Run `cargo run --profile tool --no-default-features --example multi_paxos`. The optional argument is the number of
+//! requests per client (default: 1,000).
+#![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 
 use paxoscope::protocol::{NodeId, Setup, Timer};
 use paxoscope::sim::{Event, History, Schedule};
@@ -18,12 +18,12 @@ fn main() {
     }
 }
 
-/// Serves all requests, with a history as the page keeps it.
+/// Serves all requests while recording a history, as the page does.
 fn serve(servers: u32, requests: u32, leader_fails: bool) {
-    let mut setup = Setup::usual("multi-paxos").expect("a rung");
+    let mut setup = Setup::usual("multi-paxos").expect("`multi-paxos` is a known protocol");
     let settings = [("servers", servers), ("clients", 3), ("requests", requests)];
     for (key, value) in settings {
-        setup.cluster_mut().set(key, &value.to_string()).expect("a setting");
+        setup.cluster_mut().set(key, &value.to_string()).expect("the setting is valid");
     }
     let mut history = History::new(Rc::new(setup));
     let total = 3 * requests;
@@ -32,11 +32,11 @@ fn serve(servers: u32, requests: u32, leader_fails: bool) {
     while history.world().served() < total {
         if leader_fails && leader == NodeId(0) && history.world().served() == total / 2 {
             leader = NodeId(1);
-            history.act(&Event::Crash(NodeId(0))).expect("it is up");
-            history.act(&Event::Fire(leader, Timer::Detector)).expect("it watches the leader");
+            history.act(&Event::Crash(NodeId(0))).expect("the leader is running");
+            history.act(&Event::Fire(leader, Timer::Detector)).expect("the failure detector is set");
         }
         let Some(event) = Schedule::InOrder.next(history.world()) else { break };
-        history.act(&event).expect("a schedule chooses what is enabled");
+        history.act(&event).expect("the scheduler picks enabled events");
     }
     let seconds = start.elapsed().as_secs_f64();
     let (world, served) = (history.world(), history.world().served());

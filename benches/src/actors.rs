@@ -1,13 +1,13 @@
-//! Single-decree Paxos as actors of Stateright, with the rules of `protocol/synod` and nothing that these don't need:
-//! proposers A and B, three acceptors, one learner, who is told by the acceptors themselves.
+//! Single-decree Paxos as Stateright actors, with the rules of `protocol/synod` and nothing more: proposers A and B,
+//! three acceptors, and one learner that the acceptors notify directly.
 //!
-//! For equal counts a state must tell apart what ours tell apart:
+//! For the state counts to match, this model must distinguish the same states as the simulator:
 //!
-//! - opening a ballot, and proposing once a quorum has promised, are steps of their own: timers;
-//! - a message that is ignored has arrived all the same. Stateright leaves it in the network unless the actor's state is
-//!   *written*, so [`Cow::to_mut`] is called for every message;
-//! - which proposals were ever made and accepted is remembered, for the properties: Stateright's history;
-//! - where messages can be lost, it counts how many were: the history knows how many are under way.
+//! - Starting a ballot, and proposing once a quorum has promised, are separate steps, modelled as timers.
+//! - An ignored message is still consumed. Stateright leaves it in the network unless the actor's state is
+//!   *written*, so [`Cow::to_mut`] is called for every message.
+//! - Stateright's history records every proposal and acceptance, which the properties need.
+//! - If messages can be lost, the history counts undelivered messages, which gives the number of losses.
 
 use stateright::Expectation;
 use stateright::actor::{
@@ -20,16 +20,16 @@ const PROPOSERS: usize = 2;
 const ACCEPTORS: usize = 3;
 const QUORUM: usize = 2;
 
-/// What is modelled.
+/// The parameters of the model.
 #[derive(Clone, Copy, Debug)]
 pub struct Cluster {
-    /// How many ballots each proposer opens.
+    /// The number of ballots that each proposer may start.
     pub ballots: u32,
-    /// How many messages are lost at most.
+    /// The maximum number of lost messages.
     pub losses: usize,
 }
 
-/// Who has a number: the first proposer odd ones, the second even ones.
+/// A ballot. The first proposer owns the odd ballots and the second the even ones.
 type Ballot = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -48,13 +48,13 @@ pub enum Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A proposer opens its next ballot.
+    /// A proposer starts its next ballot.
     Open,
     /// A proposer with a quorum of promises proposes.
     Propose,
 }
 
-/// An actor: what it is, and of a proposer its first number, its value, and how many ballots it opens.
+/// An actor's role. A proposer also has its first ballot, its own value and its number of ballots.
 #[derive(Clone, Copy, Debug)]
 pub enum Node {
     Proposer { first: Ballot, wants: char, ballots: u32 },
@@ -78,12 +78,12 @@ pub struct Proposer {
     acceptances: BTreeSet<Id>,
 }
 
-/// What was ever proposed and accepted; and how many messages are under way or lost, where they can be.
+/// Every proposal and acceptance so far. On a lossy network, it also counts the messages that are in flight or lost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     proposed: BTreeSet<Proposal>,
     accepted: BTreeSet<(Proposal, Id)>,
-    under_way: usize,
+    undelivered: usize,
 }
 
 impl Actor for Node {
@@ -172,7 +172,7 @@ impl Actor for Node {
 }
 
 impl Cluster {
-    /// The model for Stateright.
+    /// Builds the Stateright model.
     pub fn model(self) -> ActorModel<Node, Self, History> {
         let proposer = |first, wants| Node::Proposer { first, wants, ballots: self.ballots };
         ActorModel::new(self, History::default())
@@ -184,9 +184,9 @@ impl Cluster {
             .record_msg_out(sent)
             .record_msg_in(arrived)
             .within_boundary(|cluster, state| {
-                cluster.losses == 0 || state.history.under_way - state.network.len() <= cluster.losses
+                cluster.losses == 0 || state.history.undelivered - state.network.len() <= cluster.losses
             })
-            .property(Expectation::Always, "agreement", |_, state| agrees(state))
+            .property(Expectation::Always, "agreement", |_, state| agreement_holds(state))
     }
 }
 
@@ -205,16 +205,16 @@ fn sent(cluster: &Cluster, history: &History, envelope: Envelope<&Message>) -> O
         Message::Accepted(proposal) => drop(history.accepted.insert((proposal, envelope.src))),
         _ => {}
     }
-    history.under_way += usize::from(cluster.losses > 0);
+    history.undelivered += usize::from(cluster.losses > 0);
     Some(history)
 }
 
 fn arrived(cluster: &Cluster, history: &History, _: Envelope<&Message>) -> Option<History> {
-    (cluster.losses > 0).then(|| History { under_way: history.under_way - 1, ..history.clone() })
+    (cluster.losses > 0).then(|| History { undelivered: history.undelivered - 1, ..history.clone() })
 }
 
-/// Whether at most one value is chosen. The votes for a proposal stand side by side.
-fn agrees(state: &ActorModelState<Node, History>) -> bool {
+/// Whether at most one value is chosen. The votes for a proposal are adjacent in the set.
+fn agreement_holds(state: &ActorModelState<Node, History>) -> bool {
     let mut chosen = None;
     let mut last = None;
     for (proposal, _) in &state.history.accepted {

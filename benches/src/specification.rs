@@ -1,5 +1,5 @@
-//! The specification `static/spec/Paxos.tla` for Stateright, written as its own examples are: messages are an ordered set,
-//! acceptors have fields. It is spared the steps that change nothing, which TLC counts among those that it generates.
+//! A Stateright model of `static/spec/Paxos.tla`, in the style of Stateright's examples: messages form an ordered set,
+//! and acceptors are structs. It omits the steps that change nothing, which TLC counts as generated states.
 
 use stateright::{Model, Property};
 use std::collections::BTreeSet;
@@ -8,24 +8,24 @@ const ACCEPTORS: u8 = 3;
 const VALUES: u8 = 2;
 const QUORUMS: [[u8; 2]; 3] = [[0, 1], [0, 2], [1, 2]];
 
-/// The specification with three acceptors, two values, and so many ballots.
+/// The specification with three acceptors, two values and a configurable number of ballots.
 #[derive(Clone, Copy, Debug)]
 pub struct Specification {
-    /// How many ballots there are.
+    /// The number of ballots.
     pub ballots: u8,
 }
 
-/// A state: what the specification's variables are.
+/// The values of the specification's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     acceptors: [Acceptor; ACCEPTORS as usize],
     messages: BTreeSet<Message>,
 }
 
-/// What an acceptor remembers: `maxBal`; `maxVBal` and `maxVal`.
+/// An acceptor's state: `promised` is `maxBal`, and `vote` holds `maxVBal` and `maxVal`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Acceptor {
-    answered: Option<u8>,
+    promised: Option<u8>,
     vote: Option<Vote>,
 }
 
@@ -43,16 +43,16 @@ enum Message {
     Phase2b(Vote, u8),
 }
 
-/// A step.
+/// An action of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A ballot begins.
+    /// Starts a ballot.
     Phase1a(u8),
-    /// An acceptor promises to a ballot.
+    /// An acceptor promises a ballot.
     Phase1b(u8, u8),
-    /// A value is proposed in a ballot.
+    /// Proposes a value in a ballot.
     Phase2a(u8, u8),
-    /// An acceptor votes in a ballot for a value.
+    /// An acceptor votes for a value in a ballot.
     Phase2b(u8, u8, u8),
 }
 
@@ -65,29 +65,29 @@ impl Model for Specification {
     }
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
-        let mut begun = 0_u32;
+        let mut started = 0_u32;
         let mut proposed = 0_u32;
         for message in &state.messages {
             match *message {
                 Message::Phase1a { ballot } => {
-                    begun |= 1 << ballot;
-                    let may = |a: &u8| state.acceptors[usize::from(*a)].answered < Some(ballot);
-                    actions.extend((0..ACCEPTORS).filter(may).map(|a| Action::Phase1b(a, ballot)));
+                    started |= 1 << ballot;
+                    let is_enabled = |a: &u8| state.acceptors[usize::from(*a)].promised < Some(ballot);
+                    actions.extend((0..ACCEPTORS).filter(is_enabled).map(|a| Action::Phase1b(a, ballot)));
                 }
                 Message::Phase2a(vote) => {
                     proposed |= 1 << vote.ballot;
-                    let may = |a: &u8| {
+                    let is_enabled = |a: &u8| {
                         let acceptor = state.acceptors[usize::from(*a)];
-                        acceptor.answered <= Some(vote.ballot) && acceptor.vote != Some(vote)
+                        acceptor.promised <= Some(vote.ballot) && acceptor.vote != Some(vote)
                     };
-                    let votes = (0..ACCEPTORS).filter(may);
+                    let votes = (0..ACCEPTORS).filter(is_enabled);
                     actions.extend(votes.map(|a| Action::Phase2b(a, vote.ballot, vote.value)));
                 }
                 _ => {}
             }
         }
-        actions.extend((0..self.ballots).filter(|b| begun >> b & 1 == 0).map(Action::Phase1a));
-        for ballot in (0..self.ballots).filter(|b| begun >> b & 1 == 1 && proposed >> b & 1 == 0) {
+        actions.extend((0..self.ballots).filter(|b| started >> b & 1 == 0).map(Action::Phase1a));
+        for ballot in (0..self.ballots).filter(|b| started >> b & 1 == 1 && proposed >> b & 1 == 0) {
             let safe = state.safe_at(ballot);
             let is_safe = |value: &u8| safe[usize::from(*value)];
             actions.extend((0..VALUES).filter(is_safe).map(|value| Action::Phase2a(ballot, value)));
@@ -100,13 +100,13 @@ impl Model for Specification {
             Action::Phase1a(ballot) => Message::Phase1a { ballot },
             Action::Phase1b(a, ballot) => {
                 let acceptor = &mut state.acceptors[usize::from(a)];
-                acceptor.answered = Some(ballot);
+                acceptor.promised = Some(ballot);
                 Message::Phase1b { ballot, acceptor: a, vote: acceptor.vote }
             }
             Action::Phase2a(ballot, value) => Message::Phase2a(Vote { ballot, value }),
             Action::Phase2b(a, ballot, value) => {
                 let vote = Vote { ballot, value };
-                state.acceptors[usize::from(a)] = Acceptor { answered: Some(ballot), vote: Some(vote) };
+                state.acceptors[usize::from(a)] = Acceptor { promised: Some(ballot), vote: Some(vote) };
                 Message::Phase2b(vote, a)
             }
         };
@@ -120,9 +120,9 @@ impl Model for Specification {
 }
 
 impl State {
-    /// Which values may be proposed in a ballot.
+    /// Returns, for each value, whether it is safe to propose in a ballot.
     fn safe_at(&self, ballot: u8) -> [bool; VALUES as usize] {
-        // Of each acceptor what it promised to the ballot, if it did.
+        // Each acceptor's promise for this ballot, if it sent one.
         let mut promises = [None; ACCEPTORS as usize];
         for message in &self.messages {
             match *message {
@@ -143,7 +143,7 @@ impl State {
         safe
     }
 
-    /// Whether at most one value is chosen. The votes of a ballot stand side by side in the set.
+    /// Whether at most one value is chosen. The votes of a ballot are adjacent in the set.
     fn is_consistent(&self) -> bool {
         let mut chosen = None;
         let mut last = None;

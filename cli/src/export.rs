@@ -22,7 +22,6 @@ use crate::files;
 
 /// A run to export. The history's cursor marks the step that the network picture shows.
 pub struct LoadedRun {
-    /// The events.
     pub history: History,
     /// The terminology for labels.
     pub terms: Terms,
@@ -37,10 +36,10 @@ pub struct LoadedRun {
 /// The default number of steps for a sandbox.
 const STEPS: usize = 40;
 
-/// Writes the pictures that the options ask for.
+/// Writes the pictures, traces and links that the options request.
 pub fn run(options: &Export) -> Result<()> {
     if let Some(tag) = &options.language {
-        ensure!(speak(tag), "unknown language `{tag}`; use one of: {}", tags().join(", "));
+        ensure!(speak(tag), "unknown language `{tag}`; use one of: {}", language_tags().join(", "));
     }
     let mut run = load_run(&options.source, options)?;
     run.title = options.title.clone().unwrap_or(run.title);
@@ -57,7 +56,7 @@ pub fn run(options: &Export) -> Result<()> {
     let line = Run::of_line(&run.history, run.terms, None);
     let formats: [(_, &dyn Fn() -> Result<Output>); 9] = [
         (&options.svg, &|| picture(Form::Svg).map(Output::Text)),
-        (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_letters(tikz)).map(Output::Text)),
+        (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_characters(tikz)).map(Output::Text)),
         (&options.mermaid, &|| picture(Form::Mermaid).map(Output::Text)),
         (&options.json, &|| Ok(Output::Text(run_file(run.tree.as_ref().unwrap_or(&line))))),
         (&options.itf, &|| Ok(Output::Trace)),
@@ -109,21 +108,21 @@ fn write_trace(file: &Path, run: &Run) -> Result<()> {
     files::stream(file, |out| stream_itf(run, out))
 }
 
-fn warn_of_missing_letters(tikz: &str) {
+fn warn_of_missing_characters(tikz: &str) {
     if tikz.contains("[U+") {
         eprintln!("warning: characters that pdflatex cannot typeset are written as [U+…]; SVG keeps them");
     }
 }
 
-/// The supported languages.
-fn tags() -> Vec<&'static str> {
+/// Returns the tags of the supported languages.
+fn language_tags() -> Vec<&'static str> {
     [ENGLISH]
         .into_iter()
         .chain(languages().map(|language| language.tag).filter(|tag| *tag != ENGLISH))
         .collect()
 }
 
-/// The order and visibility of the lanes.
+/// Parses the order and visibility of the lanes from `--lanes`.
 fn lanes_of(options: &Export, setup: &Setup) -> Result<Lanes> {
     let Some(names) = &options.lanes else { return Ok(Lanes::default()) };
     let lane = |name: &str| {
@@ -140,14 +139,14 @@ fn lanes_of(options: &Export, setup: &Setup) -> Result<Lanes> {
     Ok(lanes)
 }
 
-/// The default title of a run.
+/// Returns the default title of a run, which is its protocol's name.
 fn title_of(setup: &Setup) -> String {
     say(&format!("protocol-{}", setup.key()), &[])
 }
 
 fn wanted_of(options: &Export, run: &LoadedRun, form: Form) -> Wanted {
-    let whole = Stretch::all(&run.history);
-    let stretch = Stretch { from: options.from.unwrap_or(whole.from), to: options.to.unwrap_or(whole.to) };
+    let all_steps = Stretch::all(&run.history);
+    let stretch = Stretch { from: options.from.unwrap_or(all_steps.from), to: options.to.unwrap_or(all_steps.to) };
     let motif = if options.stage || options.grid {
         Motif::Stage(options.at.unwrap_or_else(|| run.history.position()))
     } else {
@@ -156,17 +155,17 @@ fn wanted_of(options: &Export, run: &LoadedRun, form: Form) -> Wanted {
     Wanted { motif, form, theme: if options.is_dark { Theme::Dark } else { Theme::Light } }
 }
 
-/// Reads a run. This is the one place where a new kind of source is added.
+/// Loads a run from any kind of source. New kinds of source are added here.
 pub fn load_run(source: &str, options: &Export) -> Result<LoadedRun> {
     match source.split_once(':') {
         Some(("lesson", name)) => lesson_run(name),
         Some(("sandbox", query)) => sandbox_run(query, options),
-        _ => carried_run(source),
+        _ => import_run(source),
     }
 }
 
-/// An exported run: a file, a trace, or a link.
-fn carried_run(source: &str) -> Result<LoadedRun> {
+/// Loads a run file, a lesson file, a trace or a link.
+fn import_run(source: &str) -> Result<LoadedRun> {
     let text = if ["#/run/", "#%2Frun%2F"].iter().any(|it| source.contains(it)) {
         source.to_owned()
     } else {
@@ -202,7 +201,7 @@ fn carried_run(source: &str) -> Result<LoadedRun> {
     })
 }
 
-/// A whole lesson or scenario, positioned at the given step or else at the last one.
+/// Loads a whole lesson or scenario, positioned at the given step or else at the last one.
 fn lesson_run(name: &str) -> Result<LoadedRun> {
     let (slug, stop) = name.split_once(':').map_or((name, None), |(slug, stop)| (slug, Some(stop)));
     let (lessons, starts) = (library(), start_library());
@@ -226,12 +225,12 @@ fn play_lesson(lesson: &lesson::Lesson, stop: Option<&str>) -> Result<LoadedRun>
     };
     let at = played.stops.get(stop).with_context(|| format!("the lesson `{slug}` ends at step {last}"))?;
     history.seek(at.events);
-    // As on the page: in the current language.
+    // Use the title in the current language, as the page does.
     let title = Entry::find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
     Ok(LoadedRun { history, terms: lesson.terms, title, tree: None, is_complete_file: false })
 }
 
-/// A sandbox cluster, driven by a scheduler.
+/// Runs a sandbox cluster under a scheduler.
 fn sandbox_run(query: &str, options: &Export) -> Result<LoadedRun> {
     let setup = parse_cluster(query).map_err(|error| anyhow!(error.words()))?;
     let schedule =
@@ -257,14 +256,14 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_is_seen_at_its_stop() {
+    fn lesson_loads_at_the_given_step() {
         let at = |source: &str| loaded(source).expect("a lesson").history.position();
         assert_eq!(at("lesson:duel:0"), 0);
         assert!(at("lesson:duel:5") > 0 && at("lesson:duel") > at("lesson:duel:5"));
     }
 
     #[test]
-    fn a_sandbox_runs_by_a_schedule() {
+    fn sandbox_run_follows_steps_and_seed() {
         let run = |seed, steps| {
             let options = Export { steps, seed, ..Export::default() };
             let run = load_run("sandbox:acceptors=5", &options).expect("a cluster");
@@ -276,26 +275,26 @@ mod tests {
     }
 
     #[test]
-    fn what_was_written_is_read_again() {
+    fn exported_runs_round_trip() {
         let folder = std::env::temp_dir().join(format!("paxoscope-export-{}", std::process::id()));
         fs::create_dir_all(&folder).expect("a folder");
         let files = ["json", "itf", "link"].map(|end| Some(folder.join(end)));
         let [json, itf, link] = files.clone();
         let options = Export { source: "lesson:duel".to_owned(), json, itf, link, ..Export::default() };
-        run(&options).expect("written");
-        let own = loaded("lesson:duel").expect("a lesson").history;
+        run(&options).expect("the export succeeds");
+        let original = loaded("lesson:duel").expect("a lesson").history;
         for file in files.iter().flatten() {
             let text = fs::read_to_string(file).expect("a file");
             let source = if text.starts_with('#') { text.trim() } else { file.to_str().expect("a path") };
             let read = loaded(source).expect("a run").history;
-            assert!(read.events().eq(own.events()), "{}", file.display());
+            assert!(read.events().eq(original.events()), "{}", file.display());
         }
-        fs::remove_dir_all(&folder).expect("the folder goes");
+        fs::remove_dir_all(&folder).expect("the folder can be removed");
     }
 
     /// The page titles a run after its lesson, but a link does not record the lesson.
     #[test]
-    fn a_run_that_came_by_link_can_be_called_what_the_page_calls_it() {
+    fn title_option_makes_link_export_match_lesson_export() {
         let folder = std::env::temp_dir().join(format!("paxoscope-title-{}", std::process::id()));
         fs::create_dir_all(&folder).expect("a folder");
         let [link, svg] = ["link", "svg"].map(|end| folder.join(end));
@@ -306,16 +305,16 @@ mod tests {
         };
         run(&Export { source: "lesson:duel".to_owned(), link: Some(link.clone()), ..Export::default() })
             .expect("a link");
-        let carried = fs::read_to_string(&link).expect("a link");
+        let link_text = fs::read_to_string(&link).expect("a link");
         let title = Entry::find("duel").expect("a lesson").title;
-        assert_eq!(of(carried.trim(), Some(title)), of("lesson:duel", None));
-        assert_ne!(of(carried.trim(), None), of("lesson:duel", None));
-        fs::remove_dir_all(&folder).expect("the folder goes");
+        assert_eq!(of(link_text.trim(), Some(title)), of("lesson:duel", None));
+        assert_ne!(of(link_text.trim(), None), of("lesson:duel", None));
+        fs::remove_dir_all(&folder).expect("the folder can be removed");
     }
 
-    /// The page exports the same text: with the title and the user's lanes.
+    /// The page exports the same picture, including the title and the user's lanes.
     #[test]
-    fn a_picture_is_the_pages() {
+    fn picture_has_title_and_selected_lanes() {
         let file = std::env::temp_dir().join(format!("paxoscope-lanes-{}.svg", std::process::id()));
         let drawn = |lanes: Option<&str>, stage| {
             let (source, svg) = ("sandbox:acceptors=3".to_owned(), Some(file.clone()));
@@ -334,14 +333,14 @@ mod tests {
         let [a, b, l] = names(&drawn(Some("B,A,-L"), false).expect("a picture"));
         assert!(b < a && b.is_some() && l.is_none());
         let stage = drawn(Some("-B"), true).expect("a picture");
-        assert!(!stage.contains(">B</text>") && stage.contains(">A</text>"), "nor on the stage");
+        assert!(!stage.contains(">B</text>") && stage.contains(">A</text>"), "a hidden node is also hidden on the stage");
         assert!(drawn(Some("A,Z"), false).is_err());
-        assert!(drawn(Some("-A,-B,-A1,-A2,-A3,-L"), false).is_err(), "nobody is left");
-        fs::remove_file(&file).expect("it was written");
+        assert!(drawn(Some("-A,-B,-A1,-A2,-A3,-L"), false).is_err(), "every node is hidden");
+        fs::remove_file(&file).expect("the file exists");
     }
 
     #[test]
-    fn a_picture_speaks_the_language_that_is_asked_for() {
+    fn picture_uses_the_requested_language() {
         let file = std::env::temp_dir().join(format!("paxoscope-language-{}.svg", std::process::id()));
         let drawn = |tag: &str| {
             let (source, svg, language) =
@@ -354,11 +353,11 @@ mod tests {
         let english = drawn(ENGLISH).expect("a picture");
         assert!(german.contains(&format!("<title>{title}: ")) && !english.contains(title), "{title}");
         assert!(drawn("xx").is_err());
-        fs::remove_file(&file).expect("it was written");
+        fs::remove_file(&file).expect("the file exists");
     }
 
     #[test]
-    fn what_is_no_run_is_refused() {
+    fn invalid_sources_are_rejected() {
         for source in [
             "",
             "duel",

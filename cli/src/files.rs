@@ -1,4 +1,4 @@
-//! Reading and writing the user's files without losing any.
+//! Reads and writes the user's files without losing data.
 
 use anstream::eprintln;
 use anyhow::{Context, Result, ensure};
@@ -26,7 +26,7 @@ pub fn write(file: &Path, text: &str) -> Result<()> {
     stream(file, |out| out.write_all(text.as_bytes()))
 }
 
-/// Like [`write()`], for contents that are produced piece by piece.
+/// Like [`write()`], for contents that are produced incrementally.
 pub fn stream(file: &Path, produce: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
     let result = if file == "-" {
         produce(&mut io::stdout().lock())

@@ -13,25 +13,25 @@ pub fn run(options: &Lessons) -> Result<ExitCode> {
         print(&report::coverage().text);
         return Ok(ExitCode::SUCCESS);
     }
-    let report = if options.files.is_empty() { built_in() } else { given(options)? };
+    let report = if options.files.is_empty() { check_built_in() } else { check_files(options)? };
     print(&report.text);
     Ok(if report.holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn built_in() -> report::Report {
+fn check_built_in() -> report::Report {
     let lessons = in_folder("lessons", BUILT_IN, report::check);
-    let starts = in_folder("starts", BUILT_IN_STARTS, report::check_starts);
-    together(&lessons, &starts)
+    let scenarios = in_folder("starts", BUILT_IN_STARTS, report::check_starts);
+    join_reports(&lessons, &scenarios)
 }
 
-/// Programs read the last line, normally the lesson summary. If only a scenario fails, its summary comes last: the output
-/// must not end by reporting success.
-fn together(lessons: &report::Report, starts: &report::Report) -> report::Report {
-    let (first, last) = if starts.holds { (starts, lessons) } else { (lessons, starts) };
+/// Joins two reports. Programs read the last line, which is normally the lesson summary. If a scenario fails, the
+/// scenario summary comes last, so that the output never ends by reporting success.
+fn join_reports(lessons: &report::Report, scenarios: &report::Report) -> report::Report {
+    let (first, last) = if scenarios.holds { (scenarios, lessons) } else { (lessons, scenarios) };
     report::Report { text: format!("{}\n{}", first.text, last.text), holds: first.holds && last.holds }
 }
 
-/// Checks built-in files under the names that they have in the repository.
+/// Checks built-in files, reporting them under their paths in the repository.
 fn in_folder(
     folder: &str,
     built_in: &[(&str, &str)],
@@ -43,7 +43,7 @@ fn in_folder(
     check(&named)
 }
 
-fn given(options: &Lessons) -> Result<report::Report> {
+fn check_files(options: &Lessons) -> Result<report::Report> {
     let mut sources: Vec<(String, String)> = Vec::new();
     for file in &options.files {
         let source = crate::files::read(file)?;
@@ -56,14 +56,15 @@ fn given(options: &Lessons) -> Result<report::Report> {
     Ok(report::Report { text: warnings + &report.text, ..report })
 }
 
-/// The page's warnings for this lesson. The built-in ones break rules on purpose, and say so.
+/// Returns the warnings that the page shows for a lesson. Built-in lessons skip them, because they break rules
+/// deliberately and explain it.
 fn warnings(name: &str, source: &str) -> Vec<String> {
     let lesson = parse(name, source).ok();
     let warnings = lesson.map(|lesson| warnings_of(&lesson.setup)).unwrap_or_default();
-    let of_lines = paxoscope::lesson::warnings(source)
+    let line_warnings = paxoscope::lesson::warnings(source)
         .into_iter()
         .map(|it| format!("{name}:{}:{}: warning: {}\n", it.line, it.column, it.message));
-    of_lines.chain(warnings.iter().map(|words| format!("{name}: {words}\n"))).collect()
+    line_warnings.chain(warnings.iter().map(|warning| format!("{name}: {warning}\n"))).collect()
 }
 
 fn print(text: &str) {
@@ -75,16 +76,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_line_is_of_the_lessons_unless_only_a_start_fails() {
+    fn lesson_summary_is_last_unless_a_scenario_fails() {
         let of = |text: &str, holds| report::Report { text: text.to_owned(), holds };
-        for (lessons, starts, last) in [
+        for (lessons, scenarios, last) in [
             (true, true, "lessons"),
             (false, true, "lessons"),
             (true, false, "starts"),
             (false, false, "starts"),
         ] {
-            let report = together(&of("a.md:1: no\nlessons", lessons), &of("starts", starts));
-            assert_eq!((report.text.lines().last(), report.holds), (Some(last), lessons && starts));
+            let report = join_reports(&of("a.md:1: no\nlessons", lessons), &of("starts", scenarios));
+            assert_eq!((report.text.lines().last(), report.holds), (Some(last), lessons && scenarios));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `reach`: can the acceptors end up with these last votes?
+//! `reach`: decides whether the acceptors can end up with the given last votes.
 
 use crate::arguments::Reach;
 use anyhow::{Error, Result};

@@ -1,17 +1,17 @@
-//! Parses `ask` blocks: questions that have the reader predict a step.
+//! Parses `ask` blocks, which ask the reader to predict a step.
 
-use super::source::{Place, Placed};
+use super::source::{Place, Span};
 use super::{Choice, Consequence, Expectation, Inline, LessonError, Question, expect, markdown, trial};
 use crate::text::Notation;
 
-/// Reads the content of an `ask` block: the question, then `- wrong`, `+ right` and `= explanation`. What stands on
-/// the following lines goes on with the same. A choice may end with the facts that make it right, `{chosen = foo}`, and
-/// after it may stand what would follow if it were right, `> text`, which may end with a [`trial`].
-pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Question, LessonError> {
+/// Parses an `ask` block: the question, then `- wrong`, `+ right` and `= explanation`. An unmarked line continues the
+/// previous one. A choice may end with the facts that make it correct, as in `{chosen = foo}`. It may be followed by `>
+/// text`, which describes the consequence if the choice were correct and may end with a [`trial`].
+pub(super) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Question, LessonError> {
     let mut question = Draft::default();
     let mut choices: Vec<Answer<'_>> = Vec::new();
     let mut explanation: Option<Draft<'_>> = None;
-    for line in block.lines().map(Placed::trim).filter(|line| !line.text.is_empty()) {
+    for line in block.lines().map(Span::trim).filter(|line| !line.text.is_empty()) {
         let (mark, rest) = line.word();
         match mark.text {
             "-" | "+" if explanation.is_none() => {
@@ -19,7 +19,7 @@ pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Questi
                 choices.push(Answer { is_right: mark.text == "+", text, consequence: Draft::default() });
             }
             ">" if explanation.is_none() && !choices.is_empty() => {
-                choices.last_mut().expect("there is one").consequence.lines.push(rest);
+                choices.last_mut().expect("the guard checked for a choice").consequence.lines.push(rest);
             }
             "=" => explanation.get_or_insert_default().lines.push(rest),
             _ => {
@@ -40,18 +40,19 @@ pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Questi
     })
 }
 
-/// At least two answers, and one that is right: the author says which, or every answer that can be right has facts.
-fn check(block: Placed<'_>, choices: &[Choice]) -> Result<(), LessonError> {
-    let rights = choices.iter().filter(|choice| choice.is_right).count();
+/// Checks that there are at least two choices and that the correct one can be determined: either the author marks it,
+/// or every choice that can be correct has facts.
+fn check(block: Span<'_>, choices: &[Choice]) -> Result<(), LessonError> {
+    let marked_right = choices.iter().filter(|choice| choice.is_right).count();
     let with_facts = choices.iter().filter(|choice| !choice.facts.is_empty()).count();
-    let is_sound = match with_facts {
-        0 => rights == 1,
-        _ => rights <= 1 && choices.iter().all(|choice| !choice.is_right || !choice.facts.is_empty()),
+    let is_valid = match with_facts {
+        0 => marked_right == 1,
+        _ => marked_right <= 1 && choices.iter().all(|choice| !choice.is_right || !choice.facts.is_empty()),
     };
-    if is_sound && choices.len() >= 2 { Ok(()) } else { Err(block.error("lesson-choices", &[])) }
+    if is_valid && choices.len() >= 2 { Ok(()) } else { Err(block.error("lesson-choices", &[])) }
 }
 
-fn choice(notation: &Notation<'_>, block: Placed<'_>, mut answer: Answer<'_>) -> Result<Choice, LessonError> {
+fn choice(notation: &Notation<'_>, block: Span<'_>, mut answer: Answer<'_>) -> Result<Choice, LessonError> {
     let facts = match answer.text.take_facts() {
         Some(facts) => facts.split(';').into_iter().map(|fact| expect::parse(notation, fact)).collect(),
         None => Ok(Vec::<Expectation>::new()),
@@ -69,7 +70,7 @@ fn choice(notation: &Notation<'_>, block: Placed<'_>, mut answer: Answer<'_>) ->
     Ok(Choice { text: answer.text.read(block)?, is_right: answer.is_right, facts: facts?, consequence })
 }
 
-/// An answer as it is read.
+/// A partly parsed choice.
 struct Answer<'a> {
     is_right: bool,
     text: Draft<'a>,
@@ -77,25 +78,25 @@ struct Answer<'a> {
 }
 
 impl<'a> Answer<'a> {
-    /// What a line without a mark goes on with.
+    /// Returns the text that an unmarked line continues.
     fn last_draft(&mut self) -> &mut Draft<'a> {
         if self.consequence.lines.is_empty() { &mut self.text } else { &mut self.consequence }
     }
 }
 
-/// Text that goes on over several lines.
+/// Text that may span several lines.
 #[derive(Default)]
 struct Draft<'a> {
-    lines: Vec<Placed<'a>>,
+    lines: Vec<Span<'a>>,
 }
 
 impl<'a> Draft<'a> {
-    /// What stands in braces at the end.
-    fn take_facts(&mut self) -> Option<Placed<'a>> {
+    /// Removes and returns the facts in braces at the end of the text.
+    fn take_facts(&mut self) -> Option<Span<'a>> {
         let is_alone = self.lines.len() == 1;
         let last = self.lines.last_mut()?;
         let (text, facts) = last.strip_suffix("}")?.split_before_open('{', '}')?;
-        // A set such as `{top, mid}` is text. Every expectation has an operator or two words in a row.
+        // A set such as `{top, mid}` is text. Every expectation contains an operator or two consecutive words.
         let is_set =
             !facts.text.contains([':', '=']) && facts.split(',').iter().all(|it| it.word().1.text.is_empty());
         if is_set || (is_alone && text.text.trim().is_empty() && !facts.text.contains([':', '='])) {
@@ -105,12 +106,12 @@ impl<'a> Draft<'a> {
         Some(facts)
     }
 
-    fn read(&self, block: Placed<'_>) -> Result<Vec<Inline>, LessonError> {
+    fn read(&self, block: Span<'_>) -> Result<Vec<Inline>, LessonError> {
         let place: Place = self.lines.first().map_or(block.place, |line| line.place);
         let lines: Vec<&str> = self.lines.iter().map(|line| line.text).collect();
         match lines.join(" ").trim() {
             "" => Err(place.error("lesson-paragraph", &[])),
-            text => Ok(markdown::paragraph(Placed { text, place })),
+            text => Ok(markdown::paragraph(Span { text, place })),
         }
     }
 }

@@ -6,101 +6,102 @@ use crate::protocol::Setup;
 use crate::text::Terms;
 use std::rc::Rc;
 
-/// A lesson.
+/// A parsed lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
-    /// Its key in links.
+    /// The lesson's name in URLs.
     pub slug: String,
-    /// Its title.
+    /// The title from the front matter.
     pub title: String,
-    /// The deck that it follows, if it follows one.
+    /// The slide deck that the lesson follows, if any.
     pub deck: Option<&'static Deck>,
-    /// The chapter of the deck that it belongs to: lessons of one chapter stand together in the catalogue.
+    /// The chapter of the deck. The catalogue groups lessons by chapter.
     pub chapter: Option<String>,
-    /// One line about it, for the list of lessons.
+    /// A one-line description for the list of lessons.
     pub summary: String,
-    /// The cluster that it runs on.
+    /// The cluster that the lesson runs on.
     pub setup: Rc<Setup>,
-    /// Whose words it uses.
+    /// The terminology to display.
     pub terms: Terms,
-    /// The page of the region Space–time that is open when the lesson is entered, by its key; the diagram, if none is named.
+    /// The key of the tab that the Space–time panel opens with. `None` selects the default tab.
     pub beside: Option<String>,
-    /// What stands before the first part.
+    /// The prose before the first part.
     pub intro: Vec<Block>,
-    /// Its parts, at least one.
+    /// The parts. There is at least one.
     pub parts: Vec<Part>,
 }
 
-/// A part of a lesson: what the list of steps shows as one.
+/// A section of a lesson, shown as one entry in the list of steps.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Part {
-    /// Its heading.
+    /// The heading.
     pub title: String,
-    /// The deck's scenes that it covers.
+    /// The ids of the deck's scenes that this part covers.
     pub scenes: Vec<String>,
-    /// Its content.
+    /// The content, in source order.
     pub items: Vec<Item>,
     /// Speaker notes, one per line. The audience does not see them.
     pub notes: String,
 }
 
-/// A piece of a part.
+/// An element of a part.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Item {
-    /// Something to read.
+    /// A block of prose.
     Prose(Block),
-    /// Events and expectations.
+    /// A script of events and expectations.
     Run(#[serde(skip)] Vec<Line>),
-    /// Something to predict.
+    /// A question that asks for a prediction.
     Ask(Question),
-    /// Something to look at.
+    /// An illustration.
     Figure(Figure),
 }
 
-/// A question with one right answer.
+/// A multiple-choice question with one correct answer.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Question {
-    /// Where it stands.
+    /// The position in the source.
     #[serde(skip)]
     pub place: Place,
-    /// What is asked.
+    /// The text of the question.
     pub text: Vec<Inline>,
-    /// The answers to choose from, at least two.
+    /// The choices. There are at least two.
     pub choices: Vec<Choice>,
-    /// What is said once an answer is given.
+    /// The explanation that is shown once the reader has answered.
     pub explanation: Vec<Inline>,
 }
 
-/// An answer to choose.
+/// One possible answer to a question.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Choice {
-    /// The answer.
+    /// The text of the answer.
     pub text: Vec<Inline>,
-    /// Whether the author says that it is the right one.
+    /// Whether the author marked this answer as correct.
     pub is_right: bool,
-    /// What holds if it is the right one, once what was asked about has happened. Nothing where the author just says.
+    /// The facts that hold after the step in question if this answer is correct. Empty if the author only marks the
+    /// answer.
     #[serde(skip)]
     pub facts: Vec<Expectation>,
-    /// What would follow if it were right: whoever gives a wrong answer is told.
+    /// The consequence if this answer were correct, shown to a reader who picks it wrongly.
     pub consequence: Consequence,
 }
 
-/// What would follow if a wrong answer were right.
+/// The consequence that a wrong answer would have if it were correct.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Consequence {
-    /// In words; empty where the author says nothing.
+    /// The description; empty if the author gives none.
     pub text: Vec<Inline>,
-    /// A run in which it follows.
+    /// A run that demonstrates the consequence.
     #[serde(skip)]
     pub trial: Option<Trial>,
-    /// The address of that run, from `#` on. Empty until the lesson has been played for the page.
+    /// The link to that run, starting at `#`. Empty until the lesson has been played for the page.
     pub address: String,
-    /// What is otherwise there, [`Trial::change`].
+    /// The setting that differs in that run; see [`Trial::change`].
     pub change: String,
 }
 
 impl Question {
-    /// Whether the core says which answer is right, and not the author.
+    /// Whether the simulator, rather than the author, determines the correct answer.
     pub fn is_computed(&self) -> bool {
         self.choices.iter().any(|choice| !choice.facts.is_empty())
     }
@@ -109,38 +110,38 @@ impl Question {
 /// A block of prose.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Block {
-    /// A paragraph.
+    /// A paragraph of inline content.
     Paragraph(Vec<Inline>),
-    /// A list; with a number it counts from there.
+    /// A list, with its first number if it is ordered.
     List(Option<u64>, Vec<Vec<Block>>),
-    /// A quotation.
+    /// A block quotation.
     Quote(Vec<Block>),
-    /// Text that is shown as it stands.
+    /// A code block, shown verbatim.
     Code(String),
 }
 
-/// A piece of a paragraph.
+/// An inline element of a paragraph.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Inline {
-    /// Text.
+    /// Plain text.
     Text(String),
-    /// Stressed text.
+    /// Emphasized text.
     Emphasis(Vec<Inline>),
-    /// Strongly stressed text.
+    /// Strongly emphasized text.
     Strong(Vec<Inline>),
-    /// A message, a number, a value: set as code.
+    /// Inline code, such as a message, ballot or value.
     Code(String),
-    /// A link to a page of the web, or to a place in this page.
+    /// A link to a website or to a route of this page.
     Link {
-        /// `https://…`, `http://…` or `#…`; nothing else passes the parser.
+        /// The destination. The parser accepts only `https://…`, `http://…`, `mailto:…`, `#…` and relative URLs.
         to: String,
-        /// What the link reads.
+        /// The link text.
         text: Vec<Inline>,
     },
 }
 
 impl Block {
-    /// The bare text of a block, for places that show no marks.
+    /// Returns the block's text without formatting.
     pub fn plain(&self) -> String {
         let joined = |blocks: &[Block]| blocks.iter().map(Block::plain).collect::<Vec<_>>().join(" ");
         match self {
@@ -153,7 +154,7 @@ impl Block {
 }
 
 impl Inline {
-    /// The bare text of inline content, for places that show no marks.
+    /// Returns the text of inline content without formatting.
     pub fn plain(content: &[Inline]) -> String {
         let bare = |inline: &Inline| match inline {
             Inline::Text(text) | Inline::Code(text) => text.clone(),

@@ -2,7 +2,7 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
-/// Stand-ins that Markdown treats as ordinary text.
+/// Placeholders that Markdown treats as ordinary text.
 const DOLLAR: &str = "\u{1}";
 const NEWLINE: &str = "\u{2}";
 

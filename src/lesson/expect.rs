@@ -1,6 +1,6 @@
 //! Parses a lesson's expectations and checks them against the run.
 
-use super::source::{Place, Placed};
+use super::source::{Place, Span};
 use super::{AcceptorStates, Command, LessonError, Pattern, given, pattern, script, synonyms, syntax};
 use crate::check::{Property, judge, properties};
 use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Set, Setup};
@@ -8,27 +8,27 @@ use crate::sim::{Step, World};
 use crate::text::{Arg, Notation, Terms, in_english, say};
 use unicode_normalization::UnicodeNormalization;
 
-/// What must be seen at a line of a lesson.
+/// An assertion about the state at one line of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expectation {
-    /// The expectation in its author's words.
+    /// The source text of the expectation.
     pub text: String,
-    /// Where those stand.
+    /// The position in the source.
     pub place: Place,
-    /// What they mean.
+    /// The parsed condition.
     pub wish: Wish,
 }
 
-/// What can be expected.
+/// A condition that a lesson can expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// A node's fields read like this.
+    /// The node's fields have these values.
     Fields(NodeId, Vec<FieldWish>),
-    /// A node is up, or is not.
+    /// The node is up (`true`) or down (`false`).
     IsUp(NodeId, bool),
-    /// Exactly these values were ever chosen.
+    /// Exactly these values have been chosen so far.
     Chosen(Set<String>),
-    /// So many messages are in flight.
+    /// This many messages are in flight.
     InFlight(usize),
     /// Each of these messages is in flight exactly once.
     Present(Vec<Pattern>),
@@ -36,34 +36,34 @@ pub enum Wish {
     Absent(Vec<Pattern>),
     /// Exactly these nodes consider themselves leader.
     Leaders(NodeSet),
-    /// What happened last made this node apply the rule with this key.
+    /// The last command made this node apply the rule with this key.
     Rule(String, NodeId),
-    /// A safety property holds so far, or is broken.
+    /// The safety property holds so far (`true`) or is violated (`false`).
     Property(Property, bool),
-    /// These things can't happen now.
+    /// None of these commands is enabled.
     Refused(Vec<Command>),
-    /// Some run from the initial state leads to these states of the acceptors, or none does.
+    /// These acceptor states are reachable from the initial state (`true`) or unreachable (`false`).
     Reachable(AcceptorStates, bool),
 }
 
-/// How one field of a node must read.
+/// The expected value of one field of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldWish {
-    /// Where it stands.
+    /// The position in the source.
     pub place: Place,
-    /// The field.
+    /// The field to check.
     pub key: FieldKey,
-    /// What it must hold, in the deck's notation.
+    /// The expected value, in the deck's notation.
     pub text: String,
 }
 
-/// What an expectation is held against.
+/// The context in which an expectation is checked.
 pub(super) struct Evidence<'a> {
-    /// The world now.
+    /// The current state.
     pub world: &'a World,
-    /// The steps that led here since the lesson paused last.
+    /// The steps since the lesson's last stop.
     pub steps: &'a [Step],
-    /// How things are written.
+    /// The notation for formatting values.
     pub notation: Notation<'a>,
 }
 
@@ -77,16 +77,16 @@ impl Expectation {
         }
     }
 
-    /// Whether a stored lesson may contain this although it fails: format version 1 did not check it, and its recorder ended
-    /// every lesson with a line about what is chosen.
+    /// Whether a stored lesson may contain this expectation even if it fails. Format version 1 did not check it, and
+    /// its recorder ended every lesson with an expectation about the chosen values.
     pub(super) fn was_unchecked(&self, setup: &Setup) -> bool {
         !self.applies_to(setup)
-            // A proposer's belief that a value is chosen used not to count.
+            // Version 1 ignored a proposer's belief that a value is chosen.
             || (self.wish == Wish::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
             || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
     }
 
-    /// Holds the expectation against what is there.
+    /// Checks the expectation, and reports the actual state if it fails.
     pub(super) fn check(&self, evidence: &Evidence<'_>) -> Result<(), LessonError> {
         let setup = evidence.notation.setup;
         if !self.applies_to(setup) {
@@ -98,7 +98,7 @@ impl Expectation {
             ];
             return Err(self.place.error("lesson-not-applicable", &args));
         }
-        match evidence.contradicts(self) {
+        match evidence.mismatch(self) {
             None => Ok(()),
             Some((place, found)) => {
                 let args = [("expected", self.text.as_str().into()), ("found", found.into())];
@@ -109,12 +109,13 @@ impl Expectation {
 }
 
 impl Evidence<'_> {
-    /// What is there instead, and where that is expected; nothing if the wish is fulfilled.
-    fn contradicts(&self, expectation: &Expectation) -> Option<(Place, String)> {
+    /// Returns the position of the failed expectation and a description of the actual state, or `None` if the
+    /// expectation holds.
+    fn mismatch(&self, expectation: &Expectation) -> Option<(Place, String)> {
         let world = self.world;
         let in_flight = || script::in_flight(&self.notation, world);
         let found = match &expectation.wish {
-            Wish::Fields(node, wishes) => return self.fields(*node, wishes),
+            Wish::Fields(node, expected) => return self.fields(*node, expected),
             Wish::IsUp(node, is_up) => (world.is_down(*node) == *is_up).then(|| {
                 let key = if *is_up { "lesson-is-down" } else { "lesson-is-up" };
                 say(key, &[("node", world.setup().name(*node).into())])
@@ -125,14 +126,14 @@ impl Evidence<'_> {
                 say("lesson-count-in-flight", &[("count", count.into()), ("list", in_flight().into())])
             }),
             Wish::Present(patterns) => {
-                let are_there =
+                let are_present =
                     patterns.iter().all(|pattern| pattern.find_in(&self.notation, world).len() == 1);
-                (!are_there).then(in_flight)
+                (!are_present).then(in_flight)
             }
             Wish::Absent(patterns) => {
-                let is_there =
+                let is_present =
                     patterns.iter().any(|pattern| !pattern.find_in(&self.notation, world).is_empty());
-                is_there.then(in_flight)
+                is_present.then(in_flight)
             }
             Wish::Leaders(nodes) => self.leaders(*nodes),
             Wish::Rule(key, node) => self.rule(key, *node),
@@ -140,45 +141,45 @@ impl Evidence<'_> {
                 let key = if *holds { "lesson-is-broken" } else { "lesson-holds" };
                 say(key, &[("property", property.key().into())])
             }),
-            Wish::Reachable(states, wanted) => states.contradiction(*wanted),
+            Wish::Reachable(states, expected) => states.contradiction(*expected),
             Wish::Refused(commands) => self.allows(commands),
         };
         found.map(|found| (expectation.place, found))
     }
 
-    /// The fields that read otherwise, and where the first of them is expected.
-    fn fields(&self, node: NodeId, wishes: &[FieldWish]) -> Option<(Place, String)> {
+    /// Returns the position of the first mismatched field, and the actual values of all mismatched fields.
+    fn fields(&self, node: NodeId, expectations: &[FieldWish]) -> Option<(Place, String)> {
         let fields = self.world.fields(node);
         // Standard terms also allow ballots written round.server.
         let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
-        let reads = |field: &Field, text: &str| {
+        let has_value = |field: &Field, text: &str| {
             [self.notation.terms].into_iter().chain(dotted).any(|terms| {
-                squeezed(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)))
-                    == squeezed(text)
+                normalized(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)))
+                    == normalized(text)
             })
         };
-        let differs = |wish: &&FieldWish| {
-            let as_wished = |field: &Field| field.key == wish.key && reads(field, &wish.text);
-            !fields.iter().any(as_wished)
+        let differs = |expected: &&FieldWish| {
+            let is_match = |field: &Field| field.key == expected.key && has_value(field, &expected.text);
+            !fields.iter().any(is_match)
         };
-        let wrong: Vec<&FieldWish> = wishes.iter().filter(differs).collect();
+        let wrong: Vec<&FieldWish> = expectations.iter().filter(differs).collect();
         let place = wrong.first()?.place;
-        let actual = fields.iter().filter(|field| wrong.iter().any(|wish| wish.key == field.key));
+        let actual = fields.iter().filter(|field| wrong.iter().any(|expected| expected.key == field.key));
         let found: Vec<String> = actual.map(|field| in_english(|| self.notation.field(field))).collect();
         Some((place, found.join(", ")))
     }
 
-    fn chosen(&self, wanted: &Set<String>, text: &str) -> Option<String> {
+    fn chosen(&self, expected: &Set<String>, text: &str) -> Option<String> {
         let values: Set<_> = self.world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
-        let chosen: Set<String> = values.iter().map(|value| squeezed(value.as_str())).collect();
+        let chosen: Set<String> = values.iter().map(|value| normalized(value.as_str())).collect();
         // A single value may contain commas, as `1,000` does, or be written in quotes, as `"none"` must be.
-        let written = text.split_once('=').map(|(_, values)| squeezed(values)).unwrap_or_default();
-        let is_whole = chosen.len() == 1 && !wanted.is_empty() && chosen.contains(written.trim_matches('"'));
-        if wanted.is_empty() && chosen.contains("none") {
+        let written = text.split_once('=').map(|(_, values)| normalized(values)).unwrap_or_default();
+        let is_whole = chosen.len() == 1 && !expected.is_empty() && chosen.contains(written.trim_matches('"'));
+        if expected.is_empty() && chosen.contains("none") {
             return Some(say("lesson-value-none", &[]));
         }
         let is_none = chosen.is_empty() && written.eq_ignore_ascii_case("none");
-        (chosen != *wanted && !is_whole && !is_none).then(|| {
+        (chosen != *expected && !is_whole && !is_none).then(|| {
             let values: Vec<&str> = values.iter().map(|value| value.as_str()).collect();
             if values.is_empty() {
                 say("lesson-nothing-chosen", &[])
@@ -188,11 +189,11 @@ impl Evidence<'_> {
         })
     }
 
-    fn leaders(&self, wanted: NodeSet) -> Option<String> {
+    fn leaders(&self, expected: NodeSet) -> Option<String> {
         let leaders = self.world.leaders();
         let names: Vec<&str> = leaders.iter().map(|node| self.world.setup().name(node)).collect();
         let names = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
-        (leaders != wanted).then(|| say("lesson-leaders", &[("nodes", names.into())]))
+        (leaders != expected).then(|| say("lesson-leaders", &[("nodes", names.into())]))
     }
 
     fn rule(&self, key: &str, node: NodeId) -> Option<String> {
@@ -206,10 +207,10 @@ impl Evidence<'_> {
         Some(if rules.is_empty() { say("lesson-no-rule", &[]) } else { rules.join(", ") })
     }
 
-    /// Says that something is possible after all, or means nothing here.
+    /// Returns an error message if one of the commands is enabled or cannot be resolved.
     fn allows(&self, commands: &[Command]) -> Option<String> {
         commands.iter().find_map(|command| match command.events(&self.notation, self.world) {
-            // A step about a request that is not among those that the node may take.
+            // The node cannot act on this request, so the command is refused as expected.
             Err(_) if matches!(command, Command::Act(..)) => None,
             Err(why) => Some(why),
             Ok(events) => {
@@ -220,21 +221,21 @@ impl Evidence<'_> {
     }
 }
 
-/// Text without what may be written one way or the other: white space is left out, raised and lowered digits are plain
-/// ones, and so is what is lowered by a mark in front, as in `σ21_2`.
-pub(super) fn squeezed(text: &str) -> String {
+/// Normalizes text for comparison. Removes whitespace and underscores, as in `σ21_2`, and converts superscript and
+/// subscript digits to plain digits.
+pub(super) fn normalized(text: &str) -> String {
     let plain = |c: char| {
-        const RAISED: &str = "⁰¹²³⁴⁵⁶⁷⁸⁹";
-        let index = u32::from(c).checked_sub(0x2080).filter(|&digit| digit < 10);
-        let raised =
-            || RAISED.chars().position(|other| other == c).and_then(|digit| u32::try_from(digit).ok());
-        index.or_else(raised).and_then(|digit| char::from_digit(digit, 10)).unwrap_or(c)
+        const SUPERSCRIPTS: &str = "⁰¹²³⁴⁵⁶⁷⁸⁹";
+        let subscript = u32::from(c).checked_sub(0x2080).filter(|&digit| digit < 10);
+        let superscript =
+            || SUPERSCRIPTS.chars().position(|other| other == c).and_then(|digit| u32::try_from(digit).ok());
+        subscript.or_else(superscript).and_then(|digit| char::from_digit(digit, 10)).unwrap_or(c)
     };
     text.nfc().filter(|c| !c.is_whitespace() && *c != '_').map(plain).collect()
 }
 
-/// Reads what follows the word `expect`.
-pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Expectation, LessonError> {
+/// Parses the text after `expect`.
+pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Expectation, LessonError> {
     let (mut first, mut rest) = text.word();
     if let Some(at) = first.text.find('=') {
         (first, rest) = (text.part(&text.text[..at]), text.part(&text.text[at..]));
@@ -259,59 +260,59 @@ pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Expecta
     Ok(Expectation { text: text.text.to_owned(), place: text.place, wish })
 }
 
-fn chosen(text: Placed<'_>) -> Result<Wish, LessonError> {
+fn chosen(text: Span<'_>) -> Result<Wish, LessonError> {
     let values = text
         .strip_prefix("=")
         .filter(|values| !values.text.is_empty())
-        .ok_or_else(|| text.complaint("lesson-bad-chosen"))?;
+        .ok_or_else(|| text.quoting_error("lesson-bad-chosen"))?;
     if values.text == "none" {
         return Ok(Wish::Chosen(Set::default()));
     }
-    let values = values.split(',').into_iter().map(|value| squeezed(value.text));
+    let values = values.split(',').into_iter().map(|value| normalized(value.text));
     Ok(Wish::Chosen(values.collect()))
 }
 
-fn leaders(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonError> {
+fn leaders(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
     let nodes = text
         .strip_prefix("=")
         .filter(|nodes| !nodes.text.is_empty())
-        .ok_or_else(|| text.complaint("lesson-bad-leaders"))?;
+        .ok_or_else(|| text.quoting_error("lesson-bad-leaders"))?;
     if nodes.text == "none" {
         return Ok(Wish::Leaders(NodeSet::default()));
     }
     Ok(Wish::Leaders(pattern::nodes(notation, nodes)?.into_iter().collect()))
 }
 
-fn in_flight(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonError> {
-    let what = text.strip_prefix("flight:").ok_or_else(|| text.complaint("lesson-bad-in-flight"))?;
+fn in_flight(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+    let what = text.strip_prefix("flight:").ok_or_else(|| text.quoting_error("lesson-bad-in-flight"))?;
     if let Ok(count) = what.text.parse() {
         return Ok(Wish::InFlight(count));
     }
     Ok(Wish::Present(pattern::parse(notation, what)?))
 }
 
-fn rule(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonError> {
+fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
     let (key, place) = text.word();
     if !crate::text::has(&format!("rule-{}", key.text)) {
-        return Err(key.complaint("lesson-unknown-rule"));
+        return Err(key.quoting_error("lesson-unknown-rule"));
     }
     let (at, name) = place.word();
     if !at.is("at") {
-        return Err(at.complaint("lesson-bad-rule"));
+        return Err(at.quoting_error("lesson-bad-rule"));
     }
     Ok(Wish::Rule(key.text.to_owned(), pattern::node(notation, name)?))
 }
 
-fn verdict(property: Property, text: Placed<'_>) -> Result<Wish, LessonError> {
+fn verdict(property: Property, text: Span<'_>) -> Result<Wish, LessonError> {
     match synonyms::keyword(text).as_str() {
         "holds" => Ok(Wish::Property(property, true)),
         "broken" => Ok(Wish::Property(property, false)),
-        _ => Err(text.complaint("lesson-bad-verdict")),
+        _ => Err(text.quoting_error("lesson-bad-verdict")),
     }
 }
 
-fn node_state(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonError> {
-    let (name, state) = text.split_once(":").ok_or_else(|| text.complaint("lesson-unknown-expectation"))?;
+fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+    let (name, state) = text.split_once(":").ok_or_else(|| text.quoting_error("lesson-unknown-expectation"))?;
     let node = pattern::node(notation, name)?;
     match state.text.to_lowercase().as_str() {
         "up" => return Ok(Wish::IsUp(node, true)),
@@ -320,22 +321,22 @@ fn node_state(notation: &Notation<'_>, text: Placed<'_>) -> Result<Wish, LessonE
     }
     // With a single field, a comma belongs to the value.
     let is_single = state.text.matches('=').count() == 1;
-    let wishes = if is_single { vec![state] } else { state.split(',') }.into_iter();
-    let wishes = wishes.map(|wish| field_wish(notation, node, wish));
-    Ok(Wish::Fields(node, wishes.collect::<Result<_, _>>()?))
+    let fields = if is_single { vec![state] } else { state.split(',') }.into_iter();
+    let fields = fields.map(|field| field_expectation(notation, node, field));
+    Ok(Wish::Fields(node, fields.collect::<Result<_, _>>()?))
 }
 
-fn field_wish(notation: &Notation<'_>, node: NodeId, text: Placed<'_>) -> Result<FieldWish, LessonError> {
-    let (name, value) = text.split_once("=").ok_or_else(|| text.complaint("lesson-bad-field"))?;
+fn field_expectation(notation: &Notation<'_>, node: NodeId, text: Span<'_>) -> Result<FieldWish, LessonError> {
+    let (name, value) = text.split_once("=").ok_or_else(|| text.quoting_error("lesson-bad-field"))?;
     let key = field_key(notation, node, name)?;
     Ok(FieldWish { place: text.place, key, text: value.text.to_owned() })
 }
 
-/// Reads the name of a field of a node, in the deck's terms, in the standard ones, or by its key.
+/// Parses the name of a node's field, given in the deck's terms, in the standard terms or as its key.
 pub(super) fn field_key(
     notation: &Notation<'_>,
     node: NodeId,
-    name: Placed<'_>,
+    name: Span<'_>,
 ) -> Result<FieldKey, LessonError> {
     let fields = notation.setup.start()[node.index()].fields(notation.setup, node);
     let keys: Vec<FieldKey> = fields.iter().map(|field| field.key).collect();

@@ -1,23 +1,23 @@
 //! Parses `figure` blocks, which name an illustration for `scene` to draw.
 
 use super::LessonError;
-use super::source::Placed;
+use super::source::Span;
 
-/// What a figure shows.
+/// An illustration in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Figure {
-    /// Two majorities of so many nodes, and where they meet.
+    /// Two majorities of this many nodes, and their intersection.
     Majorities(u32),
-    /// So many nodes, half of which fail after a majority has accepted a value.
+    /// This many nodes, half of which fail after a majority has accepted a value.
     Failures(u32),
-    /// The lesson's own cluster: who sends what to whom.
+    /// The lesson's cluster and the messages between its roles.
     Roles,
-    /// How many ballots it takes until a command is decided, with and without patience.
+    /// A chart of the ballots needed to reach a decision, with and without waiting before a retry.
     Office,
 }
 
 impl Figure {
-    /// The figure in words, as a lesson has it.
+    /// Formats the figure as the content of a `figure` block.
     pub fn words(self) -> String {
         match self {
             Figure::Majorities(nodes) => format!("majorities {nodes}"),
@@ -27,7 +27,7 @@ impl Figure {
         }
     }
 
-    /// The figure that these words mean.
+    /// Parses the output of [`Figure::words`].
     pub fn of_words(words: &str) -> Option<Self> {
         let (name, nodes) = words.split_once(' ').unwrap_or((words, ""));
         let nodes = || nodes.parse().ok().filter(|nodes| (3..=NODES_MAX).contains(nodes));
@@ -41,11 +41,11 @@ impl Figure {
     }
 }
 
-/// So many nodes can be told apart in a lesson's panel. They are an odd number: f may fail of 2f + 1.
+/// The most nodes that are legible in the lesson panel. The number must be odd: 2f + 1 nodes tolerate f failures.
 const NODES_MAX: u32 = 9;
 
-/// Reads the content of a `figure` block.
-pub(super) fn parse(block: Placed<'_>) -> Result<Figure, LessonError> {
+/// Parses the content of a `figure` block.
+pub(super) fn parse(block: Span<'_>) -> Result<Figure, LessonError> {
     let line = block.without_comment().trim();
     let (name, rest) = line.word();
     let nodes = || {
@@ -58,6 +58,6 @@ pub(super) fn parse(block: Placed<'_>) -> Result<Figure, LessonError> {
         ("failures", _) => nodes().map(Figure::Failures),
         ("roles", "") => Ok(Figure::Roles),
         ("office", "") => Ok(Figure::Office),
-        _ => Err(line.complaint("lesson-unknown-figure")),
+        _ => Err(line.quoting_error("lesson-unknown-figure")),
     }
 }

@@ -1,6 +1,6 @@
 //! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
-use super::source::Placed;
+use super::source::Span;
 use super::{Deck, LessonError, decks, yaml};
 use crate::protocol::synod::{
     Adoption, BallotNotation, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, Switches,
@@ -8,7 +8,7 @@ use crate::protocol::synod::{
 use crate::protocol::{ConfigError, Map, Member, Numbering, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
 
-/// What the head of a lesson says.
+/// A lesson's parsed front matter.
 pub(super) struct Front {
     pub title: String,
     pub deck: Option<&'static Deck>,
@@ -18,15 +18,15 @@ pub(super) struct Front {
     pub setup: Setup,
     pub terms: Terms,
     pub beside: Option<String>,
-    /// Where the head ends and the lesson proper begins, in bytes.
+    /// The byte offset at which the front matter ends and the body begins.
     pub end: usize,
 }
 
-/// The keys that may stand in the head of any lesson.
+/// The keys that are valid for every protocol.
 const COMMON: [&str; 7] = ["title", "deck", "chapter", "summary", "protocol", "terms", "beside"];
 
-/// Those that set up single-decree Paxos with roles apart.
-const APART: [&str; 9] = [
+/// The keys that configure single-decree Paxos with separate roles.
+const SYNOD_KEYS: [&str; 9] = [
     "proposers",
     "acceptors",
     "learners",
@@ -38,7 +38,7 @@ const APART: [&str; 9] = [
     "eager",
 ];
 
-/// The pages of the region Space–time that a lesson can open, each with its key.
+/// The values of `beside`, each with the key of the Space–time tab that it opens.
 const BESIDE: [(&str, Option<&str>); 8] = [
     ("auto", None),
     ("costs", Some("costs")),
@@ -50,7 +50,7 @@ const BESIDE: [(&str, Option<&str>); 8] = [
     ("specification", Some("spec")),
 ];
 
-/// Which value a proposer proposes.
+/// The values of `adoption`, which selects the value that a proposer proposes.
 const ADOPTION: [(&str, Adoption); 4] = [
     ("highest", Adoption::Highest),
     ("own", Adoption::Own),
@@ -58,19 +58,19 @@ const ADOPTION: [(&str, Adoption); 4] = [
     ("most-frequent", Adoption::MostFrequent),
 ];
 
-/// Reads the head of a lesson: lines `key: value` between two lines `---`.
+/// Parses the front matter: `key: value` lines between two `---` lines.
 pub(super) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
     let (pairs, end) = yaml::read(source)?;
-    let mut entries = Entries::new(Placed::within(source, 0..0), &pairs)?;
-    let in_words = entries.protocol()?;
-    entries.drop_unknown(in_words.as_ref(), warnings);
+    let mut entries = Entries::new(Span::within(source, 0..0), &pairs)?;
+    let default_setup = entries.protocol()?;
+    entries.drop_unknown(default_setup.as_ref(), warnings);
     entries.check_separators(warnings);
     entries.check_names(warnings);
     let title = entries.require("title")?.text.to_owned();
     let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
-    let setup = match in_words {
+    let setup = match default_setup {
         None => Setup::Synod(entries.config()?),
-        Some(usual) => entries.set_up(usual)?,
+        Some(usual) => entries.apply_settings(usual)?,
     };
     Ok(Front {
         title,
@@ -85,44 +85,44 @@ pub(super) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Fro
 }
 
 struct Entries<'a> {
-    start: Placed<'a>,
-    /// Each key, where it stands, and its value.
-    values: Map<&'a str, (Placed<'a>, Placed<'a>)>,
+    start: Span<'a>,
+    /// The key and value of each entry with their positions, by key.
+    values: Map<&'a str, (Span<'a>, Span<'a>)>,
 }
 
 impl<'a> Entries<'a> {
-    fn new(start: Placed<'a>, pairs: &'a [yaml::Pair]) -> Result<Self, LessonError> {
+    fn new(start: Span<'a>, pairs: &'a [yaml::Pair]) -> Result<Self, LessonError> {
         let mut values = Map::default();
         for pair in pairs {
             let (key, value) = (
-                Placed { text: &pair.key, place: pair.key_place },
-                Placed { text: &pair.value, place: pair.value_place },
+                Span { text: &pair.key, place: pair.key_place },
+                Span { text: &pair.value, place: pair.value_place },
             );
             if values.insert(key.text, (key, value)).is_some() {
-                return Err(key.complaint("lesson-key-twice"));
+                return Err(key.quoting_error("lesson-key-twice"));
             }
         }
         Ok(Entries { start, values })
     }
 
-    fn get(&self, key: &str) -> Option<Placed<'a>> {
+    fn get(&self, key: &str) -> Option<Span<'a>> {
         self.values.get(key).map(|(_, value)| *value)
     }
 
-    fn require(&self, key: &str) -> Result<Placed<'a>, LessonError> {
+    fn require(&self, key: &str) -> Result<Span<'a>, LessonError> {
         self.get(key).ok_or_else(|| self.start.error("lesson-key-missing", &[("key", key.into())]))
     }
 
-    /// One of a few words. The first is meant where the key is left out.
+    /// Parses a value that must be one of `options`. The first option is the default.
     fn choose<T, const N: usize>(&self, key: &str, options: [(&str, T); N]) -> Result<T, LessonError> {
-        let words = options.each_ref().map(|(word, _)| *word).join(", ");
+        let allowed = options.each_ref().map(|(word, _)| *word).join(", ");
         let mut options = options.into_iter();
         let Some(value) = self.get(key) else {
-            return Ok(options.next().expect("there is something to choose from").1);
+            return Ok(options.next().expect("there is at least one option").1);
         };
-        let chosen = options.find(|(word, _)| means(value, word));
+        let chosen = options.find(|(word, _)| matches_option(value, word));
         chosen.map(|(_, option)| option).ok_or_else(|| {
-            value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", words.into())])
+            value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", allowed.into())])
         })
     }
 
@@ -138,29 +138,29 @@ impl<'a> Entries<'a> {
         })
     }
 
-    /// The protocol's default cluster; `None` for `synod`, whose nodes are listed by role.
+    /// Returns the protocol's default cluster, or `None` for `synod`, whose nodes are listed by role.
     fn protocol(&self) -> Result<Option<Setup>, LessonError> {
         let key = self.choose("protocol", Setup::KEYS.map(|key| (key, key)))?;
         Ok(Setup::usual(key).filter(|setup| setup.apart().is_none()))
     }
 
-    /// Applies the settings in words.
-    fn set_up(&self, mut setup: Setup) -> Result<Setup, LessonError> {
+    /// Applies the key–value settings to a cluster and validates it.
+    fn apply_settings(&self, mut setup: Setup) -> Result<Setup, LessonError> {
         for (key, (_, value)) in self.values.iter().filter(|(key, _)| !COMMON.contains(key)) {
-            let words = setup.cluster().options(key).join(", ");
+            let allowed = setup.cluster().options(key).join(", ");
             let word = option(*value, setup.cluster().options(key));
             setup.cluster_mut().set(key, word).map_err(|_| {
-                if words.is_empty() {
-                    value.complaint("lesson-bad-setting")
+                if allowed.is_empty() {
+                    value.quoting_error("lesson-bad-setting")
                 } else {
-                    let args = [("text", value.text.into()), ("words", words.as_str().into())];
+                    let args = [("text", value.text.into()), ("words", allowed.as_str().into())];
                     value.error("lesson-bad-choice", &args)
                 }
             })?;
         }
         match setup.cluster().validate() {
             Ok(_) => Ok(setup),
-            Err(error) => Err(self.refuse(error)),
+            Err(error) => Err(self.config_error(error)),
         }
     }
 
@@ -170,7 +170,7 @@ impl<'a> Entries<'a> {
             Some(setup) => {
                 known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()));
             }
-            None => known.extend(APART.into_iter().chain(Setting::all().map(Setting::key))),
+            None => known.extend(SYNOD_KEYS.into_iter().chain(Setting::all().map(Setting::key))),
         }
         let unknown: Vec<_> =
             self.values.values().map(|(key, _)| *key).filter(|key| !known.contains(&key.text)).collect();
@@ -182,17 +182,18 @@ impl<'a> Entries<'a> {
                         "lesson-misspelt-key",
                         &[("text", key.text.into()), ("nearest", nearest.into())],
                     ),
-                    None => key.complaint("lesson-unknown-key"),
+                    None => key.quoting_error("lesson-unknown-key"),
                 },
             );
             self.values.remove(key.text);
         }
     }
 
-    /// Values may contain commas, so `A wants x, B wants y` is one node. That is rarely intended.
+    /// Warns about commas used as separators. Values may contain commas, so `A wants x, B wants y` is one node, which
+    /// is rarely intended.
     fn check_separators(&self, warnings: &mut Vec<LessonError>) {
         let is_numbered_name =
-            |it: &Placed<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
+            |it: &Span<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
         let entries = ["proposers", "servers", "participants"]
             .into_iter()
             .filter_map(|key| self.get(key))
@@ -203,14 +204,14 @@ impl<'a> Entries<'a> {
                     it.text.matches(" wants ").count() > 1
                         || it.split(',').iter().skip(1).any(is_numbered_name)
                 })
-                .map(|it| it.complaint("lesson-separator")),
+                .map(|it| it.quoting_error("lesson-separator")),
         );
     }
 
     /// Warns about valid node names that were probably meant as something else, such as `and` or `A1-A5`.
     fn check_names(&self, warnings: &mut Vec<LessonError>) {
         let is_numbered = |text: &str| text.ends_with(|c: char| c.is_ascii_digit());
-        let is_suspect = |name: &Placed<'_>| {
+        let is_suspect = |name: &Span<'_>| {
             let is_range = name
                 .text
                 .split_once('-')
@@ -218,18 +219,18 @@ impl<'a> Entries<'a> {
             is_range || (name.text != "none" && ["and", "none", "wants"].iter().any(|word| name.is(word)))
         };
         let listed =
-            ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Placed::items);
+            ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Span::items);
         let proposers =
             self.get("proposers").into_iter().flat_map(|list| list.split(';')).map(|entry| entry.word().0);
         warnings.extend(
-            listed.chain(proposers).filter(is_suspect).map(|name| name.complaint("lesson-suspect-name")),
+            listed.chain(proposers).filter(is_suspect).map(|name| name.quoting_error("lesson-suspect-name")),
         );
     }
 
     /// If the proposers are among the acceptors, all nodes are servers that play both roles.
     fn combine_roles(&self, config: &mut Config) -> Result<(), LessonError> {
-        let wish = |name: &String| config.proposers.iter().find(|proposer| proposer.name == *name);
-        let shared = config.acceptors.iter().filter_map(wish).count();
+        let proposer_named = |name: &String| config.proposers.iter().find(|proposer| proposer.name == *name);
+        let shared = config.acceptors.iter().filter_map(proposer_named).count();
         if shared == 0 {
             return Ok(());
         }
@@ -248,7 +249,7 @@ impl<'a> Entries<'a> {
         let members = config
             .acceptors
             .iter()
-            .map(|name| Member { name: name.clone(), wants: wish(name).and_then(|it| it.wants.clone()) });
+            .map(|name| Member { name: name.clone(), wants: proposer_named(name).and_then(|it| it.wants.clone()) });
         config.set_servers(&members.collect::<Vec<_>>());
         (config.layout, config.learning) = (Layout::Together, Learning::ViaProposer);
         if self.get("notation").is_none() && self.get("terms").is_none() {
@@ -288,18 +289,18 @@ impl<'a> Entries<'a> {
         self.combine_roles(&mut config)?;
         match config.validate() {
             Ok(_) => Ok(config),
-            Err(error) => Err(self.refuse(error)),
+            Err(error) => Err(self.config_error(error)),
         }
     }
 
-    /// The rules that are switched off.
+    /// Parses the settings that disable or change protocol rules.
     fn switches(&self) -> Result<Switches, LessonError> {
         let mut switches = Switches::default();
         for switch in Setting::all() {
             let Some(value) = self.get(switch.key()) else { continue };
             switches.set(switch, option(value, switch.options())).map_err(|_| {
-                let words = switch.options().join(", ");
-                value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", words.into())])
+                let allowed = switch.options().join(", ");
+                value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", allowed.into())])
             })?;
         }
         Ok(switches)
@@ -311,7 +312,7 @@ impl<'a> Entries<'a> {
         entries.zip(1..).map(|(entry, position)| proposer(entry, position)).collect()
     }
 
-    /// `majority`, or how many promises and how many acceptances.
+    /// Parses `quorums`: either `majority`, or the required numbers of promises and acceptances.
     fn quorums(&self) -> Result<Option<(u32, u32)>, LessonError> {
         let Some(value) = self.get("quorums").filter(|value| !value.is("majority")) else {
             return Ok(None);
@@ -321,12 +322,12 @@ impl<'a> Entries<'a> {
         Ok(Some((promises.number()?, acceptances.number()?)))
     }
 
-    /// The key under which a name stands that another node has.
-    fn taken_name(&self) -> &'static str {
+    /// Returns the key of the list that contains the first duplicate node name.
+    fn duplicate_name_key(&self) -> &'static str {
         let text = |key: &str| self.get(key).map_or("", |value| value.text);
         let proposers = text("proposers").split(';').filter_map(|entry| entry.split_whitespace().next());
         let named = |key: &'static str| {
-            self.get(key).into_iter().flat_map(Placed::items).map(move |name| (key, name.text))
+            self.get(key).into_iter().flat_map(Span::items).map(move |name| (key, name.text))
         };
         let others = ["acceptors", "learners"].into_iter().flat_map(named);
         let all: Vec<(&str, &str)> = proposers.map(|name| ("proposers", name)).chain(others).collect();
@@ -334,8 +335,8 @@ impl<'a> Entries<'a> {
         (0..all.len()).find(is_taken).map_or("proposers", |index| all[index].0)
     }
 
-    /// Says at the right line why the cluster can't be built.
-    fn refuse(&self, error: ConfigError) -> LessonError {
+    /// Converts a configuration error into an error at the line that caused it.
+    fn config_error(&self, error: ConfigError) -> LessonError {
         let (key, message) = match error {
             ConfigError::Proposers(_) => ("proposers", "lesson-proposers"),
             ConfigError::Acceptors(_) => ("acceptors", "lesson-acceptors"),
@@ -345,7 +346,7 @@ impl<'a> Entries<'a> {
             }
             ConfigError::Members(_) => ("servers", "lesson-members"),
             ConfigError::Quorum(_) => ("quorums", "lesson-quorum"),
-            ConfigError::Names => (self.taken_name(), "lesson-names"),
+            ConfigError::Names => (self.duplicate_name_key(), "lesson-names"),
             ConfigError::FirstNumber => ("proposers", "lesson-first-number"),
             ConfigError::Value => ("proposers", "lesson-value"),
             ConfigError::Switches(key) => (key, "lesson-switches"),
@@ -363,45 +364,45 @@ impl<'a> Entries<'a> {
     }
 }
 
-/// Reads `A`, `A wants foo`, `A from 8` or `A wants foo from 8`. Numbers start at the proposer's position if nothing
-/// else is said, which keeps the sequences apart.
-fn proposer(entry: Placed<'_>, position: u32) -> Result<ProposerConfig, LessonError> {
+/// Parses `A`, `A wants foo`, `A from 8` or `A wants foo from 8`. The first ballot defaults to the proposer's position,
+/// which keeps the proposers' ballots disjoint.
+fn proposer(entry: Span<'_>, position: u32) -> Result<ProposerConfig, LessonError> {
     let (name, rest) = entry.word();
     if name.text.ends_with(',') {
-        return Err(entry.complaint("lesson-separator"));
+        return Err(entry.quoting_error("lesson-separator"));
     }
-    let (wish, first) = match rest.rsplit_at_word("from") {
-        // In `wants pizza from Rome`, all of it is the value.
-        Some((wish, number)) if wish.text.is_empty() || !number.text.starts_with(is_letter) => {
-            (wish, number.number()?)
+    let (request, first) = match rest.rsplit_at_word("from") {
+        // In `wants pizza from Rome`, `from Rome` is part of the value.
+        Some((request, number)) if request.text.is_empty() || !number.text.starts_with(is_letter) => {
+            (request, number.number()?)
         }
         _ => (rest, position),
     };
-    let wish = Some(wish).filter(|wish| !wish.text.is_empty());
-    let value = |wish: Placed<'_>| {
-        let value = wish.strip_prefix("wants ");
-        value.map_or_else(|| Err(wish.complaint("lesson-bad-proposer")), |v| Ok(Value::new(v.text)))
+    let request = Some(request).filter(|request| !request.text.is_empty());
+    let value = |request: Span<'_>| {
+        let value = request.strip_prefix("wants ");
+        value.map_or_else(|| Err(request.quoting_error("lesson-bad-proposer")), |v| Ok(Value::new(v.text)))
     };
-    Ok(ProposerConfig { name: self::name(name)?, wants: wish.map(value).transpose()?, first })
+    Ok(ProposerConfig { name: self::name(name)?, wants: request.map(value).transpose()?, first })
 }
 
-fn names_or_none(value: Placed<'_>) -> Result<Vec<String>, LessonError> {
+fn names_or_none(value: Span<'_>) -> Result<Vec<String>, LessonError> {
     if ["none", "[]"].contains(&value.text) { Ok(Vec::new()) } else { value.items().map(name).collect() }
 }
 
-/// Whether a value stands for an option. YAML's booleans mean yes and no.
-fn means(value: Placed<'_>, option: &str) -> bool {
+/// Whether a value selects an option. YAML's booleans are accepted for `yes` and `no`.
+fn matches_option(value: Span<'_>, option: &str) -> bool {
     value.is(option)
         || [("true", "yes"), ("on", "yes"), ("false", "no"), ("off", "no")]
             .iter()
             .any(|(word, it)| value.is(word) && *it == option)
 }
 
-fn option<'a>(value: Placed<'a>, options: &[&'a str]) -> &'a str {
-    options.iter().copied().find(|option| means(value, option)).unwrap_or(value.text)
+fn option<'a>(value: Span<'a>, options: &[&'a str]) -> &'a str {
+    options.iter().copied().find(|option| matches_option(value, option)).unwrap_or(value.text)
 }
 
-/// A name that can't be taken for a number, a list or an arrow, and that fits on a node's card.
-fn name(word: Placed<'_>) -> Result<String, LessonError> {
-    if is_name(word.text) { Ok(word.text.to_owned()) } else { Err(word.complaint("lesson-bad-name")) }
+/// Parses a node name. It must fit on a node's card and must not look like a number, a list or an arrow.
+fn name(word: Span<'_>) -> Result<String, LessonError> {
+    if is_name(word.text) { Ok(word.text.to_owned()) } else { Err(word.quoting_error("lesson-bad-name")) }
 }

@@ -1,6 +1,6 @@
 //! `given` lines and `expect unreachable`: acceptor states, decided by the search over tables.
 
-use super::source::{Place, Placed};
+use super::source::{Place, Span};
 use super::{LessonError, expect, pattern};
 use crate::check::{LastVote, Target, VoteTable, plan, witness};
 use crate::protocol::synod::{Adoption, Config};
@@ -8,7 +8,7 @@ use crate::protocol::{Ballot, Cluster, FieldKey, NodeId, Numbering, Quorums, Set
 use crate::sim::Event;
 use crate::text::{Notation, say};
 
-/// What the acceptors have accepted and promised. An acceptor that is not mentioned has accepted nothing.
+/// The votes and promises of the acceptors. An acceptor that is not mentioned has accepted nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AcceptorStates {
     config: Box<Config>,
@@ -19,7 +19,7 @@ pub struct AcceptorStates {
 pub(super) fn parse<'a>(
     notation: &Notation<'_>,
     place: Place,
-    lists: impl IntoIterator<Item = Placed<'a>>,
+    lists: impl IntoIterator<Item = Span<'a>>,
 ) -> Result<AcceptorStates, LessonError> {
     let config = match notation.setup {
         Setup::Synod(config) if is_standard(config) => config,
@@ -29,7 +29,7 @@ pub(super) fn parse<'a>(
     let mut target = Target { votes: vec![None; count], promises: vec![None; count] };
     let mut stated = Vec::new();
     for state in lists.into_iter().flat_map(|list| list.split(';')).filter(|state| !state.text.is_empty()) {
-        let invalid = || state.complaint("lesson-bad-given");
+        let invalid = || state.quoting_error("lesson-bad-given");
         let (name, fields) = state.split_once(":").ok_or_else(invalid)?;
         let node = pattern::node(notation, name)?;
         let index = config.acceptor_ids().position(|id| id == node).ok_or_else(invalid)?;
@@ -37,7 +37,7 @@ pub(super) fn parse<'a>(
             let (key, value) = field.split_once("=").ok_or_else(invalid)?;
             let (key, is_none) = (expect::field_key(notation, node, key)?, value.is("none") || value.is("-"));
             match key {
-                _ if stated.contains(&(node, key)) => return Err(field.complaint("lesson-given-twice")),
+                _ if stated.contains(&(node, key)) => return Err(field.quoting_error("lesson-given-twice")),
                 FieldKey::Accepted if is_none => {}
                 FieldKey::Accepted => {
                     let pair =
@@ -68,23 +68,23 @@ fn proposer_count(config: &Config) -> u32 {
     u32::try_from(config.proposers.len()).expect("at most 9 proposers")
 }
 
-/// The position of a ballot among all ballots of the cluster, from 1.
-fn rank(notation: &Notation<'_>, config: &Config, text: Placed<'_>) -> Result<u32, LessonError> {
+/// Returns the position of a ballot among all ballots of the cluster, counted from 1.
+fn rank(notation: &Notation<'_>, config: &Config, text: Span<'_>) -> Result<u32, LessonError> {
     if config.numbering == Numbering::Plain {
         return text.number();
     }
-    match pattern::leading_number(notation, text)? {
+    match pattern::leading_ballot(notation, text)? {
         (Some(pattern::Number { round: round @ 1.., proposer: Some(owner) }), rest)
             if rest.text.is_empty() && config.owns_numbers(owner) =>
         {
             Ok((round - 1) * proposer_count(config) + u32::from(owner.0) + 1)
         }
-        _ => Err(text.complaint("lesson-given-pair")),
+        _ => Err(text.quoting_error("lesson-given-pair")),
     }
 }
 
 impl AcceptorStates {
-    /// The inverse of [`rank`]. Plain ballots all go to the last proposer.
+    /// The inverse of [`rank`]. All plain ballots are assigned to the last proposer.
     fn ballot(&self, rank: u32) -> Ballot {
         let count = proposer_count(&self.config);
         let (round, owner) = if self.config.numbering == Numbering::Plain {
@@ -95,7 +95,8 @@ impl AcceptorStates {
         Ballot { round, proposer: NodeId(u8::try_from(owner).expect("at most 9 proposers")) }
     }
 
-    /// A run that leads here, or a sentence that names the impossible vote. The outer error means no answer.
+    /// Returns a run that reaches these states, or a sentence that names the impossible vote. The outer error means
+    /// that the search gave up.
     fn search(&self) -> Result<Result<Vec<Event>, String>, String> {
         let found = plan(&self.target)
             .map_err(|_| say("reach-too-hard", &[("max", VoteTable::STATES_MAX.into())]))?;
@@ -115,7 +116,7 @@ impl AcceptorStates {
         self.search().flatten().map_err(|why| place.error("lesson-impossible", &[("why", why.into())]))
     }
 
-    /// What was found, if it is not what the lesson expects.
+    /// Describes the search result if it contradicts the lesson's expectation.
     pub(super) fn contradiction(&self, is_reachable: bool) -> Option<String> {
         match self.search() {
             Ok(found) if found.is_ok() == is_reachable => None,

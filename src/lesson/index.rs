@@ -7,44 +7,44 @@ use std::sync::LazyLock;
 /// A built-in lesson or scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its key in links; no lesson and no start have the same.
+    /// The name in URLs, unique among lessons and scenarios.
     pub slug: &'static str,
-    /// Its title.
+    /// The title, translated if possible.
     pub title: &'static str,
-    /// One line about it.
+    /// A one-line description.
     pub summary: &'static str,
-    /// The key of the deck that it follows, or `none`.
+    /// The key of the deck that the lesson follows, or `none`.
     pub deck: &'static str,
-    /// The chapter of the deck that it belongs to, or the group of starts; empty for none.
+    /// The lesson's chapter or the scenario's group; empty if there is none.
     pub chapter: &'static str,
-    /// Whether it is a start: opened at its end in the sandbox, not stepped through.
+    /// Whether this is a scenario, which opens at its end in the sandbox instead of being stepped through.
     pub is_start: bool,
     fails: &'static str,
     /// The key of the lesson's protocol.
     pub protocol: &'static str,
-    /// The tag of the language in which its title and its line are.
+    /// The language tag of the title and summary.
     pub language: &'static str,
-    /// The tag of the language in which its text is: the one that is spoken, if there is a translation.
+    /// The language tag of the text: the current language if there is a translation, and otherwise English.
     pub text_language: &'static str,
 }
 
-/// A lecturer's deck of slides.
+/// A lecture slide deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deck {
-    /// Its key in lessons and links.
+    /// The key that identifies the deck in lessons and URLs.
     pub key: &'static str,
-    /// Its title.
+    /// The title of the lecture.
     pub title: &'static str,
-    /// Whose it is.
+    /// The author.
     pub by: &'static str,
-    /// How many scenes it has.
+    /// The number of scenes.
     pub scene_count: u32,
-    /// How many of them the lessons cover.
+    /// The number of scenes that lessons cover.
     pub covered: u32,
 }
 
 static LESSONS: &str = include_str!(concat!(env!("OUT_DIR"), "/lessons.txt"));
-static STARTS: &str = include_str!(concat!(env!("OUT_DIR"), "/starts.txt"));
+static SCENARIOS: &str = include_str!(concat!(env!("OUT_DIR"), "/starts.txt"));
 static DECKS: LazyLock<Vec<Deck>> = LazyLock::new(|| {
     let decks = include_str!(concat!(env!("OUT_DIR"), "/decks.txt"));
     decks
@@ -57,14 +57,14 @@ static DECKS: LazyLock<Vec<Deck>> = LazyLock::new(|| {
         .collect()
 });
 
-/// The lessons, in the order in which they are taught.
+/// Returns the lessons in teaching order.
 pub fn index() -> impl Iterator<Item = Entry> {
     LESSONS.lines().map(|line| entry(columns(line)))
 }
 
-/// The starts, group by group. Each has its group's key as its chapter.
+/// Returns the scenarios, ordered by group. Each has its group's key as its chapter.
 pub fn starts() -> impl Iterator<Item = Entry> {
-    STARTS.lines().map(|line| {
+    SCENARIOS.lines().map(|line| {
         let (group, line) = line.split_once('\t').unwrap_or_default();
         Entry { chapter: group, is_start: true, ..entry(columns(line)) }
     })
@@ -86,50 +86,50 @@ fn entry(columns: [&'static str; 7]) -> Entry {
         text_language,
     };
     let entry = Entry { chapter: words_of(chapter).unwrap_or(chapter), ..entry };
-    let Some(words) = words_of(slug) else { return entry };
-    let [title, summary, text_language] = self::columns(words);
+    let Some(translation) = words_of(slug) else { return entry };
+    let [title, summary, text_language] = self::columns(translation);
     Entry { title, summary, language: spoken(), text_language, ..entry }
 }
 
-/// The decks, in the order in which they are taught.
+/// Returns the decks in teaching order.
 pub fn decks() -> &'static [Deck] {
     &DECKS
 }
 
-/// The columns of a line, which the build script has written.
+/// Splits a line that the build script generated into its columns.
 pub(super) fn columns<const N: usize>(line: &'static str) -> [&'static str; N] {
     let mut columns = line.split('\t');
     std::array::from_fn(|_| columns.next().unwrap_or_default())
 }
 
-/// The scene ids and the part titles of a lesson.
+/// Returns the scene ids and the part titles of a lesson.
 fn contents(slug: &str) -> [&'static str; 2] {
     let mut rows = include_str!(concat!(env!("OUT_DIR"), "/contents.txt")).lines().map(columns);
-    rows.find(|[of, _, _]| *of == slug).map(|[_, scenes, parts]| [scenes, parts]).unwrap_or_default()
+    rows.find(|[other, _, _]| *other == slug).map(|[_, scenes, parts]| [scenes, parts]).unwrap_or_default()
 }
 
-/// The pieces between separators; none of nothing.
+/// Splits a list at its separators. An empty string has no items.
 fn list(text: &'static str, separator: &'static str) -> impl Iterator<Item = &'static str> {
     text.split(separator).filter(|piece| !piece.is_empty())
 }
 
 impl Entry {
-    /// The lesson or start with this name in addresses.
+    /// Finds a lesson or scenario by its slug.
     pub fn find(slug: &str) -> Option<Self> {
         index().chain(starts()).find(|entry| entry.slug == slug)
     }
 
-    /// The properties, by key, that are broken when it ends.
+    /// Returns the keys of the properties that are violated at the end.
     pub fn fails(&self) -> impl Iterator<Item = &'static str> + use<> {
         list(self.fails, ",")
     }
 
-    /// The ids of the scenes that it covers, each once.
+    /// Returns the distinct ids of the scenes that the lesson covers.
     pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
         list(contents(self.slug)[0], ",")
     }
 
-    /// The titles of its parts.
+    /// Returns the titles of the lesson's parts.
     pub fn parts(&self) -> impl Iterator<Item = &'static str> + use<> {
         list(contents(self.slug)[1], " // ")
     }
@@ -142,13 +142,13 @@ impl Entry {
         sources.find(|(slug, _)| *slug == self.slug).map(|(_, source)| source)
     }
 
-    /// The same with its text in another language.
+    /// Returns this entry with a different text language.
     #[must_use]
     pub fn with_text_in(self, tag: &'static str) -> Self {
         Entry { text_language: tag, ..self }
     }
 
-    /// Where its text lies among those of lessons: a translation in a folder of its language.
+    /// Returns the path of the text relative to the lessons. A translation is in a folder named after its language.
     pub fn path(&self) -> String {
         if self.text_language == ENGLISH {
             return self.slug.to_owned();
@@ -158,7 +158,7 @@ impl Entry {
 }
 
 impl Deck {
-    /// The ids of its scenes, in the order of the slides.
+    /// Returns the ids of the deck's scenes in slide order.
     pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
         let lines = include_str!(concat!(env!("OUT_DIR"), "/deck_scenes.txt")).lines();
         let key = self.key;

@@ -6,35 +6,35 @@ use std::rc::Rc;
 /// A scene of a deck: a slide, or the run that a series of slides shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
-    /// Its id, unique among all decks.
+    /// The id, unique across all decks.
     pub id: &'static str,
-    /// Whether there is something to run.
+    /// Whether the scene shows a run.
     pub kind: SceneKind,
-    /// What it is about.
+    /// A short description of the topic.
     pub title: &'static str,
 }
 
-/// Whether a scene shows a run.
+/// The kind of a scene's content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SceneKind {
-    /// It shows a run, so a lesson must expect something of it.
+    /// The scene shows a run, so a lesson that covers it must have an expectation.
     Executable,
-    /// It only says something.
+    /// The scene only explains a concept.
     Concept,
 }
 
-/// The sources of the lessons by slug, in the order in which they are taught: `static/lessons.txt` lists them.
+/// The slug and source of each lesson, in the teaching order of `static/lessons.txt`.
 pub const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
-/// The sources of the starts by slug, in the order of `static/starts.txt`.
+/// The slug and source of each scenario, in the order of `static/starts.txt`.
 pub const BUILT_IN_STARTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/start_library.rs"));
 
-/// The lessons and starts that are translated: the language's tag, the name in addresses, the source.
+/// The language tag, slug and source of each translated lesson or scenario.
 pub const TRANSLATIONS: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/translations.rs"));
 
 thread_local! {
     static LIBRARY: Rc<[Rc<Lesson>]> = read(BUILT_IN);
-    static START_LIBRARY: Rc<[Rc<Lesson>]> = read(BUILT_IN_STARTS);
+    static SCENARIO_LIBRARY: Rc<[Rc<Lesson>]> = read(BUILT_IN_STARTS);
 }
 
 fn read(sources: &[(&str, &str)]) -> Rc<[Rc<Lesson>]> {
@@ -43,17 +43,17 @@ fn read(sources: &[(&str, &str)]) -> Rc<[Rc<Lesson>]> {
     sources.iter().map(|source| Rc::new(lesson(source))).collect()
 }
 
-/// The starts, group by group.
+/// Returns the parsed scenarios, ordered by group.
 pub fn start_library() -> Rc<[Rc<Lesson>]> {
-    START_LIBRARY.with(Rc::clone)
+    SCENARIO_LIBRARY.with(Rc::clone)
 }
 
-/// The lessons, in the order in which they are taught.
+/// Returns the parsed lessons in teaching order.
 pub fn library() -> Rc<[Rc<Lesson>]> {
     LIBRARY.with(Rc::clone)
 }
 
-/// The scenes of all decks, in their order. They are lines `id kind title` of a file of ours.
+/// Returns the scenes of all decks in order, from the `id kind title` lines of `static/scenes.txt`.
 pub fn scenes() -> Vec<Scene> {
     let lines = include_str!("../../static/scenes.txt").lines();
     let scenes = lines.filter(|line| !line.starts_with(['#', '[']) && !line.is_empty());

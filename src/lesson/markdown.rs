@@ -2,7 +2,7 @@
 //! images become links, and comments are dropped.
 
 use super::dollars::{mask, unmask};
-use super::source::Placed;
+use super::source::Span;
 use super::{Block, Inline, LessonError, Markup};
 use pulldown_cmark::{
     Alignment, CodeBlockKind, Event, HeadingLevel, LinkType, OffsetIter, Options, Parser, Tag,
@@ -13,8 +13,8 @@ use std::ops::Range;
 /// A top-level piece of a lesson.
 pub(super) enum Piece<'a> {
     /// The heading of a section.
-    Heading(Placed<'a>, String),
-    Fence(Placed<'a>, Fence),
+    Heading(Span<'a>, String),
+    Fence(Span<'a>, Fence),
     Prose(Block),
 }
 
@@ -28,13 +28,13 @@ pub(super) enum Fence {
     Notes,
 }
 
-/// Markup that is nested more deeply is shown as it was typed.
+/// The maximum nesting depth. Deeper markup is shown verbatim.
 const DEPTH_MAX: usize = 8;
 const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_FOOTNOTES).union(Options::ENABLE_MATH);
 
-/// The pieces of a lesson's body. The only error is a script or question inside a list or quotation.
+/// Splits a lesson's body into pieces. The only error is a script or question inside a list or quotation.
 pub(super) fn parse<'a>(
-    body: Placed<'a>,
+    body: Span<'a>,
     warnings: &mut Vec<LessonError>,
 ) -> Result<Vec<Piece<'a>>, LessonError> {
     let masked = mask(body.text, OPTIONS);
@@ -60,8 +60,8 @@ pub(super) fn parse<'a>(
     reader.error.clone().map_or_else(|| Ok(pieces.collect()), Err)
 }
 
-/// One line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
-pub(super) fn paragraph(text: Placed<'_>) -> Vec<Inline> {
+/// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
+pub(super) fn paragraph(text: Span<'_>) -> Vec<Inline> {
     let masked = mask(text.text, OPTIONS);
     match &mut Reader::new(text, &masked).blocks(0)[..] {
         [Block::Paragraph(content)] if !text.text.starts_with('#') => std::mem::take(content),
@@ -72,7 +72,7 @@ pub(super) fn paragraph(text: Placed<'_>) -> Vec<Inline> {
 struct Reader<'a, 'm> {
     body: &'a str,
     /// The body from the current piece on, so that positions are not counted from the start each time.
-    rest: Placed<'a>,
+    rest: Span<'a>,
     events: OffsetIter<'m>,
     /// The labels of footnotes, in the order of their first reference.
     cited: Vec<String>,
@@ -82,7 +82,7 @@ struct Reader<'a, 'm> {
 }
 
 impl<'a, 'm> Reader<'a, 'm> {
-    fn new(body: Placed<'a>, masked: &'m str) -> Self {
+    fn new(body: Span<'a>, masked: &'m str) -> Self {
         let events = Parser::new_ext(masked, OPTIONS).into_offset_iter();
         Reader {
             body: body.text,
@@ -95,7 +95,7 @@ impl<'a, 'm> Reader<'a, 'm> {
         }
     }
 
-    fn at(&self, range: &Range<usize>) -> Placed<'a> {
+    fn at(&self, range: &Range<usize>) -> Span<'a> {
         self.rest.part(&self.body[range.clone()])
     }
 
@@ -128,7 +128,7 @@ impl<'a, 'm> Reader<'a, 'm> {
         Piece::Prose(Block::Code(text))
     }
 
-    /// The block that `event` starts; `None` if nothing is shown in its place.
+    /// Reads the block that `event` starts. Returns `None` if nothing is shown in its place.
     fn block(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize) -> Option<Block> {
         let alone = |inline| Block::Paragraph(vec![inline]);
         let Event::Start(tag) = event else { return Some(alone(Markup::Rule.around(Vec::new()))) };
@@ -195,7 +195,7 @@ impl<'a, 'm> Reader<'a, 'm> {
         source.to_owned()
     }
 
-    /// The blocks up to the end of their container. The text of a tight list item becomes a paragraph.
+    /// Reads blocks up to the end of their container. The text of a tight list item becomes a paragraph.
     fn blocks(&mut self, depth: usize) -> Vec<Block> {
         let (mut blocks, mut loose) = (Vec::new(), Vec::new());
         while let Some((event, range)) = self.events.next() {
@@ -288,7 +288,7 @@ fn mark(index: usize) -> Inline {
     Markup::FootnoteMark.around(vec![Inline::Text((index + 1).to_string())])
 }
 
-/// Whether a link is relative, or leads to the web or to mail.
+/// Whether a link is relative or uses the `http`, `https` or `mailto` scheme.
 fn is_safe(url: &str) -> bool {
     !url.contains(':')
         || ["https://", "http://", "mailto:", "#"].iter().any(|start| url.to_lowercase().starts_with(start))

@@ -55,7 +55,8 @@ impl Inline {
     }
 }
 
-/// A formula as `MathML`; `None` if it is invalid, too long or defines macros. The result is untrusted XML.
+/// Converts a formula to `MathML`. Returns `None` if it is invalid, too long or defines macros. The result is untrusted
+/// XML.
 pub fn mathml(tex: &str, markup: Markup) -> Option<String> {
     const LENGTH_MAX: usize = 2_000;
     // A short macro can expand to megabytes.
@@ -74,7 +75,7 @@ pub fn mathml(tex: &str, markup: Markup) -> Option<String> {
         RenderConfig { display_mode, ..RenderConfig::default() },
     )
     .ok()?;
-    // The library writes HTML, in which these need no escaping.
+    // The library writes HTML, which allows these characters where XML does not.
     Some(
         xml.replace("&nbsp;", "\u{a0}")
             .replace("><<", ">&lt;<")

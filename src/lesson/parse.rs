@@ -1,16 +1,17 @@
 //! Parses a lesson's source text.
 
 use super::markdown::{Fence, Piece};
-use super::source::Placed;
+use super::source::Span;
 use super::{Deck, Item, Lesson, LessonError, Part, ask, figure, front, markdown, run_stored, syntax};
 use crate::protocol::Setup;
 use crate::text::{Notation, say};
 use std::rc::Rc;
 
-/// The longest lesson, in bytes. A lecture's notes are a tenth of it; more is some other file, dropped by mistake.
+/// The maximum size of a lesson, in bytes. Lecture notes are about a tenth of this, so a larger file was probably
+/// opened by mistake.
 const LENGTH_MAX: usize = 100_000;
 
-/// Reads a lesson. Whatever the source holds, the answer is a lesson or what is wrong with it and where.
+/// Parses a lesson. Any input yields either a lesson or an error with its position.
 ///
 /// A lesson that holds only under a rule that has since been corrected gets that rule as a deliberate bug, and a
 /// [warning](warnings).
@@ -23,7 +24,7 @@ pub(crate) fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonEr
     read(slug, source, Setup::ranked, &mut Vec::new())
 }
 
-/// The parts of a lesson that are ignored or ambiguous, such as unknown keys.
+/// Returns warnings about the parts of a lesson that are ignored or ambiguous, such as unknown keys.
 pub fn warnings(source: &str) -> Vec<LessonError> {
     const WARNINGS_MAX: usize = 20;
     let mut warnings = Vec::new();
@@ -53,7 +54,7 @@ fn read_stored(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Res
     for erratum in lesson.setup.errata() {
         let ((key, option), bug) = (erratum.setting(), say(&format!("erratum-{}", erratum.key()), &[]));
         let args = [("bug", bug.into()), ("setting", format!("{key}: {option}").into())];
-        warnings.push(Placed::within(source, 0..0).error("lesson-erratum", &args));
+        warnings.push(Span::within(source, 0..0).error("lesson-erratum", &args));
     }
     Ok(lesson)
 }
@@ -66,7 +67,7 @@ fn read(
     warnings: &mut Vec<LessonError>,
 ) -> Result<Lesson, LessonError> {
     if source.len() > LENGTH_MAX {
-        return Err(Placed::within(source, 0..0).error("lesson-too-long", &[]));
+        return Err(Span::within(source, 0..0).error("lesson-too-long", &[]));
     }
     let source = &source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
     let front = front::parse(source, warnings)?;
@@ -75,7 +76,7 @@ fn read(
     let untitled =
         || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
     let (mut intro, mut parts) = (Vec::new(), Vec::new());
-    for piece in markdown::parse(Placed::within(source, front.end..source.len()), warnings)? {
+    for piece in markdown::parse(Span::within(source, front.end..source.len()), warnings)? {
         match piece {
             Piece::Heading(place, text) => {
                 parts.push(heading(untitled(), place, &text, front.deck, warnings));
@@ -106,7 +107,7 @@ fn read(
 /// Gives a section its title. Braces at the end hold scenes of the deck or an anchor; otherwise they are text.
 fn heading(
     mut part: Part,
-    place: Placed<'_>,
+    place: Span<'_>,
     mut text: &str,
     deck: Option<&Deck>,
     warnings: &mut Vec<LessonError>,

@@ -1,49 +1,49 @@
 //! One-line predicates on a node's state: `A2.promised >= (9,B)`, `A.phase = accepting`, `L.learned = foo`. Names,
 //! ballots and values use the lesson syntax.
 
-use super::expect::squeezed;
+use super::expect::normalized;
 use super::pattern::{self, Number};
-use super::source::Placed;
+use super::source::Span;
 use super::{LessonError, expect};
 use crate::protocol::{Ballot, FieldKey, FieldValue, NodeId, Phase};
 use crate::sim::World;
 use crate::text::{Notation, Terms, in_english, say};
 use std::cmp::Ordering;
 
-/// Something that is true or false of a node's state.
+/// A condition on a node's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Predicate {
-    /// The node.
+    /// The node to inspect.
     pub node: NodeId,
-    /// The field.
+    /// The field to compare.
     pub key: FieldKey,
-    /// How the field is compared.
+    /// The comparison operator.
     pub comparison: Comparison,
-    /// With what, as it was typed.
+    /// The operand as it was typed.
     pub text: String,
     terms: Terms,
     operand: Operand,
 }
 
-/// How a field is compared.
+/// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Comparison {
-    /// It holds this.
+    /// The field equals the operand (`=`).
     Equal,
-    /// It holds something else.
+    /// The field differs from the operand (`!=`).
     Unequal,
-    /// It holds this or something greater.
+    /// The field is greater than or equal to the operand (`>=`).
     AtLeast,
-    /// It holds this or something smaller.
+    /// The field is less than or equal to the operand (`<=`).
     AtMost,
-    /// It holds something greater.
+    /// The field is greater than the operand (`>`).
     Above,
-    /// It holds something smaller.
+    /// The field is less than the operand (`<`).
     Below,
 }
 
-/// The signs for comparisons. Those of two characters come first, since the others are parts of them.
-const SIGNS: [(&str, Comparison); 9] = [
+/// The comparison operators. Two-character operators come before the one-character operators that they contain.
+const OPERATORS: [(&str, Comparison); 9] = [
     (">=", Comparison::AtLeast),
     ("≥", Comparison::AtLeast),
     ("<=", Comparison::AtMost),
@@ -56,7 +56,7 @@ const SIGNS: [(&str, Comparison); 9] = [
 ];
 
 impl Comparison {
-    fn fits(self, order: Ordering) -> bool {
+    fn accepts(self, order: Ordering) -> bool {
         match self {
             Comparison::Equal => order.is_eq(),
             Comparison::Unequal => order.is_ne(),
@@ -72,7 +72,7 @@ impl Comparison {
     }
 }
 
-/// What a field is compared with. Nothing is below everything.
+/// The value that a field is compared with. `Nothing` is less than any other value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Operand {
     Nothing,
@@ -80,62 +80,62 @@ enum Operand {
     Count(u32),
     Integer(u32),
     Phase(Phase),
-    /// Text as the field is written, without white space.
+    /// The field's formatted value, without whitespace.
     Text(String),
 }
 
 const PHASES: [Phase; 4] = [Phase::Idle, Phase::Preparing, Phase::Accepting, Phase::Chosen];
 
 impl Predicate {
-    /// Reads a predicate; the error says what is wrong with it.
+    /// Parses a predicate.
     pub fn parse(notation: &Notation<'_>, text: &str) -> Result<Self, LessonError> {
-        let text = Placed::within(text, 0..text.len()).trim();
+        let text = Span::within(text, 0..text.len()).trim();
         let found =
-            SIGNS.iter().filter_map(|&(sign, comparison)| Some((text.text.find(sign)?, sign, comparison)));
-        // The first sign counts; of two that begin at one place it is the longer, which comes first in the list.
-        let (_, sign, comparison) =
-            found.min_by_key(|&(at, ..)| at).ok_or_else(|| text.complaint("predicate-form"))?;
-        let halves = text.split_once(sign).and_then(|(left, right)| Some((left.split_once(".")?, right)));
-        let ((name, field), operand) = halves.ok_or_else(|| text.complaint("predicate-form"))?;
-        let plain = squeezed(name.text);
+            OPERATORS.iter().filter_map(|&(operator, comparison)| Some((text.text.find(operator)?, operator, comparison)));
+        // The leftmost operator wins. On a tie the longer one wins, because it comes first in the list.
+        let (_, operator, comparison) =
+            found.min_by_key(|&(at, ..)| at).ok_or_else(|| text.quoting_error("predicate-form"))?;
+        let halves = text.split_once(operator).and_then(|(left, right)| Some((left.split_once(".")?, right)));
+        let ((name, field), operand) = halves.ok_or_else(|| text.quoting_error("predicate-form"))?;
+        let plain = normalized(name.text);
         let node = match notation.setup.node_named(&plain) {
             Some(node) => node,
             None => pattern::node(notation, name)?,
         };
         let key = expect::field_key(notation, node, field)?;
         let fields = notation.setup.start()[node.index()].fields(notation.setup, node);
-        let holds = fields.iter().find(|field| field.key == key).map(|field| &field.value);
-        let typed = match holds {
-            Some(value) => read(notation, value, operand)?,
-            None => return Err(field.complaint("predicate-form")),
+        let initial = fields.iter().find(|field| field.key == key).map(|field| &field.value);
+        let typed = match initial {
+            Some(value) => parse_operand(notation, value, operand)?,
+            None => return Err(field.quoting_error("predicate-form")),
         };
         if comparison.needs_order() && matches!(typed, Operand::Text(_)) {
-            return Err(field.complaint("predicate-order"));
+            return Err(field.quoting_error("predicate-order"));
         }
         let text = operand.text.to_owned();
         Ok(Predicate { node, key, comparison, text, terms: notation.terms, operand: typed })
     }
 
-    /// The predicate as it would be typed.
+    /// Formats the predicate in the syntax that [`Predicate::parse`] accepts.
     pub fn words(&self, notation: &Notation<'_>) -> String {
-        let sign = SIGNS.iter().find(|(_, comparison)| *comparison == self.comparison);
-        let sign = sign.map_or("", |(sign, _)| *sign);
+        let operator = OPERATORS.iter().find(|(_, comparison)| *comparison == self.comparison);
+        let operator = operator.map_or("", |(operator, _)| *operator);
         format!(
-            "{}.{} {sign} {}",
+            "{}.{} {operator} {}",
             notation.node(self.node),
             in_english(|| notation.terms.field(self.key)),
             self.text
         )
     }
 
-    /// Whether it is true in a world.
+    /// Whether the predicate holds in a state.
     pub fn holds(&self, world: &World) -> bool {
         let fields = world.fields(self.node);
         let field = fields.iter().find(|field| field.key == self.key);
-        field.is_some_and(|field| self.comparison.fits(self.order(world, &field.value)))
+        field.is_some_and(|field| self.comparison.accepts(self.order(world, &field.value)))
     }
 
-    /// How what the field holds compares with the operand. Of what has no order, anything but equal is greater.
+    /// Compares a field's value with the operand. Unordered values compare as greater unless they are equal.
     fn order(&self, world: &World, value: &FieldValue) -> Ordering {
         let ballot = |ballot: Ballot| match &self.operand {
             Operand::Number(Number { round, proposer: None }) => ballot.round.cmp(round),
@@ -154,26 +154,26 @@ impl Predicate {
             }
             (FieldValue::Phase(phase), Operand::Phase(wanted)) => phase.cmp(wanted),
             (FieldValue::Proposal(Some(proposal)), Operand::Text(text))
-                if squeezed(proposal.value.as_str()) == *text =>
+                if normalized(proposal.value.as_str()) == *text =>
             {
                 Ordering::Equal
             }
             (value, Operand::Text(text)) => {
                 let notation = Notation { setup: world.setup(), terms: self.terms };
-                if squeezed(&in_english(|| notation.value(value))) == *text {
+                if normalized(&in_english(|| notation.value(value))) == *text {
                     Ordering::Equal
                 } else {
                     Ordering::Greater
                 }
             }
-            (value, Operand::Nothing) if is_nothing(value) => Ordering::Equal,
+            (value, Operand::Nothing) if is_empty_field(value) => Ordering::Equal,
             _ => Ordering::Greater,
         }
     }
 }
 
-/// Whether a field holds nothing.
-fn is_nothing(value: &FieldValue) -> bool {
+/// Whether a field is empty.
+fn is_empty_field(value: &FieldValue) -> bool {
     match value {
         FieldValue::Ballot(ballot) => ballot.is_none(),
         FieldValue::Proposal(proposal) => proposal.is_none(),
@@ -197,44 +197,44 @@ fn is_nothing(value: &FieldValue) -> bool {
     }
 }
 
-/// Reads what a field is compared with, by what the field holds.
-fn read(notation: &Notation<'_>, value: &FieldValue, text: Placed<'_>) -> Result<Operand, LessonError> {
+/// Parses an operand according to the type of the field.
+fn parse_operand(notation: &Notation<'_>, value: &FieldValue, text: Span<'_>) -> Result<Operand, LessonError> {
     if text.text.is_empty() {
-        return Err(text.complaint("predicate-nothing"));
+        return Err(text.quoting_error("predicate-nothing"));
     }
     let terms = notation.terms;
     let nothing = in_english(|| match value {
         FieldValue::Ballot(_) => [terms.no_number(), Terms::Standard.nothing()],
         _ => [terms.nothing(), Terms::Standard.nothing()],
     });
-    if nothing.iter().any(|word| squeezed(word) == squeezed(text.text)) {
+    if nothing.iter().any(|word| normalized(word) == normalized(text.text)) {
         return Ok(Operand::Nothing);
     }
-    let number = || match pattern::leading_number(notation, text)? {
+    let number = || match pattern::leading_ballot(notation, text)? {
         (Some(number), rest) if rest.text.is_empty() => Ok(number),
-        _ => Err(text.complaint("predicate-number")),
+        _ => Err(text.quoting_error("predicate-number")),
     };
     Ok(match value {
         FieldValue::Ballot(_) => Operand::Number(number()?),
-        // A proposal is compared by its number or, in full or by its value, as text.
+        // A proposal is compared by its ballot, or else as text: either the whole proposal or its value.
         FieldValue::Proposal(_) => {
-            number().map_or_else(|_| Operand::Text(squeezed(text.text)), Operand::Number)
+            number().map_or_else(|_| Operand::Text(normalized(text.text)), Operand::Number)
         }
         FieldValue::Count(_) => {
             let count = text.text.split('/').next().unwrap_or_default().trim().parse();
-            Operand::Count(count.map_err(|_| text.complaint("predicate-count"))?)
+            Operand::Count(count.map_err(|_| text.quoting_error("predicate-count"))?)
         }
         FieldValue::Phase(_) => {
-            let words = |phase: Phase| in_english(|| say(&format!("phase-{}", phase.key()), &[]));
-            let phase = PHASES.into_iter().find(|phase| words(*phase) == text.text).ok_or_else(|| {
-                let all = PHASES.map(words).join(", ");
+            let label = |phase: Phase| in_english(|| say(&format!("phase-{}", phase.key()), &[]));
+            let phase = PHASES.into_iter().find(|phase| label(*phase) == text.text).ok_or_else(|| {
+                let all = PHASES.map(label).join(", ");
                 text.error("predicate-phase", &[("text", text.text.into()), ("phases", all.into())])
             });
             Operand::Phase(phase?)
         }
         FieldValue::Number(_) | FieldValue::Money(_) => {
             let number =
-                text.text.trim_start_matches('$').parse().map_err(|_| text.complaint("predicate-count"));
+                text.text.trim_start_matches('$').parse().map_err(|_| text.quoting_error("predicate-count"));
             Operand::Integer(number?)
         }
         FieldValue::Value(_)
@@ -251,6 +251,6 @@ fn read(notation: &Notation<'_>, value: &FieldValue, text: Placed<'_>) -> Result
         | FieldValue::Nodes(_)
         | FieldValue::List(_)
         | FieldValue::Pairs(_)
-        | FieldValue::Log(_) => Operand::Text(squeezed(text.text)),
+        | FieldValue::Log(_) => Operand::Text(normalized(text.text)),
     })
 }

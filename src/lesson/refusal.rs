@@ -1,4 +1,4 @@
-//! Explains which condition keeps a step of a script from happening.
+//! Explains why a step of a script is not enabled.
 
 use crate::protocol::{Act, Node, NodeId, Phase, Setup};
 use crate::sim::{Event, NotEnabled, World};

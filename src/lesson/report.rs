@@ -6,13 +6,13 @@ use crate::text::{Arg, say};
 /// A report for the command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// What is printed.
+    /// The text to print.
     pub text: String,
-    /// Whether all is well: the exit status.
+    /// Whether every check passed. This determines the exit status.
     pub holds: bool,
 }
 
-/// Plays lessons, given as file names and sources, and reports everything that does not hold.
+/// Plays lessons, given as file names and sources, and reports every failure.
 pub fn check(lessons: &[(&str, &str)]) -> Report {
     let (mut lines, args) = failures(lessons);
     let holds = lines.is_empty();
@@ -20,18 +20,19 @@ pub fn check(lessons: &[(&str, &str)]) -> Report {
     Report { text: lines.join("\n"), holds }
 }
 
-/// Plays starts in the same way. A start is a lesson of one part, in which something happens and nothing is asked.
+/// Like [`check`], for scenarios. A scenario must have exactly one part, with prose and a script but no question or
+/// figure.
 pub fn check_starts(starts: &[(&str, &str)]) -> Report {
     let (mut lines, args) = failures(starts);
-    let is_start = |lesson: &Lesson| {
+    let is_scenario = |lesson: &Lesson| {
         let [part] = &lesson.parts[..] else { return false };
-        let has = |is_meant: fn(&Item) -> bool| part.items.iter().any(is_meant);
+        let has = |predicate: fn(&Item) -> bool| part.items.iter().any(predicate);
         has(|item| matches!(item, Item::Run(_)))
             && has(|item| matches!(item, Item::Prose(_)))
             && !has(|item| matches!(item, Item::Ask(_) | Item::Figure(_)))
     };
     for (name, source) in starts {
-        if parse(name, source).is_ok_and(|start| !is_start(&start)) {
+        if parse(name, source).is_ok_and(|scenario| !is_scenario(&scenario)) {
             lines.push(say("start-shape", &[("name", (*name).into())]));
         }
     }
@@ -40,7 +41,7 @@ pub fn check_starts(starts: &[(&str, &str)]) -> Report {
     Report { text: lines.join("\n"), holds }
 }
 
-/// What does not hold, a line for each; and the numbers for the sentence about the whole.
+/// Returns one line per failure, and the counts for the summary line.
 fn failures(lessons: &[(&str, &str)]) -> (Vec<String>, [(&'static str, Arg); 4]) {
     let mut lines = Vec::new();
     let (mut steps, mut expectations) = (0, 0);
@@ -65,7 +66,7 @@ fn failures(lessons: &[(&str, &str)]) -> (Vec<String>, [(&'static str, Arg); 4])
     (lines, args)
 }
 
-/// Says for every scene of every deck which built-in lessons bring it to life.
+/// Reports which built-in lessons cover each scene of each deck.
 pub fn coverage() -> Report {
     let lessons = library();
     let (mut lines, mut covered, mut total) = (Vec::new(), 0, 0);
@@ -81,7 +82,7 @@ pub fn coverage() -> Report {
                 places.push(place(lesson, &numbers));
             }
         }
-        // A run that nothing is expected of shows nothing that could be wrong.
+        // A run without expectations checks nothing, so it does not count as coverage.
         let is_covered = !places.is_empty() && (scene.kind == SceneKind::Concept || expectations > 0);
         covered += usize::from(is_covered);
         let what = if is_covered {
@@ -97,7 +98,7 @@ pub fn coverage() -> Report {
     Report { text: lines.join("\n"), holds: covered == total }
 }
 
-/// The parts of a lesson that cover a scene, numbered from 1.
+/// Returns the parts of a lesson that cover a scene, numbered from 1.
 fn parts_of<'a>(lesson: &'a Lesson, scene: &str) -> Vec<(usize, &'a Part)> {
     let covers = |(_, part): &(usize, &Part)| part.scenes.iter().any(|id| id == scene);
     (1..).zip(&lesson.parts).filter(covers).collect()
@@ -111,7 +112,7 @@ fn expectations_of(part: &Part) -> usize {
     lines.filter(|line| matches!(line.order, Order::Expect(_))).count()
 }
 
-/// `two-proposers, steps 1–9`.
+/// Formats a lesson and its parts, as in `two-proposers, steps 1–9`.
 fn place(lesson: &Lesson, parts: &[usize]) -> String {
     let spans: Vec<String> = parts
         .chunk_by(|a, b| a + 1 == *b)
@@ -128,8 +129,8 @@ fn place(lesson: &Lesson, parts: &[usize]) -> String {
     say("coverage-place", &args)
 }
 
-/// A count for the last line, which programs read too: so its digits are not in groups. Only small ones have a form of their
-/// own.
+/// Formats a count without digit grouping, because programs parse the last line. Only counts below 1,000 are passed as
+/// numbers, which select a plural form.
 fn number(count: usize) -> Arg {
     if count < 1_000 {
         Arg::Number(u32::try_from(count).unwrap_or(u32::MAX))

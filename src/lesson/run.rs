@@ -13,47 +13,46 @@ use crate::sim::{Event, Step, World};
 use crate::text::Notation;
 use std::rc::Rc;
 
-/// The most steps in a lesson.
+/// The maximum number of steps in a lesson.
 const EVENTS_MAX: u32 = 200_000;
-/// The most messages in flight, summed over all steps. The page keeps every state, so this bounds its memory.
+/// The limit on messages in flight, summed over all steps. The page keeps every state, so this bounds its memory.
 const WEIGHT_MAX: u32 = 16_000_000;
 
-/// A lesson that was played.
+/// The result of playing a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Run {
-    /// Where its reader pauses, in order.
+    /// The stops at which the reader pauses, in order.
     pub stops: Vec<Stop>,
-    /// What happens, in order.
+    /// The events, in order.
     pub events: Vec<Event>,
-    /// How many expectations were checked.
+    /// The number of expectations that were checked.
     pub expectations: usize,
-    /// The answers to the questions that the core answers, in order.
+    /// The correct answers to the questions that the simulator decides, in order.
     pub verdicts: Vec<Verdict>,
-    /// What comes of wrong answers, where it was tried.
+    /// The runs that demonstrate the consequences of wrong answers.
     pub trials: Vec<Tried>,
 }
 
 impl Run {
-    /// The right answer to a question that the core answers.
+    /// Returns the correct answer to a question that the simulator decides.
     pub fn verdict(&self, part: usize, item: usize) -> Option<Verdict> {
         self.verdicts.iter().copied().find(|verdict| (verdict.part, verdict.item) == (part, item))
     }
 }
 
-/// A place at which the reader of a lesson pauses: one on arrival at each part, and one after
-/// each event; what happens to every message or timer of a kind is one thing to him.
+/// A point at which the reader pauses. There is one stop at the start of each part and one after each command. A
+/// command that affects every message or timer of a kind has a single stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Stop {
-    /// The part, by its index.
+    /// The index of the part.
     pub part: usize,
-    /// How many events have happened.
+    /// The number of events so far.
     pub events: usize,
-    /// How many of the part's items are to be seen.
+    /// The number of the part's items that are visible.
     pub items: usize,
 }
 
-/// Plays a lesson. The error is the first thing that goes wrong: an event that can't happen, or an expectation that
-/// does not hold.
+/// Plays a lesson. The error is the first failure: an event that is not enabled, or an expectation that does not hold.
 pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
     let (run, mut failures) = examine(lesson);
     if failures.is_empty() { Ok(run) } else { Err(failures.swap_remove(0)) }
@@ -73,8 +72,8 @@ pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), 
     }
 }
 
-/// Plays a lesson and collects all that goes wrong. What does not hold is noted and the run goes on; an event that
-/// can't happen ends it.
+/// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
+/// not enabled.
 pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
     let mut player = Player {
         notation: Notation { setup: &lesson.setup, terms: lesson.terms },
@@ -99,7 +98,7 @@ pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
 struct Player<'a> {
     notation: Notation<'a>,
     world: World,
-    /// What the last command did, event by event.
+    /// The steps of the last command.
     steps: Vec<Step>,
     run: Run,
     /// The messages in flight, summed over all steps.
@@ -109,13 +108,13 @@ struct Player<'a> {
 
 impl Player<'_> {
     fn play(&mut self, part: usize, items: &[Item]) -> Result<(), LessonError> {
-        self.pause(part, next_events(items, 0));
+        self.add_stop(part, visible_items(items, 0));
         let questions = self.questions(items);
         for (at, item) in items.iter().enumerate() {
             let Item::Run(lines) = item else { continue };
             let before = self.run.events.len();
             for (index, line) in lines.iter().enumerate() {
-                self.obey(part, at, line)?;
+                self.execute_line(part, at, line)?;
                 let question = questions.iter().find(|(_, decided)| *decided == (at, index));
                 match (question, &line.order) {
                     (Some(&(question, _)), _) => self.answer(part, question, &items[question]),
@@ -125,17 +124,17 @@ impl Player<'_> {
                     _ => {}
                 }
             }
-            // What follows is to be seen once the last of these events has happened.
+            // The items after this script become visible with its last event.
             if self.run.events.len() > before
                 && let Some(stop) = self.run.stops.last_mut()
             {
-                stop.items = next_events(items, at + 1);
+                stop.items = visible_items(items, at + 1);
             }
         }
         Ok(())
     }
 
-    /// The questions of a part that the core answers, and when it does.
+    /// Returns the questions of a part that the simulator decides, each with the line at which it is decided.
     fn questions(&mut self, items: &[Item]) -> Vec<(usize, LineId)> {
         let mut questions = Vec::new();
         for (at, item) in items.iter().enumerate() {
@@ -159,19 +158,19 @@ impl Player<'_> {
         }
     }
 
-    fn obey(&mut self, part: usize, item: usize, line: &Line) -> Result<(), LessonError> {
+    fn execute_line(&mut self, part: usize, item: usize, line: &Line) -> Result<(), LessonError> {
         match &line.order {
             Order::Expect(expectation) => self.check(expectation),
             Order::Answer => {}
             Order::Do(commands) => {
                 for command in commands {
-                    self.happen(line.place, command)?;
+                    self.apply_command(line.place, command)?;
                     match self.run.stops.last_mut() {
                         // The lesson opens in the given state.
                         Some(stop) if matches!(command, Command::Given(_)) => {
                             stop.events = self.run.events.len();
                         }
-                        _ => self.pause(part, item + 1),
+                        _ => self.add_stop(part, item + 1),
                     }
                 }
             }
@@ -189,7 +188,7 @@ impl Player<'_> {
         Evidence { world: &self.world, steps: &self.steps, notation: self.notation }
     }
 
-    fn happen(&mut self, place: Place, command: &Command) -> Result<(), LessonError> {
+    fn apply_command(&mut self, place: Place, command: &Command) -> Result<(), LessonError> {
         let impossible = |why: String| place.error("lesson-impossible", &[("why", why.into())]);
         let events = command.events(&self.notation, &self.world).map_err(impossible)?;
         self.steps.clear();
@@ -210,18 +209,18 @@ impl Player<'_> {
         Ok(())
     }
 
-    fn pause(&mut self, part: usize, items: usize) {
+    fn add_stop(&mut self, part: usize, items: usize) {
         let events = self.run.events.len();
         self.run.stops.push(Stop { part, events, items });
     }
 }
 
-/// How many items are to be seen before the next event at or after an item: all up to the one that holds it.
-fn next_events(items: &[Item], from: usize) -> usize {
-    let moves = |item: &Item| match item {
+/// Returns the number of items before the first script with a step at or after `from`. These are the visible items.
+fn visible_items(items: &[Item], from: usize) -> usize {
+    let has_step = |item: &Item| match item {
         Item::Run(lines) => lines.iter().any(|line| line.order.is_step()),
         Item::Prose(_) | Item::Ask(_) | Item::Figure(_) => false,
     };
-    let next = items.iter().skip(from).position(moves);
+    let next = items.iter().skip(from).position(has_step);
     next.map_or(items.len(), |distance| from + distance)
 }

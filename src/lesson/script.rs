@@ -1,4 +1,4 @@
-//! The commands of a `run` block, and the events that they stand for.
+//! The commands of a `run` block, and their translation into events.
 
 use super::source::Place;
 use super::{Expectation, Pattern, pattern};
@@ -10,37 +10,38 @@ use std::rc::Rc;
 /// A line of a `run` block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Where it stands.
+    /// The position in the source.
     pub place: Place,
-    /// What it says.
+    /// The parsed instruction.
     pub order: Order,
 }
 
-/// What a line says.
+/// The instruction on one line of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// Lets things happen, one after the other: as many as the line lists nodes.
+    /// Runs commands in sequence, one for each node that the line lists.
     Do(Vec<Command>),
-    /// Says what must be seen now.
+    /// Asserts a condition on the current state.
     Expect(Expectation),
-    /// Says that the question that was asked last is decided now.
+    /// Decides the most recent question at this point.
     Answer,
 }
 
-/// What makes something happen: exactly one event, or, of every message or timer of a kind, one after the other.
+/// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// This event.
+    /// Applies this event.
     Happen(Event),
-    /// A proposer prepares with its next number, whichever that is by now.
+    /// Makes a proposer prepare with its next ballot.
     PrepareNext(NodeId),
-    /// A node takes a step of its own that is about this request.
+    /// Makes a node take a local step for this request.
     Act(NodeId, About, Value),
-    /// The network does something to the message that the pattern finds.
+    /// Applies a network action to the message that matches the pattern.
     Move(Verb, Pattern),
-    /// It does so to every message of this kind that is in flight and not held, oldest first.
+    /// Applies a network action to every message of this kind in flight, oldest first. A release affects only held
+    /// messages, and other actions skip them.
     MoveEvery(Verb, MessageKind),
-    /// Every timer of this kind that is set fires, by the order of the nodes.
+    /// Fires every pending timer of this kind, in node order.
     FireEvery(Timer),
     /// A broadcast that goes only to these nodes. The other copies are dropped at once.
     Multicast(Box<Command>, NodeSet),
@@ -48,16 +49,16 @@ pub enum Command {
     Given(Vec<Event>),
 }
 
-/// A step that is about one of several requests.
+/// A kind of local step that applies to one of a node's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
-    /// It is ordered.
+    /// Proposes the request.
     Propose,
-    /// It is sent again by a new leader.
+    /// Resends the request as a new leader.
     Resend,
-    /// It is executed.
+    /// Executes the request.
     Execute,
-    /// It is replied to.
+    /// Replies to the request.
     Reply,
 }
 
@@ -73,10 +74,10 @@ impl About {
 
     pub(super) fn named(verb: &str) -> Option<Self> {
         let about = [About::Propose, About::Resend, About::Execute, About::Reply];
-        About::VERBS.iter().position(|other| *other == verb).map(|place| about[place])
+        About::VERBS.iter().position(|other| *other == verb).map(|index| about[index])
     }
 
-    /// The message for a node that can take no step of this kind.
+    /// Returns the key of the error message for a node that has no enabled step of this kind.
     fn unmet(self) -> &'static str {
         match self {
             About::Propose => "unmet-propose",
@@ -86,7 +87,7 @@ impl About {
         }
     }
 
-    fn fits(self, act: Act) -> bool {
+    fn matches_act(self, act: Act) -> bool {
         matches!(
             (self, act),
             (About::Propose, Act::Propose { .. })
@@ -97,18 +98,18 @@ impl About {
     }
 }
 
-/// What the network does to a message.
+/// A network action on a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
-    /// It arrives.
+    /// Delivers the message.
     Deliver,
-    /// It is lost.
+    /// Drops the message.
     Drop,
-    /// The message is duplicated.
+    /// Duplicates the message.
     Duplicate,
-    /// It is held back.
+    /// Holds the message back.
     Hold,
-    /// It is held back no longer.
+    /// Releases a held message.
     Release,
 }
 
@@ -125,7 +126,7 @@ impl Verb {
         Verb::KEYS.into_iter().find(|(key, _)| *key == name).map(|(_, verb)| verb)
     }
 
-    /// The verb as lessons write it.
+    /// The verb's keyword in scripts.
     pub(super) fn key(self) -> &'static str {
         Verb::KEYS.into_iter().find(|(_, verb)| *verb == self).map_or("", |(key, _)| key)
     }
@@ -142,14 +143,14 @@ impl Verb {
 }
 
 impl Command {
-    /// The events that the command means in this world, at least one, or why it means none.
+    /// Resolves the command to its events in this state, or explains why there are none.
     pub(super) fn events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events: Vec<Event> = match self {
             Command::MoveEvery(verb, kind) => {
-                let is_meant = |packet: &&Rc<Packet>| {
+                let is_selected = |packet: &&Rc<Packet>| {
                     packet.message.kind() == *kind && packet.is_held == (*verb == Verb::Release)
                 };
-                world.in_flight().iter().filter(is_meant).map(|packet| verb.event(packet.id)).collect()
+                world.in_flight().iter().filter(is_selected).map(|packet| verb.event(packet.id)).collect()
             }
             Command::FireEvery(timer) => {
                 let mut nodes: Vec<NodeId> =
@@ -176,22 +177,22 @@ impl Command {
         }
     }
 
-    /// The event of a command that means exactly one.
+    /// Resolves a command that has exactly one event.
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {
             Command::Happen(event) => Ok(event.clone()),
             Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
-                unreachable!("they mean several")
+                unreachable!("these commands resolve to several events")
             }
             Command::PrepareNext(node) => {
                 let acts = world.acts(*node);
                 let next = acts.into_iter().find(|act| matches!(act, Act::Prepare { .. }));
-                // Where there is no next number the world refuses whatever is asked, and says why.
+                // Without a next ballot, the simulator rejects any prepare and gives the reason.
                 Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
             }
             Command::Act(node, about, value) => {
                 let value_of = |act| world.node(*node).act_value(world.setup(), *node, act);
-                let acts: Vec<Act> = world.acts(*node).into_iter().filter(|act| about.fits(*act)).collect();
+                let acts: Vec<Act> = world.acts(*node).into_iter().filter(|act| about.matches_act(*act)).collect();
                 match acts.iter().find(|act| value_of(**act).as_ref() == Some(value)) {
                     Some(act) => Ok(Event::Act(*node, *act)),
                     None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),
@@ -223,7 +224,7 @@ impl Command {
     }
 }
 
-/// The messages in flight, as an author would point at them.
+/// Lists the messages in flight in script syntax.
 pub(super) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
     const SHOWN_MAX: usize = 12;
     let shown = world.in_flight().iter().take(SHOWN_MAX);
@@ -245,7 +246,7 @@ fn multicast(
     event: Event,
     to: NodeSet,
 ) -> Result<Vec<Event>, String> {
-    // If the event is not enabled, the caller finds out why.
+    // If the event is not enabled, the caller gets the reason when it applies the event.
     let Ok((_, step)) = world.step(&event) else { return Ok(vec![event]) };
     if let Some(stray) =
         to.iter().find(|&node| step.sent.iter().chain(&step.lost).all(|packet| packet.to != node))

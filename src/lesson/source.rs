@@ -4,14 +4,14 @@ use crate::text::{Arg, say};
 use std::fmt;
 use std::ops::Range;
 
-/// What is wrong with a lesson, and where.
+/// An error in a lesson, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonError {
     /// The line, counted from 1.
     pub line: usize,
     /// The column, counted from 1 in characters.
     pub column: usize,
-    /// What is wrong, in words for the author.
+    /// The message for the author.
     pub message: String,
 }
 
@@ -23,7 +23,7 @@ impl fmt::Display for LessonError {
 
 impl std::error::Error for LessonError {}
 
-/// A place in a lesson's source.
+/// A position in a lesson's source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
     /// The line, counted from 1.
@@ -33,29 +33,29 @@ pub struct Place {
 }
 
 impl Place {
-    /// The error that stands here and reads like this entry of the catalogue.
+    /// Creates an error at this position from a message in the catalogue.
     pub(super) fn error(self, key: &str, args: &[(&str, Arg)]) -> LessonError {
         LessonError { line: self.line, column: self.column, message: say(key, args) }
     }
 }
 
-/// A stretch of a lesson's source.
+/// A span of a lesson's source.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Placed<'a> {
-    /// What stands there.
+pub(super) struct Span<'a> {
+    /// The source text.
     pub text: &'a str,
-    /// Where it begins.
+    /// The position of the first character.
     pub place: Place,
 }
 
-impl<'a> Placed<'a> {
+impl<'a> Span<'a> {
     /// Whether this is the keyword, in any letter case.
     pub fn is(self, keyword: &str) -> bool {
         self.text.eq_ignore_ascii_case(keyword)
     }
 
-    /// The items of a list that is separated by spaces, commas or semicolons, with or without brackets.
-    pub fn items(self) -> impl Iterator<Item = Placed<'a>> {
+    /// Returns the items of a list that is separated by spaces, commas or semicolons, with or without brackets.
+    pub fn items(self) -> impl Iterator<Item = Span<'a>> {
         let items = self.text.split(|c: char| c.is_whitespace() || ",;[]{}".contains(c));
         items.filter(|item| !item.is_empty()).map(move |item| self.part(item))
     }
@@ -67,14 +67,14 @@ impl<'a> Placed<'a> {
         Some((self.part(&self.text[..at]).trim(), self.part(&self.text[at + word.len()..]).trim()))
     }
 
-    /// A stretch of a lesson's source.
+    /// Creates the span for a byte range of the source.
     pub fn within(source: &'a str, range: Range<usize>) -> Self {
         let start = Place { line: 1, column: 1 };
-        let whole = Placed { text: source, place: start };
+        let whole = Span { text: source, place: start };
         whole.part(&source[range])
     }
 
-    /// A part of this stretch. The text must be a slice of this one: its address says where it stands.
+    /// Returns a subspan. `part` must be a slice of this span's text, because its address determines its position.
     pub fn part(self, part: &'a str) -> Self {
         let before = &self.text[..part.as_ptr().addr() - self.text.as_ptr().addr()];
         let place = match before.rsplit_once('\n') {
@@ -84,39 +84,39 @@ impl<'a> Placed<'a> {
                 column: 1 + line.chars().count(),
             },
         };
-        Placed { text: part, place }
+        Span { text: part, place }
     }
 
-    /// Without white space at both ends.
+    /// Trims whitespace from both ends.
     pub fn trim(self) -> Self {
         self.part(self.text.trim())
     }
 
-    /// Without a comment, which goes from a `#` between spaces to the end of the line.
+    /// Removes a trailing comment, which starts at a `#` surrounded by whitespace.
     pub fn without_comment(self) -> Self {
         let is_comment = |&(at, _): &(usize, &str)| {
-            let is_apart = |c: Option<char>| c.is_none_or(char::is_whitespace);
-            is_apart(self.text[..at].chars().next_back()) && is_apart(self.text[at + 1..].chars().next())
+            let is_boundary = |c: Option<char>| c.is_none_or(char::is_whitespace);
+            is_boundary(self.text[..at].chars().next_back()) && is_boundary(self.text[at + 1..].chars().next())
         };
         let end = self.text.match_indices('#').find(is_comment);
         self.part(&self.text[..end.map_or(self.text.len(), |(at, _)| at)])
     }
 
-    /// The lines.
-    pub fn lines(self) -> impl Iterator<Item = Placed<'a>> {
+    /// Returns a span for each line.
+    pub fn lines(self) -> impl Iterator<Item = Span<'a>> {
         self.text.lines().enumerate().map(move |(index, text)| {
             let column = if index == 0 { self.place.column } else { 1 };
-            Placed { text, place: Place { line: self.place.line + index, column } }
+            Span { text, place: Place { line: self.place.line + index, column } }
         })
     }
 
-    /// What stands before and after the separator, trimmed.
+    /// Splits at the first separator and trims both sides.
     pub fn split_once(self, separator: &str) -> Option<(Self, Self)> {
         let (before, after) = self.text.split_once(separator)?;
         Some((self.part(before).trim(), self.part(after).trim()))
     }
 
-    /// The first word and the rest, trimmed; empty where there is none.
+    /// Splits off the first word and trims the rest. Either may be empty.
     pub fn word(self) -> (Self, Self) {
         let text = self.trim();
         let end = text.text.find(char::is_whitespace).unwrap_or(text.text.len());
@@ -124,24 +124,24 @@ impl<'a> Placed<'a> {
         (text.part(word), text.part(rest).trim())
     }
 
-    /// What stands before the last occurrence of a separator and after it, trimmed.
+    /// Splits at the last separator and trims both sides.
     pub fn rsplit_once(self, separator: &str) -> Option<(Self, Self)> {
         let (before, after) = self.text.rsplit_once(separator)?;
         Some((self.part(before).trim(), self.part(after).trim()))
     }
 
-    /// The rest of the text if it begins with this.
+    /// Removes a prefix, ignoring ASCII case, and trims the rest.
     pub fn strip_prefix(self, prefix: &str) -> Option<Self> {
         let (start, rest) = self.text.split_at_checked(prefix.len())?;
         start.eq_ignore_ascii_case(prefix).then(|| self.part(rest).trim())
     }
 
-    /// The rest of the text if it ends with this.
+    /// Removes a suffix and trims the rest.
     pub fn strip_suffix(self, suffix: &str) -> Option<Self> {
         self.text.strip_suffix(suffix).map(|rest| self.part(rest).trim())
     }
 
-    /// What stands before the last sign that opens something and is not closed, and after it, trimmed.
+    /// Splits at the last unmatched `open` character and trims both sides.
     pub fn split_before_open(self, open: char, close: char) -> Option<(Self, Self)> {
         let mut closed = 0_usize;
         for (at, c) in self.text.char_indices().rev() {
@@ -158,7 +158,7 @@ impl<'a> Placed<'a> {
         None
     }
 
-    /// The pieces between separators, trimmed. A separator within parentheses or brackets separates nothing.
+    /// Splits at each separator outside parentheses, brackets and braces, and trims the pieces.
     pub fn split(self, separator: char) -> Vec<Self> {
         let (mut pieces, mut start, mut depth) = (Vec::new(), 0, 0_usize);
         for (at, c) in self.text.char_indices() {
@@ -176,21 +176,21 @@ impl<'a> Placed<'a> {
         pieces
     }
 
-    /// The whole number that stands here.
+    /// Parses a positive integer.
     pub fn number(self) -> Result<u32, LessonError> {
-        // Far below `u32::MAX`, so that the numbers after it are numbers too.
+        // Far below `u32::MAX`, so that counting up from it cannot overflow.
         const MAX: u32 = 999_999;
         let number = self.text.parse().ok().filter(|number| (1..=MAX).contains(number));
         number.ok_or_else(|| self.error("lesson-number", &[("text", self.text.into()), ("max", MAX.into())]))
     }
 
-    /// The error that stands here.
+    /// Creates an error at the start of this span.
     pub fn error(self, key: &str, args: &[(&str, Arg)]) -> LessonError {
         self.place.error(key, args)
     }
 
-    /// The error that stands here and quotes what does.
-    pub fn complaint(self, key: &str) -> LessonError {
+    /// Creates an error at the start of this span that quotes its text.
+    pub fn quoting_error(self, key: &str) -> LessonError {
         self.error(key, &[("text", self.text.into())])
     }
 }

@@ -1,11 +1,11 @@
-//! The other ways in which people write a script's keywords, message kinds and arrows.
+//! Alternative spellings of a script's keywords, message kinds and arrows.
 
-use super::source::Placed;
+use super::source::Span;
 use crate::protocol::MessageKind;
 use crate::text::{Notation, Terms, in_english};
 
-/// The standard spelling of a keyword.
-pub(super) fn keyword(word: Placed<'_>) -> String {
+/// Returns the standard spelling of a keyword.
+pub(super) fn keyword(word: Span<'_>) -> String {
     match word.text.to_lowercase().as_str() {
         "reboot" | "recover" | "restarts" | "reboots" | "recovers" => "restart",
         "kill" | "fail" | "crashes" | "fails" => "crash",
@@ -22,12 +22,12 @@ pub(super) fn keyword(word: Placed<'_>) -> String {
     .to_owned()
 }
 
-/// The same for the first word of a line, where a node may be called `Drop` or `reboot`.
-pub(super) fn opening(notation: &Notation<'_>, word: Placed<'_>) -> String {
+/// Like [`keyword`], for the first word of a line. A node name such as `Drop` or `reboot` is left unchanged.
+pub(super) fn first_word(notation: &Notation<'_>, word: Span<'_>) -> String {
     if notation.setup.node_named(word.text).is_some() { word.text.to_owned() } else { keyword(word) }
 }
 
-/// A message kind by the lesson's own term, or else by any name that fits a message of the protocol.
+/// Finds a message kind by the lesson's own term, or else by any other name for a message of the protocol.
 pub(super) fn kind(notation: &Notation<'_>, name: &str) -> Option<MessageKind> {
     use MessageKind::{Accept, Accepted, Prepare, Promise, Reject, Success};
     in_english(|| {
@@ -51,7 +51,7 @@ pub(super) fn kind(notation: &Notation<'_>, name: &str) -> Option<MessageKind> {
 }
 
 /// Splits a message at its arrow.
-pub(super) fn arrow(text: Placed<'_>) -> Option<(Placed<'_>, Placed<'_>)> {
+pub(super) fn arrow(text: Span<'_>) -> Option<(Span<'_>, Span<'_>)> {
     let arrows = ["->>", "->", "→", "=>", "–>", "—>", "⟶", "⇒", "⟹", "➔", "➜", "↦"];
     let (before, after) =
         arrows.into_iter().find_map(|arrow| text.rsplit_once(arrow)).or_else(|| text.rsplit_at_word("to"))?;

@@ -1,20 +1,20 @@
 //! Parses the lines of a `run` block.
 
 use super::script::{About, Command, Line, Order, Verb};
-use super::source::Placed;
-use super::synonyms::{keyword, opening};
+use super::source::Span;
+use super::synonyms::{keyword, first_word};
 use super::{LessonError, expect, given, pattern, synonyms};
 use crate::protocol::{Act, Link, MessageKind, NodeId, NodeSet, Role, Timer, Value};
 use crate::sim::Event;
 use crate::text::Notation;
 
-/// Reads the content of a `run` block.
-pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Vec<Line>, LessonError> {
+/// Parses the content of a `run` block.
+pub(super) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line>, LessonError> {
     let lines = block.lines().map(|line| line.without_comment().trim());
     let lines: Vec<_> = lines
         .filter(|line| !line.text.is_empty() && !line.text.starts_with('#') && !line.text.starts_with("//"))
         .collect();
-    let is_given = |line: &Placed<'_>| {
+    let is_given = |line: &Span<'_>| {
         line.word().0.is("given") && notation.setup.node_named(line.word().0.text).is_none()
     };
     lines
@@ -25,7 +25,7 @@ pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Vec<Li
                     .events(line.place)?;
                 Ok(Line { place: line.place, order: Order::Do(vec![Command::Given(events)]) })
             }
-            // A value may contain `#1`, so this is a comment only if the line makes no sense with it.
+            // A value may contain `#1`, so ` #` starts a comment only if the whole line does not parse.
             line => parse_line(notation, line).or_else(|error| {
                 line.split_once(" #").map_or(Err(error), |(code, _)| parse_line(notation, code))
             }),
@@ -33,19 +33,19 @@ pub(super) fn parse(notation: &Notation<'_>, block: Placed<'_>) -> Result<Vec<Li
         .collect()
 }
 
-fn parse_line(notation: &Notation<'_>, text: Placed<'_>) -> Result<Line, LessonError> {
+fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonError> {
     let order = match text.word() {
-        (word, rest) if opening(notation, word) == "expect" => Order::Expect(expect::parse(notation, rest)?),
+        (word, rest) if first_word(notation, word) == "expect" => Order::Expect(expect::parse(notation, rest)?),
         _ if text.is("answer") => Order::Answer,
         _ => Order::Do(commands(notation, text)?),
     };
     Ok(Line { place: text.place, order })
 }
 
-/// Reads an order to the network or to a node.
-pub(super) fn commands(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Command>, LessonError> {
+/// Parses a line that commands the network or a node.
+pub(super) fn commands(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
     let (first, rest) = text.word();
-    let first = opening(notation, first);
+    let first = first_word(notation, first);
     if let Some(verb) = Verb::named(&first) {
         if let Some(kind) = every(rest) {
             return Ok(vec![Command::MoveEvery(verb, pattern::kind(notation, kind)?)]);
@@ -64,13 +64,13 @@ pub(super) fn commands(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<
         "mend" | "heal" if first == "mend" || notation.setup.node_named("heal").is_none() => {
             Event::Mend(link(notation, rest)?)
         }
-        _ => return Ok(vec![addressed_deed(notation, text)?]),
+        _ => return Ok(vec![addressed_action(notation, text)?]),
     };
     Ok(vec![Command::Happen(event)])
 }
 
-/// Reads what a node does: `A prepares 8`, `A sends accept`, `A wants foo`.
-fn deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonError> {
+/// Parses a node's action, such as `A prepares 8`, `A sends accept` or `A wants foo`.
+fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, LessonError> {
     let (name, rest) = text.word();
     let (verb, object) = rest.word();
     let verb = keyword(verb);
@@ -78,7 +78,7 @@ fn deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonErro
     if !["prepares", "sends", "wants", "asks", "crash", "restart"].contains(&verb)
         && About::named(verb).is_none()
     {
-        return Err(text.complaint("lesson-unknown-line"));
+        return Err(text.quoting_error("lesson-unknown-line"));
     }
     let node = pattern::node(notation, name)?;
     // `A sends prepare 8` means `A prepares 8`.
@@ -92,11 +92,11 @@ fn deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonErro
     let event = match (verb, object.text) {
         ("crash", "") => Event::Crash(node),
         ("restart", "") => Event::Restart(node),
-        ("crash" | "restart", _) => return Err(text.complaint("lesson-unknown-line")),
+        ("crash" | "restart", _) => return Err(text.quoting_error("lesson-unknown-line")),
         ("asks", "") => Event::Act(node, Act::Ask),
         ("prepares", "") => return Ok(Command::PrepareNext(node)),
         ("prepares", _) => {
-            let round = match pattern::leading_number(notation, object) {
+            let round = match pattern::leading_ballot(notation, object) {
                 Ok((Some(number), rest)) if rest.text.is_empty() && number.proposer == Some(node) => {
                     number.round
                 }
@@ -115,27 +115,27 @@ fn deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonErro
             MessageKind::Success => Event::Act(node, Act::SendSuccess),
             MessageKind::Check => Event::Act(node, Act::SendCheck),
             MessageKind::CanCommit => Event::Act(node, Act::Begin),
-            // Only Gray's coordinator says it like this; a proposer prepares with a number.
+            // Only Gray's commit coordinator sends a bare prepare. A proposer's prepare has a ballot.
             MessageKind::Prepare if notation.setup.role(node) == Role::Coordinator => {
                 Event::Act(node, Act::Begin)
             }
             MessageKind::Commit => Event::Act(node, Act::SendCommit),
             MessageKind::Abort => Event::Act(node, Act::SendAbort),
-            _ => return Err(object.complaint("lesson-not-sent-by-itself")),
+            _ => return Err(object.quoting_error("lesson-not-sent-by-itself")),
         },
         _ => Event::Request(node, Value::new(object.text)),
     };
     Ok(Command::Happen(event))
 }
 
-/// What follows the word `every`, if it stands here.
-fn every(text: Placed<'_>) -> Option<Placed<'_>> {
+/// Returns the text after a leading `every`, if present.
+fn every(text: Span<'_>) -> Option<Span<'_>> {
     let (word, rest) = text.word();
     (keyword(word) == "every").then_some(rest)
 }
 
-/// Reads `TIMER NODE`, `TIMER NODE, NODE` or `every TIMER`.
-fn fire(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Command>, LessonError> {
+/// Parses `TIMER NODE`, `TIMER NODE, NODE` or `every TIMER`.
+fn fire(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
     if let Some(all) = every(text) {
         return Ok(vec![Command::FireEvery(timer(all)?)]);
     }
@@ -144,19 +144,19 @@ fn fire(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<Command>, Lesso
     each(notation, names, |node| Event::Fire(node, timer))
 }
 
-fn timer(name: Placed<'_>) -> Result<Timer, LessonError> {
+fn timer(name: Span<'_>) -> Result<Timer, LessonError> {
     Timer::named(&name.text.to_lowercase()).ok_or_else(|| {
         let known = Timer::ALL.map(Timer::key).join(", ");
         name.error("lesson-unknown-timer", &[("text", name.text.into()), ("timers", known.into())])
     })
 }
 
-/// Two nodes with a dash between them. Names may contain dashes too.
-fn link(notation: &Notation<'_>, text: Placed<'_>) -> Result<Link, LessonError> {
+/// Parses two nodes separated by a dash. Their names may also contain dashes.
+fn link(notation: &Notation<'_>, text: Span<'_>) -> Result<Link, LessonError> {
     const SPLITS_MAX: usize = 24;
     // Links have no direction.
     if text.text.contains(" -> ") {
-        return Err(text.complaint("lesson-bad-link"));
+        return Err(text.quoting_error("lesson-bad-link"));
     }
     let dashes =
         ["-", "–", "—", "--", "<->", "↔", ","].into_iter().flat_map(|dash| text.text.match_indices(dash));
@@ -167,28 +167,28 @@ fn link(notation: &Notation<'_>, text: Placed<'_>) -> Result<Link, LessonError> 
         .collect();
     match links.iter().flatten().collect::<Vec<_>>()[..] {
         [link] => Ok(*link),
-        [] => links.first().cloned().unwrap_or_else(|| Err(text.complaint("lesson-bad-link"))),
-        _ => Err(text.complaint("lesson-ambiguous-link")),
+        [] => links.first().cloned().unwrap_or_else(|| Err(text.quoting_error("lesson-bad-link"))),
+        _ => Err(text.quoting_error("lesson-ambiguous-link")),
     }
 }
 
-fn groups(notation: &Notation<'_>, text: Placed<'_>) -> Result<Vec<NodeSet>, LessonError> {
-    let group = |names: Placed<'_>| names.items().map(|name| pattern::node(notation, name)).collect();
+fn groups(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<NodeSet>, LessonError> {
+    let group = |names: Span<'_>| names.items().map(|name| pattern::node(notation, name)).collect();
     text.split('|').into_iter().map(group).collect()
 }
 
-/// A node's own step. A broadcast may name its receivers: `A sends accept to a1, a2`.
-fn addressed_deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, LessonError> {
+/// Parses a node's action, where a broadcast may name its receivers: `A sends accept to a1, a2`.
+fn addressed_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, LessonError> {
     let (verb, object) = text.word().1.word();
     let has_receivers =
         ["prepares", "sends"].contains(&keyword(verb).as_str()) && synonyms::arrow(object).is_some();
     match synonyms::arrow(text).filter(|_| has_receivers) {
-        None => deed(notation, text),
+        None => node_action(notation, text),
         Some((step, to)) if to.is("all") && notation.setup.node_named(to.text).is_none() => {
-            deed(notation, step)
+            node_action(notation, step)
         }
         Some((step, to)) => Ok(Command::Multicast(
-            Box::new(deed(notation, step)?),
+            Box::new(node_action(notation, step)?),
             pattern::nodes(notation, to)?.into_iter().collect(),
         )),
     }
@@ -196,7 +196,7 @@ fn addressed_deed(notation: &Notation<'_>, text: Placed<'_>) -> Result<Command, 
 
 fn each(
     notation: &Notation<'_>,
-    names: Placed<'_>,
+    names: Span<'_>,
     event: impl Fn(NodeId) -> Event,
 ) -> Result<Vec<Command>, LessonError> {
     Ok(pattern::nodes(notation, names)?.into_iter().map(event).map(Command::Happen).collect())

@@ -4,43 +4,43 @@
 //! reach the outcome that the author claims, and the page links to it.
 
 use super::expect::{self, Evidence};
-use super::source::{Place, Placed};
+use super::source::{Place, Span};
 use super::{Expectation, Item, Lesson, LessonError, Run};
 use crate::protocol::Setup;
 use crate::sim::{Event, History, transpose};
 use crate::text::{Notation, Terms};
 use std::rc::Rc;
 
-/// A trial as its author writes it, `{promises: none; chosen = foo, bar}`.
+/// A counterfactual run as its author specifies it, such as `{promises: none; chosen = foo, bar}`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trial {
-    /// Where it stands.
+    /// The position in the source.
     pub place: Place,
-    /// The cluster, with something otherwise.
+    /// The lesson's cluster with the trial's settings applied.
     pub setup: Rc<Setup>,
-    /// What is otherwise, `promises none`; empty if it is more than one thing.
+    /// The changed setting, such as `promises none`; empty if several settings change.
     pub change: String,
-    /// What must come of it, all at once.
+    /// The facts that must all hold in the same state.
     pub facts: Vec<Expectation>,
 }
 
-/// A trial that was played, of one answer.
+/// The result of playing the trial of one answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tried {
-    /// The part that asks, by its index.
+    /// The index of the part that contains the question.
     pub part: usize,
-    /// The question, by its place among the part's items.
+    /// The index of the question among the part's items.
     pub item: usize,
-    /// The wrong answer, by its index.
+    /// The index of the wrong answer.
     pub choice: usize,
-    /// The cluster, with something otherwise.
+    /// The lesson's cluster with the trial's settings applied.
     pub setup: Rc<Setup>,
-    /// What happened there, up to the moment at which the facts held.
+    /// The events on that cluster, up to the moment at which the facts hold.
     pub events: Vec<Event>,
 }
 
-/// Reads what stands in braces: settings, written as in the lesson's head, and then what comes of them.
-pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Trial, LessonError> {
+/// Parses the text in braces: settings in front-matter syntax, followed by the expected facts.
+pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Trial, LessonError> {
     let mut setup = notation.setup.clone();
     let cluster = setup.cluster();
     let keys: Vec<&str> = cluster.rules().into_iter().chain(cluster.settings()).map(|(key, _)| key).collect();
@@ -49,21 +49,21 @@ pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Trial, 
         match piece.split_once(":").filter(|(key, _)| keys.contains(&key.text)) {
             Some((key, value)) => {
                 let set = setup.cluster_mut().set(key.text, value.text);
-                set.map_err(|_| value.complaint("lesson-bad-setting"))?;
+                set.map_err(|_| value.quoting_error("lesson-bad-setting"))?;
                 changes.push([key.text, " ", value.text].concat());
             }
             None => facts.push(expect::parse(notation, piece)?),
         }
     }
-    // Facts speak of nodes by their places, and the lesson's events happen to them.
+    // Facts and events refer to nodes by index, so the changed cluster must have the same nodes.
     let has_same_nodes = notation
         .setup
         .nodes()
         .map(|node| notation.setup.name(node))
         .eq(setup.nodes().map(|node| setup.name(node)));
-    let is_sound =
+    let is_valid =
         setup != *notation.setup && has_same_nodes && !facts.is_empty() && setup.cluster().validate().is_ok();
-    if is_sound {
+    if is_valid {
         let change = if changes.len() == 1 { changes.remove(0) } else { String::new() };
         Ok(Trial { place: text.place, setup: Rc::new(setup), change, facts })
     } else {
@@ -71,7 +71,7 @@ pub(super) fn parse(notation: &Notation<'_>, text: Placed<'_>) -> Result<Trial, 
     }
 }
 
-/// Plays the trials of a lesson that has been played, and says which of them do not come out as they should.
+/// Plays the trials of a lesson that has already been played. Returns the successful trials and the failures.
 pub(super) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<LessonError>) {
     let mut history = History::new(Rc::clone(&lesson.setup));
     for event in &run.events {
@@ -90,7 +90,7 @@ pub(super) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<LessonError>)
     (tried, failures)
 }
 
-/// The trials, each with its part, its item and its answer.
+/// Returns each trial with the indices of its part, item and answer.
 fn trials(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, usize, &Trial)> {
     let items = lesson.parts.iter().enumerate().flat_map(|(part, content)| {
         content.items.iter().enumerate().map(move |(item, content)| (part, item, content))
@@ -105,21 +105,22 @@ fn trials(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, usize, &Trial)
 }
 
 impl Trial {
-    /// The events of the lesson's run, as far as they can happen here, up to the moment at which the facts hold. That is after
-    /// the question, which is asked when so many events of the lesson have happened. Facts that come true in the lesson
-    /// itself prove nothing.
+    /// Replays the lesson's events on the changed cluster, skipping those that are not enabled, until the facts hold.
+    /// They must hold after the question, which is asked after `asked` events. Facts that also hold in the lesson
+    /// itself prove nothing and are an error.
     fn play(&self, lesson: &History, terms: Terms, asked: usize) -> Result<Vec<Event>, LessonError> {
-        if self.comes_true(lesson, terms, asked).is_ok() {
+        if self.events_until_facts_hold(lesson, terms, asked).is_ok() {
             return Err(self.place.error("lesson-trial-idle", &[]));
         }
-        let there = transpose(lesson, &self.setup);
-        let asked = asked - there.refused.iter().filter(|&&step| step <= asked).count();
-        self.comes_true(&there.history, terms, asked)
+        let replayed = transpose(lesson, &self.setup);
+        let asked = asked - replayed.refused.iter().filter(|&&step| step <= asked).count();
+        self.events_until_facts_hold(&replayed.history, terms, asked)
             .map_err(|why| self.place.error("lesson-trial-fails", &[("why", why.into())]))
     }
 
-    /// The events up to the first moment after so many at which the facts hold; or what is there instead at the end.
-    fn comes_true(&self, history: &History, terms: Terms, asked: usize) -> Result<Vec<Event>, String> {
+    /// Returns the events up to the first moment after `asked` events at which the facts hold. The error describes the
+    /// mismatch in the final state.
+    fn events_until_facts_hold(&self, history: &History, terms: Terms, asked: usize) -> Result<Vec<Event>, String> {
         let notation = Notation { setup: history.world().setup(), terms };
         let (mut events, mut why) = (Vec::new(), String::new());
         for moment in history.line().iter().map(|id| history.moment(*id)) {

@@ -5,24 +5,24 @@ use super::script::Order;
 use super::{Choice, Item, LessonError, Question};
 use crate::text::Arg;
 
-/// Which answer to a question the core found right.
+/// The answer to a question that the simulator found to be correct.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Verdict {
-    /// The part that asks, by its index.
+    /// The index of the part that contains the question.
     pub part: usize,
-    /// The question, by its place among the part's items.
+    /// The index of the question among the part's items.
     pub item: usize,
-    /// The answer that is right, by its index.
+    /// The index of the correct answer.
     pub choice: usize,
-    /// How many events have happened when that is seen.
+    /// The number of events after which the question is decided.
     pub events: usize,
 }
 
-/// A line of a part's script: the item that it stands in, and its place there.
+/// The position of a script line in a part: the index of its item, and its index within that item.
 pub(super) type LineId = (usize, usize);
 
-/// When a question of a part is decided: at the line `answer`, or else after the first line at which something
-/// happens, before the core is asked anything else.
+/// Returns the line at which a question is decided: the `answer` line, or else the first line with a step. Only lines
+/// before the next computed question count.
 pub(super) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
     let asks = |item: &Item| matches!(item, Item::Ask(question) if question.is_computed());
     let script = items.iter().enumerate().skip(question + 1).take_while(|(_, item)| !asks(item));
@@ -33,19 +33,19 @@ pub(super) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
         _ => Vec::new(),
     });
     let lines: Vec<(LineId, &Order)> = lines.collect();
-    let first = |is_it: fn(&Order) -> bool| lines.iter().find(|(_, order)| is_it(order)).map(|(id, _)| *id);
+    let first = |predicate: fn(&Order) -> bool| lines.iter().find(|(_, order)| predicate(order)).map(|(id, _)| *id);
     first(|order| matches!(order, Order::Answer)).or_else(|| first(Order::is_step))
 }
 
-/// The answer that is right now. Exactly one must be, and no other may be marked so.
+/// Returns the answer whose facts hold. Exactly one must hold, and no other answer may be marked as correct.
 pub(super) fn judge(question: &Question, evidence: &Evidence<'_>) -> Result<usize, LessonError> {
-    let contradicts = |choice: &Choice| choice.facts.iter().find_map(|fact| fact.check(evidence).err());
+    let first_failure = |choice: &Choice| choice.facts.iter().find_map(|fact| fact.check(evidence).err());
     let found: Vec<(usize, Option<LessonError>)> = question
         .choices
         .iter()
         .enumerate()
         .filter(|(_, choice)| !choice.facts.is_empty())
-        .map(|(index, choice)| (index, contradicts(choice)))
+        .map(|(index, choice)| (index, first_failure(choice)))
         .collect();
     for (index, error) in &found {
         if let (true, Some(error)) = (question.choices[*index].is_right, error) {

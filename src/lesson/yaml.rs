@@ -1,10 +1,11 @@
 //! Splits front matter into keys and values.
 //!
-//! Each entry is read as YAML by itself. An entry that is not valid YAML, such as `title: Paxos: one vote`, means the
-//! text after its first colon. So does unquoted free text, in which `#3`, `*this*` and `[that]` are not YAML syntax.
+//! Each entry is parsed as YAML separately. If an entry is not valid YAML, such as `title: Paxos: one vote`, its value
+//! is the text after the first colon. The same applies to unquoted free text, in which `#3`, `*this*` and `[that]` are
+//! not YAML syntax.
 
 use super::LessonError;
-use super::source::{Place, Placed};
+use super::source::{Place, Span};
 use yaml_rust2::parser::{Event, Parser};
 
 const FREE_TEXT: [&str; 3] = ["title", "summary", "chapter"];
@@ -12,24 +13,24 @@ const FREE_TEXT: [&str; 3] = ["title", "summary", "chapter"];
 const VALUE_LISTS: [&str; 4] = ["proposers", "servers", "participants", "operations"];
 
 pub(super) struct Pair {
-    /// In lower case, with hyphens.
+    /// The key in lower case, with hyphens between words.
     pub key: String,
     pub key_place: Place,
-    /// The items of a list are joined with semicolons.
+    /// The value as text. The items of a list are joined with semicolons.
     pub value: String,
     pub value_place: Place,
 }
 
-/// The entries that have a value, and the offset at which the body starts.
+/// Returns the entries that have a value, and the offset at which the body starts.
 pub(super) fn read(source: &str) -> Result<(Vec<Pair>, usize), LessonError> {
-    let whole = Placed::within(source, 0..source.len());
+    let whole = Span::within(source, 0..source.len());
     let mut lines = whole.lines().skip_while(|line| line.text.trim().is_empty());
-    let is_delimiter = |line: &Placed<'_>| ["---", "..."].contains(&line.without_comment().text.trim());
+    let is_delimiter = |line: &Span<'_>| ["---", "..."].contains(&line.without_comment().text.trim());
     let missing = || whole.error("lesson-no-head", &[]);
     lines.next().filter(is_delimiter).ok_or_else(missing)?;
-    let mut entries: Vec<Vec<Placed<'_>>> = Vec::new();
+    let mut entries: Vec<Vec<Span<'_>>> = Vec::new();
     for line in lines {
-        let is_block_text = |entry: &&mut Vec<Placed<'_>>| {
+        let is_block_text = |entry: &&mut Vec<Span<'_>>| {
             let first = entry[0].trim();
             line.trim().place.column > first.place.column
                 && first.split_once(":").is_some_and(|(_, it)| [">", "|", ">-", "|-"].contains(&it.text))
@@ -58,7 +59,7 @@ pub(super) fn read(source: &str) -> Result<(Vec<Pair>, usize), LessonError> {
     Err(missing())
 }
 
-fn entry(lines: &[Placed<'_>]) -> Result<Vec<Pair>, LessonError> {
+fn entry(lines: &[Span<'_>]) -> Result<Vec<Pair>, LessonError> {
     let mut pair = literal(lines[0])?;
     let is_yaml = lines.len() > 1
         || match pair.key.as_str() {
@@ -75,14 +76,15 @@ fn entry(lines: &[Placed<'_>]) -> Result<Vec<Pair>, LessonError> {
     Ok(vec![pair])
 }
 
-fn literal(line: Placed<'_>) -> Result<Pair, LessonError> {
+fn literal(line: Span<'_>) -> Result<Pair, LessonError> {
     let line = line.without_comment().trim();
-    let (key, value) = line.split_once(":").ok_or_else(|| line.complaint("lesson-bad-head-line"))?;
+    let (key, value) = line.split_once(":").ok_or_else(|| line.quoting_error("lesson-bad-head-line"))?;
     let name = key.text.trim_matches(['"', '\'']).to_lowercase().replace(['_', ' '], "-");
     Ok(Pair { key: name, key_place: key.place, value: value.text.to_owned(), value_place: value.place })
 }
 
-/// The value of a YAML mapping with one key, as text. Up to `nesting` levels deep, `A: foo` becomes `A wants foo`.
+/// Returns the value of a YAML mapping with one key, as text. Up to `nesting` levels deep, `A: foo` becomes `A wants
+/// foo`.
 fn value(yaml: &str, nesting: usize) -> Option<String> {
     let mut parser = Parser::new_from_str(yaml);
     let (mut items, mut mappings, mut key) = (Vec::new(), 0, None);
@@ -111,7 +113,7 @@ fn value(yaml: &str, nesting: usize) -> Option<String> {
     items.get(1..).filter(|values| !values.is_empty()).map(|values| values.join("; "))
 }
 
-/// A value as it must be written to be read back unchanged.
+/// Quotes a value if necessary, so that it is read back unchanged.
 pub(super) fn quoted(value: &str) -> String {
     if value.starts_with(['"', '\'']) || value.contains(" #") {
         serde_json::json!(value).to_string()

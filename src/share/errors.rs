@@ -30,7 +30,7 @@ impl RouteError {
     }
 }
 
-/// How long something is, and how long it may be.
+/// Returns the message arguments for an actual length and its limit.
 fn lengths(length: usize, max: usize) -> [(&'static str, Arg); 2] {
     [("length", length.to_string().into()), ("max", max.to_string().into())]
 }
@@ -42,7 +42,7 @@ impl LinkError {
             LinkError::TooLong(length) => say("problem-link-long", &lengths(length, LINK_MAX)),
             LinkError::Damaged => say("problem-link-damaged", &[]),
             LinkError::Newer => say("problem-link-newer", &[]),
-            LinkError::Cluster(error) => config_words(error),
+            LinkError::Cluster(error) => config_message(error),
             LinkError::Run(error) => error.words(),
         }
     }
@@ -63,8 +63,8 @@ impl FileError {
             FileError::Newer(version) => {
                 say("problem-file-newer", &[("version", version.to_string().into())])
             }
-            FileError::Member { event, bad } => member_words(*event, bad),
-            FileError::Cluster(error) => config_words(*error),
+            FileError::Member { event, bad } => member_message(*event, bad),
+            FileError::Cluster(error) => config_message(*error),
             FileError::Run(error) => error.words(),
         }
     }
@@ -89,8 +89,8 @@ impl TraceError {
     }
 }
 
-fn member_words(event: Option<u32>, bad: &BadMember) -> String {
-    // No event has the number 0: what stands elsewhere stands in the file.
+fn member_message(event: Option<u32>, bad: &BadMember) -> String {
+    // Events are numbered from 1, so 0 means that the member is outside any event.
     let mut args = vec![("event", event.unwrap_or(0).into()), ("key", Arg::from(bad.key))];
     match &bad.found {
         Some(found) => {
@@ -127,12 +127,12 @@ impl ClusterError {
                 "problem-value",
                 &[("setting", setting.as_str().into()), ("value", shortened(value).into())],
             ),
-            ClusterError::Config(error) => config_words(*error),
+            ClusterError::Config(error) => config_message(*error),
         }
     }
 }
 
-fn config_words(error: ConfigError) -> String {
+fn config_message(error: ConfigError) -> String {
     let count = |key: &str, count: usize| say(key, &[("count", count.to_string().into())]);
     match error {
         ConfigError::Proposers(found) => count("config-proposers", found),
@@ -144,9 +144,9 @@ fn config_words(error: ConfigError) -> String {
         ConfigError::FirstNumber => say("config-first-number", &[]),
         ConfigError::Value => say("config-value", &[]),
         ConfigError::Switches(key) => {
-            let words = format!("cluster-{key}");
-            // Without the text of rules, as it stands in the address.
-            let setting = if has(&words) { say(&words, &[]) } else { key.to_owned() };
+            let label_key = format!("cluster-{key}");
+            // Fall back to the setting's key in URLs if the catalogue has no label for it.
+            let setting = if has(&label_key) { say(&label_key, &[]) } else { key.to_owned() };
             say("config-switches", &[("setting", setting.into())])
         }
     }

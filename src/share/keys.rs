@@ -4,21 +4,21 @@ use crate::protocol::Numbering;
 use crate::protocol::synod::{Adoption, Learning, Rejections};
 use crate::text::Terms;
 
-/// Words, and what each stands for.
+/// A table of names and their values.
 pub(super) type Table<T, const N: usize> = [(&'static str, T); N];
 
-/// How proposal numbers are compared.
+/// The ballot numbering schemes.
 pub(super) const NUMBERS: Table<Numbering, 2> = [("pairs", Numbering::Pairs), ("plain", Numbering::Plain)];
 
-/// What an acceptor does with what it refuses.
+/// The ways in which an acceptor can respond to a request that it rejects.
 pub(super) const REJECTIONS: Table<Rejections, 2> =
     [("silent", Rejections::Silent), ("answered", Rejections::Answered)];
 
-/// How learners find out.
+/// The ways in which learners are notified.
 pub(super) const LEARNING: Table<Learning, 2> =
     [("direct", Learning::Direct), ("proposer", Learning::ViaProposer)];
 
-/// Which value a proposer proposes.
+/// The rules for selecting the value that a proposer proposes.
 pub(super) const ADOPTION: Table<Adoption, 4> = [
     ("highest", Adoption::Highest),
     ("own", Adoption::Own),
@@ -26,7 +26,7 @@ pub(super) const ADOPTION: Table<Adoption, 4> = [
     ("most-frequent", Adoption::MostFrequent),
 ];
 
-/// Whose words are used.
+/// The terminologies.
 pub(super) const TERMS: Table<Terms, 6> = [
     ("standard", Terms::Standard),
     ("marshall", Terms::Marshall),
@@ -36,13 +36,13 @@ pub(super) const TERMS: Table<Terms, 6> = [
     ("krishnamurthy", Terms::Krishnamurthy),
 ];
 
-/// The word for a thing, and its place in the table, which is its number in links.
-pub(super) fn word_of<T: PartialEq, const N: usize>(table: &Table<T, N>, thing: &T) -> (usize, &'static str) {
-    let place = table.iter().position(|(_, other)| other == thing).expect("every variant is in its table");
-    (place, table[place].0)
+/// Returns a value's index in the table, which is its code in links, and its name.
+pub(super) fn index_and_name<T: PartialEq, const N: usize>(table: &Table<T, N>, value: &T) -> (usize, &'static str) {
+    let index = table.iter().position(|(_, other)| other == value).expect("every variant is in its table");
+    (index, table[index].0)
 }
 
-/// What a word stands for.
-pub(super) fn named<T: Copy, const N: usize>(table: &Table<T, N>, word: &str) -> Option<T> {
-    table.iter().find(|(other, _)| *other == word).map(|(_, thing)| *thing)
+/// Looks up a value by name.
+pub(super) fn named<T: Copy, const N: usize>(table: &Table<T, N>, name: &str) -> Option<T> {
+    table.iter().find(|(other, _)| *other == name).map(|(_, value)| *value)
 }

@@ -4,7 +4,7 @@
 //! therefore read under the rule that released versions had. If each of its steps is also possible under the corrected
 //! rule, the run continues under that one. Otherwise it keeps the old rule, which its cluster names as a deliberate bug.
 //!
-//! A writer marks a run as *corrected* if this procedure would change it. A marked run is read as it stands.
+//! A writer marks a run as *corrected* if this procedure would change it. A marked run is read without migration.
 
 use super::Run;
 use super::run::WEIGHT_MAX;
@@ -24,13 +24,14 @@ pub(super) fn read_unmarked<E>(listed: &Setup, read: impl Fn(Setup) -> Result<Ru
     }
 }
 
-/// Whether a run whose events are stored as they stand must be marked.
+/// Whether a run must be marked as corrected, because migration would otherwise change it.
 pub(super) fn needs_mark(run: &Run) -> bool {
     let released = run.setup.as_released().map(|setup| Run { setup: Rc::new(setup), ..run.clone() });
     released.and_then(|released| migrate(released, &run.setup)).is_some_and(|migrated| migrated != *run)
 }
 
-/// The run under the corrected rule if it is possible there, and otherwise as it is. `None` if it is not a valid run.
+/// Converts a run to the corrected rule if all its steps are possible there, and otherwise returns it unchanged.
+/// Returns `None` if the run is invalid.
 fn migrate(stored: Run, corrected: &Setup) -> Option<Run> {
     stored.check_moments().ok()?;
     let corrected = Rc::new(corrected.clone());
@@ -49,7 +50,7 @@ fn migrate(stored: Run, corrected: &Setup) -> Option<Run> {
             (old, new) = saved[&parent.index()].clone();
         }
         events = events.and_then(|mut events| {
-            let same = same_event(event, &old, &new).filter(|same| new.apply(same).is_ok())?;
+            let same = equivalent_event(event, &old, &new).filter(|same| new.apply(same).is_ok())?;
             events.push((*parent, same));
             Some(events)
         });
@@ -65,10 +66,10 @@ fn migrate(stored: Run, corrected: &Setup) -> Option<Run> {
     })
 }
 
-/// The event that does the same under the corrected rule.
-fn same_event(event: &Event, old: &World, new: &World) -> Option<Event> {
-    let same = translate_event(event, old, new, |id| same_message(old.packet(id)?, old, new))?;
-    // A proposer's own next ballot must still be its own.
+/// Returns the equivalent event under the corrected rule.
+fn equivalent_event(event: &Event, old: &World, new: &World) -> Option<Event> {
+    let same = translate_event(event, old, new, |id| equivalent_message(old.packet(id)?, old, new))?;
+    // A prepare with the proposer's default next ballot must also use the default under the corrected rule.
     let is_own = |world: &World, event: &Event| match event {
         Event::Act(node, act @ Act::Prepare { .. }) => world.acts(*node).contains(act),
         _ => false,
@@ -76,7 +77,7 @@ fn same_event(event: &Event, old: &World, new: &World) -> Option<Event> {
     (!is_own(old, event) || is_own(new, &same)).then_some(same)
 }
 
-fn same_message(packet: &Packet, old: &World, new: &World) -> Option<MsgId> {
+fn equivalent_message(packet: &Packet, old: &World, new: &World) -> Option<MsgId> {
     fn envelope<'a>(packet: &Packet, world: &'a World) -> impl PartialEq + use<'a> {
         let setup = world.setup();
         (setup.name(packet.from), setup.name(packet.to), packet.message.kind(), packet.is_held)

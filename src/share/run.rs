@@ -35,7 +35,7 @@ pub enum RunError {
     NotEnabled {
         /// The moment, which is also the number of the event, from 1.
         moment: u32,
-        /// Why the event can't happen.
+        /// The reason why the event is not enabled.
         why: NotEnabled,
     },
     /// This moment's parent is not an earlier moment.
@@ -55,16 +55,16 @@ impl Run {
     pub fn of(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
         let all = (0..u32::try_from(history.len()).expect("fewer than four billion moments")).map(MomentId);
         let all = all.filter(|&id| !history.glance(id).is_hidden);
-        Self::carrying(history, all, terms, schedule)
+        Self::from_moments(history, all, terms, schedule)
     }
 
     /// Captures only the current branch of a history.
     pub fn of_line(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
-        Self::carrying(history, history.line().iter().copied(), terms, schedule)
+        Self::from_moments(history, history.line().iter().copied(), terms, schedule)
     }
 
     /// Renumbers these moments in order. The initial moment comes first, and parents precede their children.
-    fn carrying(
+    fn from_moments(
         history: &History,
         moments: impl Iterator<Item = MomentId>,
         terms: Terms,
@@ -76,24 +76,24 @@ impl Run {
             let moment = history.moment(id);
             match (moment.parent, &moment.step) {
                 (Some(parent), Some(step)) => {
-                    // What follows a moment that is left out is left out too.
+                    // The descendants of an omitted moment are also omitted.
                     let Some(parent) = number[parent.index()] else { continue };
                     events.push((parent, step.event.clone()));
                 }
-                _ => debug_assert!(events.is_empty(), "only the start follows nothing"),
+                _ => debug_assert!(events.is_empty(), "only the initial moment has no parent"),
             }
             let count = u32::try_from(events.len()).expect("fewer than four billion moments");
             number[id.index()] = Some(MomentId(count));
         }
-        let carried = |id: MomentId| number[id.index()];
-        let end = history.line().last().copied().and_then(carried).unwrap_or(MomentId(0));
+        let renumbered = |id: MomentId| number[id.index()];
+        let end = history.line().last().copied().and_then(renumbered).unwrap_or(MomentId(0));
         Run {
             setup: Rc::clone(history.world().setup()),
             terms,
             schedule,
             events,
-            names: history.names().filter_map(|(id, name)| Some((carried(id)?, name.to_owned()))).collect(),
-            cursor: carried(history.cursor()).unwrap_or(end),
+            names: history.names().filter_map(|(id, name)| Some((renumbered(id)?, name.to_owned()))).collect(),
+            cursor: renumbered(history.cursor()).unwrap_or(end),
             end,
         }
     }
@@ -101,11 +101,11 @@ impl Run {
     /// Rebuilds the history by replaying every event.
     pub fn history(&self) -> Result<History, RunError> {
         self.check_moments()?;
-        let mut growing = Growing::new(&self.setup);
+        let mut builder = HistoryBuilder::new(&self.setup);
         for (parent, event) in &self.events {
-            growing.grow(*parent, event)?;
+            builder.grow(*parent, event)?;
         }
-        Ok(growing.finish(self))
+        Ok(builder.finish(self))
     }
 
     /// The events of the current branch, in order.
@@ -114,14 +114,14 @@ impl Run {
         Ok(self.path().into_iter().map(|at| &self.events[at.index() - 1].1).collect())
     }
 
-    /// Replays the current branch up to the first invalid event, calling `show` after each step. Returns the initial
+    /// Replays the current branch up to the first invalid event, calling `visit` after each step. Returns the initial
     /// state.
-    pub(super) fn play(&self, mut show: impl FnMut(&World, &Step)) -> World {
+    pub(super) fn play(&self, mut visit: impl FnMut(&World, &Step)) -> World {
         let start = World::new(Rc::clone(&self.setup));
         let mut world = start.clone();
         for event in self.line().unwrap_or_default() {
             let Ok(step) = world.apply(event) else { break };
-            show(&world, &step);
+            visit(&world, &step);
         }
         start
     }
@@ -131,7 +131,7 @@ impl Run {
         self.path().iter().position(|&at| at == self.cursor).map_or(0, |index| index + 1)
     }
 
-    /// The moments of the line after the start.
+    /// Returns the moments of the current branch, excluding the initial one.
     fn path(&self) -> Vec<MomentId> {
         let mut path = Vec::new();
         let mut at = self.end;
@@ -143,35 +143,35 @@ impl Run {
         path
     }
 
-    /// That the moments make a tree, and that those which are named are in it. An event may stand twice after one moment:
-    /// somebody has deleted what it led to, taken it again, and undone both.
+    /// Checks that the moments form a tree that contains the cursor, the end and every named moment. A moment may have
+    /// the same event twice: a user can delete a branch, repeat its event and undo both actions.
     pub(super) fn check_moments(&self) -> Result<(), RunError> {
         if let Some((moment, _)) = (1..).zip(&self.events).find(|(moment, (parent, _))| parent.0 >= *moment) {
             return Err(RunError::Parent(moment));
         }
         let named = self.names.iter().map(|(id, _)| *id);
-        if let Some(strange) = named.chain([self.end, self.cursor]).find(|id| id.index() > self.events.len())
+        if let Some(missing) = named.chain([self.end, self.cursor]).find(|id| id.index() > self.events.len())
         {
-            return Err(RunError::Moment(strange.0));
+            return Err(RunError::Moment(missing.0));
         }
         let is_on_line = self.cursor == MomentId(0) || self.path().contains(&self.cursor);
         if is_on_line { Ok(()) } else { Err(RunError::Moment(self.cursor.0)) }
     }
 }
 
-/// A history that grows event by event, and no larger than a page bears.
+/// Builds a history event by event, within the page's memory limit.
 #[derive(Clone, Debug)]
-pub(super) struct Growing {
+pub(super) struct HistoryBuilder {
     history: History,
     weight: usize,
 }
 
-impl Growing {
+impl HistoryBuilder {
     pub fn new(setup: &Rc<Setup>) -> Self {
-        Growing { history: History::new(Rc::clone(setup)), weight: 0 }
+        HistoryBuilder { history: History::new(Rc::clone(setup)), weight: 0 }
     }
 
-    /// The history with the run's names, branch and cursor, once all its events have been added.
+    /// Returns the history with the run's names, branch and cursor. All events must have been added.
     pub fn finish(self, run: &Run) -> History {
         let mut history = self.history;
         for (id, name) in &run.names {
@@ -183,7 +183,7 @@ impl Growing {
         history
     }
 
-    /// The state at a moment.
+    /// Returns the state at a moment.
     pub fn world(&self, moment: MomentId) -> &World {
         &self.history.moment(moment).world
     }
@@ -197,12 +197,12 @@ impl Growing {
     }
 }
 
-/// A state's contribution to the history's memory use.
+/// Estimates a state's contribution to the history's memory use.
 fn weight_of(before: &World, event: &Event, after: &World) -> usize {
     let ledger = after.ledger();
-    let notes = ledger.acceptances.len() + ledger.led.len() + ledger.learned.len() + ledger.proposed.len();
+    let ledger_entries = ledger.acceptances.len() + ledger.led.len() + ledger.learned.len() + ledger.proposed.len();
     let shares_ledger = std::ptr::eq(before.ledger(), ledger);
     let received = event.message().and_then(|id| before.packet(id)).map(|packet| packet.to);
-    let counts = received.is_some_and(|node| after.setup().role(node) == Role::Learner);
-    after.in_flight().len() + if shares_ledger && !counts { 0 } else { notes }
+    let is_learner = received.is_some_and(|node| after.setup().role(node) == Role::Learner);
+    after.in_flight().len() + if shares_ledger && !is_learner { 0 } else { ledger_entries }
 }

@@ -13,18 +13,18 @@ use crate::share::{
 };
 use crate::text::say;
 
-/// The page holds several copies of a download in memory.
+/// The size limit of an exported trace. The page holds several copies of a download in memory.
 const TRACE_MEGABYTES_MAX: u32 = 100;
 
-/// What comes of a request at once.
+/// The immediate result of a request.
 pub enum Begun {
-    /// The answer; none to what can't be understood.
+    /// The reply; `None` if the request is malformed or needs no reply.
     Answered(Option<String>),
-    /// It takes a while.
+    /// A search that must be advanced in slices.
     Job(Box<Job>),
 }
 
-/// Begins to do what is requested.
+/// Handles a request, either by answering it at once or by starting a job.
 pub fn begin(request: &str) -> Begun {
     begin_with(request, answer)
 }
@@ -43,24 +43,25 @@ pub(crate) fn begin_with(request: &str, answer: fn(&str) -> Option<String>) -> B
     };
     match job {
         Ok(job) => Begun::Job(Box::new(job)),
-        Err(words) => Begun::Answered(Some(write_reply(Reply::Failed(id, &words)))),
+        Err(message) => Begun::Answered(Some(write_reply(Reply::Failed(id, &message)))),
     }
 }
 
-/// Answers a request that takes no time. One that can't be understood has no number to answer to, or comes from another build.
+/// Answers a request that needs no job. Returns `None` if the request has no readable id. A request with an unexpected
+/// body is reported as coming from another build.
 pub fn answer(request: &str) -> Option<String> {
     let (id, request) = parse_request(request)?;
     let done = request.ok_or_else(|| say("problem-tools-other", &[])).and_then(|request| perform(&request));
     Some(match done {
         Ok(text) => write_reply(Reply::Done(id, &text)),
-        Err(words) => write_reply(Reply::Failed(id, &words)),
+        Err(message) => write_reply(Reply::Failed(id, &message)),
     })
 }
 
-/// The text that was asked for, or why it can't be had.
+/// Performs a request. Returns the resulting text or an error message.
 fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
     match request {
-        // A text that is too long for a code has none.
+        // A text that is too long for a QR code gets an empty reply.
         WorkerRequest::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
         WorkerRequest::Write(writing, run) => {
             let run = unpack(run)?;
@@ -80,11 +81,11 @@ fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
             let run = unpack(run)?;
             drafts::record(title, &run.history().map_err(RunError::words)?, run.terms)
         }
-        WorkerRequest::Lesson(source) => played(source),
-        WorkerRequest::Sound(source) => played(&drafts::without_errors(source)),
+        WorkerRequest::Lesson(source) => play_lesson(source),
+        WorkerRequest::Sound(source) => play_lesson(&drafts::without_errors(source)),
         WorkerRequest::OwnLink(source) => drafts::link(source),
         WorkerRequest::OwnSource(code) => drafts::source(code),
-        // It takes a while: `begin` begins it.
+        // Checks run as jobs, which `begin` starts.
         WorkerRequest::Check(_) => Err(say("problem-tools-other", &[])),
         WorkerRequest::Open(text) => match read_run(text) {
             Ok(run) => Ok(write_packed(&run)),
@@ -93,9 +94,9 @@ fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
     }
 }
 
-/// The lesson's code in links, then the packed lesson on a new line.
+/// Plays a lesson. Returns its code in links, followed by the packed lesson on a new line.
 #[expect(deprecated, reason = "the released reply is a packed lesson")]
-fn played(source: &str) -> Result<String, String> {
+fn play_lesson(source: &str) -> Result<String, String> {
     let describe = |error| drafts::describe(&error, source);
     let lesson = lesson::parse(OWN, source).map_err(describe)?;
     let run = lesson::run(&lesson).map_err(describe)?;

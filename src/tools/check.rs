@@ -21,12 +21,12 @@ pub struct Job {
 }
 
 impl Job {
-    /// Begins a search; or why it can't be done.
+    /// Starts a search, or returns an error message.
     pub(super) fn begin(id: u32, check: &Check<'_>) -> Result<Job, String> {
         let run = parse_packed(check.run).map_err(LinkError::words)?;
         let mut before = run.history().map_err(RunError::words)?;
         before.seek(check.at);
-        // What is found goes on from there, whatever came after it.
+        // A counterexample continues from the cursor, so later steps are discarded.
         let before = before.until_cursor();
         let world = before.world();
         let bounds = Bounds::parse(check.bounds).map_err(|error| words(&error))?;
@@ -40,7 +40,7 @@ impl Job {
         Ok(Job { id, search: StandardCheck::exhaustive_only(search), terms: run.terms, before })
     }
 
-    /// Begins the standard check of a packed run's cluster.
+    /// Starts the standard check of a packed run's cluster.
     pub(super) fn begin_standard(id: u32, run: &str) -> Result<Job, String> {
         let run = parse_packed(run).map_err(LinkError::words)?;
         let preset = Preset::of(&run.setup);
@@ -49,12 +49,12 @@ impl Job {
         Ok(Job { id, search, before, terms: run.terms })
     }
 
-    /// Expands about this many states. Returns whether the search goes on.
-    pub fn advance(&mut self, worlds: u32) -> bool {
-        !self.search.advance(worlds)
+    /// Expands about this many states. Returns whether there is more work to do.
+    pub fn advance(&mut self, states: u32) -> bool {
+        !self.search.advance(states)
     }
 
-    /// What the page is told, after so many milliseconds.
+    /// Encodes a progress or final reply for the page. `ms` is the elapsed time in milliseconds.
     pub fn report(&mut self, ms: u32) -> String {
         let exhaustive = self.search.exhaustive();
         let mut details =
@@ -102,20 +102,20 @@ impl Job {
     }
 }
 
-/// The goals that are named, separated by semicolons; none if none is, or one can't be read.
+/// Parses goals separated by semicolons. Returns `None` if there are none or one is invalid.
 fn goals(text: &str) -> Option<Vec<Goal>> {
     text.split(';').map(|goal| Goal::parse(goal.trim())).collect()
 }
 
-/// What is wrong with bounds, in a sentence.
+/// Returns the localized message for invalid bounds.
 pub fn words(error: &BoundsError) -> String {
     match error {
         BoundsError::Unknown(key) => say("problem-bound-unknown", &[("key", key.as_str().into())]),
         BoundsError::Bad(key, text, most) => {
             let name = say(&format!("bound-{key}"), &[]);
-            let facts =
+            let args =
                 [("name", name.as_str().into()), ("text", text.as_str().into()), ("most", (*most).into())];
-            say("problem-bound", &facts)
+            say("problem-bound", &args)
         }
     }
 }

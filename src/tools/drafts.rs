@@ -11,12 +11,12 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, St
     lesson::record(title.lines().next().unwrap_or_default(), history, terms).map_err(step)
 }
 
-/// A link that contains the lesson.
+/// Returns a link that contains the lesson.
 pub fn link(source: &str) -> Result<String, String> {
     write_own_link(source).ok_or_else(|| say("own-too-long", &[]))
 }
 
-/// The encoded lesson within its link; empty if the lesson is too long for a link.
+/// Returns the encoded lesson within its link, or an empty string if the lesson is too long for a link.
 pub fn code(source: &str) -> String {
     write_own_link(source).unwrap_or_default().trim_start_matches(OWN_LINK).to_owned()
 }
@@ -26,7 +26,7 @@ pub fn source(code: &str) -> Result<String, String> {
     parse_own_link(code).ok_or_else(|| say("own-bad-link", &[]))
 }
 
-/// An error as `line:column: message`, followed by the line itself.
+/// Formats an error as `line:column: message`, followed by the line itself.
 pub fn describe(error: &LessonError, source: &str) -> String {
     let line = source.lines().nth(error.line.saturating_sub(1)).unwrap_or_default().trim();
     if line.is_empty() { error.to_string() } else { format!("{error}\n» {line}") }

@@ -9,84 +9,84 @@ use serde::{Deserialize, Serialize};
 /// The version that the worker reports when it is ready.
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");
 
-/// Something that the tools are asked for.
+/// A request from the page to the worker.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WorkerRequest<'a> {
-    /// The QR code of a text.
+    /// Generates the QR code of a text.
     Code(&'a str),
-    /// A packed run as a file.
+    /// Exports a packed run in the given format.
     Write(Writing, &'a str),
-    /// A picture.
+    /// Draws a picture of a run.
     Draw(Picture<'a>),
-    /// The run in a text that somebody brought.
+    /// Imports a run from a file, trace or link that the user supplied.
     Open(&'a str),
-    /// A search through every schedule.
+    /// Runs the model checker.
     Check(Check<'a>),
-    /// A packed run's line as a lesson's file, under this title.
+    /// Records a packed run's current branch as a lesson file. The fields are the title and the run.
     Record(&'a str, &'a str),
-    /// A lesson's file, read and played.
+    /// Parses and plays a lesson file.
     Lesson(&'a str),
-    /// What can be played of a lesson's file that has mistakes.
+    /// Plays a lesson file after removing its faulty lines.
     Sound(&'a str),
-    /// The link to a lesson's file.
+    /// Encodes a lesson file as a link.
     OwnLink(&'a str),
-    /// The lesson's file in the code of a link.
+    /// Decodes a lesson file from the code in its link.
     OwnSource(&'a str),
 }
 
-/// A search through every schedule.
+/// The parameters of an exhaustive search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Check<'a> {
-    /// From which place of the run's line; 0 is the start.
+    /// The position on the run's current branch to search from; 0 is the initial state.
     pub at: usize,
-    /// Whether what the run has used up of the bounds until there counts.
+    /// Whether the steps before that position count against the bounds.
     pub is_hint: bool,
-    /// The bounds, as [`Bounds::write`](crate::check::Bounds::write) has them.
+    /// The bounds, as formatted by [`Bounds::write`](crate::check::Bounds::write).
     pub bounds: &'a str,
     /// The goals, separated by semicolons; empty for all properties of the protocol.
     pub goals: &'a str,
-    /// The run, packed.
+    /// The packed run.
     pub run: &'a str,
 }
 
-/// In which way a run is written.
+/// An export format for a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Writing {
-    /// As this page reads it again.
+    /// A run file, which the page can reopen.
     File,
-    /// The states of its line, for Apalache and Quint.
+    /// An ITF trace of the current branch, for Apalache and Quint.
     Itf,
-    /// The line with vector clocks, for `ShiViz`.
+    /// A log of the current branch with vector clocks, for `ShiViz`.
     ShiViz,
-    /// The line, event by event.
+    /// A JSON list of the current branch's events.
     Events,
-    /// The specification of its cluster.
+    /// A file of the TLA+ model for the run's cluster.
     Tlc(TlcFile),
 }
 
-/// A picture of a run.
+/// The parameters of an exported picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture<'a> {
-    /// What is wanted.
+    /// The view, file format and theme.
     pub wanted: Wanted,
-    /// The lanes of the diagram, as [`Lanes::write`](crate::scene::Lanes::write) has them.
+    /// The lanes of the diagram, as formatted by [`Lanes::write`](crate::scene::Lanes::write).
     pub lanes: &'a str,
-    /// What the run is called; what follows a line break is not part of it.
+    /// The title. Only its first line is used.
     pub title: &'a str,
-    /// The run, packed.
+    /// The packed run.
     pub run: &'a str,
 }
 
-/// What the tools say.
+/// A reply from the worker to the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply<'a> {
-    /// They have started, and are of this build.
+    /// The worker has started and has this build version.
     Ready(&'a str),
-    /// What was asked for.
+    /// The request with this id succeeded, with this result.
     Done(u32, &'a str),
-    /// Why it can't be done.
+    /// The request with this id failed, with this error message.
     Failed(u32, &'a str),
-    /// How far it has come.
+    /// The request with this id is still running, with this progress report.
     Progress(u32, &'a str),
 }
 
@@ -167,7 +167,7 @@ pub(crate) fn write_standard_check(id: u32, run: &str) -> String {
     frame::write(&(id, RequestKind::StandardCheck), &[run])
 }
 
-/// Decodes what [`write_standard_check`] wrote.
+/// Decodes the output of [`write_standard_check`].
 pub(super) fn parse_standard_check(request: &str) -> Option<(u32, &str)> {
     let ((id, RequestKind::StandardCheck), texts) = frame::parse(request)? else { return None };
     Some((id, texts.first()?))

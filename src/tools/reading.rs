@@ -4,20 +4,20 @@ use crate::share::{
     FileError, Route, RouteError, Run, TraceError, parse_file, parse_itf, parse_route, unwrapped,
 };
 
-/// Why there is no run in a text.
+/// An error from importing a run.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum Unreadable {
-    /// It is a link that leads nowhere.
+    /// The text is an invalid link.
     Route(RouteError),
-    /// It is a file that can't be opened.
+    /// The text is an invalid run file.
     File(FileError),
-    /// It is a trace that can't be opened.
+    /// The text is an invalid trace.
     Trace(TraceError),
 }
 
 impl Unreadable {
-    /// What is wrong, in a sentence.
+    /// The localized error message.
     pub fn words(&self) -> String {
         match self {
             Unreadable::Route(error) => error.words(),
@@ -27,7 +27,7 @@ impl Unreadable {
     }
 }
 
-/// A run in a text that somebody brought: a file, a trace, or a link.
+/// Imports a run from a run file, a trace or a link.
 pub fn read_run(text: &str) -> Result<Run, Unreadable> {
     let start = text.trim_start_matches('\u{feff}').trim_start();
     let link = start.find("#/run/").or_else(|| start.find("#%2Frun%2F")).filter(|_| !start.starts_with('{'));
@@ -40,7 +40,7 @@ pub fn read_run(text: &str) -> Result<Run, Unreadable> {
     }
     parse_file(text).or_else(|error| match parse_itf(text) {
         Ok(run) => Ok(run),
-        // Whatever it is, it is no trace: what is wrong with it as a file says more.
+        // The text is not a trace, so the run file error is more informative.
         Err(TraceError::NotItf | TraceError::NotJson(_) | TraceError::TooLarge(_)) => {
             Err(Unreadable::File(error))
         }

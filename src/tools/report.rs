@@ -4,34 +4,34 @@ use super::frame;
 use crate::check::{Coverage, Goal, Invariant, Limit, Outcome, Progress};
 use serde::{Deserialize, Serialize};
 
-/// What a search reports.
+/// A progress or final report of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report<'a> {
-    /// How it stands.
+    /// The status of the search.
     pub state: SearchState,
-    /// How far it has come.
+    /// The search's statistics so far.
     pub progress: Progress,
-    /// How long it has taken so far, in milliseconds.
+    /// The elapsed time, in milliseconds.
     pub ms: u32,
-    /// The packed run that leads to what was found.
+    /// The packed run that reaches the goal; empty if none was found.
     pub run: &'a str,
 }
 
-/// How a search stands.
+/// The status of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SearchState {
-    /// It goes on.
+    /// The search is still running.
     Searching,
-    /// Nothing is found, and there is nothing more to look at.
+    /// Every state within the bounds was explored, and no goal was reached.
     Complete,
-    /// A limit stopped it.
+    /// The search stopped at this limit.
     Stopped(Limit),
-    /// This is found.
+    /// The search reached this goal.
     Found(Goal),
 }
 
 impl SearchState {
-    /// How a search stands that has this outcome, if it has one.
+    /// Converts an outcome to a status. `None` means that the search is still running.
     pub fn of(outcome: Option<&Outcome>) -> Self {
         match outcome {
             None => SearchState::Searching,
@@ -50,7 +50,7 @@ enum WireState {
     Found(String),
 }
 
-/// What a search reports besides a [`Report`].
+/// Crate-internal additions to a [`Report`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Details {
     pub coverage: Option<Coverage>,

@@ -1,5 +1,5 @@
-//! The search as a module for browsers: it starts nothing, asks for nothing and says nothing. Whoever calls its `main` has had
-//! every state searched once; a panic is an error there.
+//! The search as a WebAssembly module for browsers, without threads, input or output. Each call to `main` searches
+//! every state once, and a panic reaches the caller as an error.
 
 #[path = "../small.rs"]
 mod small;

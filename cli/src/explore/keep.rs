@@ -11,7 +11,7 @@ use paxoscope::sim::{Event, History};
 use paxoscope::text::say;
 use std::path::Path;
 
-/// Refuses outputs that would lose data, before the search takes its time.
+/// Rejects output paths that would lose data. This runs before the search, which may take long.
 pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
     let source = Path::new(&options.protocol);
     for file in [&options.json, &options.lesson].into_iter().flatten() {
@@ -31,8 +31,8 @@ pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
     Ok(())
 }
 
-/// Appends the events to the run that the search started from.
-pub(super) fn keep(report: &Report, mut history: History, events: &[Event], goal: &str) -> Result<()> {
+/// Appends the events to the run that the search started from, prints the result and writes the requested files.
+pub(super) fn print_and_save(report: &Report, mut history: History, events: &[Event], goal: &str) -> Result<()> {
     let (options, terms) = (report.options, report.problem.terms);
     if events.is_empty() && history.world().steps() > 0 {
         report.line("The given run has already reached this at its current step");

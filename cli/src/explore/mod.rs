@@ -57,7 +57,7 @@ fn protocol(options: &ExploreProtocol) -> Result<Ending> {
     Ok(ending)
 }
 
-/// Counts on standard error, if that is a terminal. It disappears when dropped.
+/// Returns a progress counter that is drawn on standard error, if that is a terminal. It disappears when dropped.
 fn progress_bar(unit: &str) -> ProgressBar {
     let style =
         ProgressStyle::with_template(&format!("{{spinner}} {{human_pos}} {unit} in {{elapsed}} {{msg}}"));
@@ -65,13 +65,13 @@ fn progress_bar(unit: &str) -> ProgressBar {
 }
 
 impl Report<'_> {
-    /// Prints a line unless it is empty. Standard output is left to a file that is written there.
+    /// Prints a line unless it is empty. Uses standard error if an output file is written to standard output.
     fn line(&self, text: &str) {
-        let is_taken =
+        let is_stdout_taken =
             [&self.options.json, &self.options.lesson].into_iter().flatten().any(|file| file == "-");
         match text {
             "" => {}
-            _ if is_taken => eprintln!("{text}"),
+            _ if is_stdout_taken => eprintln!("{text}"),
             _ => println!("{text}"),
         }
     }
@@ -93,13 +93,13 @@ impl Report<'_> {
             self.problem.sampled.iter().map(|root| Setup::clone(root.setup())).collect();
         self.line(&random_search_words(&clusters));
         self.line(&changed_rules(self.root().setup()));
-        let (begun, bar) = (Instant::now(), progress_bar("runs"));
+        let (started, bar) = (Instant::now(), progress_bar("runs"));
         let mut search = self.random_search(RandomSearch::RUNS);
         while !search.advance(1_000) {
             bar.set_position(search.progress().runs);
         }
         drop(bar);
-        let seconds = begun.elapsed().as_secs_f64();
+        let seconds = started.elapsed().as_secs_f64();
         let ending = self.random_verdict(&search)?;
         let (seed, progress) = (self.options.seed.unwrap_or(RandomSearch::SEED), search.progress());
         self.line(&format!(
@@ -128,17 +128,17 @@ impl Report<'_> {
         } else {
             History::new(Rc::clone(root.setup()))
         };
-        keep::keep(self, start, events, &name)?;
+        keep::print_and_save(self, start, events, &name)?;
         if let Violation::Goal(goal) = violation {
             self.advise(goal, root.setup());
         }
         Ok(Ending::Found)
     }
 
-    /// The exhaustive search, followed by the random part if this is a standard check.
+    /// Runs the exhaustive search, followed by the random part if this is a standard check.
     #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
     fn exhaustive(&self) -> Result<Ending> {
-        let (begun, finder) = (Instant::now(), self.finder()?);
+        let (started, finder) = (Instant::now(), self.finder()?);
         let (mut check, bar) =
             (StandardCheck::new(finder, self.random_search(StandardCheck::RUNS)), progress_bar("states"));
         while !check.advance(1_000) {
@@ -147,7 +147,7 @@ impl Report<'_> {
             bar.set_message(if runs > 0 { format!("and {runs} random runs") } else { String::new() });
         }
         drop(bar);
-        let seconds = begun.elapsed().as_secs_f64();
+        let seconds = started.elapsed().as_secs_f64();
         let mut ending = self.exhaustive_verdict(check.exhaustive())?;
         if ending != Ending::Found && !self.problem.sampled.is_empty() {
             let random = self.random_verdict(check.random())?;
@@ -158,7 +158,7 @@ impl Report<'_> {
         Ok(ending)
     }
 
-    /// Describes the exhaustive search, and sets it up.
+    /// Prints a description of the exhaustive search and creates it.
     fn finder(&self) -> Result<Finder> {
         let (Problem { bounds, goals, preset, .. }, root) = (&self.problem, self.root());
         self.line(&preset.as_ref().map(preset_words).unwrap_or_default());
@@ -178,7 +178,7 @@ impl Report<'_> {
 
     fn exhaustive_verdict(&self, finder: &Finder) -> Result<Ending> {
         let Problem { bounds, goals, sampled, .. } = &self.problem;
-        // In a livelock nothing fails, and proposals are unbounded.
+        // A livelock search injects no faults and does not bound proposals.
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
         let within =
             if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
@@ -211,7 +211,7 @@ impl Report<'_> {
         Ok(ending)
     }
 
-    /// An unsafe proposal is only the first sign of trouble, so this names the goal that shows the damage.
+    /// Suggests a goal that shows the resulting disagreement, because an unsafe proposal is only its first symptom.
     fn advise(&self, goal: &Goal, setup: &Setup) {
         if *goal != Goal::Breaks(Property::SafeProposals) {
             return;
@@ -225,9 +225,9 @@ impl Report<'_> {
 
     fn found(&self, goal: &Goal, events: &[Event], progress: Progress) -> Result<Ending> {
         // If the search was incomplete, there may be a shorter loop.
-        let is_cut = progress.frontier > 0 || progress.depth >= self.problem.bounds.depth;
-        self.line(&found_words(goal, events.len(), is_cut));
-        keep::keep(self, self.problem.start.clone(), events, &goal.write())?;
+        let is_incomplete = progress.frontier > 0 || progress.depth >= self.problem.bounds.depth;
+        self.line(&found_message(goal, events.len(), is_incomplete));
+        keep::print_and_save(self, self.problem.start.clone(), events, &goal.write())?;
         if !RandomSearch::admits(self.root(), events) {
             self.line(&say("verdict-inaccurate", &[]));
             self.line("To search with accurate timeouts only, use --random");
@@ -237,15 +237,15 @@ impl Report<'_> {
     }
 }
 
-/// The last line, which programs read: TLC's counts, in TLC's words.
+/// Formats the machine-readable last line, with the same counts and terms as TLC.
 fn counts(distinct: u64, generated: u64, depth: u32, seconds: f64) -> String {
     format!("distinct {distinct} generated {generated} depth {depth} seconds {seconds:.3}")
 }
 
-fn found_words(goal: &Goal, steps: usize, is_cut: bool) -> String {
+fn found_message(goal: &Goal, steps: usize, is_incomplete: bool) -> String {
     match goal {
         Goal::Livelock(Some(before)) => {
-            let rest = if is_cut {
+            let rest = if is_incomplete {
                 "the shortest within `depth` and `memory`; a larger search may find a shorter one"
             } else {
                 "and none is shorter"
@@ -261,18 +261,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn last_line_is_one_that_programs_can_read() {
+    fn last_line_is_machine_readable() {
         assert_eq!(counts(3921, 18_734, 17, 0.0123), "distinct 3921 generated 18734 depth 17 seconds 0.012");
     }
 
     #[test]
-    fn a_stopped_search_is_inconclusive() {
-        let ends = |bounds: &str| {
+    fn stopped_search_is_inconclusive() {
+        let ending_with = |bounds: &str| {
             let (protocol, bounds) = ("synod".to_owned(), bounds.to_owned());
             super::protocol(&ExploreProtocol { protocol, bounds, trace: true, ..ExploreProtocol::default() })
-                .expect("it is searched")
+                .expect("the search starts")
         };
-        assert_eq!(ends("proposals=3 drops=3 memory=1"), Ending::Stopped);
-        assert_eq!(ends("depth=3"), Ending::Stopped);
+        assert_eq!(ending_with("proposals=3 drops=3 memory=1"), Ending::Stopped);
+        assert_eq!(ending_with("depth=3"), Ending::Stopped);
     }
 }

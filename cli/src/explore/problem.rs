@@ -1,4 +1,4 @@
-//! Turns the options of `explore` into a start, bounds and goals.
+//! Turns the options of `explore` into an initial state, bounds and goals.
 
 use crate::arguments::{ExploreProtocol, Export};
 use crate::export::load_run;
@@ -12,7 +12,7 @@ use paxoscope::text::Terms;
 use std::path::Path;
 use std::rc::Rc;
 
-/// What to search.
+/// The inputs of a search.
 pub(super) struct Problem {
     /// The run up to where the search starts.
     pub start: History,
@@ -23,7 +23,7 @@ pub(super) struct Problem {
     pub preset: Option<Preset>,
     /// The states in which the random search starts; empty if there is no random search.
     pub sampled: Vec<World>,
-    /// Its goals; empty for all properties and invariants.
+    /// The goals of the random search; empty for all properties and invariants.
     pub sampled_goals: Vec<Goal>,
 }
 
@@ -63,14 +63,14 @@ impl Problem {
         })
     }
 
-    /// Explicit options override the preset.
+    /// Builds the problem from a preset. Explicit options override the preset.
     fn of_preset(setup: &Setup, terms: Terms, options: &ExploreProtocol) -> Result<Self> {
         let mut preset = preset(setup, options)?;
         let bounds = bounds(preset.bounds, options)?;
         let named = named_goals(&options.goals, &preset.setup)?;
         let sampled_goals: Vec<Goal> =
             named.iter().filter(|goal| matches!(goal, Goal::Breaks(_))).cloned().collect();
-        // The random part knows no bounds, so it would not respect narrower ones.
+        // The random part ignores bounds, so it is skipped if the user narrowed them.
         let is_narrower = !bounds.allow(&preset.bounds) || bounds.depth < preset.bounds.depth;
         if is_narrower || (sampled_goals.is_empty() && !named.is_empty()) {
             preset.sampled.clear();
@@ -91,8 +91,8 @@ impl Problem {
     }
 }
 
-/// The preset, with the given settings applied to each of its clusters. `--random` samples the given cluster in place of
-/// the preset's small one.
+/// Returns the preset, with the given settings applied to each of its clusters. `--random` samples the given cluster
+/// instead of the preset's small one.
 fn preset(setup: &Setup, options: &ExploreProtocol) -> Result<Preset> {
     let mut preset = Preset::of(setup);
     if !options.preset {
@@ -101,14 +101,14 @@ fn preset(setup: &Setup, options: &ExploreProtocol) -> Result<Preset> {
     preset.adjusted(|cluster| with_settings(&write_cluster(cluster), options))
 }
 
-/// Settings use the URL syntax, as in `export sandbox:…`.
+/// Applies the `--set` options to a cluster. Settings use the URL syntax, as in `export sandbox:…`.
 fn with_settings(query: &str, options: &ExploreProtocol) -> Result<Setup> {
     let settings = options.settings.iter().map(|(key, value)| format!("&{key}={value}"));
     parse_cluster(&format!("{query}{}", settings.collect::<String>()))
         .map_err(|error| anyhow!("{}", error.words()))
 }
 
-/// A stored run, up to its current step.
+/// Loads a stored run, up to its current step.
 fn load(options: &ExploreProtocol) -> Result<(History, Terms)> {
     let source = &options.protocol;
     if !Path::new(source).exists() && !source.contains([':', '#']) {

@@ -22,9 +22,9 @@ pub(super) fn run(arguments: &ExploreSpec) -> Result<Ending> {
     }
 }
 
-/// Writes what TLC needs.
+/// Writes the specification and model files for TLC.
 fn write_model(options: &SpecOptions, folder: &Path) -> Result<Ending> {
-    options.constants.check().map_err(|error| refused(&error))?;
+    options.constants.check().map_err(|error| constants_error(&error))?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     for part in TlcFile::ALL {
         let text = part.text_with_bugs(&options.constants, options.symmetry, &[options.broken]);
@@ -36,11 +36,11 @@ fn write_model(options: &SpecOptions, folder: &Path) -> Result<Ending> {
 
 #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
-    let begun = Instant::now();
+    let started = Instant::now();
     let bar = progress_bar("states");
     let report = explore_spec_with_progress(options, move |states| bar.set_position(states))
-        .map_err(|error| refused(&error))?;
-    let seconds = begun.elapsed().as_secs_f64();
+        .map_err(|error| constants_error(&error))?;
+    let seconds = started.elapsed().as_secs_f64();
     let SpecReport { distinct, generated, depth, bytes, trace: found, is_stopped } = report;
     if is_stopped {
         println!("stopped at {} states: this is not a proof", options.states_max);
@@ -51,7 +51,7 @@ fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
             actions
                 .iter()
                 .zip(1..)
-                .for_each(|(action, step)| println!("{step:>4}  {}", action_words(action)));
+                .for_each(|(action, step)| println!("{step:>4}  {}", action_label(action)));
         }
     }
     if options.broken == Broken::VotesBelowPromise && found.is_none() {
@@ -59,7 +59,7 @@ fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
         println!("counts omitted: unlike in TLC, promises here also report later votes");
         return Ok(if is_stopped { Ending::Stopped } else { Ending::Nothing });
     }
-    println!("{:.1} bytes per state", exact(bytes) / exact(distinct));
+    println!("{:.1} bytes per state", to_f64(bytes) / to_f64(distinct));
     println!("{}", counts(distinct, generated, depth, seconds));
     Ok(match found {
         Some(_) => Ending::Found,
@@ -69,11 +69,11 @@ fn spec(options: &SpecOptions, trace: bool) -> Result<Ending> {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "printed with one digit")]
-fn exact(number: u64) -> f64 {
+fn to_f64(number: u64) -> f64 {
     number as f64
 }
 
-fn refused(error: &ConstantsError) -> anyhow::Error {
+fn constants_error(error: &ConstantsError) -> anyhow::Error {
     match error {
         ConstantsError::Nothing(what) => anyhow!("the number of {what} must be at least 1"),
         ConstantsError::Crowded(what, most) => anyhow!("at most {most} {what} can be searched"),
@@ -83,7 +83,7 @@ fn refused(error: &ConstantsError) -> anyhow::Error {
     }
 }
 
-fn action_words(action: &Action) -> String {
+fn action_label(action: &Action) -> String {
     match action {
         Action::Phase1a { ballot } => format!("Phase1a({ballot})"),
         Action::Phase1b { acceptor, ballot } => format!("Phase1b(a{}) for {ballot}", acceptor + 1),
@@ -97,14 +97,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stopped_search_is_inconclusive() {
-        let ends = |states_max, broken| {
+    fn stopped_search_is_inconclusive() {
+        let ending_with = |states_max, broken| {
             let constants = Constants { acceptors: 3, values: 2, ballots: 2 };
             spec(&SpecOptions { constants, symmetry: false, broken, states_max }, true)
-                .expect("it is searched")
+                .expect("the search starts")
         };
-        assert_eq!(ends(100, Broken::Nothing), Ending::Stopped);
-        assert_eq!(ends(10_000, Broken::Nothing), Ending::Nothing);
-        assert_eq!(ends(10_000, Broken::FreeChoice), Ending::Found);
+        assert_eq!(ending_with(100, Broken::Nothing), Ending::Stopped);
+        assert_eq!(ending_with(10_000, Broken::Nothing), Ending::Nothing);
+        assert_eq!(ending_with(10_000, Broken::FreeChoice), Ending::Found);
     }
 }

@@ -1,4 +1,4 @@
-//! The command line as other programs use it: what it prints last, and how it exits.
+//! The exit codes and last output lines that scripts rely on.
 
 use std::fs;
 use std::process::Output;
@@ -10,7 +10,7 @@ fn last_line(output: &Output) -> String {
 }
 
 #[test]
-fn lessons_that_hold_exit_with_0_and_others_with_1() {
+fn lessons_exits_0_on_success_and_1_on_failure() {
     let lesson = |expected: &str| {
         format!(
             "---\ntitle: T\nsummary: S\ndeck: none\nprotocol: synod\nproposers: A wants foo from 1\nacceptors: X\n---\n\nText.\n\n\
@@ -20,14 +20,14 @@ fn lessons_that_hold_exit_with_0_and_others_with_1() {
     let file = std::env::temp_dir().join(format!("paxoscope-lesson-{}.md", std::process::id()));
     let name = file.to_str().expect("a path");
     for (expected, code) in [("chosen = none", 0), ("chosen = foo", 1)] {
-        fs::write(&file, lesson(expected)).expect("written");
+        fs::write(&file, lesson(expected)).expect("the file is writable");
         let output = paxoscope(&["lessons", name]);
         let last = last_line(&output);
         assert_eq!(output.status.code(), Some(code), "{last}{}", String::from_utf8_lossy(&output.stderr));
         assert_eq!(last.ends_with("all hold"), code == 0, "{last}");
     }
-    fs::remove_file(&file).expect("it was written");
-    assert_eq!(paxoscope(&["lessons", name]).status.code(), Some(1), "a file that is not there");
+    fs::remove_file(&file).expect("the file exists");
+    assert_eq!(paxoscope(&["lessons", name]).status.code(), Some(1), "a missing file is an error");
 }
 
 #[test]
@@ -78,14 +78,14 @@ fn reach_ends_with_its_verdict() {
 #[test]
 fn export_reads_a_lesson_file() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/lessons/duel.md");
-    let [of_file, built_in] =
+    let [from_file, built_in] =
         [file, "lesson:duel"].map(|source| last_line(&paxoscope(&["export", source, "--link", "-"])));
-    assert!(of_file.starts_with("#/run/") && of_file == built_in, "{of_file}");
+    assert!(from_file.starts_with("#/run/") && from_file == built_in, "{from_file}");
 }
 
 #[test]
-fn a_preset_gives_a_verdict_and_options_override_it() {
-    for (arguments, code, words) in [
+fn preset_gives_a_verdict_and_options_override_it() {
+    for (arguments, code, expected) in [
         ("paxos", 0, "Warning: no run chose a value."),
         ("paxos --preset", 0, "Some changed leader and filled 1 slot."),
         ("two-phase-commit --preset", 3, "non-blocking in 7 steps"),
@@ -97,6 +97,6 @@ fn a_preset_gives_a_verdict_and_options_override_it() {
         let output =
             crate::paxoscope(&["explore"].into_iter().chain(arguments.split(' ')).collect::<Vec<_>>());
         let text = String::from_utf8_lossy(&output.stdout);
-        assert_eq!((output.status.code(), text.contains(words)), (Some(code), true), "{arguments}: {text}");
+        assert_eq!((output.status.code(), text.contains(expected)), (Some(code), true), "{arguments}: {text}");
     }
 }

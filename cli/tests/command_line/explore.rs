@@ -1,11 +1,11 @@
-//! `explore --random`, and keeping a counterexample.
+//! Tests for `explore --random` and for saving counterexamples.
 
 use crate::paxoscope;
 use anyhow::{Context, Result};
 use paxoscope::share::{parse_file, parse_link};
 use std::fs;
 
-/// The exit code, and standard output followed by standard error.
+/// Runs `explore`. Returns the exit code, and standard output followed by standard error.
 fn explore(arguments: &str, files: &[&str]) -> (Option<i32>, String) {
     let arguments = ["explore"].into_iter().chain(arguments.split_whitespace()).chain(files.iter().copied());
     let output = paxoscope(&arguments.collect::<Vec<_>>());
@@ -13,8 +13,8 @@ fn explore(arguments: &str, files: &[&str]) -> (Option<i32>, String) {
 }
 
 #[test]
-fn verdicts_say_what_they_prove() {
-    for (arguments, code, words) in [
+fn each_search_mode_reports_its_verdict() {
+    for (arguments, code, expected) in [
         ("multi-paxos --random --runs 300", 0, "Nothing found in 300 random runs. This is not a proof."),
         ("synod --random --set adoption=first --seed 5", 3, "(random search)"),
         ("synod --preset --runs 300", 0, "exhaustive part complete"),
@@ -25,12 +25,12 @@ fn verdicts_say_what_they_prove() {
         ("missing.json", 1, "no such file `missing.json`"),
     ] {
         let (status, text) = explore(arguments, &[]);
-        assert_eq!((status, text.contains(words)), (Some(code), true), "{arguments}: {text}");
+        assert_eq!((status, text.contains(expected)), (Some(code), true), "{arguments}: {text}");
     }
 }
 
 #[test]
-fn a_counterexample_is_kept_as_link_run_and_lesson() -> Result<()> {
+fn counterexample_is_saved_as_link_run_and_lesson() -> Result<()> {
     let folder = tempfile::tempdir()?;
     let [json, lesson] = ["run.json", "run.md"].map(|name| folder.path().join(name).display().to_string());
     for arguments in [
@@ -54,7 +54,7 @@ fn a_counterexample_is_kept_as_link_run_and_lesson() -> Result<()> {
 }
 
 #[test]
-fn the_start_file_is_never_overwritten() -> Result<()> {
+fn input_file_is_never_overwritten() -> Result<()> {
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("start.md").display().to_string();
     let source = include_str!("../../../tests/cases/verdicts/not-stuck.md");

@@ -1,4 +1,4 @@
-//! The command loses no data, and refuses bad input in plain words.
+//! Tests that the command loses no data and rejects bad input with a readable message.
 
 use crate::paxoscope;
 use anyhow::Result;
@@ -67,7 +67,7 @@ fn shiviz_file_starts_with_its_parser_and_delimiter() -> Result<()> {
 }
 
 #[test]
-fn tikz_sets_greek_and_accented_letters() -> Result<()> {
+fn tikz_typesets_greek_and_accented_letters() -> Result<()> {
     let tikz = String::from_utf8(
         paxoscope(&["export", "../tests/cases/run-tikz-letters.json", "--tikz", "-"]).stdout,
     )?;
@@ -87,7 +87,7 @@ fn closed_pipe_is_not_an_error() -> Result<()> {
 }
 
 #[test]
-fn limits_are_stated_in_words() {
+fn exceeded_limits_have_readable_errors() {
     for (line, cause) in [
         ("explore spec --acceptors 31 --values 1 --ballots 1 --states 1000", "24"),
         ("export sandbox:acceptors=11 --svg -", "acceptors"),

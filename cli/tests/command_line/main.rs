@@ -7,5 +7,5 @@ mod files;
 use std::process::{Command, Output};
 
 fn paxoscope(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_paxoscope")).args(arguments).output().expect("it starts")
+    Command::new(env!("CARGO_BIN_EXE_paxoscope")).args(arguments).output().expect("the command starts")
 }

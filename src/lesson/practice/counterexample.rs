@@ -1,4 +1,4 @@
-//! Plays a mistake, and searches for the harm that it can do.
+//! Simulates a mistake and searches for a counterexample that it enables.
 
 use crate::check::{Bounds, Finder, Goal, Outcome, Property, Spent};
 use crate::protocol::Setup;
@@ -15,7 +15,8 @@ pub(super) fn extended(history: &History, events: &[Event]) -> Option<History> {
     Some(history)
 }
 
-/// The same run with one setting changed, followed by `events`. `None` if the change alters the votes so far.
+/// Replays the run with one setting changed, followed by `events`. Returns `None` if the change alters the votes so
+/// far.
 pub(super) fn mistake(history: &History, (key, value): (&str, &str), events: &[Event]) -> Option<History> {
     let mut setup = Setup::clone(history.world().setup());
     setup.cluster_mut().set(key, value).ok()?;

@@ -1,8 +1,8 @@
 //! "Play a role": generated exercises in which a student answers for one node of single-decree Paxos.
 //!
 //! The correct answer is what the simulator does. An unsafe answer is what it does with one rule switched off.
-//! Situations are drawn from the seed until every unsafe answer does harm: the checker must find a continuation that
-//! violates agreement although all nodes follow the rules after that one mistake.
+//! Situations are drawn from the seed until every unsafe answer has a counterexample: the checker must find a
+//! continuation that violates agreement although all nodes follow the rules after that one mistake.
 
 mod counterexample;
 mod questions;
@@ -16,11 +16,11 @@ use situation::Case;
 #[strum(serialize_all = "kebab-case")]
 #[non_exhaustive]
 pub enum PracticeRole {
-    /// Promise or accept, or refuse?
+    /// Decides whether to promise, accept or refuse.
     Acceptor,
-    /// Which value to send, and when?
+    /// Decides which value to send, and when.
     Proposer,
-    /// Is the value chosen yet?
+    /// Decides whether a value has been chosen.
     Learner,
 }
 
@@ -28,7 +28,7 @@ impl PracticeRole {
     /// All roles.
     pub const ALL: &[Self] = &[Self::Acceptor, Self::Proposer, Self::Learner];
 
-    /// The role's name in addresses.
+    /// The role's name in URLs.
     pub fn key(self) -> &'static str {
         self.into()
     }
@@ -52,7 +52,7 @@ impl PracticeRole {
 pub struct Exercise {
     /// The run that leads to the situation.
     pub history: History,
-    /// The question. It states all the facts needed to answer.
+    /// The question, including all the facts needed to answer it.
     pub question: String,
     /// The answers, of which exactly one is correct.
     pub answers: Vec<PracticeAnswer>,
@@ -63,36 +63,36 @@ pub struct Exercise {
 /// One answer to an [`Exercise`].
 #[non_exhaustive]
 pub struct PracticeAnswer {
-    /// The label.
+    /// The label of the answer.
     pub text: String,
-    /// How good it is.
+    /// Whether the answer is correct, stalls or is unsafe.
     pub judgement: Judgement,
-    /// Why a wrong answer is wrong.
+    /// The feedback on a wrong answer.
     pub remark: String,
     /// The run, continued with this answer. For an unsafe answer it is the counterexample.
     pub run: History,
 }
 
-/// How good an answer is.
+/// The assessment of an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Judgement {
-    /// It is what Paxos does.
+    /// The answer follows the rules of Paxos.
     Correct,
-    /// It is safe, but can prevent progress.
+    /// The answer is safe, but can prevent progress.
     Stalls,
-    /// It can lead to disagreement.
+    /// The answer can lead to disagreement.
     Unsafe,
 }
 
-/// The exercise for a role and a seed. It is the same on every machine.
+/// Generates the exercise for a role and a seed. The result is the same on every machine.
 pub fn exercise(role: PracticeRole, seed: u32) -> Exercise {
-    let mut chance = Chance::for_exercise(seed);
-    let case = *chance.pick(role.cases()).expect("every role has cases");
-    let acceptors = if chance.up_to(2) == 0 { 5 } else { 3 };
+    let mut rng = Chance::for_exercise(seed);
+    let case = *rng.pick(role.cases()).expect("every role has cases");
+    let acceptors = if rng.up_to(2) == 0 { 5 } else { 3 };
     loop {
-        let situation = situation::draw(case, acceptors, &mut chance);
-        if let Some(exercise) = situation.and_then(|situation| questions::ask(case, &situation, &mut chance))
+        let situation = situation::draw(case, acceptors, &mut rng);
+        if let Some(exercise) = situation.and_then(|situation| questions::ask(case, &situation, &mut rng))
         {
             return exercise;
         }

@@ -1,4 +1,5 @@
-//! The question and the answers for a situation. Each function returns `None` if the situation does not fit its case.
+//! Builds the question and answers for a situation. Each function returns `None` if the situation does not fit its
+//! case.
 
 use super::counterexample::{DISAGREEMENT, extended, find, mistake};
 use super::situation::{Case, Situation};
@@ -11,30 +12,30 @@ use crate::text::{Notation, Terms, say};
 pub(super) fn ask(
     case: Case,
     Situation { history, subject }: &Situation,
-    chance: &mut Chance,
+    rng: &mut Chance,
 ) -> Option<Exercise> {
-    let asker = Asker {
+    let builder = ExerciseBuilder {
         history,
         case,
         notation: Notation { setup: history.world().setup(), terms: Terms::Standard },
     };
     match case {
-        Case::HighPrepare | Case::LowPrepare | Case::HighAccept | Case::LowAccept => asker.acceptor(chance),
-        Case::Quorum | Case::NoQuorum | Case::ConflictingReports => asker.proposer(*subject),
-        Case::Chosen | Case::ScatteredVotes => asker.learner(),
+        Case::HighPrepare | Case::LowPrepare | Case::HighAccept | Case::LowAccept => builder.acceptor(rng),
+        Case::Quorum | Case::NoQuorum | Case::ConflictingReports => builder.proposer(*subject),
+        Case::Chosen | Case::ScatteredVotes => builder.learner(),
     }
 }
 
-struct Asker<'a> {
+struct ExerciseBuilder<'a> {
     history: &'a History,
     case: Case,
     notation: Notation<'a>,
 }
 
-impl Asker<'_> {
-    fn acceptor(&self, chance: &mut Chance) -> Option<Exercise> {
+impl ExerciseBuilder<'_> {
+    fn acceptor(&self, rng: &mut Chance) -> Option<Exercise> {
         let (world, notation) = (self.history.world(), &self.notation);
-        let packet = chance.pick(world.in_flight())?;
+        let packet = rng.pick(world.in_flight())?;
         let (node, deliver) = (world.node(packet.to), [Event::Deliver(packet.id)]);
         let after = extended(self.history, &deliver)?;
         let is_refused = after.current().step.as_ref()?.sent.is_empty();
@@ -174,7 +175,8 @@ impl Asker<'_> {
         Exercise { history: self.history.clone(), question, answers, explanation }
     }
 
-    /// Doing nothing is always safe: other nodes cannot tell it from a lost message.
+    /// Builds an answer that does nothing. This is always safe, because other nodes cannot distinguish it from a lost
+    /// message.
     fn stalling(&self, text: String, remark: &str) -> PracticeAnswer {
         PracticeAnswer {
             text,
@@ -189,9 +191,9 @@ impl Asker<'_> {
         text: String,
         remark: &str,
         run: &History,
-        harm: &Goal,
+        goal: &Goal,
     ) -> Option<PracticeAnswer> {
-        let run = find(run, self.history, harm)?;
+        let run = find(run, self.history, goal)?;
         Some(PracticeAnswer { text, judgement: Judgement::Unsafe, remark: say(remark, &[]), run })
     }
 

@@ -4,7 +4,7 @@ use crate::protocol::synod::{Config, ProposerConfig};
 use crate::protocol::{Act, MessageKind, NodeId, Numbering, Setup, Value};
 use crate::sim::{Chance, Event, History, MsgId};
 
-/// What an exercise is about.
+/// The kind of situation that an exercise tests.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Case {
     /// A prepare reaches an acceptor that has a vote to report.
@@ -27,20 +27,20 @@ pub(super) struct Situation {
     pub subject: NodeId,
 }
 
-pub(super) fn draw(case: Case, acceptors: usize, chance: &mut Chance) -> Option<Situation> {
+pub(super) fn draw(case: Case, acceptors: usize, rng: &mut Chance) -> Option<Situation> {
     let quorum = acceptors / 2 + 1;
     let is_overtaken = matches!(case, Case::LowPrepare | Case::LowAccept);
     let earlier = match case {
-        Case::LowPrepare | Case::LowAccept => chance.within(0..=1),
+        Case::LowPrepare | Case::LowAccept => rng.within(0..=1),
         Case::ConflictingReports => 2,
         Case::Chosen | Case::ScatteredVotes => 3,
-        Case::HighPrepare | Case::HighAccept | Case::Quorum | Case::NoQuorum => chance.within(1..=2),
+        Case::HighPrepare | Case::HighAccept | Case::Quorum | Case::NoQuorum => rng.within(1..=2),
     };
-    let config = cluster(earlier + 1 + usize::from(is_overtaken), acceptors, chance);
+    let config = cluster(earlier + 1 + usize::from(is_overtaken), acceptors, rng);
     let mut proposers = config.proposer_ids();
-    let mut run = Builder { history: History::new(Setup::Synod(config).into()), chance };
+    let mut run = Builder { history: History::new(Setup::Synod(config).into()), rng };
     for proposer in proposers.by_ref().take(earlier) {
-        let voters = run.chance.within(1..=quorum);
+        let voters = run.rng.within(1..=quorum);
         run.phase_1(proposer, quorum)?;
         run.phase_2(proposer, voters)?;
         run.lose(MessageKind::Accept, proposer)?;
@@ -62,13 +62,13 @@ pub(super) fn draw(case: Case, acceptors: usize, chance: &mut Chance) -> Option<
     Some(Situation { history: run.history, subject })
 }
 
-/// Proposers with ascending ballots. The last one wants a value that no other wants.
-fn cluster(proposers: usize, acceptors: usize, chance: &mut Chance) -> Config {
+/// Returns a cluster whose proposers have ascending ballots. The last proposer's value differs from all others.
+fn cluster(proposers: usize, acceptors: usize, rng: &mut Chance) -> Config {
     let mut config = Config { numbering: Numbering::Plain, ..Config::apart(proposers, acceptors, 0) };
-    let (stride, mut first, rotation) = (config.stride(), 0, chance.within(0..=2));
+    let (stride, mut first, rotation) = (config.stride(), 0, rng.within(0..=2));
     for (number, proposer) in (1..).zip(&mut config.proposers) {
-        first += 1 + stride * chance.up_to(1);
-        let value = if number == proposers { 2 } else { chance.within(0..=1) };
+        first += 1 + stride * rng.up_to(1);
+        let value = if number == proposers { 2 } else { rng.within(0..=1) };
         let wants = Some(Value::new(["x", "y", "z"][(value + rotation) % 3]));
         *proposer = ProposerConfig { name: format!("P{number}"), wants, first };
     }
@@ -77,7 +77,7 @@ fn cluster(proposers: usize, acceptors: usize, chance: &mut Chance) -> Config {
 
 struct Builder<'a> {
     history: History,
-    chance: &'a mut Chance,
+    rng: &'a mut Chance,
 }
 
 impl Builder<'_> {
@@ -98,7 +98,7 @@ impl Builder<'_> {
     fn deliver(&mut self, kind: MessageKind, proposer: NodeId, count: usize) -> Option<()> {
         for _ in 0..count {
             let pending = self.pending(kind, proposer);
-            self.history.act(&Event::Deliver(*self.chance.pick(&pending)?)).ok()?;
+            self.history.act(&Event::Deliver(*self.rng.pick(&pending)?)).ok()?;
         }
         Some(())
     }

@@ -21,12 +21,12 @@ pub fn parse(text: &str) -> Result<Value, NotJson> {
         .map_err(|why| NotJson { line: why.line(), column: why.column() })
 }
 
-/// A non-negative integer that fits into `N`.
+/// Returns the value if it is a non-negative integer that fits into `N`.
 pub fn as_number<N: TryFrom<u64>>(value: &Value) -> Option<N> {
     value.as_u64()?.try_into().ok()
 }
 
-/// The items of an array.
+/// Returns the items if the value is an array.
 pub fn as_list(value: &Value) -> Option<&[Value]> {
     value.as_array().map(Vec::as_slice)
 }
@@ -86,7 +86,7 @@ impl Document {
     }
 }
 
-/// Also escapes characters that could end a `<script>` element or a line.
+/// A formatter that also escapes characters that could end a `<script>` element or a line.
 struct Escaping;
 
 impl Formatter for Escaping {

@@ -19,7 +19,7 @@ struct Settings {
     schedule: Value,
 }
 
-/// One sentence for each setting in `text` that was ignored when it was read as `run`.
+/// Returns one warning for each setting in `text` that was ignored when it was parsed as `run`.
 pub fn ignored_settings(text: &str, run: &Run) -> Vec<String> {
     let text = text.trim_start_matches('\u{feff}');
     #[expect(clippy::zero_sized_map_values, reason = "reads the keys of an object and skips its values")]
@@ -31,7 +31,7 @@ pub fn ignored_settings(text: &str, run: &Run) -> Vec<String> {
         warnings
             .extend(unknown.take(WARNINGS_MAX - warnings.len()).map(|key| warning(&shortened(key), known)));
     };
-    // Other tools may add what they like to a trace.
+    // Other tools may add arbitrary members to a trace, so only run files are checked.
     if members.contains_key("paxoscope") {
         check(members.keys().map(String::as_str).collect(), &MEMBERS);
     }

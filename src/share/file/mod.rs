@@ -29,7 +29,7 @@ pub const MOMENT_NAME_MAX: usize = 80;
 /// The maximum number of named moments in a file. Each becomes a button on the page.
 pub const NAMES_MAX: usize = 1_000;
 
-/// The version of files that this writes, and the highest that it reads.
+/// The format version that is written, and the highest that can be read.
 const VERSION: u32 = 1;
 
 /// An error from parsing a run file.
@@ -50,9 +50,9 @@ pub enum FileError {
     Newer(u32),
     /// A member is missing or invalid.
     Member {
-        /// The event that it stands in, from 1; none if it stands elsewhere.
+        /// The number of the event that contains the member, from 1; `None` if it is outside any event.
         event: Option<u32>,
-        /// The member at fault.
+        /// The invalid member.
         bad: BadMember,
     },
     /// The cluster configuration is invalid.
@@ -82,7 +82,7 @@ pub fn write_file(run: &Run) -> String {
         .finish()
 }
 
-/// The members that every run file starts with.
+/// Returns the members that every run file starts with.
 pub(super) fn header(run: &Run) -> Document {
     let document = Document::default().member("paxoscope", &VERSION);
     let document = if needs_mark(run) { document.member("corrected", &true) } else { document };
@@ -127,7 +127,7 @@ fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {
     })
 }
 
-/// The cluster of a file or a trace, with its nodes in the stored order.
+/// Reads the cluster of a file or a trace, with its nodes in the stored order.
 pub(super) fn read_setup(json: &Json) -> Result<Setup, FileError> {
     let setup = read_cluster(member(json, "cluster", Some)?)?;
     setup.cluster().validate().map_err(FileError::Cluster)?;
@@ -141,7 +141,7 @@ fn read_events(json: &Json, setup: &Setup) -> Result<Vec<(MomentId, crate::sim::
     }
     let read = |(id, event): (u32, &Json)| {
         let bad = |bad| FileError::Member { event: Some(id), bad };
-        // An id says where the event stands, so that its children can be found by eye. It can't say otherwise.
+        // Ids only help people to find an event's children, so an id must equal the event's position.
         optional(event, "id", |value| as_number(value).filter(|&number: &u32| number == id)).map_err(bad)?;
         let parent = optional(event, "parent", as_number).map_err(bad)?.unwrap_or(id - 1);
         Ok((MomentId(parent), read_event(event, setup).map_err(bad)?))

@@ -4,7 +4,7 @@ use super::json::{as_list, as_number};
 use crate::protocol::synod::{Config, Layout, ProposerConfig, Setting, Switches};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::share::NAME_MAX;
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, named, word_of};
+use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, named, index_and_name};
 use crate::sim::{Event, Latency, MsgId, RandomSchedule, Schedule};
 use crate::text::Terms;
 use serde_json::{Value as Json, json};
@@ -19,23 +19,23 @@ pub struct BadMember {
     pub found: Option<String>,
 }
 
-/// More characters than this of what was found are not told.
+/// The maximum number of characters of an invalid value that an error quotes.
 const FOUND_MAX: usize = 60;
 
 impl BadMember {
-    /// The member of this object can't be what it is.
+    /// Creates the error for a missing or invalid member of an object.
     pub(crate) fn of(object: &Json, key: &'static str) -> Self {
-        let told = |value: &Json| match value {
+        let preview = |value: &Json| match value {
             Json::String(text) => text.chars().take(FOUND_MAX).collect(),
             Json::Array(_) => "[…]".to_owned(),
             Json::Object(_) => "{…}".to_owned(),
             _ => value.to_string(),
         };
-        BadMember { key, found: object.get(key).map(told) }
+        BadMember { key, found: object.get(key).map(preview) }
     }
 }
 
-/// What a member is, as this reads it.
+/// Reads a required member with `read`.
 pub(crate) fn member<'a, T>(
     object: &'a Json,
     key: &'static str,
@@ -44,7 +44,7 @@ pub(crate) fn member<'a, T>(
     object.get(key).and_then(read).ok_or_else(|| BadMember::of(object, key))
 }
 
-/// The same of a member that may be left out, or be null.
+/// Like [`member`], for a member that may be absent or null.
 pub(crate) fn optional<'a, T>(
     object: &'a Json,
     key: &'static str,
@@ -66,13 +66,13 @@ fn choice<T: Copy, const N: usize>(
     Ok(chosen.unwrap_or(table[0].1))
 }
 
-/// A text of 1 to so many characters.
+/// Reads a string of 1 to `length_max` characters.
 pub(crate) fn short_text(value: &Json, length_max: usize) -> Option<String> {
     let text = value.as_str()?;
     (1..=length_max).contains(&text.chars().take(length_max + 1).count()).then(|| text.to_owned())
 }
 
-/// Writes a cluster: every option is named.
+/// Writes a cluster, listing every option.
 pub(crate) fn cluster_json(setup: &Setup) -> Json {
     let Some(config) = setup.apart() else {
         return [("protocol", setup.key().to_owned())]
@@ -90,22 +90,22 @@ pub(crate) fn cluster_json(setup: &Setup) -> Json {
         "proposers": proposers,
         "acceptors": config.acceptors,
         "learners": config.learners,
-        "numbers": word_of(&NUMBERS, &config.numbering).1,
-        "rejections": word_of(&REJECTIONS, &config.rejections).1,
-        "learning": word_of(&LEARNING, &config.learning).1,
-        "adoption": word_of(&ADOPTION, &config.adoption).1,
+        "numbers": index_and_name(&NUMBERS, &config.numbering).1,
+        "rejections": index_and_name(&REJECTIONS, &config.rejections).1,
+        "learning": index_and_name(&LEARNING, &config.learning).1,
+        "adoption": index_and_name(&ADOPTION, &config.adoption).1,
         "promise_quorum": config.promise_quorum,
         "accept_quorum": config.accept_quorum,
         "eager": config.eager,
     });
-    // The rules of Paxos go without saying, so that older versions read what they know.
+    // Default rules are omitted, so that older versions can read the file.
     for (key, word) in config.switches.changed() {
         json[key] = json!(word);
     }
     json
 }
 
-/// Reads a cluster. Whether it can be built is for [`crate::protocol::Cluster::validate`] to say.
+/// Reads a cluster. The caller must validate it with [`crate::protocol::Cluster::validate`].
 pub(crate) fn read_cluster(json: &Json) -> Result<Setup, BadMember> {
     match json.get("protocol").and_then(Json::as_str) {
         Some("synod") => read_synod(json).map(Setup::Synod),
@@ -118,14 +118,14 @@ pub(crate) fn read_cluster(json: &Json) -> Result<Setup, BadMember> {
 
 /// Reads a protocol's named settings, using defaults for absent ones.
 fn read_settings(json: &Json, mut setup: Setup) -> Result<Setup, BadMember> {
-    let mut usual = setup.cluster().settings();
-    usual.extend(setup.cluster().rules());
-    for (key, usual) in usual {
-        let words = optional(json, key, Json::as_str)?.unwrap_or(&usual);
-        setup.cluster_mut().set(key, words).map_err(|_| BadMember::of(json, key))?;
+    let mut defaults = setup.cluster().settings();
+    defaults.extend(setup.cluster().rules());
+    for (key, default) in defaults {
+        let value = optional(json, key, Json::as_str)?.unwrap_or(&default);
+        setup.cluster_mut().set(key, value).map_err(|_| BadMember::of(json, key))?;
     }
     for key in setup.errata_keys().collect::<Vec<_>>() {
-        optional(json, key, |words| setup.cluster_mut().set(key, words.as_str()?).ok())?;
+        optional(json, key, |value| setup.cluster_mut().set(key, value.as_str()?).ok())?;
     }
     Ok(setup)
 }
@@ -162,17 +162,16 @@ fn read_synod(json: &Json) -> Result<Config, BadMember> {
     })
 }
 
-/// Writes whose words are used.
+/// Writes the terminology.
 pub(crate) fn terms_json(terms: Terms) -> Json {
-    json!(word_of(&TERMS, &terms).1)
+    json!(index_and_name(&TERMS, &terms).1)
 }
 
-/// Reads whose words are used, from the member of that name.
+/// Reads the terminology from the `terms` member.
 pub(crate) fn read_terms(json: &Json) -> Result<Terms, BadMember> {
     choice(json, "terms", &TERMS)
 }
 
-/// Writes a schedule.
 pub(crate) fn schedule_json(schedule: &Schedule) -> Json {
     let play = |word: &str| json!({ "play": word });
     match schedule {
@@ -191,7 +190,7 @@ pub(crate) fn schedule_json(schedule: &Schedule) -> Json {
     }
 }
 
-/// The numbers of a seeded schedule, by their names.
+/// Returns the numeric parameters of a random schedule with their keys.
 fn rates(random: &mut RandomSchedule) -> [(&'static str, &mut u32); 11] {
     [
         ("latency_min", &mut random.latency_min),
@@ -261,7 +260,7 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
     json
 }
 
-/// The word for a kind of event.
+/// Returns the name of an event's kind in files and traces.
 pub(crate) fn event_key(event: &Event) -> &'static str {
     match event {
         Event::Request(..) => "request",

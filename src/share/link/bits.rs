@@ -1,13 +1,13 @@
 //! The bit-level reader and writer for links.
 
-/// What a text is made of that takes five bits a character.
+/// The compact alphabet, whose characters take five bits each.
 const ALPHABET: &[u8; 32] = b"abcdefghijklmnopqrstuvwxyz -1234";
 
-/// Why bits can't be read: there are too few, or they make no number that fits.
+/// A read error: the input ended early, or a decoded value is out of range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BadBits;
 
-/// Bits that are written, the most significant of each byte first.
+/// A writer that fills each byte from its most significant bit.
 #[derive(Debug, Default)]
 pub struct BitWriter {
     bytes: Vec<u8>,
@@ -15,7 +15,7 @@ pub struct BitWriter {
 }
 
 impl BitWriter {
-    /// Adds one bit.
+    /// Writes one bit.
     pub fn bit(&mut self, bit: bool) {
         if self.length.is_multiple_of(8) {
             self.bytes.push(0);
@@ -26,21 +26,21 @@ impl BitWriter {
         self.length += 1;
     }
 
-    /// Adds a number in this many bits.
+    /// Writes a number in `width` bits.
     pub fn bits(&mut self, number: u64, width: u32) {
         for at in (0..width).rev() {
             self.bit(number >> at & 1 == 1);
         }
     }
 
-    /// Adds a number below a bound, in as many bits as the bound needs: none if it is 1.
+    /// Writes a number below `bound`, in the fewest bits that fit every such number. A bound of 1 takes no bits.
     pub fn below(&mut self, number: usize, bound: usize) {
         debug_assert!(number < bound, "{number} is below {bound}");
         self.bits(number as u64, width(bound));
     }
 
-    /// Adds any number: the smaller, the shorter. An exponential Golomb code, in which numbers below `2^order` take
-    /// `order + 1` bits.
+    /// Writes a number in the exponential Golomb code, in which smaller numbers are shorter. Numbers below `2^order`
+    /// take `order + 1` bits.
     pub fn number(&mut self, number: u64, order: u32) {
         let shifted = u128::from(number) + (1 << order);
         let width = u128::BITS - shifted.leading_zeros();
@@ -59,7 +59,7 @@ impl BitWriter {
         self.bit(plain.is_none());
         self.number(text.len() as u64, 2);
         match plain {
-            Some(places) => places.into_iter().for_each(|place| self.below(place, ALPHABET.len())),
+            Some(indices) => indices.into_iter().for_each(|index| self.below(index, ALPHABET.len())),
             None => text.bytes().for_each(|byte| self.bits(byte.into(), 8)),
         }
     }
@@ -68,29 +68,29 @@ impl BitWriter {
     pub fn mixed(&mut self, text: &str) {
         self.number(text.len() as u64, 2);
         for byte in text.bytes() {
-            let place = ALPHABET.iter().position(|&plain| plain == byte);
-            self.bit(place.is_none());
-            match place {
-                Some(place) => self.below(place, ALPHABET.len()),
+            let index = ALPHABET.iter().position(|&plain| plain == byte);
+            self.bit(index.is_none());
+            match index {
+                Some(index) => self.below(index, ALPHABET.len()),
                 None => self.bits(byte.into(), 8),
             }
         }
     }
 
-    /// Adds the bits of another writer.
+    /// Appends the bits of another writer.
     pub fn append(&mut self, other: &BitWriter) {
         for at in 0..other.length {
             self.bit(other.bytes[at / 8] & (0x80 >> (at % 8)) != 0);
         }
     }
 
-    /// The bytes, the last one filled up with zeros.
+    /// Returns the bytes, with the last one padded with zeros.
     pub fn finish(self) -> Vec<u8> {
         self.bytes
     }
 }
 
-/// Bits that are read.
+/// A reader for the output of [`BitWriter`].
 #[derive(Debug)]
 pub struct BitReader<'a> {
     bytes: &'a [u8],
@@ -98,13 +98,13 @@ pub struct BitReader<'a> {
 }
 
 impl<'a> BitReader<'a> {
-    /// The bits of these bytes.
+    /// Creates a reader at the first bit.
     #[cfg(test)]
     pub fn new(bytes: &'a [u8]) -> Self {
         BitReader { bytes, at: 0 }
     }
 
-    /// Reads on from bit `at`, and moves `at` past what was read.
+    /// Resumes reading at bit `at`, and advances `at` past the bits that were read.
     pub fn resume<T>(bytes: &'a [u8], at: &mut usize, read: impl FnOnce(&mut Self) -> T) -> T {
         let mut bits = BitReader { bytes, at: *at };
         let result = read(&mut bits);
@@ -112,7 +112,7 @@ impl<'a> BitReader<'a> {
         result
     }
 
-    /// One bit.
+    /// Reads one bit.
     pub fn bit(&mut self) -> Result<bool, BadBits> {
         let byte = self.bytes.get(self.at / 8).ok_or(BadBits)?;
         let bit = byte & (0x80 >> (self.at % 8)) != 0;
@@ -120,7 +120,7 @@ impl<'a> BitReader<'a> {
         Ok(bit)
     }
 
-    /// A number of this many bits, at most 64.
+    /// Reads a number of `width` bits, at most 64.
     pub fn bits(&mut self, width: u32) -> Result<u64, BadBits> {
         let mut number = 0;
         for _ in 0..width {
@@ -129,13 +129,13 @@ impl<'a> BitReader<'a> {
         Ok(number)
     }
 
-    /// A number below a bound.
+    /// Reads a number below `bound`.
     pub fn below(&mut self, bound: usize) -> Result<usize, BadBits> {
         let number = usize::try_from(self.bits(width(bound))?).map_err(|_| BadBits)?;
         if number < bound { Ok(number) } else { Err(BadBits) }
     }
 
-    /// Any number, as [`BitWriter::number`] writes it.
+    /// Reads a number written by [`BitWriter::number`].
     pub fn number(&mut self, order: u32) -> Result<u64, BadBits> {
         let mut more = 0;
         while !self.bit()? {
@@ -151,13 +151,13 @@ impl<'a> BitReader<'a> {
         u64::try_from(shifted - (1 << order)).map_err(|_| BadBits)
     }
 
-    /// A text of at most this many characters.
+    /// Reads a string of at most `length_max` characters, written by [`BitWriter::text`].
     pub fn text(&mut self, length_max: usize) -> Result<String, BadBits> {
         let is_utf8 = self.bit()?;
         self.characters(length_max, |bits| bits.byte(is_utf8))
     }
 
-    /// The same, as [`BitWriter::mixed`] writes it.
+    /// Reads a string of at most `length_max` characters, written by [`BitWriter::mixed`].
     pub fn mixed(&mut self, length_max: usize) -> Result<String, BadBits> {
         self.characters(length_max, |bits| {
             let is_other = bits.bit()?;
@@ -170,38 +170,38 @@ impl<'a> BitReader<'a> {
         length_max: usize,
         mut byte: impl FnMut(&mut Self) -> Result<u8, BadBits>,
     ) -> Result<String, BadBits> {
-        // A character takes up to four bytes. Nothing is set aside for a text before its length is known to fit.
+        // A character takes up to four bytes. The length is checked before anything is allocated.
         let length = usize::try_from(self.number(2)?).ok().filter(|&length| length <= 4 * length_max);
         let bytes: Result<Vec<u8>, BadBits> = (0..length.ok_or(BadBits)?).map(|_| byte(self)).collect();
         let text = String::from_utf8(bytes?).map_err(|_| BadBits)?;
         if text.chars().count() <= length_max { Ok(text) } else { Err(BadBits) }
     }
 
-    /// A byte of a text: whole, or one of the alphabet's.
+    /// Reads one byte of a string, either in full or as an index into the compact alphabet.
     fn byte(&mut self, is_whole: bool) -> Result<u8, BadBits> {
         let byte = if is_whole { self.bits(8)? } else { ALPHABET[self.below(ALPHABET.len())?].into() };
         u8::try_from(byte).map_err(|_| BadBits)
     }
 
-    /// How many bits are left.
+    /// The number of unread bits.
     pub fn left(&self) -> usize {
         self.bytes.len() * 8 - self.at
     }
 
-    /// Whether only the zeros are left that fill up the last byte.
+    /// Whether only the zero padding of the last byte remains.
     pub fn is_at_end(&mut self) -> bool {
         let left = self.left();
         left < 8 && self.bits(u32::try_from(left).unwrap_or(0)) == Ok(0)
     }
 }
 
-/// The bits that every number below a bound fits into.
+/// Returns the number of bits needed for any number below `bound`.
 fn width(bound: usize) -> u32 {
     usize::BITS - bound.saturating_sub(1).leading_zeros()
 }
 
-/// A checksum of 24 bits: the CRC of `OpenPGP` (RFC 4880 §6.1). It notices every change of up to 24 bits in a row, and
-/// any other but one in sixteen million.
+/// Computes the 24-bit CRC of `OpenPGP` (RFC 4880 §6.1). It detects every burst error of up to 24 bits, and misses one
+/// in sixteen million other errors.
 pub fn crc24(bytes: &[u8]) -> u32 {
     let mut crc = 0x00b7_04ce;
     for &byte in bytes {
@@ -221,7 +221,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_survive_being_written_and_read() {
+    fn numbers_round_trip() {
         let numbers = [0, 1, 2, 3, 7, 8, 9, 1000, u64::from(u32::MAX), u64::MAX - 1, u64::MAX];
         let mut writer = BitWriter::default();
         for number in numbers {
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_survive_being_written_and_read() {
+    fn strings_round_trip() {
         let texts = ["", "mid", "Mid", "größer \u{1d11e}", "\0", &"x".repeat(24)];
         let mut writer = BitWriter::default();
         for text in texts {
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_short_too_large_or_not_below_is_refused() {
+    fn truncated_or_out_of_range_input_is_rejected() {
         assert_eq!(BitReader::new(&[0; 20]).number(0), Err(BadBits));
         assert_eq!(BitReader::new(&[]).bit(), Err(BadBits));
         assert_eq!(BitReader::new(&[0b1110_0000]).below(5), Err(BadBits));
@@ -289,9 +289,9 @@ mod tests {
         assert!(!BitReader::new(&[0, 0]).is_at_end());
     }
 
-    /// The check value of CRC-24/OPENPGP in catalogues of such codes.
+    /// Uses the published check value of CRC-24/OPENPGP.
     #[test]
-    fn the_checksum_is_the_known_one() {
+    fn crc24_matches_the_published_check_value() {
         assert_eq!(crc24(b"123456789"), 0x0021_cf02);
         assert_ne!(crc24(b"123456788"), crc24(b"123456789"));
     }

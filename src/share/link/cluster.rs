@@ -4,17 +4,17 @@
 use super::bits::{BitReader, BitWriter};
 use crate::protocol::synod::{Config, ProposerConfig, Setting, Switch};
 use crate::protocol::{Setup, Value};
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, word_of};
-use crate::share::route::cluster::{in_words, parse_as_listed, usual_synod};
+use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, index_and_name};
+use crate::share::route::cluster::{format_settings, parse_as_listed, default_synod};
 use crate::share::{ClusterError, LinkError, NAME_MAX, Run};
 use crate::sim::{Latency, RandomSchedule, Schedule};
 use crate::text::Terms;
 
-/// What stands in a link before the events.
+/// The header of a link, which precedes the events.
 pub(crate) struct Head {
     /// The cluster, with its nodes in the stored order.
     pub setup: Setup,
-    /// Which rules the events were recorded under.
+    /// The rules that the events were recorded under.
     pub rules: Rules,
     /// The terminology to display.
     pub terms: Terms,
@@ -29,26 +29,27 @@ pub(crate) enum Rules {
     Corrected,
 }
 
-/// Single-decree Paxos with roles apart, bit by bit.
+/// The binary encoding of single-decree Paxos with separate roles.
 const SYNOD: u64 = 0;
 /// Any other protocol, with its settings as a URL query. Older links use this encoding.
-const IN_ADDRESS: u64 = 1;
-/// The same in fewer bits: what only addresses need is left out.
-const IN_WORDS: u64 = 2;
-/// The same, marked as [`Rules::Corrected`]. With roles apart, no correction changes what events mean.
+const URL_QUERY: u64 = 1;
+/// Like [`URL_QUERY`], but shorter: it omits the `protocol=` prefix and most escaping.
+const COMPACT_QUERY: u64 = 2;
+/// Like [`COMPACT_QUERY`], marked as [`Rules::Corrected`]. [`SYNOD`] needs no mark, because no correction changes the
+/// meaning of its events.
 const CORRECTED: u64 = 3;
-/// The most characters that those have.
-const WORDS_MAX: usize = 1200;
+/// The maximum length of a query, in characters.
+const QUERY_MAX: usize = 1200;
 
-/// Writes the cluster, the words and the schedule of a run.
+/// Writes the cluster, terminology and scheduler of a run.
 pub(crate) fn write_cluster(bits: &mut BitWriter, run: &Run, rules: Rules) {
     if let Some(config) = run.setup.apart() {
         write_synod(bits, config);
     } else {
-        bits.number(if rules == Rules::Corrected { CORRECTED } else { IN_WORDS }, 0);
-        bits.mixed(&in_words(&run.setup, |value| value.replace('%', "%25").replace('&', "%26")));
+        bits.number(if rules == Rules::Corrected { CORRECTED } else { COMPACT_QUERY }, 0);
+        bits.mixed(&format_settings(&run.setup, |value| value.replace('%', "%25").replace('&', "%26")));
     }
-    bits.number(word_of(&TERMS, &run.terms).0 as u64, 0);
+    bits.number(index_and_name(&TERMS, &run.terms).0 as u64, 0);
     write_schedule(bits, run.schedule.as_ref());
 }
 
@@ -65,14 +66,14 @@ fn write_synod(bits: &mut BitWriter, config: &Config) {
     write_options(bits, config);
 }
 
-/// Reads what [`write_cluster`] wrote.
+/// Reads the output of [`write_cluster`].
 pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> {
     let encoding = bits.number(0)?;
     let rules = if encoding == CORRECTED { Rules::Corrected } else { Rules::Unmarked };
     let setup = match encoding {
         SYNOD => Setup::Synod(read_synod(bits)?),
-        IN_ADDRESS => read_words(&bits.text(WORDS_MAX)?)?,
-        IN_WORDS | CORRECTED => read_words(&["protocol=", &bits.mixed(WORDS_MAX)?].concat())?,
+        URL_QUERY => parse_query(&bits.text(QUERY_MAX)?)?,
+        COMPACT_QUERY | CORRECTED => parse_query(&["protocol=", &bits.mixed(QUERY_MAX)?].concat())?,
         _ => return Err(LinkError::Newer),
     };
     let terms = choose(bits, &TERMS)?;
@@ -80,7 +81,7 @@ pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> 
 }
 
 /// Parses named settings. An unknown protocol or setting is attributed to a newer version.
-fn read_words(query: &str) -> Result<Setup, LinkError> {
+fn parse_query(query: &str) -> Result<Setup, LinkError> {
     parse_as_listed(query).map_err(|error| match error {
         ClusterError::Protocol(_) | ClusterError::Setting(_) => LinkError::Newer,
         ClusterError::Value { .. } => LinkError::Damaged,
@@ -98,7 +99,7 @@ fn read_synod(bits: &mut BitReader<'_>) -> Result<Config, LinkError> {
             .collect::<Result<_, _>>()?,
         acceptors: read_names(bits, Config::acceptor_names(acceptors))?,
         learners: read_names(bits, Config::learner_names(learners))?,
-        ..usual_synod()
+        ..default_synod()
     };
     read_options(bits, &mut config)?;
     config.validate().map_err(LinkError::Cluster)?;
@@ -156,14 +157,14 @@ fn read_name(bits: &mut BitReader<'_>, usual: String) -> Result<String, LinkErro
     if bits.bit()? { Ok(bits.text(NAME_MAX)?) } else { Ok(usual) }
 }
 
-/// The options: one bit if all are usual. After them a bit says whether there are the switches, which a later version
-/// brought; and after these a last bit is kept for a version that has more.
+/// Writes the options, in one bit if all have their default values. Otherwise a bit after them signals the rule
+/// switches, and a final bit is reserved for future extensions.
 fn write_options(bits: &mut BitWriter, config: &Config) {
     let options = [
-        word_of(&NUMBERS, &config.numbering).0,
-        word_of(&REJECTIONS, &config.rejections).0,
-        word_of(&LEARNING, &config.learning).0,
-        word_of(&ADOPTION, &config.adoption).0,
+        index_and_name(&NUMBERS, &config.numbering).0,
+        index_and_name(&REJECTIONS, &config.rejections).0,
+        index_and_name(&LEARNING, &config.learning).0,
+        index_and_name(&ADOPTION, &config.adoption).0,
         config.promise_quorum.unwrap_or(0) as usize,
         config.accept_quorum.unwrap_or(0) as usize,
         usize::from(config.eager),
@@ -221,10 +222,10 @@ fn read_options(bits: &mut BitReader<'_>, config: &mut Config) -> Result<(), Lin
     Err(LinkError::Newer)
 }
 
-/// The entry of a table by its place. Tables only grow, so a place beyond the end is of a later version.
+/// Reads a table entry by its index. Tables only grow, so an index past the end comes from a newer version.
 fn choose<T: Copy, const N: usize>(bits: &mut BitReader<'_>, table: &Table<T, N>) -> Result<T, LinkError> {
-    let place = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
-    table.get(place).map(|(_, thing)| *thing).ok_or(LinkError::Newer)
+    let index = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
+    table.get(index).map(|(_, entry)| *entry).ok_or(LinkError::Newer)
 }
 
 fn read_quorum(bits: &mut BitReader<'_>) -> Result<Option<u32>, LinkError> {
@@ -232,8 +233,8 @@ fn read_quorum(bits: &mut BitReader<'_>) -> Result<Option<u32>, LinkError> {
     Ok((quorum > 0).then_some(quorum))
 }
 
-/// Who plays. As with events, numbers keep their meaning.
-mod player {
+/// The codes of schedulers. As with events, a code never changes its meaning.
+mod scheduler {
     pub const NONE: u64 = 0;
     pub const IN_ORDER: u64 = 1;
     pub const DUEL: u64 = 2;
@@ -246,23 +247,23 @@ mod player {
 
 fn write_schedule(bits: &mut BitWriter, schedule: Option<&Schedule>) {
     let random = match schedule {
-        None => return bits.number(player::NONE, 0),
-        Some(Schedule::InOrder) => return bits.number(player::IN_ORDER, 0),
-        Some(Schedule::Duel) => return bits.number(player::DUEL, 0),
-        Some(Schedule::Synchronous) => return bits.number(player::SYNCHRONOUS, 0),
-        Some(Schedule::RoundRobin) => return bits.number(player::ROUND_ROBIN, 0),
+        None => return bits.number(scheduler::NONE, 0),
+        Some(Schedule::InOrder) => return bits.number(scheduler::IN_ORDER, 0),
+        Some(Schedule::Duel) => return bits.number(scheduler::DUEL, 0),
+        Some(Schedule::Synchronous) => return bits.number(scheduler::SYNCHRONOUS, 0),
+        Some(Schedule::RoundRobin) => return bits.number(scheduler::ROUND_ROBIN, 0),
         Some(Schedule::Random(random)) => random,
     };
     let is_calm = *random == RandomSchedule::calm(random.seed);
     let is_stormy = *random == RandomSchedule::stormy(random.seed);
     let kind = match (is_calm, is_stormy) {
-        (true, _) => player::CALM,
-        (_, true) => player::STORMY,
-        _ => player::OTHER,
+        (true, _) => scheduler::CALM,
+        (_, true) => scheduler::STORMY,
+        _ => scheduler::OTHER,
     };
     bits.number(kind, 0);
     bits.number(random.seed, 8);
-    if kind == player::OTHER {
+    if kind == scheduler::OTHER {
         let latency = Latency::ALL.iter().position(|latency| *latency == random.latency).unwrap_or_default();
         bits.number(latency as u64, 0);
         for number in [
@@ -285,14 +286,14 @@ fn write_schedule(bits: &mut BitWriter, schedule: Option<&Schedule>) {
 
 fn read_schedule(bits: &mut BitReader<'_>) -> Result<Option<Schedule>, LinkError> {
     let random = match bits.number(0)? {
-        player::NONE => return Ok(None),
-        player::IN_ORDER => return Ok(Some(Schedule::InOrder)),
-        player::DUEL => return Ok(Some(Schedule::Duel)),
-        player::SYNCHRONOUS => return Ok(Some(Schedule::Synchronous)),
-        player::ROUND_ROBIN => return Ok(Some(Schedule::RoundRobin)),
-        player::CALM => RandomSchedule::calm(bits.number(8)?),
-        player::STORMY => RandomSchedule::stormy(bits.number(8)?),
-        player::OTHER => {
+        scheduler::NONE => return Ok(None),
+        scheduler::IN_ORDER => return Ok(Some(Schedule::InOrder)),
+        scheduler::DUEL => return Ok(Some(Schedule::Duel)),
+        scheduler::SYNCHRONOUS => return Ok(Some(Schedule::Synchronous)),
+        scheduler::ROUND_ROBIN => return Ok(Some(Schedule::RoundRobin)),
+        scheduler::CALM => RandomSchedule::calm(bits.number(8)?),
+        scheduler::STORMY => RandomSchedule::stormy(bits.number(8)?),
+        scheduler::OTHER => {
             let seed = bits.number(8)?;
             let latency = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
             let latency = *Latency::ALL.get(latency).ok_or(LinkError::Newer)?;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// The slug of a lesson that is not built in.
 pub const OWN: &str = "own";
 
-/// Fills in the address of every consequence that `run` has tried.
+/// Fills in the link of every consequence whose trial `run` has played.
 pub(crate) fn link_consequences(lesson: &mut Lesson, run: &lesson::Run) {
     for tried in &run.trials {
         if let Item::Ask(question) = &mut lesson.parts[tried.part].items[tried.item] {
@@ -20,7 +20,7 @@ pub(crate) fn link_consequences(lesson: &mut Lesson, run: &lesson::Run) {
     }
 }
 
-/// A run without branches, with the cursor at its end. The events must be enabled in turn.
+/// Builds a run without branches, with the cursor at its end. Each event must be enabled in turn.
 pub(crate) fn linear_run(setup: &Rc<Setup>, events: &[Event], terms: Terms) -> Run {
     let mut history = History::new(Rc::clone(setup));
     for event in events {

@@ -15,8 +15,8 @@ pub struct OwnPlace {
     pub stop: usize,
 }
 
-/// The largest source that is read, in bytes: lessons are not longer (`lesson::parse`), and a small link must not fill the
-/// memory.
+/// The limit on the decompressed source, in bytes. It matches the limit of `lesson::parse` and keeps a small link from
+/// exhausting memory.
 const SOURCE_MAX: usize = 100_000;
 
 /// Encodes a lesson as a link starting at `#`. Returns `None` if it is too long.

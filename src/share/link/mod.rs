@@ -34,7 +34,7 @@ pub const LINK_MAX: usize = 2000;
 
 const PREFIX: &str = "#/run/";
 
-/// The version's symbol; later ones are greater digits.
+/// The version character. Later versions use higher digits.
 const VERSION: u8 = b'1';
 
 /// An error from parsing a link.
@@ -63,7 +63,7 @@ impl From<BadBits> for LinkError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
 pub struct LinkTooLong {
-    /// How many characters the link would have; at most [`LINK_MAX`] are allowed.
+    /// The length that the link would have, in characters. The limit is [`LINK_MAX`].
     pub length: usize,
 }
 
@@ -83,7 +83,7 @@ pub fn write_link(run: &Run) -> Result<String, LinkTooLong> {
 fn encode_link(run: &Run, rules: Rules) -> Result<String, LinkTooLong> {
     let mut bits = BitWriter::default();
     write_cluster(&mut bits, run, rules);
-    let (events, count) = write_line(run);
+    let (events, count) = write_branch(run);
     bits.number(count as u64, 6);
     bits.bit(run.position() < count);
     if run.position() < count {
@@ -100,7 +100,7 @@ pub fn parse_link(link: &str) -> Result<Run, LinkError> {
     parse_payload(link.strip_prefix(PREFIX).unwrap_or_default())
 }
 
-/// Reads what follows `#/run/`.
+/// Parses the text after `#/run/`.
 pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     let length = PREFIX.len() + payload.len();
     if length > LINK_MAX {
@@ -115,33 +115,33 @@ pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     }
 }
 
-/// Bits as text: the version, and base64url of a checksum and of the bits.
+/// Encodes bits as text: the version, then the checksum and the bits in base64url.
 pub(super) fn seal(bits: BitWriter) -> String {
     let bytes = bits.finish();
-    let signed = [&checksum(&bytes), bytes.as_slice()].concat();
-    format!("{}{}", char::from(VERSION), encode(&signed, Signs::InAddresses))
+    let checked = [&checksum(&bytes), bytes.as_slice()].concat();
+    format!("{}{}", char::from(VERSION), encode(&checked, Signs::InAddresses))
 }
 
-/// The bits that were sealed, if they are what they were.
+/// Decodes the output of [`seal`] and verifies its version and checksum.
 pub(super) fn unseal(text: &str) -> Result<Vec<u8>, LinkError> {
     match text.as_bytes().first() {
         Some(&VERSION) => {}
         Some(b'2'..=b'9') => return Err(LinkError::Newer),
         _ => return Err(LinkError::Damaged),
     }
-    let signed = decode(&text[1..], Signs::InAddresses).ok_or(LinkError::Damaged)?;
-    let (sum, bytes) = signed.split_at_checked(3).ok_or(LinkError::Damaged)?;
+    let checked = decode(&text[1..], Signs::InAddresses).ok_or(LinkError::Damaged)?;
+    let (sum, bytes) = checked.split_at_checked(3).ok_or(LinkError::Damaged)?;
     if checksum(bytes) == sum { Ok(bytes.to_vec()) } else { Err(LinkError::Damaged) }
 }
 
-/// The checksum covers the version too.
+/// Computes the checksum of the version and the payload.
 fn checksum(bytes: &[u8]) -> [u8; 3] {
     let [_, high, middle, low] = crc24(&[&[VERSION], bytes].concat()).to_be_bytes();
     [high, middle, low]
 }
 
-/// The events of the line, and how many there are.
-fn write_line(run: &Run) -> (BitWriter, usize) {
+/// Encodes the events of the current branch, and returns them with their count.
+fn write_branch(run: &Run) -> (BitWriter, usize) {
     let mut bits = BitWriter::default();
     let mut world = World::new(Rc::clone(&run.setup));
     let mut count = 0;
@@ -158,7 +158,7 @@ fn write_line(run: &Run) -> (BitWriter, usize) {
 
 fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, LinkError> {
     let setup = Rc::new(setup);
-    // An event takes three bits at least, but for the delivery of the only message: one.
+    // An event takes at least one bit, which is the cost of delivering the only message in flight.
     let count = usize::try_from(bits.number(6)?).ok().filter(|&count| count <= bits.left());
     let count = count.ok_or(LinkError::Damaged)?;
     let position = if bits.bit()? { bits.below(count)? } else { count };
@@ -187,7 +187,8 @@ fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, 
     })
 }
 
-/// The kinds of events that have no shorter code. A number never changes its meaning; new kinds take the next ones.
+/// The codes of events that have no shorter encoding. A code never changes its meaning, and new kinds take the next
+/// free codes.
 mod kind {
     pub const REQUEST: u64 = 0;
     pub const DROP: u64 = 1;
@@ -205,13 +206,13 @@ mod kind {
     pub const WIDTH: u32 = 5;
 }
 
-/// The steps of a node's own, likewise.
+/// The codes of a node's local steps. They never change their meaning.
 mod act {
     /// Prepare with the node's default next ballot.
     pub const PREPARE: u64 = 0;
     pub const SEND_ACCEPT: u64 = 1;
     pub const SEND_SUCCESS: u64 = 2;
-    /// Prepare with the ballot that follows.
+    /// Prepare with an explicit ballot, which follows this code.
     pub const PREPARE_WITH: u64 = 3;
     pub const SEND_CHECK: u64 = 4;
     pub const BEGIN: u64 = 5;
@@ -225,8 +226,8 @@ mod act {
     pub const REPLY: u64 = 12;
 }
 
-/// A timer's number, likewise.
-fn timer_number(timer: Timer) -> u64 {
+/// Returns a timer's code, which never changes its meaning.
+fn timer_code(timer: Timer) -> u64 {
     match timer {
         Timer::Retry => 0,
         Timer::Timeout => 1,
@@ -257,8 +258,8 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     }
     if let Some(id) = event.message() {
         let in_flight = world.in_flight();
-        let place = in_flight.binary_search_by_key(&id, |packet| packet.id).unwrap_or(0);
-        bits.below(place, in_flight.len());
+        let index = in_flight.binary_search_by_key(&id, |packet| packet.id).unwrap_or(0);
+        bits.below(index, in_flight.len());
     }
     let size = world.setup().size();
     let node = |bits: &mut BitWriter, id: NodeId| bits.below(id.index(), size);
@@ -273,7 +274,7 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
         }
         Event::Fire(id, timer) => {
             node(bits, *id);
-            bits.number(timer_number(*timer), 0);
+            bits.number(timer_code(*timer), 0);
         }
         Event::Crash(id) | Event::Restart(id) => node(bits, *id),
         Event::Cut(link) | Event::Mend(link) => {
@@ -292,7 +293,7 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
 
 fn write_act(bits: &mut BitWriter, world: &World, node: NodeId, step: Act) {
     match step {
-        Act::Prepare { round } if usual_round(world, node) == Some(round) => bits.number(act::PREPARE, 0),
+        Act::Prepare { round } if default_round(world, node) == Some(round) => bits.number(act::PREPARE, 0),
         Act::Prepare { round } => {
             bits.number(act::PREPARE_WITH, 0);
             bits.number(round.into(), 5);
@@ -304,21 +305,21 @@ fn write_act(bits: &mut BitWriter, world: &World, node: NodeId, step: Act) {
         Act::SendCommit => bits.number(act::SEND_COMMIT, 0),
         Act::SendAbort => bits.number(act::SEND_ABORT, 0),
         Act::Ask => bits.number(act::ASK, 0),
-        Act::Propose { place } => write_place(bits, act::PROPOSE, place),
-        Act::Resend { place } => write_place(bits, act::RESEND, place),
-        Act::Execute { place } => write_place(bits, act::EXECUTE, place),
-        Act::Reply { place } => write_place(bits, act::REPLY, place),
+        Act::Propose { place } => write_indexed_act(bits, act::PROPOSE, place),
+        Act::Resend { place } => write_indexed_act(bits, act::RESEND, place),
+        Act::Execute { place } => write_indexed_act(bits, act::EXECUTE, place),
+        Act::Reply { place } => write_indexed_act(bits, act::REPLY, place),
     }
 }
 
-/// A step that is one of several of its kind; mostly there is but one.
-fn write_place(bits: &mut BitWriter, act: u64, place: u32) {
+/// Writes a step with its index among the steps of its kind. The index is usually 0.
+fn write_indexed_act(bits: &mut BitWriter, act: u64, place: u32) {
     bits.number(act, 0);
     bits.number(place.into(), 0);
 }
 
-/// The number with which a node would prepare by itself.
-fn usual_round(world: &World, node: NodeId) -> Option<u32> {
+/// Returns the round of a node's default next ballot, if it has one.
+fn default_round(world: &World, node: NodeId) -> Option<u32> {
     world.acts(node).into_iter().find_map(|act| match act {
         Act::Prepare { round } => Some(round),
         _ => None,
@@ -340,7 +341,7 @@ pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Even
         kind::RELEASE => Event::Release(read_message(bits, world)?),
         kind::FIRE => {
             let (node, number) = (read_node(bits, world)?, bits.number(0)?);
-            let timer = Timer::ALL.into_iter().find(|&timer| timer_number(timer) == number);
+            let timer = Timer::ALL.into_iter().find(|&timer| timer_code(timer) == number);
             Event::Fire(node, timer.ok_or(LinkError::Newer)?)
         }
         kind::CRASH => Event::Crash(read_node(bits, world)?),
@@ -356,8 +357,8 @@ pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Even
 fn read_act(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
     let node = read_node(bits, world)?;
     let act = match bits.number(0)? {
-        // A node that would not prepare by itself gets a number that is refused, with the reason.
-        act::PREPARE => Act::Prepare { round: usual_round(world, node).unwrap_or(0) },
+        // A node without a next ballot gets round 0, which the simulator rejects with a reason.
+        act::PREPARE => Act::Prepare { round: default_round(world, node).unwrap_or(0) },
         act::SEND_ACCEPT => Act::SendAccept,
         act::SEND_SUCCESS => Act::SendSuccess,
         act::SEND_CHECK => Act::SendCheck,
@@ -368,16 +369,16 @@ fn read_act(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError>
             Act::Prepare { round: u32::try_from(bits.number(5)?).map_err(|_| LinkError::Damaged)? }
         }
         act::ASK => Act::Ask,
-        act::PROPOSE => Act::Propose { place: read_place(bits)? },
-        act::RESEND => Act::Resend { place: read_place(bits)? },
-        act::EXECUTE => Act::Execute { place: read_place(bits)? },
-        act::REPLY => Act::Reply { place: read_place(bits)? },
+        act::PROPOSE => Act::Propose { place: read_index(bits)? },
+        act::RESEND => Act::Resend { place: read_index(bits)? },
+        act::EXECUTE => Act::Execute { place: read_index(bits)? },
+        act::REPLY => Act::Reply { place: read_index(bits)? },
         _ => return Err(LinkError::Newer),
     };
     Ok(Event::Act(node, act))
 }
 
-fn read_place(bits: &mut BitReader<'_>) -> Result<u32, LinkError> {
+fn read_index(bits: &mut BitReader<'_>) -> Result<u32, LinkError> {
     u32::try_from(bits.number(0)?).map_err(|_| LinkError::Damaged)
 }
 
@@ -386,8 +387,8 @@ fn read_partition(bits: &mut BitReader<'_>, world: &World) -> Result<Event, Link
     let count = usize::try_from(bits.number(1)?).ok().filter(|&count| count <= size);
     let mut groups = vec![NodeSet::default(); count.ok_or(LinkError::Damaged)?];
     for node in world.setup().splittable() {
-        let place = bits.below(groups.len())?;
-        groups[place].insert(node);
+        let group = bits.below(groups.len())?;
+        groups[group].insert(node);
     }
     Ok(Event::Partition(groups))
 }

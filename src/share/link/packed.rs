@@ -17,13 +17,13 @@ use super::cluster::{Head, Rules, read_cluster, write_cluster};
 use super::{read_event, seal, unseal, write_event};
 use crate::protocol::Setup;
 use crate::share::migration::read_unmarked;
-use crate::share::run::Growing;
+use crate::share::run::HistoryBuilder;
 use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
 use crate::sim::{History, MomentId, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Packs a run.
+/// Encodes a run with all its branches.
 pub fn write_packed(run: &Run) -> String {
     let mut bits = BitWriter::default();
     // Finding out whether the mark is needed would take another replay.
@@ -49,7 +49,7 @@ pub fn write_packed(run: &Run) -> String {
             world.clone_from(&saved[&parent.index()]);
         }
         write_event(&mut bits, &world, event);
-        // What the page holds has happened: an event that can't is a mistake of ours, which reading will tell.
+        // The events have already been applied once. An invalid event would be a bug, and unpacking would report it.
         let _ = world.apply(event);
     }
     let moments = run.events.len() + 1;
@@ -76,7 +76,7 @@ pub(crate) struct Unpacker {
     position: usize,
     count: usize,
     run: Run,
-    growing: Growing,
+    builder: HistoryBuilder,
 }
 
 impl Unpacker {
@@ -91,11 +91,11 @@ impl Unpacker {
         Self::new(&write_packed(&migrated?))
     }
 
-    /// Starts at the position after the head.
+    /// Creates an unpacker that starts at `position`, just after the header.
     fn at(bytes: Vec<u8>, mut position: usize, head: &Head, setup: Setup) -> Result<Self, LinkError> {
         let count = BitReader::resume(&bytes, &mut position, |bits| read_count(bits, 6))?;
         let (setup, start) = (Rc::new(setup), MomentId(0));
-        let growing = Growing::new(&setup);
+        let builder = HistoryBuilder::new(&setup);
         let run = Run {
             setup,
             terms: head.terms,
@@ -105,10 +105,10 @@ impl Unpacker {
             cursor: start,
             end: start,
         };
-        Ok(Unpacker { bytes, position, count, run, growing })
+        Ok(Unpacker { bytes, position, count, run, builder })
     }
 
-    /// The number of events replayed so far, and in total.
+    /// Returns the number of events replayed so far, and the total.
     pub fn progress(&self) -> (usize, usize) {
         (self.run.events.len(), self.count)
     }
@@ -118,8 +118,8 @@ impl Unpacker {
         BitReader::resume(&self.bytes, &mut self.position, |bits| {
             for before in (self.run.events.len()..self.count).take(events) {
                 let parent = moment(if bits.bit()? { before } else { bits.below(before + 1)? })?;
-                let event = read_event(bits, self.growing.world(parent))?;
-                self.growing.grow(parent, &event).map_err(LinkError::Run)?;
+                let event = read_event(bits, self.builder.world(parent))?;
+                self.builder.grow(parent, &event).map_err(LinkError::Run)?;
                 self.run.events.push((parent, event));
             }
             Ok(self.run.events.len() < self.count)
@@ -130,21 +130,21 @@ impl Unpacker {
     pub fn finish(mut self) -> Result<(Run, History), LinkError> {
         self.advance(usize::MAX)?;
         let run = BitReader::resume(&self.bytes, &mut self.position, |bits| read_ending(bits, self.run))?;
-        let history = self.growing.finish(&run);
+        let history = self.builder.finish(&run);
         Ok((run, history))
     }
 }
 
-/// The length of a list, each of whose items takes at least one bit.
-fn read_count(bits: &mut BitReader<'_>, width: u32) -> Result<usize, LinkError> {
-    usize::try_from(bits.number(width)?).ok().filter(|&count| count <= bits.left()).ok_or(LinkError::Damaged)
+/// Reads the length of a list whose items each take at least one bit.
+fn read_count(bits: &mut BitReader<'_>, order: u32) -> Result<usize, LinkError> {
+    usize::try_from(bits.number(order)?).ok().filter(|&count| count <= bits.left()).ok_or(LinkError::Damaged)
 }
 
 fn moment(index: usize) -> Result<MomentId, LinkError> {
     u32::try_from(index).map(MomentId).map_err(|_| LinkError::Damaged)
 }
 
-/// Reads what follows the events.
+/// Reads the fields after the events: the branch end, the cursor and the names.
 fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
     let count = run.events.len();
     let end = moment(bits.below(count + 1)?)?;
@@ -152,7 +152,7 @@ fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
     let mut names = Vec::new();
     for _ in 0..read_count(bits, 2)? {
         let (moment, name) = (moment(bits.below(count + 1)?)?, bits.text(MOMENT_NAME_MAX)?);
-        // A name is taken away by leaving it out: files refuse an empty one, too.
+        // An unnamed moment is omitted, so an empty name is invalid, as it is in run files.
         if name.is_empty() {
             return Err(LinkError::Damaged);
         }

@@ -21,7 +21,8 @@ impl Qr {
 
     /// Encodes a text. Returns `None` if it exceeds the maximum capacity of 2,953 bytes.
     pub fn of(text: &str) -> Option<Self> {
-        // Low error correction: a projected code is not scratched, and larger modules reach further back.
+        // Low error correction suffices, because a projected code cannot be damaged. Its larger modules scan from
+        // further away.
         let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
         let size = code.size();
         let mut path = String::new();
@@ -42,7 +43,7 @@ impl Qr {
         Some(Qr { size, path })
     }
 
-    /// The code as text: its size, a space and its path.
+    /// Formats the code as its size, a space and its path.
     pub fn write(&self) -> String {
         format!("{} {}", self.size, self.path)
     }

@@ -5,37 +5,37 @@
 use super::escape::{escaped, unescaped};
 use crate::protocol::synod::{Config, ProposerConfig};
 use crate::protocol::{ConfigError, SettingError, Setup, Value};
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, named, word_of};
+use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, named, index_and_name};
 
 /// An error from parsing or validating a cluster.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum ClusterError {
-    /// There is no such protocol.
+    /// The protocol is unknown.
     Protocol(String),
-    /// There is no such setting.
+    /// The setting is unknown.
     Setting(String),
-    /// The setting can't have this value.
+    /// The value is invalid for this setting.
     Value {
-        /// The setting.
+        /// The setting's key.
         setting: String,
-        /// What it was to be.
+        /// The rejected value.
         value: String,
     },
     /// The cluster configuration is invalid.
     Config(ConfigError),
 }
 
-/// A quorum that grows with the acceptors, beside or instead of numbers.
+/// The quorum size that scales with the number of acceptors. It can replace either number or both.
 const MAJORITY: &str = "majority";
 
 /// The sandbox's default cluster: two proposers, three acceptors and one learner.
 pub fn default_cluster() -> Setup {
-    Setup::Synod(usual_synod())
+    Setup::Synod(default_synod())
 }
 
-/// The same as the settings of single-decree Paxos.
-pub(crate) fn usual_synod() -> Config {
+/// Returns the configuration of [`default_cluster`].
+pub(crate) fn default_synod() -> Config {
     Config::apart(2, 3, 1)
 }
 
@@ -50,9 +50,9 @@ pub(crate) fn parse_as_listed(query: &str) -> Result<Setup, ClusterError> {
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let protocol = pairs.clone().find(|(setting, _)| *setting == "protocol").map_or("synod", |(_, key)| key);
     if protocol != "synod" {
-        return parse_words(protocol, pairs);
+        return parse_settings(protocol, pairs);
     }
-    let mut config = usual_synod();
+    let mut config = default_synod();
     for (setting, value) in pairs {
         apply(&mut config, setting, value)?;
     }
@@ -61,15 +61,15 @@ pub(crate) fn parse_as_listed(query: &str) -> Result<Setup, ClusterError> {
 }
 
 /// Parses a cluster from named settings, using defaults for absent ones.
-fn parse_words<'a>(
+fn parse_settings<'a>(
     protocol: &str,
     pairs: impl Iterator<Item = (&'a str, &'a str)>,
 ) -> Result<Setup, ClusterError> {
     let mut setup = Setup::usual(protocol).ok_or_else(|| ClusterError::Protocol(protocol.to_owned()))?;
     for (setting, value) in pairs.filter(|(setting, _)| *setting != "protocol") {
         let bad = || ClusterError::Value { setting: setting.to_owned(), value: value.to_owned() };
-        let words = unescaped(value).ok_or_else(bad)?;
-        setup.cluster_mut().set(setting, &words).map_err(|error| match error {
+        let decoded = unescaped(value).ok_or_else(bad)?;
+        setup.cluster_mut().set(setting, &decoded).map_err(|error| match error {
             SettingError::Unknown => ClusterError::Setting(setting.to_owned()),
             SettingError::Bad => bad(),
         })?;
@@ -80,7 +80,7 @@ fn parse_words<'a>(
 
 fn apply(config: &mut Config, setting: &str, value: &str) -> Result<(), ClusterError> {
     let bad = || ClusterError::Value { setting: setting.to_owned(), value: value.to_owned() };
-    // A count that is absurd must not cost memory before it is refused.
+    // Reject a huge count before it causes an allocation.
     let count = || value.parse::<usize>().ok().filter(|&count| count <= 99).ok_or_else(bad);
     match (setting, value) {
         ("protocol", _) => {}
@@ -126,16 +126,16 @@ fn parse_proposers(value: &str) -> Option<Vec<ProposerConfig>> {
 }
 
 /// Formats a protocol and its non-default settings. `escape` encodes reserved characters.
-pub(crate) fn in_words(setup: &Setup, escape: impl Fn(&str) -> String) -> String {
-    let words = |(key, value): (&str, String)| ["&", key, "=", &escape(&value)].concat();
-    let settings: String = setup.telling_settings().into_iter().map(words).collect();
+pub(crate) fn format_settings(setup: &Setup, escape: impl Fn(&str) -> String) -> String {
+    let pair = |(key, value): (&str, String)| ["&", key, "=", &escape(&value)].concat();
+    let settings: String = setup.telling_settings().into_iter().map(pair).collect();
     [setup.key(), &settings].concat()
 }
 
 /// Formats a cluster as a URL query. Nodes with separate roles lose their names, because the sandbox assigns its own.
 pub fn write_cluster(setup: &Setup) -> String {
     let Some(config) = setup.apart() else {
-        return ["protocol=", &in_words(setup, escaped)].concat();
+        return ["protocol=", &format_settings(setup, escaped)].concat();
     };
     let proposer = |proposer: &ProposerConfig| {
         let wants = proposer.wants.as_ref().map(Value::as_str).unwrap_or_default();
@@ -147,11 +147,11 @@ pub fn write_cluster(setup: &Setup) -> String {
         (None, None) => MAJORITY.to_owned(),
         (promise, accept) => format!("{},{}", size(promise), size(accept)),
     };
-    let (_, numbers) = word_of(&NUMBERS, &config.numbering);
-    let (_, rejections) = word_of(&REJECTIONS, &config.rejections);
-    let (_, learning) = word_of(&LEARNING, &config.learning);
-    // The rules of Paxos go without saying.
-    let adoption = match word_of(&ADOPTION, &config.adoption) {
+    let (_, numbers) = index_and_name(&NUMBERS, &config.numbering);
+    let (_, rejections) = index_and_name(&REJECTIONS, &config.rejections);
+    let (_, learning) = index_and_name(&LEARNING, &config.learning);
+    // Default rules are omitted.
+    let adoption = match index_and_name(&ADOPTION, &config.adoption) {
         (0, _) => String::new(),
         (_, word) => format!("&adoption={word}"),
     };
@@ -173,23 +173,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cluster_survives_being_written_and_read() {
+    fn cluster_round_trips() {
         let query = "proposers=a%20b%2Cc:3,:4&acceptors=5&learners=3&numbers=plain&rejections=answered\
                      &learning=proposer&adoption=own&quorums=2,4&eager=yes";
-        let cluster = parse_cluster(query).expect("a sound cluster");
+        let cluster = parse_cluster(query).expect("a valid cluster");
         let config = cluster.apart().expect("single-decree Paxos");
         assert_eq!(config.proposers[0].wants, Some(Value::new("a b,c")));
         assert_eq!(config.proposers[1].wants, None);
         assert_eq!(parse_cluster(&write_cluster(&cluster)), Ok(cluster));
     }
 
-    /// A majority grows with the acceptors, a number does not.
+    /// A majority scales with the number of acceptors, while an explicit size is fixed.
     #[test]
-    fn one_quorum_can_be_a_majority_beside_a_number() {
+    fn quorums_can_mix_majority_and_fixed_size() {
         for (quorums, sizes) in
             [("2,majority", (2, 3)), ("majority,4", (3, 4)), ("majority,majority", (3, 3))]
         {
-            let cluster = parse_cluster(&format!("acceptors=5&quorums={quorums}")).expect("a sound cluster");
+            let cluster = parse_cluster(&format!("acceptors=5&quorums={quorums}")).expect("a valid cluster");
             let config = cluster.apart().expect("single-decree Paxos");
             assert_eq!((config.promise_quorum(), config.accept_quorum()), sizes);
             assert_eq!(parse_cluster(&write_cluster(&cluster)), Ok(cluster));
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn every_mistake_is_named() {
+    fn invalid_queries_report_specific_errors() {
         let value =
             |setting: &str, value: &str| ClusterError::Value { setting: setting.into(), value: value.into() };
         for (query, error) in [
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn quorums_that_do_not_meet_are_allowed() {
+    fn non_intersecting_quorums_are_allowed() {
         assert!(parse_cluster("acceptors=4&quorums=2,2").is_ok());
     }
 }

@@ -20,21 +20,21 @@ pub enum Route {
     Glossary(String),
     /// A lesson, at one of its stops.
     Lesson {
-        /// The lesson's name in addresses.
+        /// The lesson's slug.
         slug: String,
         /// The stop, from 0.
         stop: usize,
     },
     /// The sandbox, opened from a lesson's state at one of its stops.
     Explore {
-        /// The lesson's name in addresses.
+        /// The lesson's slug.
         slug: String,
         /// The stop, from 0.
         stop: usize,
     },
     /// The sandbox at the end of a scenario.
     Start {
-        /// The start's name in addresses.
+        /// The scenario's slug.
         slug: String,
     },
     /// The sandbox with this cluster.
@@ -60,14 +60,14 @@ impl Route {
     }
 }
 
-/// An address that is longer, in bytes, leads nowhere: none that this page writes is.
+/// The maximum length of a route, in bytes. Only encoded runs and custom lessons can be longer.
 const LENGTH_MAX: usize = 4000;
 
 /// An error from parsing a route.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum RouteError {
-    /// There is no such page.
+    /// The page is unknown.
     Page(String),
     /// The stop is not a number.
     Stop(String),
@@ -80,7 +80,7 @@ pub enum RouteError {
 /// Parses a URL fragment, with or without its `#`. An empty fragment is the home page.
 pub fn parse_route(hash: &str) -> Result<Route, RouteError> {
     let exact = parse_exact(hash);
-    // The values of a cluster may contain anything, so its address is repaired only as far as necessary.
+    // A cluster's values may contain any character, so its URL is repaired only as far as necessary.
     if matches!(exact, Ok(Route::Sandbox(_) | Route::Run(_)))
         || hash.len() > LENGTH_MAX && !hash.contains("own")
     {
@@ -91,7 +91,7 @@ pub fn parse_route(hash: &str) -> Result<Route, RouteError> {
 
 fn parse_exact(hash: &str) -> Result<Route, RouteError> {
     if hash.len() > LENGTH_MAX && !hash.starts_with("#/run/") && !hash.starts_with(OWN_LINK) {
-        // What it was, from its beginning.
+        // The error quotes only the beginning of the fragment.
         let page = hash.chars().filter(|&c| c != '#').take(LENGTH_MAX).collect();
         return Err(RouteError::Page(page));
     }
@@ -145,8 +145,8 @@ pub fn is_same_place(a: &str, b: &str) -> bool {
     };
     let (a, b) = (bare(a), bare(b));
     // Parsing is only needed when both fragments name the same protocol.
-    let names_the_same = a.contains("protocol=") && a.split('&').next() == b.split('&').next();
-    a == b || names_the_same && parse_route(&a).is_ok_and(|there| parse_route(&b).ok() == Some(there))
+    let is_same_protocol = a.contains("protocol=") && a.split('&').next() == b.split('&').next();
+    a == b || is_same_protocol && parse_route(&a).is_ok_and(|route| parse_route(&b).ok() == Some(route))
 }
 
 /// Whether a URL fragment may refer to a protocol other than single-decree Paxos, judged without parsing it. Lessons
@@ -185,7 +185,7 @@ mod tests {
     use crate::share::default_cluster;
 
     #[test]
-    fn every_route_survives_being_written_and_read() {
+    fn every_route_round_trips() {
         let lesson = Route::Lesson { slug: "duel".to_owned(), stop: 7 };
         let explore = Route::Explore { slug: "duel".to_owned(), stop: 7 };
         let start = Route::Start { slug: "minority-crash".to_owned() };
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn every_route_can_be_asked_for_in_a_language() {
+    fn language_parameter_does_not_change_the_route() {
         let lesson = Route::Lesson { slug: "duel".to_owned(), stop: 7 };
         for route in [Route::Home, Route::Ladder, lesson, Route::Sandbox(default_cluster())] {
             let bare = write_route(&route);
@@ -218,16 +218,16 @@ mod tests {
             assert!(is_same_place(&bare, &address), "{address}");
             assert!(!is_same_place("#/lesson/duel/8?lang=de", &address), "{address}");
         }
-        // Earlier versions wrote what goes without saying.
+        // Earlier versions also wrote default settings.
         let [short, long] = ["", "&balance=$100"].map(|more| format!("#/sandbox?protocol=bank{more}"));
         assert!(is_same_place(&short, &long) && !is_same_place(&short, "#/sandbox?protocol=bank&balance=$7"));
     }
 
     #[test]
-    fn an_address_shows_whether_it_is_of_another_construction() {
+    fn other_protocols_are_detected_without_parsing() {
         use crate::protocol::Setup;
         for key in Setup::KEYS {
-            let route = Route::Sandbox(Setup::usual(key).expect("a construction"));
+            let route = Route::Sandbox(Setup::usual(key).expect("a known protocol"));
             let is_other = !matches!(&route, Route::Sandbox(Setup::Synod(_)));
             assert!(is_of_others(&write_route(&route)) || !is_other, "{key}");
         }
@@ -236,14 +236,14 @@ mod tests {
     }
 
     #[test]
-    fn a_bare_address_is_home() {
+    fn empty_fragment_is_the_home_page() {
         for hash in ["", "#", "#/", "/"] {
             assert_eq!(parse_route(hash), Ok(Route::Home));
         }
     }
 
     #[test]
-    fn a_broken_address_says_what_is_wrong() {
+    fn invalid_routes_report_specific_errors() {
         assert_eq!(parse_route("#/nowhere"), Err(RouteError::Page("nowhere".to_owned())));
         assert_eq!(parse_route("#/lesson/duel/x"), Err(RouteError::Stop("x".to_owned())));
         assert_eq!(parse_route("#/lesson/a/b/c"), Err(RouteError::Page("lesson/a/b/c".to_owned())));

@@ -1,4 +1,4 @@
-//! Undoes what mail programs and course platforms do to a link.
+//! Repairs links that mail programs and course platforms have altered.
 
 use super::escape::unescaped;
 
@@ -7,7 +7,7 @@ const FOREIGN: [&str; 11] = [
     "fbclid", "gclid", "msclkid", "igshid", "mc_cid", "mc_eid", "_hsenc", "_hsmi", "_ga", "embed", "present",
 ];
 
-/// Decodes an address that was escaped as a whole, and removes the punctuation of the sentence around it.
+/// Decodes a URL fragment that was escaped as a whole, and removes trailing punctuation from the surrounding sentence.
 pub(crate) fn unwrapped(hash: &str) -> String {
     let hash = decoded(hash);
     let mut text = hash.as_str();
@@ -27,7 +27,7 @@ fn decoded(hash: &str) -> String {
     is_escaped.then(|| unescaped(hash)).flatten().as_deref().unwrap_or(hash).replace("&amp;", "&")
 }
 
-/// The address without foreign parameters. Its end is kept, since a value in a query may end in punctuation.
+/// Removes foreign parameters from a URL fragment. Trailing punctuation is kept, because a query value may end in it.
 pub(super) fn without_tracking(hash: &str) -> String {
     let hash = decoded(hash);
     let (path, query) = hash.split_once(['?', '&']).unwrap_or((&hash, ""));
@@ -42,7 +42,7 @@ pub(super) fn without_tracking(hash: &str) -> String {
     format!("{}?{query}", if has_data { path } else { path.to_ascii_lowercase() })
 }
 
-/// The address with every repair applied.
+/// Applies every repair to a URL fragment.
 pub(crate) fn repaired(hash: &str) -> String {
     unwrapped(&without_tracking(hash))
 }

@@ -50,10 +50,10 @@ pub fn write_shiviz(run: &Run) -> String {
         let (Some(node), Some(clock)) = (causality.place(number), causality.clock(number)) else { continue };
         let entries = hosts.iter().zip(clock).filter(|(_, count)| **count > 0);
         let clock = entries.map(|(host, &count)| (host.clone(), count.into())).collect();
-        let words = event_words(&notation, step);
+        let description = describe_step(&notation, step);
         text.extend([hosts[node.index()].as_str(), " "]);
         text += &compact(&Json::Object(clock));
-        text.extend(["\n", words.as_str(), "\n"]);
+        text.extend(["\n", description.as_str(), "\n"]);
     }
     text
 }
@@ -64,33 +64,33 @@ pub fn write_shiviz_file(run: &Run) -> String {
     [r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)", "", &write_shiviz(run)].join("\n")
 }
 
-/// The nodes' names without spaces, each different.
+/// Returns a unique host name without whitespace for each node.
 fn hosts(setup: &Setup) -> Vec<String> {
-    let is_odd = |c: char| c.is_whitespace() || c.is_control() || c == '{';
-    let plain: Vec<String> = setup.nodes().map(|node| setup.name(node).replace(is_odd, "_")).collect();
-    let different: Set<&String> = plain.iter().collect();
-    if different.len() == plain.len() {
+    let is_reserved = |c: char| c.is_whitespace() || c.is_control() || c == '{';
+    let plain: Vec<String> = setup.nodes().map(|node| setup.name(node).replace(is_reserved, "_")).collect();
+    let distinct: Set<&String> = plain.iter().collect();
+    if distinct.len() == plain.len() {
         return plain;
     }
     plain.iter().enumerate().map(|(index, name)| format!("{name}#{index}")).collect()
 }
 
-/// What a step did at its node, on one line: the sentences of its rules, or else the kind of event.
-fn event_words(notation: &Notation<'_>, step: &Step) -> String {
+/// Describes a step on one line, using the explanations of its rules or else the kind of event.
+fn describe_step(notation: &Notation<'_>, step: &Step) -> String {
     let rules: Vec<String> = step.rules.iter().map(|(node, rule)| notation.rule(*node, rule)).collect();
-    let words = if rules.is_empty() {
+    let description = if rules.is_empty() {
         super::file::schema::event_key(&step.event).to_owned()
     } else {
         rules.join(". ")
     };
     let received = step.consumed.as_ref().filter(|_| matches!(step.event, Event::Deliver(_)));
-    let line = received.map_or(words.clone(), |packet| {
-        format!("{} ← {}: {words}", notation.message(&packet.message), notation.node(packet.from))
+    let line = received.map_or(description.clone(), |packet| {
+        format!("{} ← {}: {description}", notation.message(&packet.message), notation.node(packet.from))
     });
     line.replace(char::is_control, " ")
 }
 
-/// Writes a message.
+/// Converts a message to JSON.
 pub(super) fn packet_json(setup: &Setup, packet: &Packet) -> Json {
     let message = &packet.message;
     let mut json = json!({
@@ -117,18 +117,18 @@ pub(super) fn packet_json(setup: &Setup, packet: &Packet) -> Json {
     json
 }
 
-/// Writes a proposal number.
+/// Converts a ballot to JSON.
 pub(super) fn ballot_json(setup: &Setup, ballot: Ballot) -> Json {
     json!({ "round": ballot.round, "proposer": setup.name(ballot.proposer) })
 }
 
-/// Writes a proposal.
+/// Converts a proposal to JSON.
 pub(super) fn proposal_json(setup: &Setup, proposal: &Proposal) -> Json {
     let value = json!(proposal.value.as_str());
     json!({ "number": ballot_json(setup, proposal.ballot), "value": value })
 }
 
-/// Writes what may be missing, as Quint does: a variant `Some` or `None`.
+/// Converts an optional value to a `Some` or `None` variant, as Quint does.
 pub(super) fn option_json(value: Option<Json>) -> Json {
     let (tag, value) = match value {
         Some(value) => ("Some", value),

@@ -13,7 +13,7 @@ use crate::sim::{Packet, World};
 pub use read::{STATES_MAX, TraceError, parse_itf};
 use serde_json::{Map, Value as Json, json};
 
-/// The variables of a state: those that are quickly compared come first, then the nodes of each role.
+/// Returns the names of a state's variables. Those that are cheap to compare come first, then the nodes of each role.
 fn variables(setup: &Setup) -> Vec<&'static str> {
     let mut variables = vec!["down", "cut", "timers", "chosen"];
     if setup.apart().is_some() {
@@ -25,33 +25,35 @@ fn variables(setup: &Setup) -> Vec<&'static str> {
     variables
 }
 
-/// What only some messages hold. In a trace all have it, since all of a set are of one type.
+/// The members that only some messages have. In a trace every message has them, because a set's elements share one
+/// type.
 const CONTENTS: [&str; 5] = ["found", "answer", "state", "index", "value"];
 
 fn state_json(world: &World, index: usize, action: &str) -> Json {
     let mut state = json!({ "#meta": { "index": index } });
     for name in variables(world.setup()) {
-        state[name] = spelled(variable(world, name));
+        state[name] = to_itf(variable(world, name));
     }
     state["action"] = json!(action);
     state
 }
 
-/// The only member of an object, such as `{"#set": […]}`.
+/// Returns the only member of an object, such as `{"#set": […]}`.
 fn tagged(members: &Map<String, Json>) -> Option<(&str, &Json)> {
     members.iter().next().filter(|_| members.len() == 1).map(|(key, value)| (key.as_str(), value))
 }
 
-/// The same as the format and its types have it. Whole numbers are `{"#bigint": "7"}`, since not every reader of JSON has large
-/// ones. What may be missing is a set of one or none, since Apalache reads no variants. Names are such as TLA+ and Python allow.
-fn spelled(json: Json) -> Json {
+/// Converts JSON to ITF's conventions. Integers become `{"#bigint": "7"}`, because some JSON parsers lack large
+/// integers. Optional values become sets of at most one element, because Apalache cannot read variants. Keys become
+/// valid TLA+ and Python identifiers.
+fn to_itf(json: Json) -> Json {
     match json {
         Json::Number(number) => json!({ "#bigint": number.to_string() }),
-        Json::Array(items) => items.into_iter().map(spelled).collect::<Json>(),
+        Json::Array(items) => items.into_iter().map(to_itf).collect::<Json>(),
         Json::Object(members) => match option(&members) {
-            Some(held) => set(held.cloned().map(spelled)),
+            Some(contents) => set(contents.cloned().map(to_itf)),
             None => Json::Object(
-                members.into_iter().map(|(key, value)| (identifier(&key), spelled(value))).collect(),
+                members.into_iter().map(|(key, value)| (identifier(&key), to_itf(value))).collect(),
             ),
         },
         other => other,
@@ -66,7 +68,7 @@ fn identifier(key: &str) -> String {
     }
 }
 
-/// What a variant `Some` or `None` holds, if this is one.
+/// Returns the contents of a `Some` or `None` variant, or `None` if the object is not such a variant.
 fn option(members: &Map<String, Json>) -> Option<std::option::IntoIter<&Json>> {
     let (tag, value) = members.get("tag").zip(members.get("value")).filter(|_| members.len() == 2)?;
     match tag.as_str()? {
@@ -76,7 +78,7 @@ fn option(members: &Map<String, Json>) -> Option<std::option::IntoIter<&Json>> {
     }
 }
 
-/// The value of a trace variable in `world`.
+/// Returns the value of a trace variable in `world`.
 fn variable(world: &World, name: &str) -> Json {
     let setup = &**world.setup();
     let text = |node: NodeId| json!(setup.name(node));
@@ -91,7 +93,7 @@ fn variable(world: &World, name: &str) -> Json {
         "in_flight" => set(world.in_flight().iter().map(|packet| message_json(setup, packet))),
         plural => {
             let role = Role::ALL.into_iter().find(|role| role.plural() == plural);
-            nodes_json(world, role.expect("every other variable is of a role"))
+            nodes_json(world, role.expect("every other variable names a role"))
         }
     }
 }
@@ -101,10 +103,10 @@ fn message_json(setup: &Setup, packet: &Packet) -> Json {
     if setup.apart().is_some() {
         return json;
     }
-    let held = CONTENTS.map(|key| (key, option_json(json.get(key).cloned())));
+    let optional = CONTENTS.map(|key| (key, option_json(json.get(key).cloned())));
     let Json::Object(mut members) = json else { return json };
     members.retain(|key, _| !CONTENTS.contains(&key.as_str()));
-    members.extend(held.map(|(key, value)| (key.to_owned(), value)));
+    members.extend(optional.map(|(key, value)| (key.to_owned(), value)));
     Json::Object(members)
 }
 
@@ -116,7 +118,7 @@ fn tuple<const N: usize>(items: [Json; N]) -> Json {
     json!({ "#tup": Json::from_iter(items) })
 }
 
-/// The nodes of a role, by name, with their fields.
+/// Returns a map from the names of a role's nodes to their fields.
 fn nodes_json(world: &World, role: Role) -> Json {
     let setup = &**world.setup();
     let record = |node: NodeId| {

@@ -1,6 +1,6 @@
 //! Imports a trace by searching for the events that connect its states.
 
-use super::{CONTENTS, spelled, tagged, variable, variables};
+use super::{CONTENTS, to_itf, tagged, variable, variables};
 use crate::protocol::{Act, Link, NodeSet, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
 use crate::share::file::read_setup;
@@ -58,14 +58,14 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     let head = canonical(heads.clone().find(|head| head.get("cluster").is_some()).unwrap_or(first));
     let listed = read_setup(&head).map_err(TraceError::Cluster)?;
     let terms = read_terms(&head).map_err(|bad| TraceError::Cluster(bad.into()))?;
-    let told = json.get("events").and_then(as_list).unwrap_or_default();
+    let recorded = json.get("events").and_then(as_list).unwrap_or_default();
     let explain = |setup: Setup| {
         let setup = Rc::new(setup);
         let start = World::new(Rc::clone(&setup));
-        if !shows(&setup, &standard(first), 0)?(&start) {
+        if !state_matcher(&setup, &normalized(first), 0)?(&start) {
             return Err(TraceError::Unexplained(0));
         }
-        Ok((setup, Explainer { states, told, work: 0, hints: OnceCell::new() }.explain(start)?))
+        Ok((setup, Explainer { states, recorded, work: 0, hints: OnceCell::new() }.explain(start)?))
     };
     // The states may be possible only under a rule that has since been corrected.
     let (setup, events) = explain(listed.clone().ranked())
@@ -77,38 +77,38 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     Ok(run)
 }
 
-/// Whether a simulator state matches a trace state in every known variable.
-fn shows<'a>(
+/// Returns a predicate that checks whether a simulator state matches a trace state in every known variable.
+fn state_matcher<'a>(
     setup: &Setup,
     state: &'a Json,
     index: usize,
 ) -> Result<impl Fn(&World) -> bool + use<'a>, TraceError> {
     let known: Vec<(&str, &Json)> =
         variables(setup).into_iter().filter_map(|name| Some((name, state.get(name)?))).collect();
-    let known: Vec<(&str, &Json)> = known.into_iter().filter(|(_, shown)| !is_older(setup, shown)).collect();
+    let known: Vec<(&str, &Json)> = known.into_iter().filter(|(_, value)| !is_older(setup, value)).collect();
     if known.is_empty() {
         return Err(TraceError::Unknown(index));
     }
-    Ok(move |world: &World| known.iter().all(|(name, shown)| standard(&variable(world, name)) == **shown))
+    Ok(move |world: &World| known.iter().all(|(name, value)| normalized(&variable(world, name)) == **value))
 }
 
-/// Whether these are messages in the early form, which omits empty members. The
-/// other variables explain such a trace.
-fn is_older(setup: &Setup, shown: &Json) -> bool {
-    let messages = shown.get("#set").and_then(as_list).unwrap_or_default();
+/// Whether these messages use the older format, which omits empty members. Such a trace is matched on its other
+/// variables.
+fn is_older(setup: &Setup, value: &Json) -> bool {
+    let messages = value.get("#set").and_then(as_list).unwrap_or_default();
     let is_older = |json: &Json| {
         json.get("copy_of").is_some() && CONTENTS.into_iter().any(|key| json.get(key).is_none())
     };
     setup.apart().is_none() && messages.iter().any(is_older)
 }
 
-/// Finds the events that lead from state to state. A state does not show everything, so the search backtracks when a
+/// Finds the events that connect the states of a trace. A trace state is incomplete, so the search backtracks when a
 /// later state contradicts a guess.
 struct Explainer<'a> {
     states: &'a [Json],
-    told: &'a [Json],
+    recorded: &'a [Json],
     work: usize,
-    /// Hints from the whole trace: a requested value may only show many states later.
+    /// Hints from the whole trace, because a requested value may first appear many states later.
     hints: OnceCell<Hints<'a>>,
 }
 
@@ -117,7 +117,7 @@ struct Position {
     index: usize,
     world: World,
     events: usize,
-    /// How many candidates have been tried from here.
+    /// The number of candidates already tried at this position.
     tried: usize,
 }
 
@@ -128,11 +128,11 @@ impl Explainer<'_> {
         while let Some(at) = stack.pop() {
             events.truncate(at.events);
             let Some(written) = self.states.get(at.index) else { return Ok(events) };
-            let (index, state, setup) = (at.index, standard(written), Rc::clone(at.world.setup()));
-            let fits = shows(&setup, &state, index)?;
-            let after = |event: &Event| at.world.step(event).ok().map(|(world, _)| world).filter(&fits);
-            let told = self.told.get(index - 1).or_else(|| written.get("action"));
-            let told = told.and_then(|event| read_event(&canonical(event), &setup).ok());
+            let (index, state, setup) = (at.index, normalized(written), Rc::clone(at.world.setup()));
+            let is_match = state_matcher(&setup, &state, index)?;
+            let after = |event: &Event| at.world.step(event).ok().map(|(world, _)| world).filter(&is_match);
+            let recorded = self.recorded.get(index - 1).or_else(|| written.get("action"));
+            let recorded = recorded.and_then(|event| read_event(&canonical(event), &setup).ok());
             let cost = 1 + at.world.in_flight().len();
             let too_hard = if index <= dead_end {
                 TraceError::Unexplained(dead_end)
@@ -140,12 +140,12 @@ impl Explainer<'_> {
                 TraceError::TooHard(index)
             };
             self.spend(cost, &too_hard)?;
-            let mut found = told.and_then(|event| Some((after(&event)?, Some(event))));
+            let mut found = recorded.and_then(|event| Some((after(&event)?, Some(event))));
             if found.is_none() {
                 for (tried, event) in (1..).zip(self.candidates(&at.world, &state)).skip(at.tried) {
                     self.spend(cost, &too_hard)?;
                     if let Some(world) =
-                        event.as_ref().map_or_else(|| Some(at.world.clone()).filter(&fits), after)
+                        event.as_ref().map_or_else(|| Some(at.world.clone()).filter(&is_match), after)
                     {
                         found = Some((world, event));
                         stack.push(Position { tried, ..at });
@@ -169,14 +169,15 @@ impl Explainer<'_> {
         if self.work > WORK_MAX { Err(error.clone()) } else { Ok(()) }
     }
 
-    /// The events that may lead to a state, those that its `action` names first. `None` is a stuttering step.
+    /// Returns the events that may lead to a state, starting with those that its `action` names. `None` is a stuttering
+    /// step.
     fn candidates(&self, world: &World, state: &Json) -> Vec<Option<Event>> {
-        /// Requests that a trace may never spell out: a vote, and a bank command that is still in flight at the end.
+        /// Requests that may never appear in a trace: a vote, and a bank command that is still in flight at the end.
         const UNSEEN: [&str; 3] = ["yes", "no", "Deposit $0"];
         let setup = &**world.setup();
         let mut hints = Hints::default();
         for name in variables(setup) {
-            if state[name] != standard(&variable(world, name)) {
+            if state[name] != normalized(&variable(world, name)) {
                 hints.collect(&state[name]);
             }
         }
@@ -194,10 +195,10 @@ impl Explainer<'_> {
             .chain(UNSEEN)
             .map(Value::new)
         {
-            let takers = setup
+            let recipients = setup
                 .nodes()
                 .filter(|&node| world.node(node).takes_requests() && world.node(node).understands(&value));
-            events.extend(takers.map(|node| Event::Request(node, value.clone())));
+            events.extend(recipients.map(|node| Event::Request(node, value.clone())));
         }
         for round in hints.rounds {
             events.extend(setup.nodes().map(|node| Event::Act(node, Act::Prepare { round })));
@@ -210,7 +211,7 @@ impl Explainer<'_> {
     }
 }
 
-/// The texts and round numbers that occur in a state.
+/// The strings and round numbers that occur in a state.
 #[derive(Default)]
 struct Hints<'a> {
     texts: BTreeSet<&'a str>,
@@ -219,7 +220,7 @@ struct Hints<'a> {
 
 impl<'a> Hints<'a> {
     fn collect(&mut self, json: &'a Json) {
-        /// More than this could not be tried within [`WORK_MAX`].
+        /// More hints than this could not be tried within [`WORK_MAX`].
         const HINTS_MAX: usize = 20_000;
         if self.texts.len() + self.rounds.len() >= HINTS_MAX {
             return;
@@ -231,7 +232,7 @@ impl<'a> Hints<'a> {
     }
 }
 
-/// The partition that cuts the links that are cut in a state: nodes that a link connects are together.
+/// Returns the partition that matches a state's cut links: nodes joined by an intact link share a group.
 fn partition(setup: &Setup, state: &Json) -> Option<Event> {
     let cut = |pair: &Json| match as_list(pair)? {
         [a, b] => Some(Link::new(setup.node_named(a.as_str()?)?, setup.node_named(b.as_str()?)?)),
@@ -253,13 +254,13 @@ fn partition(setup: &Setup, state: &Json) -> Option<Event> {
     Some(Event::Partition(groups))
 }
 
-/// What a state shows, in one form of all in which it may be written.
-fn standard(json: &Json) -> Json {
-    canonical(&spelled(json.clone()))
+/// Converts a value to ITF's conventions and then to canonical form, so that values can be compared.
+fn normalized(json: &Json) -> Json {
+    canonical(&to_itf(json.clone()))
 }
 
-/// The same JSON, in one form of those that mean the same: sets and maps sorted, members sorted, tuples as lists, large
-/// numbers as numbers, and without remarks.
+/// Returns the canonical form of a JSON value: sets, maps and members are sorted, tuples become lists, big integers
+/// become numbers, and `#meta` is removed.
 fn canonical(json: &Json) -> Json {
     match json {
         Json::Array(items) => items.iter().map(canonical).collect::<Json>(),

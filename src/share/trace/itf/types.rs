@@ -22,7 +22,7 @@ pub(super) enum Type {
 impl Type {
     /// Fills in the open parts of this type from another value.
     pub(super) fn refine(&mut self, value: &Json) {
-        *self = std::mem::replace(self, Type::Open).and(Type::of(value));
+        *self = std::mem::replace(self, Type::Open).unify(Type::of(value));
     }
 
     /// Whether some part is still unknown.
@@ -37,9 +37,9 @@ impl Type {
         }
     }
 
-    /// The one type of all these values.
+    /// Infers the common type of these values.
     fn of_all<'a>(values: impl IntoIterator<Item = &'a Json>) -> Self {
-        values.into_iter().fold(Type::Open, |known, value| known.and(Type::of(value)))
+        values.into_iter().fold(Type::Open, |known, value| known.unify(Type::of(value)))
     }
 
     fn of(value: &Json) -> Self {
@@ -62,21 +62,21 @@ impl Type {
         }
     }
 
-    /// What two values of one place tell together.
-    fn and(self, other: Self) -> Self {
+    /// Unifies two types, filling in the open parts of one from the other.
+    fn unify(self, other: Self) -> Self {
         if self == Type::Open {
             return other;
         }
-        let both = |a: Box<Type>, b: Box<Type>| Box::new(a.and(*b));
+        let both = |a: Box<Type>, b: Box<Type>| Box::new(a.unify(*b));
         match (self, other) {
             (Type::Set(a), Type::Set(b)) => Type::Set(both(a, b)),
             (Type::Sequence(a), Type::Sequence(b)) => Type::Sequence(both(a, b)),
             (Type::Function(from, to), Type::Function(a, b)) => Type::Function(both(from, a), both(to, b)),
             (Type::Tuple(a), Type::Tuple(b)) => {
-                Type::Tuple(a.into_iter().zip(b).map(|(a, b)| a.and(b)).collect())
+                Type::Tuple(a.into_iter().zip(b).map(|(a, b)| a.unify(b)).collect())
             }
             (Type::Record(a), Type::Record(b)) => {
-                Type::Record(a.into_iter().zip(b).map(|((key, a), (_, b))| (key, a.and(b))).collect())
+                Type::Record(a.into_iter().zip(b).map(|((key, a), (_, b))| (key, a.unify(b))).collect())
             }
             (known, _) => known,
         }
@@ -96,7 +96,7 @@ impl fmt::Display for Type {
                 let items: Vec<String> = items.iter().map(Type::to_string).collect();
                 write!(f, "<<{}>>", items.join(", "))
             }
-            // The newer notation, in braces, is for records that may have more members, and no trace may have those.
+            // The newer brace notation denotes records that may have more members, which traces must not contain.
             Type::Record(members) => {
                 let members: Vec<String> =
                     members.iter().map(|(key, item)| format!("{key}: {item}")).collect();

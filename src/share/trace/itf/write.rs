@@ -1,7 +1,7 @@
 //! Writes ITF traces. Every state lists whole logs, so a trace can grow with the square of the run's length.
 
 use super::types::Type;
-use super::{STATES_MAX, spelled, state_json, variable, variables};
+use super::{STATES_MAX, to_itf, state_json, variable, variables};
 use crate::share::file::json::{Document, compact};
 use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
 use crate::share::{FILE_MAX, Run};
@@ -26,7 +26,7 @@ pub fn stream_itf(run: &Run, out: &mut dyn io::Write) -> io::Result<()> {
     types.push(Type::Str);
     let mut infer = |world: &World| {
         for (known, name) in types.iter_mut().zip(&names).filter(|(known, _)| known.is_open()) {
-            known.refine(&spelled(variable(world, name)));
+            known.refine(&to_itf(variable(world, name)));
         }
     };
     let mut events = Vec::new();
@@ -67,7 +67,7 @@ pub fn itf_warning() -> String {
     )
 }
 
-/// Whether the states alone take more than this many bytes. It stops as soon as they do.
+/// Whether the states alone exceed this many bytes. Stops as soon as the limit is passed.
 pub(crate) fn itf_states_exceed(run: &Run, bytes: usize) -> bool {
     states(run).try_fold(bytes, |left, state| left.checked_sub(compact(&state).len())).is_none()
 }
