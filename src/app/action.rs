@@ -127,7 +127,7 @@ pub enum Action {
     Receive {
         /// The lesson's slug.
         slug: String,
-        /// The text.
+        /// The lesson's source.
         text: Option<String>,
     },
     /// Ignored.
@@ -135,11 +135,11 @@ pub enum Action {
     FetchExtras,
     /// Ignored.
     #[deprecated(note = "nothing is loaded on demand")]
-    #[allow(deprecated, reason = "its type is deprecated too")]
+    #[allow(deprecated, reason = "its type is also deprecated")]
     ReceivePart(super::Later, bool),
     /// Ignored.
     #[deprecated(note = "nothing is loaded on demand")]
-    #[allow(deprecated, reason = "its type is deprecated too")]
+    #[allow(deprecated, reason = "its type is also deprecated")]
     ReceiveRules(crate::text::Chapter, Option<String>),
     /// Switch to the language with this tag, recording the source of the preference.
     Speak(String, LocaleSource),
@@ -181,7 +181,7 @@ impl Action {
     }
 
     /// Whether this action means that the user has moved on, so the last error can be dismissed.
-    pub(super) fn goes_on(&self) -> bool {
+    pub(super) fn dismisses_error(&self) -> bool {
         !matches!(
             self,
             Action::Fail(_)

@@ -8,25 +8,25 @@ use crate::scene::{Target, Verb};
 use crate::share::Route;
 use crate::text::say;
 
-/// Something that has a key, a word and a moment at which it makes sense.
+/// A command with its shortcuts, label and precondition.
 #[derive(Clone, Copy)]
 pub struct Command {
-    /// Its key in the catalogue, behind `command-`.
+    /// The catalogue key, without the `command-` prefix.
     pub id: &'static str,
-    /// The keys that give it, as the browser names them; `Shift+` and `Ctrl+` stand before.
+    /// The shortcuts, as the browser's key names with optional `Ctrl+` and `Shift+` prefixes.
     pub keys: &'static [&'static str],
     /// The keys as shown in the help dialog.
     pub shown: &'static str,
-    /// Whether it makes sense now.
+    /// Whether the command is available in a given state.
     enabled: fn(&AppState) -> bool,
     /// Builds the intent for the focused target.
     action: fn(Option<Target>, &KeyPress) -> Intent,
 }
 
-/// A key that was pressed.
+/// A key press with its modifiers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyPress {
-    /// The key as the browser names it.
+    /// The browser's name for the key.
     pub key: String,
     /// Whether Ctrl, or Command on a Mac, is down.
     pub ctrl: bool,
@@ -36,13 +36,13 @@ pub struct KeyPress {
 
 impl KeyPress {
     /// Whether the key types a character. Space is excluded because voice control does not press it by accident.
-    fn types_a_sign(&self) -> bool {
+    fn types_character(&self) -> bool {
         !self.ctrl && self.key != " " && self.key.chars().count() == 1
     }
 }
 
 impl Command {
-    /// What it is called.
+    /// The command's localized label.
     pub fn label(&self) -> String {
         say(&format!("command-{}", self.id), &[])
     }
@@ -62,43 +62,43 @@ const DIGITS: &[&str] = &["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// All commands, in help dialog order.
 static COMMANDS: &[Command] = &[
-    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", runs, |_, _| Action::Step.into()),
-    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", runs, |_, _| Action::Back.into()),
-    command("first", &["Home"], "Home", runs, |_, _| Action::First.into()),
-    command("last", &["End"], "End", runs, |_, _| Action::Last.into()),
-    command("play", &[" "], "Space", runs, |_, _| Action::Play.into()),
-    command("decide", &["Shift+ArrowRight"], "Shift →", runs, |_, _| Action::RunTo(Goal::Decision).into()),
+    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", has_run, |_, _| Action::Step.into()),
+    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", has_run, |_, _| Action::Back.into()),
+    command("first", &["Home"], "Home", has_run, |_, _| Action::First.into()),
+    command("last", &["End"], "End", has_run, |_, _| Action::Last.into()),
+    command("play", &[" "], "Space", has_run, |_, _| Action::Play.into()),
+    command("decide", &["Shift+ArrowRight"], "Shift →", has_run, |_, _| Action::RunTo(Goal::Decision).into()),
     command("previous-part", &["["], "[", is_lesson, |_, _| Action::PreviousPart.into()),
     command("next-part", &["]"], "]", is_lesson, |_, _| Action::NextPart.into()),
-    command("faster", &["+", "="], "+", runs, |_, _| Action::Faster.into()),
-    command("slower", &["-"], "−", runs, |_, _| Action::Slower.into()),
-    command("choose", DIGITS, "1 – 9", runs, |_, press| {
+    command("faster", &["+", "="], "+", has_run, |_, _| Action::Faster.into()),
+    command("slower", &["-"], "−", has_run, |_, _| Action::Slower.into()),
+    command("choose", DIGITS, "1 – 9", has_run, |_, press| {
         Action::Choose(press.key.parse().unwrap_or(0)).into()
     }),
-    command("deliver-round", &["Shift+d"], "Shift D", runs, |target, _| Intent::Round(Fate::Deliver, target)),
-    command("drop-round", &["Shift+x"], "Shift X", runs, |target, _| Intent::Round(Fate::Drop, target)),
-    command("step-size", &["m"], "M", runs, |_, _| LayoutChange::ToggleStepSize.into()),
-    command("deliver", &["d"], "D", runs, |target, _| Action::Act(Verb::Deliver, target).into()),
-    command("drop", &["x"], "X", runs, |target, _| Action::Act(Verb::Drop, target).into()),
-    command("duplicate", &["u"], "U", runs, |target, _| Action::Act(Verb::Duplicate, target).into()),
-    command("hold", &["h"], "H", runs, |target, _| Action::Act(Verb::Hold, target).into()),
-    command("crash", &["c"], "C", runs, |target, _| Action::Act(Verb::Crash, target).into()),
-    command("fire", &["t"], "T", runs, |target, _| Action::Act(Verb::Fire, target).into()),
+    command("deliver-round", &["Shift+d"], "Shift D", has_run, |target, _| Intent::Round(Fate::Deliver, target)),
+    command("drop-round", &["Shift+x"], "Shift X", has_run, |target, _| Intent::Round(Fate::Drop, target)),
+    command("step-size", &["m"], "M", has_run, |_, _| LayoutChange::ToggleStepSize.into()),
+    command("deliver", &["d"], "D", has_run, |target, _| Action::Act(Verb::Deliver, target).into()),
+    command("drop", &["x"], "X", has_run, |target, _| Action::Act(Verb::Drop, target).into()),
+    command("duplicate", &["u"], "U", has_run, |target, _| Action::Act(Verb::Duplicate, target).into()),
+    command("hold", &["h"], "H", has_run, |target, _| Action::Act(Verb::Hold, target).into()),
+    command("crash", &["c"], "C", has_run, |target, _| Action::Act(Verb::Crash, target).into()),
+    command("fire", &["t"], "T", has_run, |target, _| Action::Act(Verb::Fire, target).into()),
     command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Action::Undo.into()),
     command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Action::Redo.into()),
     command("explore", &["e"], "E", is_lesson, |_, _| Action::Explore.into()),
     command("return", &["r"], "R", can_return, |_, _| Action::Return.into()),
     command("lessons", &["o"], "O", always, |_, _| Action::Go(Route::Home).into()),
     command("search", &["/"], "/", is_home, |_, _| Action::AskToSearch.into()),
-    command("time", &["g"], "G", runs, |_, _| Action::Time(TimeChange::Toggle).into()),
-    command("grid", &["j"], "J", runs, |_, _| LayoutChange::ToggleGrid.into()),
-    command("details", &["z"], "Z", runs, |_, _| LayoutChange::ToggleDetails.into()),
-    command("table", &["a"], "A", runs, |_, _| Action::Table.into()),
+    command("time", &["g"], "G", has_run, |_, _| Action::Time(TimeChange::Toggle).into()),
+    command("grid", &["j"], "J", has_run, |_, _| LayoutChange::ToggleGrid.into()),
+    command("details", &["z"], "Z", has_run, |_, _| LayoutChange::ToggleDetails.into()),
+    command("table", &["a"], "A", has_run, |_, _| Action::Table.into()),
     command("check", &["k"], "K", always, |_, _| Action::Check(CheckAction::Open).into()),
-    command("share", &["l"], "L", runs, |_, _| Action::Toggle(DialogKind::Share).into()),
-    command("guess", &["q"], "Q", runs, |_, _| Action::Guess.into()),
-    command("present", &["f"], "F", runs, |_, _| Action::Hall(PresentationAction::Present).into()),
-    command("speaker", &["s"], "S", runs, |_, _| Action::Hall(PresentationAction::Speaker).into()),
+    command("share", &["l"], "L", has_run, |_, _| Action::Toggle(DialogKind::Share).into()),
+    command("guess", &["q"], "Q", has_run, |_, _| Action::Guess.into()),
+    command("present", &["f"], "F", has_run, |_, _| Action::Hall(PresentationAction::Present).into()),
+    command("speaker", &["s"], "S", has_run, |_, _| Action::Hall(PresentationAction::Speaker).into()),
     command("view", &["v"], "V", shows_presentation, |_, _| {
         Action::Hall(PresentationAction::NextView).into()
     }),
@@ -123,16 +123,16 @@ fn always(_: &AppState) -> bool {
     true
 }
 
-fn runs(state: &AppState) -> bool {
+fn has_run(state: &AppState) -> bool {
     state.session().is_some()
 }
 
 fn shows_presentation(state: &AppState) -> bool {
-    runs(state) && state.hall.is_seen()
+    has_run(state) && state.hall.is_seen()
 }
 
 fn is_presented(state: &AppState) -> bool {
-    runs(state) && (state.hall.is_on || state.hall.is_broken_off)
+    has_run(state) && (state.hall.is_on || state.hall.is_broken_off)
 }
 
 fn is_home(state: &AppState) -> bool {
@@ -161,17 +161,17 @@ fn can_return(state: &AppState) -> bool {
     }
 }
 
-/// All commands, in help dialog order.
+/// Returns all commands, in help dialog order.
 pub fn commands() -> &'static [Command] {
     COMMANDS
 }
 
-/// Whether the command with this id makes sense now.
+/// Whether the command with this id is currently available.
 pub fn is_enabled(state: &AppState, id: &str) -> bool {
     COMMANDS.iter().any(|command| command.id == id && (command.enabled)(state))
 }
 
-/// The action that a key press triggers for the focused target, if any.
+/// Returns the action that a key press triggers for the focused target, if any.
 pub fn command_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Action> {
     match intent_for(state, press, focused)? {
         Intent::Action(action) => Some(action),
@@ -181,15 +181,15 @@ pub fn command_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
 
 /// Like [`command_for`], including the commands that are not actions.
 pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Intent> {
-    if state.progress.lacks_letters && press.types_a_sign() {
+    if state.progress.lacks_letters && press.types_character() {
         return None;
     }
     // Dialogs are modal. A dialog's own shortcut and Escape close it.
-    let closes = |sheet: DialogKind| match sheet {
+    let closes = |dialog: DialogKind| match dialog {
         DialogKind::Help => "?",
         DialogKind::Share => "l",
     };
-    if state.sheet.is_some_and(|sheet| !["Escape", closes(sheet)].contains(&press.key.as_str())) {
+    if state.sheet.is_some_and(|dialog| !["Escape", closes(dialog)].contains(&press.key.as_str())) {
         return None;
     }
     let command = COMMANDS.iter().find(|command| command.keys.iter().any(|key| matches_key(key, press)))?;
@@ -199,7 +199,7 @@ pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -
 fn matches_key(pattern: &str, press: &KeyPress) -> bool {
     let (ctrl, rest) = pattern.strip_prefix("Ctrl+").map_or((false, pattern), |rest| (true, rest));
     let (shift, key) = rest.strip_prefix("Shift+").map_or((false, rest), |rest| (true, rest));
-    // A single character says by itself whether Shift was needed for it: `?` is `?` on every keyboard.
+    // A character already reflects Shift: `?` is reported as `?` on every keyboard layout.
     let is_character = key.chars().count() == 1;
     let shift_fits = press.shift == shift || (is_character && !ctrl && !shift);
     ctrl == press.ctrl && shift_fits && key.eq_ignore_ascii_case(&press.key)
@@ -223,37 +223,37 @@ mod tests {
     }
 
     #[test]
-    fn every_command_has_its_word() {
+    fn every_command_has_a_label() {
         for command in COMMANDS {
             assert!(crate::text::has(&format!("command-{}", command.id)), "{}", command.id);
         }
     }
 
     #[test]
-    fn letters_digits_and_signs_can_be_switched_off_and_all_other_keys_stay() {
-        let signs =
+    fn only_character_keys_count_as_single_key_shortcuts() {
+        let characters =
             COMMANDS.iter().flat_map(|command| command.keys).filter(|key| !key.contains('+') || **key == "+");
-        let (signs, others): (Vec<&str>, Vec<&str>) =
-            signs.partition(|key| press(key, false, false).types_a_sign());
+        let (characters, others): (Vec<&str>, Vec<&str>) =
+            characters.partition(|key| press(key, false, false).types_character());
         assert!(
-            ["n", "x", "c", "1", "?", ".", "[", "+"].iter().all(|sign| signs.contains(sign)),
-            "{signs:?}"
+            ["n", "x", "c", "1", "?", ".", "[", "+"].iter().all(|key| characters.contains(key)),
+            "{characters:?}"
         );
         assert!(
             [" ", "ArrowRight", "PageDown", "Escape", "F5"].iter().all(|key| others.contains(key)),
             "{others:?}"
         );
-        assert!(!press("z", true, false).types_a_sign(), "with Ctrl nobody writes");
+        assert!(!press("z", true, false).types_character(), "a Ctrl shortcut types no character");
     }
 
     #[test]
-    fn shift_tells_arrows_apart_but_not_characters() {
+    fn shift_distinguishes_arrows_but_not_characters() {
         assert!(matches_key("ArrowRight", &press("ArrowRight", false, false)));
         assert!(!matches_key("ArrowRight", &press("ArrowRight", false, true)));
         assert!(matches_key("Shift+ArrowRight", &press("ArrowRight", false, true)));
         assert!(matches_key("?", &press("?", false, true)));
         assert!(matches_key("d", &press("D", false, true)));
-        assert!(!matches_key("d", &press("d", true, false)), "the browser's own shortcuts stay its own");
+        assert!(!matches_key("d", &press("d", true, false)), "browser shortcuts are not captured");
         assert!(matches_key("Ctrl+z", &press("z", true, false)));
         assert!(!matches_key("Ctrl+z", &press("z", true, true)));
         assert!(matches_key("Ctrl+Shift+z", &press("Z", true, true)));

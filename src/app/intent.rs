@@ -5,35 +5,35 @@ use crate::scene::Target;
 use crate::sim::{Event, MsgId};
 use std::rc::Rc;
 
-/// A request to the application state.
+/// A request to change the application state.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum Intent {
-    /// An action.
+    /// Applies an [`Action`].
     Action(Action),
-    /// Changes what the page shows.
+    /// Changes the layout.
     Layout(LayoutChange),
     /// Opens a page under the home page.
     Open(super::Section),
-    /// Delivers or drops these messages, as one step of undo.
+    /// Delivers or drops these messages as a single undo step.
     Messages(Fate, Vec<MsgId>),
-    /// The same for the round of this message, or else of the selected or newest one.
+    /// Delivers or drops the round of this message, defaulting to the selected or newest message.
     Round(Fate, Option<Target>),
     /// Replays the next slice of a long run that is being opened.
     ContinueImport,
     /// Runs the standard check of the current protocol.
     CheckPreset,
-    /// Downloads the log grid or ballot table in this picture's format, under this title.
+    /// Downloads the log grid or ballot table in this picture format, under this title.
     ExportGrid(ExportFormat, Rc<str>),
 }
 
-/// What happens to messages.
+/// The outcome to apply to messages in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Fate {
-    /// They arrive.
+    /// Deliver the messages.
     Deliver,
-    /// They are lost.
+    /// Drop the messages.
     Drop,
 }
 
@@ -59,7 +59,7 @@ impl From<LayoutChange> for Intent {
 }
 
 impl AppState {
-    /// Carries out a request.
+    /// Applies an intent.
     pub fn apply(&mut self, intent: impl Into<Intent>) {
         match intent.into() {
             Intent::Action(action) => return self.reduce(action),
@@ -67,11 +67,11 @@ impl AppState {
             Intent::ContinueImport => self.continue_import(),
             Intent::CheckPreset => self.run_preset(),
             Intent::Layout(change) => self.change_layout(change),
-            Intent::Messages(fate, messages) => self.settle_messages(fate, &messages),
+            Intent::Messages(fate, messages) => self.apply_fate(fate, &messages),
             Intent::Round(fate, target) => {
-                self.settle_messages(fate, &self.round_at(target).unwrap_or_default());
+                self.apply_fate(fate, &self.round_at(target).unwrap_or_default());
             }
-            Intent::ExportGrid(parcel, title) => self.export_grid(parcel, &title),
+            Intent::ExportGrid(format, title) => self.export_grid(format, &title),
         }
         self.after_change(false, false);
     }

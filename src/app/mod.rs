@@ -50,7 +50,7 @@ pub use storage::runs::{Saved, merge_changed, merge_runs};
 pub use view::announcement::Announcement;
 pub(crate) use view::announcement::feedback;
 #[cfg(feature = "ui")]
-pub(crate) use view::announcement::supposing;
+pub(crate) use view::announcement::introduce_supposition;
 pub use view::dialog::{DialogKind, ExportFormat};
 pub use view::layout::{Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};

@@ -6,21 +6,21 @@ use crate::sim::NotEnabled;
 use crate::text::{Arg, say};
 use std::rc::Rc;
 
-/// Something that went wrong. The running state is as it was.
+/// A recoverable error. It leaves the rest of the state unchanged.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum Problem {
-    /// An address leads nowhere.
+    /// The URL is invalid.
     Route(RouteError),
-    /// There is no such lesson.
+    /// No lesson has this slug.
     NoSuchLesson(String),
-    /// There is no such start.
+    /// No scenario has this slug.
     NoSuchStart(String),
     /// The lesson has no such stop.
     NoSuchStop {
-        /// The stop that was asked for.
+        /// The requested stop.
         stop: usize,
-        /// The last one there is.
+        /// The lesson's last stop.
         last: usize,
     },
     /// Never raised.
@@ -38,41 +38,41 @@ pub enum Problem {
     /// Never raised.
     #[deprecated(note = "nothing is loaded on demand")]
     NoRules,
-    /// That can't happen now.
+    /// The event is not enabled.
     NotEnabled(NotEnabled),
-    /// A goal, in words, was not reached in this many steps.
+    /// The goal with this label was not reached in this many steps.
     NeverCame(String, u32),
-    /// A goal, in words, was not reached before the run ended.
+    /// The run ended before reaching the goal with this label.
     GoalEnded(String),
-    /// A goal, in words, can't be run to: the run has ended.
+    /// The goal with this label cannot be reached, because the run has already ended.
     NoWay(String),
-    /// What the run is to be run to is so at this moment.
+    /// The condition with this label already holds.
     IsSo(String),
-    /// What was typed is no predicate; why, in a sentence.
+    /// The typed predicate is invalid, with this error message.
     Predicate(String),
-    /// The first branch can't be deleted.
+    /// The first branch cannot be deleted.
     FirstBranch,
-    /// The lesson's own branch can't be deleted.
+    /// The lesson's own branch cannot be deleted.
     LessonBranch,
-    /// About the next step there is nothing to guess.
+    /// The next step has no outcome to predict.
     NothingToGuess,
-    /// There are not two proposers that could duel.
+    /// The cluster does not have two proposers that could duel.
     NoDuel,
     /// The run is too long for a link.
     Link(LinkTooLong),
-    /// A run can't have happened.
+    /// A run could not be replayed.
     Run(RunError),
-    /// A file has this many bytes, more than is read.
+    /// A file of this many bytes exceeds the size limit.
     TooLarge(usize),
-    /// The browser does not keep the run.
+    /// The browser refused to store the run.
     NotKept,
-    /// A picture is too large for the browser to draw it as PNG.
+    /// A picture is too large for the browser to render as PNG.
     NoPng,
-    /// The tools can't do what they were asked for; why, in a sentence.
+    /// A request failed, with this error message.
     Refused(Rc<str>),
-    /// The tools can't be had: they did not start, or stopped.
+    /// The worker failed to start or has stopped.
     ToolsLost,
-    /// The tools that came are those of another build of the page.
+    /// The worker belongs to a different build of the page.
     OtherTools,
 }
 
@@ -85,13 +85,13 @@ impl Problem {
         }
     }
 
-    /// Whether calling the tools again may help.
+    /// Whether restarting the worker may help.
     pub fn can_be_tried_again(&self) -> bool {
         matches!(self, Problem::ToolsLost)
     }
 
-    /// Whether it is kept in words, of the language that was spoken then.
-    pub(super) fn is_in_words(&self) -> bool {
+    /// Whether the error holds text in the language that was active when it occurred.
+    pub(super) fn has_localized_text(&self) -> bool {
         matches!(
             self,
             Problem::NeverCame(..)
@@ -103,7 +103,7 @@ impl Problem {
         )
     }
 
-    /// Whether the address leads nowhere, or not yet.
+    /// Whether the error concerns an invalid or unresolved URL.
     #[expect(deprecated, reason = "released variants")]
     pub fn is_about_address(&self) -> bool {
         matches!(
@@ -117,7 +117,7 @@ impl Problem {
         )
     }
 
-    /// The problem in a sentence.
+    /// Returns the localized error message.
     pub fn words(&self) -> String {
         match self {
             Problem::Route(error) => error.words(),
@@ -150,19 +150,19 @@ impl Problem {
             Problem::TooLarge(bytes) => too_large_words(*bytes),
             Problem::NotKept => say("problem-not-kept", &[]),
             Problem::NoPng => say("problem-no-png", &[]),
-            Problem::Refused(words) => words.to_string(),
+            Problem::Refused(message) => message.to_string(),
             Problem::ToolsLost => say("problem-tools-lost", &[]),
             Problem::OtherTools => say("problem-tools-other", &[]),
         }
     }
 }
 
-/// Warnings about a cluster's configuration.
+/// Returns the warnings about a cluster's configuration.
 pub fn warnings_of(setup: &Setup) -> Vec<String> {
-    setup.cluster().validate().unwrap_or_default().into_iter().map(warning_words).collect()
+    setup.cluster().validate().unwrap_or_default().into_iter().map(warning_text).collect()
 }
 
-fn warning_words(warning: ConfigWarning) -> String {
+fn warning_text(warning: ConfigWarning) -> String {
     let key = match warning {
         ConfigWarning::QuorumsDoNotMeet => "warning-quorums-do-not-meet",
         ConfigWarning::NumbersNotUnique => "warning-numbers-not-unique",

@@ -12,25 +12,25 @@ use crate::text::Terms;
 use std::rc::Rc;
 
 impl AppState {
-    /// The state after an action. An action that can't be carried out leaves a [`Problem`] and all else as it was.
+    /// Applies an action. An action that fails sets a [`Problem`] and changes nothing else.
     pub fn reduce(&mut self, action: Action) {
         if action.is_ignored() {
             return;
         }
         if let Action::Arrive(hash) = &action {
-            return self.arrive(hash);
+            return self.open_url(hash);
         }
-        let is_of_search = matches!(action, Action::Check(_));
+        let is_check = matches!(action, Action::Check(_));
         let is_step = Self::is_step(&action);
-        // That a run is not kept stays true, and is said only once: it stays until somebody has closed it.
-        if action.goes_on() && self.problem != Some(Problem::NotKept) {
+        // A storage failure persists but is reported only once, so it stays until the user closes it.
+        if action.dismisses_error() && self.problem != Some(Problem::NotKept) {
             self.problem = None;
         }
-        if self.shows_again(&action) {
+        if self.unblank_screen(&action) {
             return;
         }
-        if self.leap_back(&action) {
-            return self.note_progress();
+        if self.undo_run_to(&action) {
+            return self.record_progress();
         }
         match action {
             Action::Go(route) => self.go(&route),
@@ -39,19 +39,19 @@ impl AppState {
             Action::Fail(problem) => self.problem = Some(problem),
             Action::NextTheme => self.progress.theme = self.progress.theme.next(),
             Action::Letters => self.progress.lacks_letters = !self.progress.lacks_letters,
-            Action::Toggle(sheet) => self.sheet = (self.sheet != Some(sheet)).then_some(sheet),
+            Action::Toggle(dialog) => self.sheet = (self.sheet != Some(dialog)).then_some(dialog),
             Action::OpenText(text) => self.open_text(&text),
-            Action::Tools(action) => self.use_tools(&action),
+            Action::Tools(action) => self.handle_tools_action(&action),
             Action::Check(action) => self.check(&action),
-            Action::Speak(tag, by) => self.want_language(&tag, by),
+            Action::Speak(tag, by) => self.set_language(&tag, by),
             Action::Close => self.close(),
             Action::Highlight(target) => self.highlight = target,
             Action::Resize(size) => self.stage_size = size,
             Action::Restore(progress) => self.progress = progress,
-            Action::Tour(is_wanted) => self.lead(is_wanted),
-            Action::Table => self.turn_table(),
+            Action::Tour(is_wanted) => self.set_tour(is_wanted),
+            Action::Table => self.toggle_table_view(),
             Action::Know(node) => self.with_session(|session| session.ask(node)),
-            Action::Time(change) => self.change_time(change),
+            Action::Time(change) => self.change_time_view(change),
             Action::Faster => self.speed = (self.speed + 1).min(Self::SPEED_MAX),
             Action::Slower => self.speed = (self.speed - 1).max(Self::SPEED_MIN),
             Action::Explore => self.explore(),
@@ -61,9 +61,9 @@ impl AppState {
             Action::KeepDuelling => self.keep_duelling(),
             Action::Answer { item, choice } => self.answer(item, choice),
             Action::Hands { item: Some(item), choice, by } => self.count_hands(item, choice, by),
-            Action::Hands { item: None, choice, by } => self.count_guesses(choice, by),
-            Action::Guess => self.ask_for_guess(),
-            Action::Author(action) => self.write_lesson(&action),
+            Action::Hands { item: None, choice, by } => self.count_prediction_hands(choice, by),
+            Action::Guess => self.toggle_prediction(),
+            Action::Author(action) => self.handle_editor_action(&action),
             Action::Hall(action) => self.present(action),
             Action::Choose(number) => self.choose(number),
             Action::Do(event) => self.act(&event),
@@ -71,12 +71,12 @@ impl AppState {
             Action::RunTo(goal) => self.run_to(&goal),
             Action::RunToTyped(text) => self.run_to_typed(&text),
             Action::Runs(change) => self.change_runs(&change),
-            other => self.move_noted(other),
+            other => self.move_with_undo(other),
         }
-        self.after_change(is_step, is_of_search);
+        self.after_change(is_step, is_check);
     }
 
-    fn arrive(&mut self, hash: &str) {
+    fn open_url(&mut self, hash: &str) {
         if let Some(section) = Section::parse(hash) {
             self.apply(Intent::Open(section));
         } else if let Some(action) = redirect(hash) {
@@ -88,17 +88,17 @@ impl AppState {
         }
     }
 
-    /// Updates everything that follows the run.
-    pub(super) fn after_change(&mut self, is_step: bool, is_of_search: bool) {
+    /// Updates the state that is derived from the run.
+    pub(super) fn after_change(&mut self, is_step: bool, is_check: bool) {
         self.translate_lesson();
         self.apply_terms();
         self.fit_checker();
-        self.settle_guess(is_step);
+        self.update_prediction(is_step);
         self.forget_lost_requests();
-        self.note_progress();
+        self.record_progress();
         self.follow_tour();
-        self.note_challenge(is_of_search);
-        self.follow_time();
+        self.update_challenge(is_check);
+        self.scroll_diagram();
     }
 
     pub(super) fn move_or_select(&mut self, action: Action) {
@@ -114,21 +114,21 @@ impl AppState {
             }),
             Action::Undo => self.undo(),
             Action::Redo => self.redo(),
-            Action::Travel(moment) => self.moved(|session| {
+            Action::Travel(moment) => self.move_cursor(|session| {
                 session.history.remember();
                 session.history.travel(moment);
             }),
-            Action::TravelTo(place) => self.moved(|session| {
+            Action::TravelTo(place) => self.move_cursor(|session| {
                 session.history.remember();
                 session.seek(place);
             }),
             Action::Back => {
-                self.travel_line(&action);
+                self.move_on_branch(&action);
                 while self.is_inside_round() {
-                    self.travel_line(&action);
+                    self.move_on_branch(&action);
                 }
             }
-            other => self.travel_line(&other),
+            other => self.move_on_branch(&other),
         }
     }
 
@@ -138,10 +138,10 @@ impl AppState {
         self.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
     }
 
-    /// The moves of the transport, each of which also ends playing.
-    fn travel_line(&mut self, action: &Action) {
+    /// Handles the playback controls. Each one pauses playback.
+    fn move_on_branch(&mut self, action: &Action) {
         self.pause();
-        if matches!(action, Action::Back) && self.turn_over(false) {
+        if matches!(action, Action::Back) && self.open_adjacent_lesson(false) {
             return;
         }
         match (&mut self.page, action) {
@@ -170,7 +170,7 @@ impl AppState {
     }
 
     fn seek(&mut self, place: impl Fn(usize, usize) -> usize) {
-        self.moved(|session| {
+        self.move_cursor(|session| {
             let position = place(session.history.position(), session.history.line().len() - 1);
             session.seek(position);
         });
@@ -182,8 +182,8 @@ impl AppState {
         }
     }
 
-    /// A change of the cursor, after which a lesson shows the stop that belongs to it.
-    pub(super) fn moved(&mut self, change: impl FnOnce(&mut Session)) {
+    /// Applies a change to the cursor, then updates a lesson's stop to match.
+    pub(super) fn move_cursor(&mut self, change: impl FnOnce(&mut Session)) {
         self.pause();
         self.with_session(|session| {
             change(session);
@@ -205,9 +205,9 @@ impl AppState {
         if *route == self.route() {
             return;
         }
-        let Some(route) = &self.go_to_own(route) else { return };
+        let Some(route) = &self.open_custom_lesson(route) else { return };
         self.shelf.load_for(route);
-        // Within an open lesson only the stop changes: what the person has added to its history stays.
+        // Within an open lesson only the stop changes, so the user's branches are kept.
         if let (Page::Lesson(page), Route::Lesson { slug, stop }) = (&mut self.page, route)
             && page.course.lesson.slug == *slug
             && *stop <= page.course.last_stop()
@@ -215,18 +215,18 @@ impl AppState {
             page.go(*stop);
             return;
         }
-        match self.recall(route).map_or_else(|| self.open(route), Ok) {
+        match self.restore_page(route).map_or_else(|| self.open(route), Ok) {
             Ok(page) => {
-                self.note_run();
+                self.save_open_run();
                 let left = std::mem::replace(&mut self.page, page);
-                // From a run to which a lesson leads, such as what would follow from an answer, there is a way back.
+                // A run opened from a lesson, such as the consequence of an answer, links back to that lesson.
                 if let (Page::Sandbox(sandbox), Page::Lesson(lesson)) = (&mut self.page, &left)
                     && matches!(route, Route::Run(_))
                     && sandbox.origin.is_none()
                 {
                     sandbox.origin = Some(Rc::new(lesson.clone()));
                 }
-                self.open_beside(&left);
+                self.open_companion(&left);
                 self.kept.put(left);
                 let notice = if let Route::Run(run) = route { erratum_notice(&run.setup) } else { None };
                 self.problem = notice.map(|notice| Problem::Refused(notice.into()));
@@ -241,7 +241,7 @@ impl AppState {
         if self.sheet.is_some() {
             self.sheet = None;
         } else if self.tour().is_some() {
-            self.lead(false);
+            self.set_tour(false);
         } else if self.problem.is_some() {
             self.problem = None;
         } else if self.guess.is_some() {
@@ -257,12 +257,12 @@ impl AppState {
     fn step(&mut self, is_tick: bool) {
         if !is_tick {
             self.pause();
-            if self.turn_over(true) {
+            if self.open_adjacent_lesson(true) {
                 return;
             }
         }
         if self.guess.is_some()
-            && let Some(event) = self.asked_step()
+            && let Some(event) = self.prediction_event()
         {
             return self.act(&event);
         }
@@ -270,7 +270,7 @@ impl AppState {
         let waits = matches!(&self.page, Page::Lesson(page) if is_tick && page.waits_for_answer());
         let has_stepped = !waits && self.page.step();
         while has_stepped && self.is_inside_round() && self.page.step() {}
-        // What decides a question is looked at before the lesson plays on.
+        // Playback pauses at the step that decides a question, so that the user sees it.
         let has_decided = matches!(&self.page, Page::Lesson(page) if is_tick && page.has_just_decided());
         if !has_stepped || has_decided || is_tick && self.is_at_finding() {
             self.pause();
@@ -312,7 +312,7 @@ impl AppState {
 
     fn choose(&mut self, number: usize) {
         let Some(index) = number.checked_sub(1) else { return };
-        if self.guesses(index) {
+        if self.answer_prediction(index) {
             return;
         }
         if let Page::Lesson(page) = &self.page
@@ -342,7 +342,7 @@ impl AppState {
         }
         let part = page.at().part;
         page.answers.get_or_insert((part, item), choice);
-        // The run itself says whether that is right: it goes on until it does.
+        // The run decides whether the answer is correct, so play until it does.
         if page.is_undecided(item) && page.is_on_path() {
             page.session.history.remember();
             page.step();
@@ -350,21 +350,21 @@ impl AppState {
         }
     }
 
-    /// The sandbox, at the state that the lesson shows: with its past, without its future.
+    /// Opens the lesson's current state in the sandbox, with the earlier steps but not the later ones.
     pub(super) fn explore(&mut self) {
-        self.note_run();
+        self.save_open_run();
         let Page::Lesson(page) = &self.page else { return };
         let mut origin = page.clone();
         origin.session.is_playing = false;
         let history = page.session.history.until_cursor();
         let session = Session::with_history(history, page.session.terms);
-        // Nobody else has a lesson that is not built in: the address brings the run instead.
+        // Other users do not have a custom lesson, so the URL carries the run instead.
         let link = (page.course.lesson.slug == OWN).then(|| Box::new(session.run()));
         self.page = Page::Sandbox(Sandbox { link, ..Sandbox::new(session, Some(Rc::new(origin))) });
     }
 
     fn return_to_lesson(&mut self) {
-        self.note_run();
+        self.save_open_run();
         match &mut self.page {
             Page::Lesson(page) => {
                 page.session.is_playing = false;
@@ -376,8 +376,8 @@ impl AppState {
                     let mut page = super::LessonPage::clone(&origin);
                     page.go(page.stop);
                     self.page = Page::Lesson(page);
-                    // Another lesson that is not built in may have come since: then the file of this one is read again.
-                    if let Some(route) = self.own_place() {
+                    // Another custom lesson may have been loaded since, in which case this one is parsed again.
+                    if let Some(route) = self.custom_lesson_route() {
                         self.go(&route);
                     }
                 }
@@ -387,7 +387,7 @@ impl AppState {
     }
 
     fn rebuild(&mut self, setup: Setup) {
-        self.note_run();
+        self.save_open_run();
         if let Page::Sandbox(sandbox) = &mut self.page {
             sandbox.session.is_playing = false;
             let previous = Some(Rc::new(sandbox.clone()));

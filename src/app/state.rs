@@ -44,11 +44,11 @@ pub struct AppState {
     pub shelf: LessonCache,
     /// Unused.
     #[deprecated(note = "nothing is loaded on demand")]
-    #[allow(deprecated, reason = "its type is deprecated too")]
+    #[allow(deprecated, reason = "its type is also deprecated")]
     pub rest: super::Rest,
     /// Unused.
     #[deprecated(note = "nothing is loaded on demand")]
-    #[allow(deprecated, reason = "its type is deprecated too")]
+    #[allow(deprecated, reason = "its type is also deprecated")]
     pub rules: super::RulesTexts,
     /// Unused.
     #[deprecated(note = "nothing is loaded on demand")]
@@ -84,10 +84,10 @@ pub enum Page {
     Sandbox(Sandbox),
 }
 
-/// The sandbox.
+/// The state of the sandbox page.
 #[derive(Clone, Debug)]
 pub struct Sandbox {
-    /// The run.
+    /// The open run.
     pub session: Session,
     /// The lesson page that the sandbox was opened from.
     pub origin: Option<Rc<LessonPage>>,
@@ -105,7 +105,7 @@ pub struct Sandbox {
 
 impl Sandbox {
     /// Opens a scenario at its final state, with its history.
-    pub(super) fn of_start(course: Course) -> Self {
+    pub(super) fn from_scenario(course: Course) -> Self {
         let session = Session::with_history(course.history.clone(), course.lesson.terms);
         Sandbox { start: Some(Rc::new(course)), ..Sandbox::new(session, None) }
     }
@@ -117,9 +117,9 @@ impl Sandbox {
     }
 
     /// Whether the run was imported from a file and is unmodified.
-    pub(super) fn is_as_brought(&self) -> bool {
+    pub(super) fn is_unmodified_import(&self) -> bool {
         let now = &self.session.history;
-        let is_same = |brought: &History| brought.len() == now.len() && brought.names().eq(now.names());
+        let is_same = |import: &History| import.len() == now.len() && import.names().eq(now.names());
         self.brought.as_ref().is_some_and(is_same)
     }
 
@@ -195,7 +195,7 @@ impl Kept {
     pub(super) fn put(&mut self, mut page: Page) {
         let route = page.route();
         let is_same = |kept: &Page| is_same_page(&kept.route(), &route);
-        if !page.is_own() && self.pages.iter().any(|kept| is_same(kept) && kept.is_own()) {
+        if !page.has_changes() && self.pages.iter().any(|kept| is_same(kept) && kept.has_changes()) {
             return;
         }
         let Some(session) = page.session_mut() else { return };
@@ -244,11 +244,11 @@ impl AppState {
     /// The lowest speed exponent: 1/8×.
     pub const SPEED_MIN: i8 = -3;
 
-    /// The state at the start of a visit.
+    /// Creates the state at the start of a visit.
     #[expect(deprecated, reason = "deprecated fields must be initialized")]
     pub fn new(progress: Progress) -> Self {
         let mut time = TimeView::default();
-        time.show_words(progress.reads_tables);
+        time.show_as_text(progress.reads_tables);
         AppState {
             page: Page::Home,
             progress,
@@ -288,8 +288,8 @@ impl AppState {
 
     /// Whether a question is unanswered, in which case no view may reveal the answer.
     pub fn keeps_secret(&self) -> bool {
-        let is_guessed = self.guess.as_ref().is_some_and(|guess| !guess.is_told);
-        is_guessed || matches!(&self.page, Page::Lesson(page) if page.waits_for_answer())
+        let has_prediction = self.guess.as_ref().is_some_and(|guess| !guess.is_told);
+        has_prediction || matches!(&self.page, Page::Lesson(page) if page.waits_for_answer())
     }
 
     /// The last step that may be previewed without giving away a current or later question.
@@ -339,7 +339,7 @@ impl AppState {
                 let session = Session::with_history(history, lesson.session.terms);
                 Ok(Page::Sandbox(Sandbox::new(session, Some(Rc::new(lesson)))))
             }
-            Route::Start { slug } => Ok(Page::Sandbox(Sandbox::of_start(self.open_start(slug)?))),
+            Route::Start { slug } => Ok(Page::Sandbox(Sandbox::from_scenario(self.open_scenario(slug)?))),
             Route::Sandbox(setup) => {
                 let session = Session::new(Rc::new(setup.clone()), Terms::usual(setup));
                 Ok(Page::Sandbox(Sandbox::new(session, None)))

@@ -1,7 +1,7 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
 use super::store::{Dispatch, Language, StateProps, Store};
-use super::titles::{page_key, place, shows_presentation, slug, title, trail};
+use super::titles::{page_key, page_identity, shows_presentation, slug, title, trail};
 use crate::app::{Action, AppState, DialogKind, LayoutChange, LocaleSource, Page};
 use crate::text::spoken;
 use crate::ui::components::announcement::LiveRegion;
@@ -11,18 +11,18 @@ use crate::ui::components::offline::update_note;
 use crate::ui::components::problem::problem_bar;
 use crate::ui::components::share::ShareDialog;
 use crate::ui::components::tour::TourHint;
-use crate::ui::hooks::address::{arrival, use_address};
+use crate::ui::hooks::address::{open_current_url, use_address};
 use crate::ui::hooks::deferred::use_deferred;
-use crate::ui::hooks::focus::{use_arrival, use_focus_rescue};
+use crate::ui::hooks::focus::{use_heading_focus, use_focus_rescue};
 use crate::ui::hooks::keys::use_keys;
-use crate::ui::hooks::playback::{use_clock, use_rush};
-use crate::ui::hooks::remote::{dress, first_look, use_paper, use_remote};
+use crate::ui::hooks::playback::{use_clock, use_rapid_steps};
+use crate::ui::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
 use crate::ui::hooks::saving::{load_tab, save_tab, use_drafts, use_drop, use_saving};
 use crate::ui::hooks::tools::{busy_note, use_tools};
 use crate::ui::pages::glossary::{GlossaryPage, TermNote};
 use crate::ui::pages::ladder::LadderPage;
 use crate::ui::pages::presentation::PresentationPage;
-use crate::ui::pages::print::lesson_on_paper;
+use crate::ui::pages::print::printable_lesson;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
 use crate::ui::platform::{browser, storage};
@@ -31,7 +31,7 @@ use yew::prelude::*;
 
 const LAYOUT_KEY: &str = "paxoscope.layout.1";
 
-/// The page.
+/// The root component.
 #[component]
 pub fn App() -> Html {
     let store = use_reducer(initial_state);
@@ -43,12 +43,12 @@ pub fn App() -> Html {
     use_drop(&dispatch);
     use_tools(&store.0, &dispatch);
     use_remote(&store, &dispatch);
-    use_paper(&dispatch);
-    dress(&store.0);
+    use_printing(&dispatch);
+    apply_presentation_styles(&store.0);
     use_focus_rescue(&store.0);
-    use_arrival(Some(place(&store.0)), store.0.tour().is_some());
-    let in_rush = use_rush(store.0.session().map(|session| session.history.cursor()));
-    use_effect_with(in_rush, |in_rush| browser::mark_page("data-rush", in_rush.then_some("true")));
+    use_heading_focus(Some(page_identity(&store.0)), store.0.tour().is_some());
+    let is_rapid = use_rapid_steps(store.0.session().map(|session| session.history.cursor()));
+    use_effect_with(is_rapid, |is_rapid| browser::set_root_attr("data-rush", is_rapid.then_some("true")));
     use_effect_with(store.0.asked_to_search, |asked| {
         if *asked > 0 {
             browser::focus_first(".search input");
@@ -57,7 +57,7 @@ pub fn App() -> Html {
     });
     let state = &store.0;
     let theme = state.progress.theme;
-    use_effect_with((theme, title(state), spoken()), |(theme, title, _)| browser::dress(*theme, title));
+    use_effect_with((theme, title(state), spoken()), |(theme, title, _)| browser::update_document(*theme, title));
     use_effect_with(state.speech, |speech| {
         if speech.by == LocaleSource::Person {
             browser::save_language(speech.wanted);
@@ -67,7 +67,7 @@ pub fn App() -> Html {
     let draft_warning = use_drafts(state, &dispatch);
     use_effect_with(state.tab_state(), |tab| save_tab(tab));
     use_effect_with(state.progress.lacks_letters, |lacks| {
-        browser::mark_page("data-letters", lacks.then_some("off"));
+        browser::set_root_attr("data-letters", lacks.then_some("off"));
     });
     use_effect_with(state.layout().preferences, |preferences| {
         storage::save(LAYOUT_KEY, &serde_json::json!(preferences).to_string(), |here, _, _| here.to_owned());
@@ -92,14 +92,14 @@ pub fn App() -> Html {
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
     };
-    let on_paper = Some(&state.page).filter(|_| state.hall.is_on_paper);
-    // No browser that prints waits. Yew 0.23 lets it go on before what stands there is drawn anew, but not before something new
-    // does: so the paper stands beside the screen, which stays as it is.
+    let printed = Some(&state.page).filter(|_| state.hall.is_on_paper);
+    // Browsers do not wait for rendering before they print. Yew 0.23 yields before updating existing elements but not
+    // before creating new ones, so the printable lesson is added beside the unchanged screen content.
     html! {
         <>
             { screen }
-            if let Some(Page::Lesson(page)) = on_paper {
-                <ContextProvider<Dispatch> context={dispatch.clone()}>{ lesson_on_paper(&dispatch, page) }</ContextProvider<Dispatch>>
+            if let Some(Page::Lesson(page)) = printed {
+                <ContextProvider<Dispatch> context={dispatch.clone()}>{ printable_lesson(&dispatch, page) }</ContextProvider<Dispatch>>
             }
         </>
     }
@@ -113,7 +113,7 @@ fn initial_state() -> Store {
     }
     match browser::load_language() {
         Some(tag) => state.reduce(Action::Speak(tag, LocaleSource::Person)),
-        // What is dearest comes last, and stays.
+        // Apply the most preferred language last, so that it wins.
         None => {
             for tag in browser::languages().into_iter().rev() {
                 state.reduce(Action::Speak(tag, LocaleSource::Browser));
@@ -121,10 +121,10 @@ fn initial_state() -> Store {
         }
     }
     state.apply(LayoutChange::Restore(serde_json::from_str(&storage::load(LAYOUT_KEY)).unwrap_or_default()));
-    if let Some(action) = first_look() {
+    if let Some(action) = initial_mode() {
         state.reduce(action);
     }
-    arrival(|action| state.reduce(action));
+    open_current_url(|action| state.reduce(action));
     state.restore_tab(&load_tab());
     Store(Rc::new(state))
 }
@@ -143,17 +143,18 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
             html! { <RunPage state={state.clone()} deferred={deferred.clone()} /> }
         }
     };
-    // The live region outlasts the pages: screen readers ignore one that has just appeared.
-    html! { <>{ page }<LiveRegion heard={deferred.aloud()} /></> }
+    // The live region outlives the pages, because screen readers ignore one that has just appeared.
+    html! { <>{ page }<LiveRegion announcements={deferred.aloud()} /></> }
 }
 
-/// The open dialog.
+/// Renders the open dialog, if any.
 fn dialog_html(state: &Store) -> Html {
     match (state.sheet, state.session()) {
         (Some(DialogKind::Help), _) => html! { <HelpDialog state={state.clone()} /> },
         (Some(DialogKind::Share), Some(session)) => {
             let title = trail(state).pop().unwrap_or_default();
-            // Who shares a lesson hands on its story, too; but of one that is only here, the run.
+            // A link to a lesson includes its narration. For a lesson that exists only in this browser, link to the run
+            // instead.
             let address = state.address();
             let is_lesson = matches!(&state.page, Page::Lesson(page) if page.is_on_path())
                 && !address.starts_with("#/lesson/own/");

@@ -65,28 +65,28 @@ pub fn use_language() {
     use_context::<Language>();
 }
 
-/// A callback that sends this request.
+/// Returns a callback that dispatches this intent.
 pub fn send<E>(dispatch: &Dispatch, intent: impl Into<Intent>) -> Callback<E> {
     let (dispatch, intent) = (dispatch.clone(), intent.into());
     Callback::from(move |_| dispatch.dispatch(intent.clone()))
 }
 
-/// A target as an attribute: `m12`, `n3`, `l0-4`.
+/// Formats a target as an attribute value, such as `m12`, `n3` or `l0-4`.
 pub fn target_attribute(target: Target) -> AttrValue {
-    let words = match target {
+    let text = match target {
         Target::Message(id) => format!("m{}", id.0),
         Target::Node(node) => format!("n{}", node.0),
         Target::Link(link) => format!("l{}-{}", link.low.0, link.high.0),
     };
-    words.into()
+    text.into()
 }
 
-/// A place in a palette as an attribute.
+/// Formats a palette index as an attribute value.
 pub fn slot_attribute(slot: usize) -> AttrValue {
     slot.to_string().into()
 }
 
-/// Reads what [`target_attribute`] wrote.
+/// Parses the output of [`target_attribute`].
 pub fn parse_target(attribute: &str) -> Option<Target> {
     use crate::protocol::{Link, NodeId};
     use crate::sim::MsgId;

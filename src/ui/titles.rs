@@ -13,13 +13,13 @@ pub fn page_key(state: &AppState) -> &'static str {
     }
 }
 
-/// What is looked at, as far as it is another page to whoever hears it.
-pub fn place(state: &AppState) -> String {
+/// Returns a key that changes whenever screen readers should announce a new page.
+pub fn page_identity(state: &AppState) -> String {
     let term = if let Page::Glossary(term) = &state.page { term } else { "" };
     [page_key(state), &slug(state), term, if shows_presentation(state) { " " } else { "" }].concat()
 }
 
-/// Where we are, for the banner: the deck or the sandbox, then the lesson.
+/// Returns the banner's breadcrumb trail: the deck or the sandbox, then the lesson.
 pub fn trail(state: &AppState) -> Vec<String> {
     match &state.page {
         Page::Home => {
@@ -42,7 +42,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
     }
 }
 
-/// A run's top-level heading. The panel shows a scenario's name, which must not be announced twice.
+/// Returns a run's top-level heading. The panel shows a scenario's name, which must not be announced twice.
 pub fn heading(state: &AppState) -> String {
     if matches!(&state.page, Page::Sandbox(sandbox) if sandbox.start.is_some()) {
         return say("nav-sandbox", &[]);

@@ -4,7 +4,7 @@ use crate::protocol::synod::Config;
 use crate::protocol::{Act, Numbering, Setup};
 use crate::sim::{Event, History, Schedule};
 
-/// The first ballot, with its prepare requests in flight.
+/// Returns a history in which the first ballot's prepare requests are in flight.
 pub(crate) fn start() -> History {
     let config = Config { numbering: Numbering::Plain, ..Config::apart(2, 3, 0) };
     preempt(History::new(Setup::Synod(config).into()))
@@ -20,7 +20,7 @@ pub(crate) fn preempt(mut history: History) -> History {
     history
 }
 
-/// Starts no further ballot, so the highest one succeeds.
+/// Plays on without starting another ballot, so that the highest one succeeds.
 pub(crate) fn back_off(mut history: History) -> History {
     let continues = |event: &Event| matches!(event, Event::Deliver(_) | Event::Act(_, Act::SendAccept));
     while let Some(event) = history.world().progress().into_iter().find(continues) {

@@ -7,35 +7,35 @@ use crate::lesson::{Deck, Entry, decks, index, starts};
 use crate::share::{Route, parse_route};
 use crate::text::{say, spoken};
 
-/// The home page.
+/// The contents of the home page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Home {
-    /// Where to go on, if a lesson was left in the middle: its title and its address.
+    /// The title and route of the lesson to resume, if the user left one unfinished.
     pub resume: Option<(&'static str, Route)>,
-    /// The decks, and at their end what belongs to none. A search leaves out those in which it finds nothing.
+    /// The decks, followed by the lessons that belong to no deck. A search omits decks with no matches.
     pub decks: Vec<DeckView>,
-    /// Runs to start from in the sandbox, by group; of these too a search leaves out what it does not find.
+    /// The sandbox scenarios, by group. A search omits those that do not match.
     pub starts: Vec<StartGroup>,
-    /// How many lessons and how many starts a search has found; nothing if nobody searches.
+    /// The number of lessons and scenarios that match, or `None` if there is no query.
     pub found: Option<(u32, u32)>,
 }
 
-/// The lesson that a first visit begins with.
+/// The slug of the lesson that a first visit begins with.
 pub const FIRST_LESSON: &str = "first-minute";
 
-/// Starts of one kind.
+/// A group of related scenarios.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StartGroup {
-    /// Its key in the catalogue, behind `starts-`.
+    /// The group's catalogue key, without the `starts-` prefix.
     pub key: &'static str,
-    /// The starts.
+    /// The scenarios in this group.
     pub starts: Vec<HomeEntry>,
 }
 
-/// The group of bare clusters.
-const BY_HAND: &str = "by-hand";
+/// The key of the group of clusters that have no prepared run.
+const CLUSTER_GROUP: &str = "by-hand";
 
-/// The clusters to start from, by key, as they stand in addresses.
+/// The clusters in that group, as pairs of a key and a URL query.
 const CLUSTERS: [(&str, &str); 6] = [
     ("two-proposers", "proposers=foo:1,bar:2&acceptors=3&learners=1"),
     ("five-acceptors", "proposers=foo:1,bar:2&acceptors=5&learners=2&rejections=answered"),
@@ -48,55 +48,55 @@ const CLUSTERS: [(&str, &str); 6] = [
 /// A deck and its lessons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DeckView {
-    /// The deck; nothing where lessons stand that follow none.
+    /// The deck, or `None` for the lessons that follow no deck.
     pub deck: Option<&'static Deck>,
-    /// Its chapters, in the order of the lessons.
+    /// The deck's chapters, in lesson order.
     pub chapters: Vec<Chapter>,
 }
 
-/// Lessons that belong together.
+/// A group of related lessons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chapter {
-    /// Its title; empty for lessons that are in no chapter.
+    /// The chapter's title, or an empty string for lessons outside any chapter.
     pub title: &'static str,
-    /// Its lessons.
+    /// The chapter's lessons, in order.
     pub lessons: Vec<HomeEntry>,
 }
 
 /// A lesson or scenario in the catalogue.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HomeEntry {
-    /// Its title.
+    /// The displayed title.
     pub title: String,
-    /// One line about it.
+    /// A one-line summary.
     pub summary: String,
-    /// Where it begins.
+    /// The route that opens the entry.
     pub route: Route,
     /// The reading progress, or `None` for a scenario.
     pub reading: Option<Reading>,
     /// Descriptions of the violations in its final state.
     pub fails: Vec<String>,
-    /// The part in which a search has found something that stands in neither title nor summary.
+    /// The heading of the section that matched the search, if the match is in neither the title nor the summary.
     pub part: Option<&'static str>,
-    /// The tags of the languages of its title and line, and of its text.
+    /// The language tags of the title and summary, and of the body text.
     pub languages: [&'static str; 2],
 }
 
-/// How far a lesson was read.
+/// The user's progress through a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reading {
-    /// Not at all.
+    /// Not started.
     New,
-    /// It was left in the middle.
+    /// Started but not finished.
     Begun,
-    /// To the end.
+    /// Finished.
     Done,
 }
 
 impl Home {
-    /// The entries, with matches in the title first and matches in the prose last.
-    pub fn ranked(&self, wanted: &str) -> Vec<&HomeEntry> {
-        let search = Search::new(wanted);
+    /// Returns the entries, with matches in the title first and matches in the prose last.
+    pub fn ranked(&self, query: &str) -> Vec<&HomeEntry> {
+        let search = Search::new(query);
         let mut entries: Vec<_> = self.entries().collect();
         entries.sort_by_cached_key(|it| {
             (!search.is_in(&[&it.title]), !search.is_in(&[&it.title, &it.summary]), it.part.is_some())
@@ -104,7 +104,7 @@ impl Home {
         entries
     }
 
-    /// All that is listed, in order.
+    /// Returns all listed lessons and scenarios, in order.
     pub fn entries(&self) -> impl Iterator<Item = &HomeEntry> {
         let lessons = self.decks.iter().flat_map(DeckView::lessons);
         lessons.chain(self.starts.iter().flat_map(|group| &group.starts))
@@ -112,23 +112,23 @@ impl Home {
 }
 
 impl DeckView {
-    /// Its lessons.
+    /// Returns the lessons of all chapters, in order.
     pub fn lessons(&self) -> impl Iterator<Item = &HomeEntry> {
         self.chapters.iter().flat_map(|chapter| &chapter.lessons)
     }
 
-    /// How many of its lessons were read to the end, and how many there are.
+    /// Returns the number of finished lessons and the total number of lessons.
     pub fn read(&self) -> (u32, u32) {
         let done = self.lessons().filter(|lesson| lesson.reading == Some(Reading::Done));
         (count(done), count(self.lessons()))
     }
 }
 
-/// The home page, for somebody who has got this far and looks for this; for all where that is empty.
-pub fn home(progress: &Progress, wanted: &str) -> Home {
-    let search = Search::new(wanted);
+/// Builds the home page for the given progress and search query. An empty query matches everything.
+pub fn home(progress: &Progress, query: &str) -> Home {
+    let search = Search::new(query);
     let decks = decks().iter().map(Some).chain([None]).map(|deck| deck_view(deck, progress, &search));
-    // A deck without lessons is there, and says so; a search does not find it.
+    // A deck without lessons is still listed, except in search results.
     let is_shown =
         |view: &DeckView| !view.chapters.is_empty() || (search.is_for_all() && view.deck.is_some());
     let mut home = Home {
@@ -144,8 +144,8 @@ pub fn home(progress: &Progress, wanted: &str) -> Home {
     home
 }
 
-fn count<T>(things: impl Iterator<Item = T>) -> u32 {
-    u32::try_from(things.count()).unwrap_or(u32::MAX)
+fn count<T>(items: impl Iterator<Item = T>) -> u32 {
+    u32::try_from(items.count()).unwrap_or(u32::MAX)
 }
 
 fn resume(progress: &Progress) -> Option<(&'static str, Route)> {
@@ -160,7 +160,7 @@ fn deck_view(deck: Option<&'static Deck>, progress: &Progress, search: &Search) 
     let key = deck.map_or("none", |deck| deck.key);
     let mut view = DeckView { deck, chapters: Vec::new() };
     for entry in index().filter(|entry| entry.deck == key) {
-        let Some(mut lesson) = listed(entry, deck, search) else { continue };
+        let Some(mut lesson) = matching_entry(entry, deck, search) else { continue };
         lesson.reading = Some(reading(progress.lessons.get(entry.slug).copied().unwrap_or_default()));
         match view.chapters.iter_mut().find(|chapter| chapter.title == entry.chapter) {
             Some(chapter) => chapter.lessons.push(lesson),
@@ -170,14 +170,14 @@ fn deck_view(deck: Option<&'static Deck>, progress: &Progress, search: &Search) 
     view
 }
 
-/// A lesson or start as it is listed, if the search finds it.
-fn listed(entry: Entry, deck: Option<&Deck>, search: &Search) -> Option<HomeEntry> {
+/// Returns the catalogue entry for a lesson or scenario, if it matches the search.
+fn matching_entry(entry: Entry, deck: Option<&Deck>, search: &Search) -> Option<HomeEntry> {
     let part = search.finds(entry, deck)?.part;
     let slug = entry.slug.to_owned();
-    // Up to the colon stands its name.
+    // The property's name is the text before the colon.
     let name = |key: &str| {
-        let words = say(&format!("property-{key}"), &[]);
-        words.split(':').next().unwrap_or_default().to_owned()
+        let text = say(&format!("property-{key}"), &[]);
+        text.split(':').next().unwrap_or_default().to_owned()
     };
     Some(HomeEntry {
         title: entry.title.to_owned(),
@@ -192,7 +192,7 @@ fn listed(entry: Entry, deck: Option<&Deck>, search: &Search) -> Option<HomeEntr
 
 fn start_groups(search: &Search) -> Vec<StartGroup> {
     let mut groups: Vec<StartGroup> = Vec::new();
-    let prepared = starts().filter_map(|entry| Some((entry.chapter, listed(entry, None, search)?)));
+    let prepared = starts().filter_map(|entry| Some((entry.chapter, matching_entry(entry, None, search)?)));
     let clusters = CLUSTERS.into_iter().filter_map(|(key, query)| {
         let entry = HomeEntry {
             title: say(&format!("start-{key}"), &[]),
@@ -203,7 +203,7 @@ fn start_groups(search: &Search) -> Vec<StartGroup> {
             part: None,
             languages: [spoken(); 2],
         };
-        search.is_in(&[&entry.title, &entry.summary]).then_some((BY_HAND, entry))
+        search.is_in(&[&entry.title, &entry.summary]).then_some((CLUSTER_GROUP, entry))
     });
     for (key, entry) in prepared.chain(clusters) {
         match groups.iter_mut().find(|group| group.key == key) {
@@ -231,9 +231,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_cluster_can_be_started_from() {
+    fn every_cluster_is_listed() {
         let home = home(&Progress::default(), "");
-        let by_hand = home.starts.iter().find(|group| group.key == BY_HAND).expect("the group");
-        assert_eq!(by_hand.starts.len(), CLUSTERS.len());
+        let clusters = home.starts.iter().find(|group| group.key == CLUSTER_GROUP).expect("the cluster group exists");
+        assert_eq!(clusters.starts.len(), CLUSTERS.len());
     }
 }

@@ -19,20 +19,20 @@ pub(crate) const PATH: [(&str, u32); 10] = [
     ("course-leader-change", 7),
 ];
 
-/// A lesson of the course.
+/// A lesson of the Learn Paxos course.
 #[non_exhaustive]
 pub struct PathLesson {
-    /// The lesson.
+    /// The lesson's index entry.
     pub entry: Entry,
-    /// Its estimated duration.
+    /// The estimated duration.
     pub minutes: u32,
-    /// How far the student has read.
+    /// The student's progress.
     pub reading: Reading,
-    /// Where the student left off, or the start if the lesson is finished.
+    /// The route to the last stop reached, or to the start if the lesson is finished.
     pub route: Route,
 }
 
-/// The lessons of the course, in order.
+/// Returns the lessons of the course, in order.
 pub fn learning_path(progress: &Progress) -> Vec<PathLesson> {
     let lesson = |(slug, minutes): (&str, u32)| {
         let reached = progress.lessons.get(slug).copied().unwrap_or_default();

@@ -78,7 +78,8 @@ impl Word {
         }
     }
 
-    /// The typed text may be part of a word. A synonym must be a whole one.
+    /// Whether the text contains this word. The typed text may match part of a word, but a synonym must match a whole
+    /// word.
     fn is_in(&self, text: &str) -> bool {
         let is_whole = |(at, word): (usize, &str)| {
             !text[..at].ends_with(char::is_alphanumeric)
@@ -93,7 +94,8 @@ fn normalized(text: &str) -> String {
     text.to_lowercase().replace("dueling", "duelling")
 }
 
-/// The heading and the normalized prose of each section of a built-in lesson. Scripts and speaker notes are skipped.
+/// Returns the heading and normalized prose of each section of a built-in lesson. Scripts and speaker notes are
+/// skipped.
 fn sections(source: &'static str) -> Vec<(Option<&'static str>, String)> {
     let body = source.split_once("\n---\n").map_or(source, |(_, body)| body);
     let section = |(index, text): (usize, &'static str)| {

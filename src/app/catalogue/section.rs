@@ -29,11 +29,11 @@ pub enum Section {
     Practice(PracticeRole, u32),
     /// "Can this state happen?", with the cells of the table as typed.
     Reach(Vec<String>),
-    /// A sheet of such questions, with its seed.
+    /// A sheet of "Can this state happen?" problems, with its seed.
     Problems(u32),
 }
 
-/// Enough cells to report that a table is too large.
+/// The maximum number of cells parsed, which is enough to report that a table is too large.
 const CELLS_MAX: usize = 20;
 
 fn segments(hash: &str) -> Vec<&str> {
@@ -41,7 +41,7 @@ fn segments(hash: &str) -> Vec<&str> {
 }
 
 impl Section {
-    /// The section at an address.
+    /// Parses a URL fragment into a section.
     pub fn parse(hash: &str) -> Option<Self> {
         Some(match segments(&repaired(hash))[..] {
             ["learn"] => Section::Learn,
@@ -64,7 +64,7 @@ impl Section {
         })
     }
 
-    /// The section's address.
+    /// Returns the section's URL fragment.
     pub fn address(&self) -> String {
         match self {
             Section::Front => "#/".to_owned(),
@@ -103,7 +103,7 @@ impl Section {
     }
 }
 
-/// The action for the address of one challenge or experiment. Such an address redirects to the sandbox.
+/// Returns the action for the URL of a single challenge or experiment. Such a URL redirects to the sandbox.
 pub(crate) fn redirect(hash: &str) -> Option<CheckAction> {
     match segments(&repaired(hash))[..] {
         ["challenges", key] => Some(CheckAction::TakeUp(CHALLENGES.iter().find(|it| it.key == key)?.key)),
@@ -113,7 +113,7 @@ pub(crate) fn redirect(hash: &str) -> Option<CheckAction> {
 }
 
 impl AppState {
-    /// The section that is shown, if the page is [`Page::Home`].
+    /// The current section, if the page is [`Page::Home`].
     pub fn section(&self) -> Option<&Section> {
         matches!(self.page, Page::Home).then_some(&self.kept.section)
     }

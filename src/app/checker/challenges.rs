@@ -11,39 +11,39 @@ use crate::sim::Event;
 use crate::text::say;
 use std::rc::Rc;
 
-/// A goal to be reached by hand.
+/// A goal for the user to reach by hand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Challenge {
-    /// Its key: in the catalogue behind `challenge-`, and in what the browser keeps.
+    /// The key used in browser storage and, after `challenge-`, in the catalogue.
     pub key: &'static str,
     /// The protocol's key.
-    construction: &'static str,
-    /// Its settings, as far as they are not the usual ones.
+    protocol: &'static str,
+    /// The settings that differ from the protocol's defaults.
     settings: &'static [(&'static str, &'static str)],
-    /// What may happen on the way: within these bounds the search looks, and a person must stay.
+    /// The bounds that apply to both the search and the user, in text form.
     pub bounds: &'static str,
     /// The goal, in text form.
     pub(crate) goal: &'static str,
-    /// In how many steps, at best; none if no schedule within the bounds gets there.
+    /// The length of the shortest solution, or `None` if the goal is unreachable within the bounds.
     pub par: Option<u32>,
 }
 
 const fn challenge(
     key: &'static str,
-    construction: &'static str,
+    protocol: &'static str,
     settings: &'static [(&'static str, &'static str)],
     bounds: &'static str,
     goal: &'static str,
     par: Option<u32>,
 ) -> Challenge {
-    Challenge { key, construction, settings, bounds, goal, par }
+    Challenge { key, protocol, settings, bounds, goal, par }
 }
 
-/// Two replicas that two leaders serve, without clients.
+/// The settings for two replicas, two leaders and no clients.
 const LOG: &[(&str, &str)] =
     &[("replicas", "2"), ("clients", "0"), ("application", "none"), ("quorum", "one-less")];
 
-/// All of them, the easiest of each deck first.
+/// All challenges, with the easiest of each deck first.
 pub static CHALLENGES: &[Challenge] = &[
     challenge("underdog", "synod", &[], "proposals=1", "chosen bar", Some(8)),
     challenge(
@@ -70,9 +70,9 @@ pub static CHALLENGES: &[Challenge] = &[
 ];
 
 impl Challenge {
-    /// The cluster that it is about.
+    /// Builds the challenge's cluster.
     pub fn setup(&self) -> Option<Setup> {
-        let mut setup = Setup::usual(self.construction)?;
+        let mut setup = Setup::usual(self.protocol)?;
         for (key, value) in self.settings {
             setup.cluster_mut().set(key, value).ok()?;
         }
@@ -84,22 +84,23 @@ impl Challenge {
         Goal::parse(self.goal)
     }
 
-    /// The bounds of its search.
+    /// The parsed bounds, with a fixed memory limit.
     pub fn bounds(&self) -> Bounds {
         Bounds { memory: 1_024, ..Bounds::parse(self.bounds).unwrap_or_default() }
     }
 
-    /// Whether it is impossible if a search from the start, within these bounds and for these goals, finds nothing.
+    /// Whether a search from the initial state with these bounds and goals proves the goal unreachable if it finds
+    /// nothing.
     pub(crate) fn is_refuted_by(&self, bounds: &Bounds, goals: &[Goal]) -> bool {
         self.par.is_none()
             && bounds.allow(&self.bounds())
             && self.goal().is_some_and(|goal| goals.contains(&goal))
     }
 
-    /// What may fail, in words; nothing if nothing may.
+    /// Describes the allowed faults. Returns an empty string if there are none.
     fn allowed(&self) -> String {
         let bounds = self.bounds();
-        // That each node proposes once is said of all.
+        // Every challenge allows one proposal per node, so that bound is not listed.
         let faults = Bounds::of_events().filter(|key| *key != "proposals").filter_map(|key| {
             let count = bounds.get(key).filter(|count| *count > 0)?;
             Some(say(&format!("challenge-{key}"), &[("count", count.into())]))
@@ -113,46 +114,46 @@ impl Challenge {
     }
 }
 
-/// A challenge that somebody has taken up.
+/// A challenge that the user has started.
 #[derive(Clone, Debug)]
 pub struct TakenUp {
-    /// Which one.
+    /// The challenge's definition.
     pub challenge: &'static Challenge,
-    /// The cluster of the run in which it is tried.
+    /// The cluster in which the challenge is attempted.
     setup: Rc<Setup>,
-    /// What the search says to do next, or that there is nothing to do any more.
+    /// The next step that the search suggests, or a message that no step is left.
     pub hint: Option<String>,
 }
 
-/// A challenge as the page shows it.
+/// The view model of a challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChallengeView {
-    /// Its key.
+    /// The challenge's key.
     pub key: &'static str,
-    /// Its name.
+    /// The displayed title.
     pub title: String,
     /// A description of the goal.
     pub lead: String,
-    /// In how many steps, at best.
+    /// A description of the shortest solution's length.
     pub par: String,
-    /// What may fail on the way; empty if nothing may.
+    /// A description of the allowed faults, or an empty string if there are none.
     pub allowed: String,
-    /// Whether it is being tried.
+    /// Whether the challenge is in progress.
     pub is_taken_up: bool,
-    /// How it stands: the steps taken, reached or not, or what was reached before.
+    /// The status line: the steps taken and whether they reached the goal, or the best earlier result.
     pub status: String,
-    /// What the search says to do next.
+    /// The next step that the search suggests.
     pub hint: Option<String>,
 }
 
 impl AppState {
-    /// All challenges.
+    /// Returns the view models of all challenges.
     pub fn challenges(&self) -> Vec<ChallengeView> {
         CHALLENGES.iter().map(|challenge| self.challenge_view(challenge)).collect()
     }
 
     fn challenge_view(&self, challenge: &'static Challenge) -> ChallengeView {
-        let taken_up = self.taken_up().filter(|taken_up| taken_up.challenge == challenge);
+        let active = self.active_challenge().filter(|active| active.challenge == challenge);
         ChallengeView {
             key: challenge.key,
             title: say(&format!("challenge-{}", challenge.key), &[]),
@@ -162,9 +163,9 @@ impl AppState {
                 None => say("challenge-impossible", &[]),
             },
             allowed: challenge.allowed(),
-            is_taken_up: taken_up.is_some(),
-            status: self.challenge_status(challenge, taken_up.is_some()),
-            hint: taken_up.and_then(|taken_up| taken_up.hint.clone()),
+            is_taken_up: active.is_some(),
+            status: self.challenge_status(challenge, active.is_some()),
+            hint: active.and_then(|active| active.hint.clone()),
         }
     }
 
@@ -186,23 +187,23 @@ impl AppState {
         }
     }
 
-    /// The challenge that is being tried, if its run is looked at.
-    pub(crate) fn taken_up(&self) -> Option<&TakenUp> {
+    /// The challenge in progress, if its run is open.
+    pub(crate) fn active_challenge(&self) -> Option<&TakenUp> {
         let setup = self.session()?.history.world().setup();
-        self.checker.challenge.as_ref().filter(|taken_up| taken_up.setup == *setup)
+        self.checker.challenge.as_ref().filter(|active| active.setup == *setup)
     }
 
-    /// The bound of the challenge beyond which the run has gone, if it has: then it does not count.
+    /// Returns the key of the challenge bound that the run has exceeded, if any. Such a run does not count.
     pub(crate) fn challenge_excess(&self) -> Option<&'static str> {
-        let (taken_up, session) = self.taken_up().zip(self.session())?;
+        let (active, session) = self.active_challenge().zip(self.session())?;
         let events = || session.history.events();
-        // The search asks for something only where there are no clients to do it: of replicas.
-        let is_own = |event: &Event| match event {
-            Event::Request(node, _) => taken_up.setup.role(*node) != Role::Replica,
+        // The search submits requests only to replicas, which it does in clusters without clients.
+        let is_extra_request = |event: &Event| match event {
+            Event::Request(node, _) => active.setup.role(*node) != Role::Replica,
             _ => false,
         };
-        let spent = || Spent::by(events()).beyond(&taken_up.challenge.bounds());
-        if events().any(is_own) { Some("requests") } else { spent() }
+        let spent = || Spent::by(events()).beyond(&active.challenge.bounds());
+        if events().any(is_extra_request) { Some("requests") } else { spent() }
     }
 
     fn steps_taken(&self) -> u32 {
@@ -214,8 +215,8 @@ impl AppState {
         self.session().zip(goal).is_some_and(|(session, goal)| goal.is_reached(session.history.world()))
     }
 
-    /// Opens the cluster of a challenge, at its start, with the search set to its goal.
-    pub(crate) fn take_up_challenge(&mut self, key: &str) {
+    /// Opens a challenge's cluster at its initial state and sets the search goal.
+    pub(crate) fn start_challenge(&mut self, key: &str) {
         let Some(challenge) = CHALLENGES.iter().find(|challenge| challenge.key == key) else { return };
         let Some(setup) = challenge.setup() else { return };
         self.start_over(setup.clone());
@@ -229,11 +230,11 @@ impl AppState {
         self.checker.challenge = Some(TakenUp { challenge, setup: Rc::new(setup), hint: None });
     }
 
-    /// Notes what was reached by hand, and forgets a hint that was for another moment.
-    pub(crate) fn note_challenge(&mut self, was_searching: bool) {
-        let Some(taken_up) = self.taken_up() else { return };
-        let challenge = taken_up.challenge;
-        // What the search found is the search's.
+    /// Records a solution if the user has just reached the goal by hand.
+    pub(crate) fn update_challenge(&mut self, was_searching: bool) {
+        let Some(active) = self.active_challenge() else { return };
+        let challenge = active.challenge;
+        // A solution that the search found does not count.
         let found = self.checker.finding.as_ref().and_then(|finding| finding.end).map(|(end, _)| end);
         let is_found = self.session().is_some_and(|session| Some(session.history.cursor()) == found);
         if challenge.par.is_none()
@@ -244,11 +245,11 @@ impl AppState {
         {
             return;
         }
-        self.note_solved(challenge, self.steps_taken());
+        self.record_solution(challenge, self.steps_taken());
     }
 
-    /// Notes a solution, if there is no better one; 0 stands for the certificate.
-    pub(crate) fn note_solved(&mut self, challenge: &Challenge, steps: u32) {
+    /// Records a solution unless a shorter one exists. Zero steps means that the goal was proved unreachable.
+    pub(crate) fn record_solution(&mut self, challenge: &Challenge, steps: u32) {
         let best = self.progress.solved.get_or_insert(challenge.key.to_owned(), steps);
         *best = steps.min(*best);
     }

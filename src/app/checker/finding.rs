@@ -10,37 +10,37 @@ use crate::scene::{changed_rules, coverage_words, untried_faults};
 use crate::text::{grouped, say, tenths};
 use crate::tools::{Sample, SearchState};
 
-/// A finding as the page shows it.
+/// The view model of a search result.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FindingView {
-    /// Whether what was looked for was found; none as long as it is searched.
+    /// Whether the goal was found, or `None` while the search is running.
     pub is_found: Option<bool>,
-    /// The verdict.
+    /// The verdict's heading.
     pub title: String,
-    /// What the verdict means, with one paragraph per line.
+    /// An explanation of the verdict, with one paragraph per line.
     pub note: String,
-    /// Figures, each with its caption.
+    /// The statistics, as pairs of a value and a caption.
     pub figures: Vec<(String, String)>,
-    /// Within which bounds it was searched.
+    /// A description of the search bounds.
     pub within: String,
-    /// Whether what was found can be played.
+    /// Whether there is a run to play.
     pub can_play: bool,
 }
 
-/// What can be looked for in a cluster: each as the state keeps it, with its words. The first is everything.
+/// Returns the search goals for a cluster, as pairs of a text form and a label. The first goal checks all properties.
 pub fn goals(setup: &Setup) -> Vec<(String, String)> {
     let mut goals = vec![(String::new(), say("check-goal-all", &[]))];
     goals.extend(properties(setup).iter().map(|property| {
-        let words = say("check-goal-property", &[("property", label(*property).as_str().into())]);
-        (Goal::Breaks(*property).write(), words)
+        let text = say("check-goal-property", &[("property", label(*property).as_str().into())]);
+        (Goal::Breaks(*property).write(), text)
     }));
     if setup.quorums().is_some() {
         goals.push((Goal::Chosen(None).write(), say("check-goal-chosen", &[])));
     }
-    // Where there is one choice, it may be asked of each value whether it can still be it.
+    // If the protocol chooses a single value, each value has a goal that asks whether it can still be chosen.
     for value in setup.cluster().values().into_iter().filter(|_| checks(setup).has_value_goals) {
-        let words = say("check-goal-value", &[("value", value.as_str().into())]);
-        let goal = (Goal::Chosen(Some(value.clone())).write(), words);
+        let text = say("check-goal-value", &[("value", value.as_str().into())]);
+        let goal = (Goal::Chosen(Some(value.clone())).write(), text);
         if !goals.contains(&goal) {
             goals.push(goal);
         }
@@ -53,13 +53,13 @@ pub fn goals(setup: &Setup) -> Vec<(String, String)> {
     goals
 }
 
-/// That a bound on partitions allows none here, if that is so: there are too many ways to cut so many nodes.
+/// Returns a warning if the bounds allow partitions but the cluster has too many nodes to enumerate them.
 pub fn unsplit(bounds: &Bounds, setup: &Setup) -> Option<String> {
-    let is_meant = bounds.partitions > 0 && !Bounds::can_split(setup);
-    is_meant.then(|| say("check-unsplit", &[("most", Bounds::SPLIT_MAX.into())]))
+    let is_ignored = bounds.partitions > 0 && !Bounds::can_split(setup);
+    is_ignored.then(|| say("check-unsplit", &[("most", Bounds::SPLIT_MAX.into())]))
 }
 
-/// Why no livelock can be looked for in a cluster, if none can.
+/// Returns the reason why the livelock search does not apply to a cluster, or `None` if it applies.
 pub fn loopless(setup: &Setup) -> Option<String> {
     checks(setup).livelock.err().map(|reason| match reason {
         NoLivelock::GivenOrder => say("check-no-livelock-bank", &[]),
@@ -73,7 +73,7 @@ pub fn loopless(setup: &Setup) -> Option<String> {
 }
 
 impl AppState {
-    /// What the last search in this cluster found.
+    /// Returns the result of the last search, if it ran on the current cluster.
     pub fn finding(&self) -> Option<FindingView> {
         let finding = self.checker.finding.as_ref()?;
         let setup = self.session()?.history.world().setup();
@@ -89,7 +89,7 @@ impl Finding {
         {
             return self.random_view(goal, sample);
         }
-        let (title, note) = self.words(checker.sought.as_ref());
+        let (title, note) = self.title_and_note(checker.sought.as_ref());
         let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
         let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
         let changed = changed_rules(&self.setup);
@@ -124,7 +124,7 @@ impl Finding {
         }
     }
 
-    /// The verdict on a run that the random part of the standard check found.
+    /// Builds the verdict for a run that the random part of the standard check found.
     fn random_view(&self, goal: &Goal, sample: Sample) -> FindingView {
         let violation = sample.invariant.map_or_else(|| Violation::Goal(goal.clone()), Violation::Invariant);
         let steps = self.end.and_then(|(_, steps)| u32::try_from(steps).ok()).unwrap_or(0);
@@ -141,45 +141,46 @@ impl Finding {
         }
     }
 
-    /// The bounds that counted: of those on events a livelock knows none, since nothing fails in it and all may go on for ever.
+    /// Describes the bounds that applied. A livelock search ignores event bounds, because it has no faults and its runs
+    /// are infinite.
     fn within(&self) -> String {
         let counts = |key: &str| !self.is_loop || !Bounds::of_events().any(|other| other == key);
-        let words = |(key, _): &(&str, u32)| {
+        let label = |(key, _): &(&str, u32)| {
             let number = self.bounds.get(key).unwrap_or(0);
             counts(key).then(|| format!("{} {number}", say(&format!("bound-{key}"), &[])))
         };
-        let bounds = Bounds::KEYS.iter().filter_map(words).collect::<Vec<_>>().join(", ");
+        let bounds = Bounds::KEYS.iter().filter_map(label).collect::<Vec<_>>().join(", ");
         let within = say("verdict-within", &[("bounds", bounds.as_str().into())]);
         let unsplit = unsplit(&self.bounds, &self.setup).filter(|_| !self.is_loop);
         [Some(within), unsplit].into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    fn words(&self, goal: Option<&Goal>) -> (String, String) {
+    fn title_and_note(&self, goal: Option<&Goal>) -> (String, String) {
         let plain = |key: &str| say(key, &[]);
         match &self.state {
             SearchState::Searching => (plain("verdict-searching"), String::new()),
             SearchState::Found(goal) => {
                 let note = match goal {
                     Goal::Breaks(property) => label(*property),
-                    Goal::Livelock(_) => self.loop_words(),
+                    Goal::Livelock(_) => self.livelock_note(),
                     _ => String::new(),
                 };
-                (self.found_words(goal), note)
+                (self.found_title(goal), note)
             }
             SearchState::Complete => {
-                let chance = chance(self.progress.states);
-                let chance = [("chance", chance.as_str().into())];
+                let probability = collision_probability(self.progress.states);
+                let args = [("chance", probability.as_str().into())];
                 if self.is_loop {
-                    return (plain("verdict-no-loop"), say("verdict-no-loop-note", &chance));
+                    return (plain("verdict-no-loop"), say("verdict-no-loop-note", &args));
                 }
-                let note = say("verdict-complete-note", &chance);
-                let brief = if self.is_brief { plain("verdict-brief") } else { String::new() };
+                let note = say("verdict-complete-note", &args);
+                let reduction = if self.is_brief { plain("verdict-brief") } else { String::new() };
                 let title = match goal {
                     Some(Goal::Chosen(_)) => plain("verdict-unreachable"),
                     Some(Goal::Stuck) => plain("verdict-no-deadlock"),
                     _ => plain("verdict-complete"),
                 };
-                (title, [note, brief].join(" ").trim_end().to_owned())
+                (title, [note, reduction].join(" ").trim_end().to_owned())
             }
             SearchState::Stopped(Limit::Depth) => {
                 (plain("verdict-stopped-depth"), plain("verdict-stopped-note"))
@@ -190,8 +191,8 @@ impl Finding {
         }
     }
 
-    /// What a loop means. Where not everything was looked at, there may be a shorter one.
-    fn loop_words(&self) -> String {
+    /// Explains a livelock. If the search was incomplete, a shorter one may exist.
+    fn livelock_note(&self) -> String {
         let depth = self.bounds.depth;
         let rest = if self.progress.frontier > 0 {
             say("verdict-loop-memory", &[])
@@ -200,15 +201,15 @@ impl Finding {
         } else {
             say("verdict-loop-shortest", &[])
         };
-        // Attempts have no numbers that could become higher.
-        let has_numbers = self.setup.numbering() != Numbering::Unnumbered;
-        let what = say(if has_numbers { "verdict-loop" } else { "verdict-loop-same" }, &[]);
+        // The attempts have no ballots that could increase.
+        let has_ballots = self.setup.numbering() != Numbering::Unnumbered;
+        let what = say(if has_ballots { "verdict-loop" } else { "verdict-loop-same" }, &[]);
         let needs_suspicion = checks(&self.setup).livelock.is_ok_and(Contention::needs_false_suspicion);
         let detectors = needs_suspicion.then(|| say("verdict-loop-detectors", &[]));
         [Some(what), detectors, Some(rest)].into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    fn found_words(&self, goal: &Goal) -> String {
+    fn found_title(&self, goal: &Goal) -> String {
         let what = match goal {
             Goal::Breaks(_) => say("verdict-broken", &[]),
             Goal::Chosen(_) => say("verdict-chosen", &[]),
@@ -250,11 +251,11 @@ pub(super) fn label(property: Property) -> String {
     say(&format!("property-{}", property.key()), &[])
 }
 
-/// The probability of a fingerprint collision among n states, n² / 2⁶⁵, as a power of ten.
-fn chance(states: u64) -> String {
+/// Formats the probability of a fingerprint collision among n states, n² / 2⁶⁵, as a power of ten.
+fn collision_probability(states: u64) -> String {
     let mut pairs = u128::from(states.max(2)).pow(2);
     let mut power = 0;
-    // How often it can be made ten times as large before it is one.
+    // Count how often the probability can be multiplied by ten without exceeding one.
     while pairs <= (1 << 65) / 10 {
         pairs *= 10;
         power += 1;
@@ -269,11 +270,11 @@ fn superscript(number: u32) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::chance;
+    use super::collision_probability;
 
     #[test]
-    fn the_chance_of_a_mistake_grows_with_the_square_of_the_states() {
-        let chances = [0, 1_000, 1_000_000, 2_000_000_000, u64::MAX].map(chance);
-        assert_eq!(chances, ["10⁻¹⁸", "10⁻¹³", "10⁻⁷", "10⁻⁰", "10⁻⁰"]);
+    fn collision_probability_grows_quadratically() {
+        let probabilities = [0, 1_000, 1_000_000, 2_000_000_000, u64::MAX].map(collision_probability);
+        assert_eq!(probabilities, ["10⁻¹⁸", "10⁻¹³", "10⁻⁷", "10⁻⁰", "10⁻⁰"]);
     }
 }

@@ -22,56 +22,57 @@ use crate::tools::{
 };
 use std::rc::Rc;
 
-/// What has to do with searches.
+/// An action of the model checker panel, or an event from its worker.
 #[derive(Clone, Debug, PartialEq)]
 pub enum CheckAction {
-    /// Show the panel; from a lesson, in the sandbox.
+    /// Opens the panel. A lesson moves to the sandbox first.
     Open,
-    /// Show it no more.
+    /// Closes the panel.
     Close,
-    /// Set a bound to what was typed.
+    /// Sets a bound to the typed value.
     Bound(&'static str, String),
-    /// Look for this goal, as [`crate::check::Goal::write`] has it; empty for all properties.
+    /// Sets the goal, in the format of [`crate::check::Goal::write`]. An empty string checks all properties.
     Look(String),
-    /// Begin, from the start of the run or from the moment that is looked at.
+    /// Starts a search from the initial state or from the current moment.
     Begin {
-        /// Whether from the moment that is looked at.
+        /// Whether to start from the current moment.
         is_from_now: bool,
     },
-    /// End the search.
+    /// Cancels the search.
     Cancel,
-    /// The search reports.
+    /// A progress report or result from the search with this id.
     Report(u32, Rc<str>),
-    /// It can't be done, and why.
+    /// The search with this id failed, with this error message.
     Refused(u32, Rc<str>),
-    /// The tools did not start, or have stopped.
+    /// The worker failed to start or has stopped.
     Lost,
-    /// They are of another build.
+    /// The worker belongs to a different build.
     Other,
-    /// Play what was found, from where the search began.
+    /// Plays the run that was found, from the moment where the search began.
     Play,
-    /// Take up the challenge with this key.
+    /// Starts the challenge with this key.
     TakeUp(&'static str),
-    /// Switch a rule off: set up the experiment with this key, and its search.
+    /// Sets up the cluster and search of the experiment with this key, which switches a rule off.
     Try(&'static str),
-    /// Ask for the next step of the challenge.
+    /// Requests a hint for the next step of the challenge.
     Hint,
-    /// Look for a run that refutes the specification's temporal assertion Decides, in the smallest cluster that has one.
+    /// Searches for a run that refutes the specification's temporal assertion `Decides`, in the smallest cluster that
+    /// has one.
     Refute,
 }
 
-/// The searches of a visit: one at a time.
+/// The model checker's state. It runs one search at a time.
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     /// Whether the panel is shown.
     pub is_open: bool,
     /// The bounds of the next search.
     pub bounds: Bounds,
-    /// What the next one looks for; empty for all properties.
+    /// The goal of the next search, or an empty string for all properties.
     pub goal: String,
-    /// How the last search stands or ended.
+    /// The progress or result of the last search.
     pub finding: Option<Finding>,
-    /// The challenge that was taken up last.
+    /// The most recently started challenge.
     pub challenge: Option<TakenUp>,
     search: Option<Ongoing>,
     last: u32,
@@ -84,7 +85,7 @@ pub struct Checker {
     details: Details,
 }
 
-/// How the bounds were last raised to suit a cluster.
+/// The last adjustment of the bounds to suit a cluster.
 #[derive(Clone, Debug)]
 struct Fitted {
     setup: Rc<Setup>,
@@ -92,7 +93,7 @@ struct Fitted {
     after: Bounds,
 }
 
-/// A search that is under way.
+/// A running search.
 #[derive(Clone, Debug)]
 struct Ongoing {
     id: u32,
@@ -103,35 +104,35 @@ struct Ongoing {
     is_brief: bool,
     is_loop: bool,
     is_hint: bool,
-    /// The challenge that is impossible if nothing is found.
+    /// The challenge that is proved impossible if the search finds nothing.
     proves: Option<&'static Challenge>,
 }
 
-/// How a search stands or ended.
+/// The progress or result of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
-    /// How it stands.
+    /// Whether the search is running, and otherwise how it ended.
     pub state: SearchState,
-    /// How far it has come.
+    /// The search statistics so far.
     pub progress: Progress,
-    /// How long it has taken, in milliseconds.
+    /// The elapsed time, in milliseconds.
     pub ms: u32,
-    /// Its bounds.
+    /// The bounds that the search used.
     pub bounds: Bounds,
     /// Whether the search was reduced, merging states that are equivalent for the goal.
     pub is_brief: bool,
-    /// Whether a livelock was looked for: only the bounds on the search itself count there.
+    /// Whether the search was for a livelock, in which case only the depth and memory bounds apply.
     pub is_loop: bool,
     /// The cluster that was searched.
     pub setup: Rc<Setup>,
-    /// Where it began.
+    /// The moment from which the search started.
     pub from: MomentId,
-    /// Where what was found ends, and after how many steps.
+    /// The last moment of the run that was found, and the run's length in steps.
     pub end: Option<(MomentId, usize)>,
 }
 
 impl Finding {
-    /// Whether a bound stopped it.
+    /// The limit that stopped the search, if any.
     pub fn limit(&self) -> Option<Limit> {
         if let SearchState::Stopped(limit) = self.state { Some(limit) } else { None }
     }
@@ -148,7 +149,7 @@ impl Checker {
         self.worker.calls
     }
 
-    /// Whether the search runs on the page's own thread, since no worker can be had.
+    /// Whether the search runs on the page's thread because no worker is available.
     pub fn is_here(&self) -> bool {
         self.worker.is_missing
     }
@@ -158,17 +159,17 @@ impl Checker {
         self.is_preset
     }
 
-    /// How far the runs of the last search got.
+    /// The coverage of the last search.
     pub fn coverage(&self) -> Option<Coverage> {
         self.details.coverage
     }
 
-    /// Whether a search is under way.
+    /// Whether a search is running.
     pub fn is_searching(&self) -> bool {
         self.search.is_some()
     }
 
-    /// Ends the search, and with it the worker: its memory is given back at once.
+    /// Stops the search and terminates the worker, which frees its memory immediately.
     fn stop(&mut self) {
         if self.search.take().is_some() {
             self.worker.call_anew();
@@ -183,7 +184,7 @@ impl AppState {
         self.checker.experiment.filter(|experiment| experiment.setup().is_ok_and(|it| it == **setup))
     }
 
-    /// Does what has to do with searches.
+    /// Handles a model checker action.
     pub(super) fn check(&mut self, action: &CheckAction) {
         match action {
             CheckAction::Open => self.open_checker(),
@@ -194,23 +195,23 @@ impl AppState {
             },
             CheckAction::Look(goal) => self.checker.goal.clone_from(goal),
             CheckAction::Begin { is_from_now } => self.begin_check(*is_from_now, false),
-            CheckAction::Hint => self.look_for_hint(),
-            CheckAction::TakeUp(key) => self.take_up_challenge(key),
+            CheckAction::Hint => self.search_for_hint(),
+            CheckAction::TakeUp(key) => self.start_challenge(key),
             CheckAction::Try(key) => self.try_experiment(key),
             CheckAction::Refute => self.refute(),
             CheckAction::Cancel => {
                 self.checker.stop();
                 self.checker.finding = None;
             }
-            CheckAction::Report(id, text) => self.hear_report(*id, text),
-            CheckAction::Refused(id, words) => {
+            CheckAction::Report(id, text) => self.handle_report(*id, text),
+            CheckAction::Refused(id, message) => {
                 if self.checker.search.as_ref().is_some_and(|search| search.id == *id) {
                     self.checker.search = None;
                     self.checker.finding.take_if(|finding| finding.state == SearchState::Searching);
-                    self.problem = Some(Problem::Refused(Rc::clone(words)));
+                    self.problem = Some(Problem::Refused(Rc::clone(message)));
                 }
             }
-            CheckAction::Lost => self.lose_checker(),
+            CheckAction::Lost => self.handle_checker_failure(),
             CheckAction::Other => {
                 self.checker.stop();
                 self.problem = Some(Problem::OtherTools);
@@ -235,7 +236,8 @@ impl AppState {
         }
     }
 
-    /// If the search stopped at an invariant such as P2c, the actions that continue it until two values are chosen.
+    /// Returns the actions that continue a search until two values are chosen, if it stopped at an invariant such as
+    /// P2c.
     pub fn search_continuation(&self) -> Option<Vec<Action>> {
         use Property::{Agreement, Consistency, OneValue, PromisesKept, SafeProposals, SlotAgreement};
         let (finding, history) = (self.checker.finding.as_ref()?, &self.session()?.history);
@@ -255,7 +257,7 @@ impl AppState {
             .then(|| vec![look, Action::Travel(end), Action::Check(CheckAction::Begin { is_from_now: true })])
     }
 
-    /// Opens a cluster at its start. What was done there before stays, beside the line.
+    /// Opens a cluster at its initial state. Earlier steps on that cluster remain as branches.
     pub(super) fn start_over(&mut self, setup: Setup) {
         self.reduce(Action::Go(Route::Sandbox(setup)));
         self.reduce(Action::First);
@@ -264,7 +266,7 @@ impl AppState {
         }
     }
 
-    /// Sets up a cluster with a rule switched off, and the search that finds what comes of it.
+    /// Sets up a cluster with a rule switched off, and the search that finds the consequence.
     fn try_experiment(&mut self, key: &str) {
         let Some((experiment, setup)) = Experiment::named(key).and_then(|it| Some((it, it.setup().ok()?)))
         else {
@@ -283,7 +285,7 @@ impl AppState {
         self.checker.goal = experiment.goal().map(|goal| goal.write()).unwrap_or_default();
     }
 
-    /// Has two proposers and one acceptor searched for a loop in which nothing is ever chosen.
+    /// Searches a cluster of two proposers and one acceptor for a loop in which no value is ever chosen.
     fn refute(&mut self) {
         self.start_over(Setup::Synod(Config::apart(2, 1, 0)));
         self.checker.is_open = true;
@@ -293,7 +295,7 @@ impl AppState {
         self.begin_check(false, false);
     }
 
-    /// A lesson's step is explored in the sandbox, so that it can be gone on with whatever is found.
+    /// Opens the panel. A lesson moves to the sandbox first, so that the user can continue any run that is found.
     fn open_checker(&mut self) {
         match self.page {
             Page::Lesson(_) => self.reduce(Action::Explore),
@@ -303,11 +305,11 @@ impl AppState {
         self.checker.is_open = true;
     }
 
-    /// Looks on for the challenge's goal within what its bounds leave. A run that has gone beyond them leads nowhere.
-    fn look_for_hint(&mut self) {
+    /// Searches for the challenge's goal within the remaining budget. A run that exceeds the bounds gets no hint.
+    fn search_for_hint(&mut self) {
         if self.challenge_excess().is_some() {
-            self.tell_hint(Some(say("hint-nothing", &[])));
-        } else if self.taken_up().is_some() {
+            self.set_hint(Some(say("hint-nothing", &[])));
+        } else if self.active_challenge().is_some() {
             self.begin_check(true, true);
         }
     }
@@ -321,7 +323,7 @@ impl AppState {
             self.checker.is_preset = false;
             self.checker.sought = Goal::parse(&self.checker.goal);
         }
-        self.tell_hint(None);
+        self.set_hint(None);
         self.problem = None;
         let has_opening = !is_from_now && self.return_to_opening();
         let Some(session) = self.session() else { return };
@@ -329,7 +331,7 @@ impl AppState {
         let at = if is_from_now || has_opening { history.position() } else { 0 };
         let run = write_packed(&Run::of_line(history, session.terms, None));
         let (setup, from) = (Rc::clone(history.world().setup()), history.line()[at]);
-        let challenge = self.taken_up().map(|taken_up| taken_up.challenge);
+        let challenge = self.active_challenge().map(|active| active.challenge);
         let (bounds, goal) = match challenge.filter(|_| is_hint) {
             Some(challenge) => (challenge.bounds(), challenge.goal),
             None => (self.checker.bounds, &*self.checker.goal),
@@ -357,7 +359,7 @@ impl AppState {
         end.map(|end| history.travel(end)).is_ok()
     }
 
-    fn hear_report(&mut self, id: u32, text: &str) {
+    fn handle_report(&mut self, id: u32, text: &str) {
         let Some(mut search) = self.checker.search.clone().filter(|search| search.id == id) else { return };
         let Some(Report { state, progress, ms, run }) = parse_report(text) else { return };
         self.checker.worker.takes(progress.bytes);
@@ -367,12 +369,12 @@ impl AppState {
         }
         if search.is_hint {
             if state != SearchState::Searching {
-                self.hear_hint(&search, &state, run);
+                self.handle_hint_report(&search, &state, run);
             }
             return;
         }
         if let Some(challenge) = search.proves.filter(|_| state == SearchState::Complete) {
-            self.note_certificate(challenge);
+            self.record_certificate(challenge);
         }
         self.checker.details = parse_details(text);
         if self.checker.details.sample.is_some_and(|sample| sample.has_found) {
@@ -384,8 +386,8 @@ impl AppState {
             Some(Finding { state, progress, ms, bounds, is_brief, is_loop, setup, from, end });
     }
 
-    /// Adds what was found to the run as a branch, and plays it from where the search began. If another run is looked at by now,
-    /// it is opened as a run of its own.
+    /// Adds the found run as a branch and plays it from where the search began. If the user has since opened another
+    /// run, the found run opens separately.
     fn show_finding(&mut self, search: &Ongoing, run: &str) -> Option<(MomentId, usize)> {
         let run = parse_packed(run).ok()?;
         let is_same = |session: &Session| Rc::ptr_eq(session.history.world().setup(), &search.setup);
@@ -395,61 +397,61 @@ impl AppState {
         let events: Vec<_> = run.line().ok()?.into_iter().cloned().collect();
         let session = self.session_mut()?;
         session.history.remember();
-        let begun = session.history.moment(search.from).world.steps() as usize;
+        let start_step = session.history.moment(search.from).world.steps() as usize;
         let mut at = search.from;
-        for event in events.get(begun..)? {
+        for event in events.get(start_step..)? {
             at = session.history.reach(at, event).ok()?;
         }
         session.history.travel(at);
         session.history.leave_line();
         session.play_from(search.from);
-        // Where it is so already there is nothing to play.
+        // If the goal already holds, there is nothing to play.
         session.is_playing = at != search.from;
-        Some((at, events.len() - begun))
+        Some((at, events.len() - start_step))
     }
 
-    /// Whether the run stands where what was found ends: there it stops playing.
+    /// Whether the cursor is at the end of the found run, where playback stops.
     pub(super) fn is_at_finding(&self) -> bool {
         let Some(Finding { end: Some((end, _)), setup, .. }) = &self.checker.finding else { return false };
-        // Moments of a lesson are numbered by its own history.
+        // A lesson's moment ids refer to a different history.
         let Page::Sandbox(Sandbox { session: Session { history, .. }, .. }) = &self.page else {
             return false;
         };
         history.cursor() == *end && history.world().setup() == setup
     }
 
-    /// The first step of what was found becomes the hint, and what it is about is selected.
-    fn hear_hint(&mut self, search: &Ongoing, state: &SearchState, run: &str) {
+    /// Shows the first step of the found run as the hint, and selects its node or message.
+    fn handle_hint_report(&mut self, search: &Ongoing, state: &SearchState, run: &str) {
         let Some(session) = self.session_mut() else { return };
         let moment = session.history.moment(search.from);
-        let begun = moment.world.steps() as usize;
+        let start_step = moment.world.steps() as usize;
         let run = parse_packed(run).ok();
         let events = run.as_ref().and_then(|run| run.line().ok()).unwrap_or_default();
-        let hint = match (state, events.get(begun)) {
+        let hint = match (state, events.get(start_step)) {
             (SearchState::Found(_), Some(event)) => {
-                let words = event_words(&moment.world, session.terms, event);
-                let left = u32::try_from(events.len() - begun - 1).unwrap_or(u32::MAX);
+                let description = event_words(&moment.world, session.terms, event);
+                let left = u32::try_from(events.len() - start_step - 1).unwrap_or(u32::MAX);
                 session.selection = target_of(event);
-                say("hint-next", &[("event", words.as_str().into()), ("left", left.into())])
+                say("hint-next", &[("event", description.as_str().into()), ("left", left.into())])
             }
             (SearchState::Found(_), None) => say("hint-there", &[]),
             (SearchState::Stopped(_), _) => say("verdict-stopped-memory", &[]),
             _ => say("hint-nothing", &[]),
         };
-        self.tell_hint(Some(hint));
+        self.set_hint(Some(hint));
     }
 
-    fn tell_hint(&mut self, hint: Option<String>) {
-        if let Some(taken_up) = &mut self.checker.challenge {
-            taken_up.hint = hint;
+    fn set_hint(&mut self, hint: Option<String>) {
+        if let Some(active) = &mut self.checker.challenge {
+            active.hint = hint;
         }
     }
 
     /// Completes a challenge whose goal was shown to be unreachable.
-    fn note_certificate(&mut self, challenge: &'static Challenge) {
-        self.note_solved(challenge, 0);
-        if self.checker.challenge.as_ref().is_some_and(|taken_up| taken_up.challenge == challenge) {
-            self.tell_hint(Some(say("challenge-certificate", &[])));
+    fn record_certificate(&mut self, challenge: &'static Challenge) {
+        self.record_solution(challenge, 0);
+        if self.checker.challenge.as_ref().is_some_and(|active| active.challenge == challenge) {
+            self.set_hint(Some(say("challenge-certificate", &[])));
         }
     }
 
@@ -462,8 +464,8 @@ impl AppState {
         }
     }
 
-    /// Without a worker the search goes on here; without the module it can't.
-    fn lose_checker(&mut self) {
+    /// Falls back to the page's thread if the worker fails. If that is already the case, reports an error.
+    fn handle_checker_failure(&mut self) {
         let checker = &mut self.checker;
         if checker.worker.is_missing || checker.search.is_none() {
             checker.stop();
@@ -474,13 +476,13 @@ impl AppState {
     }
 }
 
-/// The search goals for `goal`, defaulting to every property.
+/// Returns the search goals for `goal`, defaulting to every property.
 fn goals_of(goal: &str, setup: &Setup) -> Vec<Goal> {
     let all = || properties(setup).iter().copied().map(Goal::Breaks).collect();
     Goal::parse(goal).map_or_else(all, |goal| vec![goal])
 }
 
-/// What an event is about, if that stands on the stage.
+/// Returns the node or message on the stage that an event refers to.
 fn target_of(event: &Event) -> Option<Target> {
     event.node().map(Target::Node).or_else(|| event.message().map(Target::Message))
 }

@@ -13,7 +13,7 @@ use crate::text::{Terms, say};
 use crate::tools::write_standard_check;
 use std::rc::Rc;
 
-/// A preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
+/// Describes a preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
 pub fn preset_words(preset: &Preset) -> String {
     let setup = &preset.setup;
     let world = World::new(setup.clone().into());
@@ -29,30 +29,30 @@ pub fn preset_words(preset: &Preset) -> String {
         .collect();
     let goal = goals(setup).into_iter().find(|(key, _)| *key == goal_key(preset));
 
-    let mut sentences = vec![say("preset-cluster", &[("nodes", cluster_words(setup).into())])];
+    let mut sentences = vec![say("preset-cluster", &[("nodes", describe_cluster(setup).into())])];
     sentences
-        .extend((!opening.is_empty()).then(|| say("preset-opening", &[("events", listed(&opening).into())])));
+        .extend((!opening.is_empty()).then(|| say("preset-opening", &[("events", join_list(&opening).into())])));
     sentences.push(if faults.is_empty() {
         say("preset-orders", &[])
     } else {
-        say("preset-faults", &[("faults", listed(&faults).into())])
+        say("preset-faults", &[("faults", join_list(&faults).into())])
     });
     sentences.extend(match preset.goal {
         Some(Goal::Breaks(property)) => Some(say("preset-property", &[("property", label(property).into())])),
-        _ => goal.map(|(_, words)| say("preset-goal", &[("goal", words.into())])),
+        _ => goal.map(|(_, name)| say("preset-goal", &[("goal", name.into())])),
     });
     sentences.extend((!preset.sampled.is_empty()).then(|| random_search_words(&preset.sampled)));
     sentences.join(" ")
 }
 
-/// A cluster's nodes, as in "2 clients and 3 servers".
-pub(super) fn cluster_words(setup: &Setup) -> String {
+/// Describes a cluster's nodes, as in "2 clients and 3 servers".
+pub(super) fn describe_cluster(setup: &Setup) -> String {
     let nodes = |role: Role| match setup.with_role(role).count() {
         0 => None,
         1 => Some(format!("1 {}", say(&format!("role-{}", role.key()), &[]))),
         count => Some(format!("{count} {}", say(&format!("role-{}s", role.key()), &[]))),
     };
-    listed(&setup.cluster().roles().into_iter().filter_map(nodes).collect::<Vec<_>>())
+    join_list(&setup.cluster().roles().into_iter().filter_map(nodes).collect::<Vec<_>>())
 }
 
 fn goal_key(preset: &Preset) -> String {
@@ -68,7 +68,7 @@ impl AppState {
         let preset = Preset::of(&own);
         let own = write_packed(&Run::of_line(&History::new(own), session.terms, None));
         let run = Run::of_line(&preset.start().expect("a preset's opening is enabled"), session.terms, None);
-        self.show_run(Session::of_run(&run).expect("it has just been played"));
+        self.show_run(Session::of_run(&run).expect("the run has just been played"));
         self.fit_checker();
         (self.checker.challenge, self.checker.experiment) = (None, None);
         (self.checker.bounds, self.checker.goal) = (preset.bounds, goal_key(&preset));
@@ -104,7 +104,7 @@ impl AppState {
 }
 
 /// Joins items as in "a, b and c".
-fn listed(items: &[String]) -> String {
+fn join_list(items: &[String]) -> String {
     match items {
         [first @ .., last] if !first.is_empty() => {
             say("preset-list", &[("first", first.join(", ").into()), ("last", last.as_str().into())])

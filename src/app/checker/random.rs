@@ -1,16 +1,16 @@
 //! Describes a random search and its result, for the page and the command.
 
 use super::finding::label;
-use super::preset::cluster_words;
+use super::preset::describe_cluster;
 use crate::check::{Goal, RandomSearch, Violation};
 use crate::protocol::Setup;
 use crate::text::{grouped, say};
 
-/// The clusters and faults that a random search covers.
+/// Describes the clusters and faults that a random search covers.
 pub fn random_search_words(clusters: &[Setup]) -> String {
     let mut names = Vec::new();
     // Clusters that differ only in their commands have the same description.
-    for name in clusters.iter().map(cluster_words) {
+    for name in clusters.iter().map(describe_cluster) {
         if !names.contains(&name) {
             names.push(name);
         }
@@ -22,14 +22,14 @@ pub fn random_search_words(clusters: &[Setup]) -> String {
     )
 }
 
-/// Says that this many runs found nothing, and that this is no proof.
+/// Returns the message that this many runs found no violation, and that this is not a proof.
 pub fn random_pass_words(runs: u64) -> String {
     say("random-pass", &[("runs", grouped(runs).into())])
 }
 
-/// Names what a random search found, and on which cluster.
+/// Describes the violation that a random search found, and its cluster.
 pub fn random_failure_words(violation: &Violation, setup: &Setup) -> String {
-    let cluster = say("random-found", &[("cluster", cluster_words(setup).into())]);
+    let cluster = say("random-found", &[("cluster", describe_cluster(setup).into())]);
     match violation {
         Violation::Goal(Goal::Breaks(property)) => {
             format!("{} {cluster}", say("random-property", &[("property", label(*property).into())]))

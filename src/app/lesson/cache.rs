@@ -17,15 +17,15 @@ pub struct LessonCache {
 }
 
 impl LessonCache {
-    /// A cache that already holds every built-in lesson and scenario, in English.
+    /// Returns a cache that already holds every built-in lesson and scenario, in English.
     pub fn full() -> Self {
-        let mut shelf = LessonCache::default();
+        let mut cache = LessonCache::default();
         in_english(|| {
             for entry in index().chain(starts()) {
-                shelf.load(entry.slug);
+                cache.load(entry.slug);
             }
         });
-        shelf
+        cache
     }
 
     /// Loads the built-in lesson that a route needs, if any.
@@ -59,7 +59,7 @@ impl LessonCache {
 
 impl AppState {
     /// Opens a scenario with the cursor at its final state.
-    pub(crate) fn open_start(&self, slug: &str) -> Result<Course, Problem> {
+    pub(crate) fn open_scenario(&self, slug: &str) -> Result<Course, Problem> {
         let course = self.course_of(slug, true).ok_or_else(|| Problem::NoSuchStart(slug.to_owned()))?;
         let mut course = Course::clone(course);
         course.history.travel(course.moment(course.last_stop()));
@@ -78,9 +78,9 @@ impl AppState {
         let course = self.course_of(slug, false).ok_or_else(|| Problem::NoSuchLesson(slug.to_owned()))?;
         let last = course.last_stop();
         // The lesson may have been shortened since this position was saved.
-        let was_left_there =
-            self.progress.latest.as_ref().is_some_and(|left| left.0 == slug && left.1 == stop);
-        if stop > last && !was_left_there {
+        let is_saved_position =
+            self.progress.latest.as_ref().is_some_and(|latest| latest.0 == slug && latest.1 == stop);
+        if stop > last && !is_saved_position {
             return Err(Problem::NoSuchStop { stop, last });
         }
         Ok(LessonPage::new(Rc::clone(course), stop))

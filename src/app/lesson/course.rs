@@ -11,15 +11,15 @@ use std::rc::Rc;
 /// A lesson that is ready to be stepped through.
 #[derive(Clone, Debug)]
 pub struct Course {
-    /// The lesson.
+    /// The parsed lesson.
     pub lesson: Rc<Lesson>,
-    /// Its stops and events.
+    /// The lesson's stops and events.
     pub run: Run,
-    /// Its run; the cursor is at the start. The moment after `n` events has the number `n`.
+    /// The lesson's history, with the cursor at the start. The moment after `n` events has the id `n`.
     pub history: History,
-    /// The tag of the language that its text is in; empty where nobody has said so.
+    /// The language tag of the text, or an empty string if it is unknown.
     pub language: &'static str,
-    /// What stands for its file in addresses, if it is not built in and not too long; or else empty.
+    /// The encoded source for URLs. Empty if the lesson is built in or too long.
     pub code: Rc<str>,
 }
 
@@ -32,7 +32,7 @@ impl Course {
         Ok((Course::new(Rc::new(lesson), run).expect("the lesson has just played these events"), warning))
     }
 
-    /// A lesson that was played, played again.
+    /// Builds the history by replaying the lesson's run.
     pub fn new(lesson: Rc<Lesson>, run: Run) -> Result<Self, NotEnabled> {
         let mut history = History::new(Rc::clone(&lesson.setup));
         for event in &run.events {
@@ -42,22 +42,22 @@ impl Course {
         Ok(Course { lesson, run, history, language: "", code: Rc::default() })
     }
 
-    /// Its title in the language that is spoken, even where its text is in another.
+    /// The title in the current language, even if the text is untranslated.
     pub fn title(&self) -> &str {
         Entry::find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)
     }
 
-    /// The moment of a stop.
+    /// Returns the moment of a stop.
     pub fn moment(&self, stop: usize) -> MomentId {
         MomentId(u32::try_from(self.run.stops[stop].events).expect("fewer than four billion events"))
     }
 
-    /// Whether a moment of a history that started as this lesson's is on the lesson's path.
+    /// Whether a moment is on the lesson's path. The moment must come from a copy of this lesson's history.
     pub fn is_on_path(&self, moment: MomentId) -> bool {
         moment.0 as usize <= self.run.events.len()
     }
 
-    /// The number of the last stop.
+    /// The index of the last stop.
     pub fn last_stop(&self) -> usize {
         self.run.stops.len() - 1
     }

@@ -9,32 +9,32 @@ use crate::share::{OWN, OwnPlace, Route};
 use crate::tools::drafts;
 use std::rc::Rc;
 
-/// The lesson that somebody writes.
+/// The state of the lesson editor.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Author {
-    /// The file of the lesson that is shown, as it was typed last; empty for none.
+    /// The current source of the open lesson, or an empty string if there is none.
     pub source: Rc<str>,
     /// The error as `line:column: message`, or empty if there is none.
     pub mistake: Rc<str>,
-    /// Whether its file is shown instead of what it tells.
+    /// Whether the source is shown instead of the narration.
     pub is_open: bool,
-    /// The link to it, if it was asked for and nothing has changed since.
+    /// The link to the lesson, if it was requested and the source has not changed since.
     pub link: Option<Rc<str>>,
-    /// All drafts that were written here, the latest first, as the browser keeps them.
+    /// All local drafts, newest first, in their storage format.
     pub kept: Rc<str>,
 }
 
-/// What stands between two drafts: a sign that nobody types.
-const GAP: &str = "\u{1e}";
+/// The separator between drafts: a control character that users do not type.
+const SEPARATOR: &str = "\u{1e}";
 
 /// Merges this tab's drafts (`here`) with the stored ones (`kept`), using `last` as the common base. A draft that
 /// either side replaced is dropped.
 pub fn merge_drafts(here: &str, last: &str, kept: &str) -> String {
-    let has = |all: &str, draft: &str| all.split(GAP).any(|other| other == draft);
-    let ours = here.split(GAP).filter(|draft| has(kept, draft) || !has(last, draft));
-    let others = kept.split(GAP).filter(|draft| !has(here, draft) && !has(last, draft));
+    let has = |all: &str, draft: &str| all.split(SEPARATOR).any(|other| other == draft);
+    let ours = here.split(SEPARATOR).filter(|draft| has(kept, draft) || !has(last, draft));
+    let others = kept.split(SEPARATOR).filter(|draft| !has(here, draft) && !has(last, draft));
     let all: Vec<&str> = ours.chain(others).filter(|draft| !draft.is_empty()).collect();
-    all.join(GAP)
+    all.join(SEPARATOR)
 }
 
 impl Author {
@@ -43,9 +43,9 @@ impl Author {
         self.mistake.split(':').next()?.parse().ok()
     }
 
-    /// All drafts that were written here, the latest first, each with its title.
+    /// Returns the title and source of every local draft, newest first.
     pub fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.kept.split(GAP).filter(|draft| !draft.is_empty()).map(|draft| (title(draft), draft))
+        self.kept.split(SEPARATOR).filter(|draft| !draft.is_empty()).map(|draft| (title(draft), draft))
     }
 }
 
@@ -56,32 +56,32 @@ fn title(draft: &str) -> &str {
         .map_or("…", |(_, title)| title.trim().trim_matches('"'))
 }
 
-/// Something that an author does.
+/// An action of the lesson editor.
 #[derive(Clone, Debug, PartialEq)]
 pub enum AuthorAction {
-    /// Records the run that is looked at, under this title.
+    /// Records the open run as a lesson with this title.
     Record(Rc<str>),
-    /// Has this file instead.
+    /// Replaces the source.
     Edit(Rc<str>),
-    /// Goes on with a draft.
+    /// Resumes editing a draft.
     Resume(Rc<str>),
-    /// Shows the file, or what it tells.
+    /// Switches between the source and the narration.
     Toggle,
-    /// Saves the file.
+    /// Downloads the source.
     Save,
-    /// Wants the link.
+    /// Requests a link to the lesson.
     Link,
 }
 
 impl AppState {
     /// Handles an action of the editor.
-    pub(crate) fn write_lesson(&mut self, action: &AuthorAction) {
+    pub(crate) fn handle_editor_action(&mut self, action: &AuthorAction) {
         match action {
             AuthorAction::Record(title) => {
                 let Some(session) = self.session() else { return };
                 match drafts::record(title, &session.history, session.terms) {
                     Ok(source) => self.resume_draft(&source, None),
-                    Err(reason) => self.refuse(reason),
+                    Err(reason) => self.report_error(reason),
                 }
             }
             AuthorAction::Edit(source) => {
@@ -97,12 +97,12 @@ impl AppState {
             }
             AuthorAction::Link => match drafts::link(&self.author.source) {
                 Ok(link) => self.author.link = Some(link.into()),
-                Err(reason) => self.refuse(reason),
+                Err(reason) => self.report_error(reason),
             },
         }
     }
 
-    pub(crate) fn refuse(&mut self, reason: String) {
+    pub(crate) fn report_error(&mut self, reason: String) {
         self.problem = Some(Problem::Refused(reason.into()));
     }
 
@@ -123,38 +123,37 @@ impl AppState {
     pub(crate) fn play_draft(&mut self, stop: Option<usize>) {
         let source = Rc::clone(&self.author.source);
         self.author.mistake = Rc::default();
-        let Err(mistake) = self.show_own(&source, stop) else { return };
-        self.author.mistake = mistake.as_str().into();
+        let Err(error) = self.show_custom_lesson(&source, stop) else { return };
+        self.author.mistake = error.as_str().into();
         let is_shown = match stop {
-            Some(_) => self.show_own(&drafts::without_errors(&source), stop).is_ok(),
+            Some(_) => self.show_custom_lesson(&drafts::without_errors(&source), stop).is_ok(),
             None => self.is_writing(),
         };
         if !is_shown {
-            self.refuse(mistake);
+            self.report_error(error);
         }
     }
 
     /// Opens a lesson from a file or a link. The drafts are not changed.
-    pub(crate) fn bring_lesson(&mut self, source: &str, stop: Option<usize>) {
-        match self.show_own(source, stop) {
+    pub(crate) fn import_lesson(&mut self, source: &str, stop: Option<usize>) {
+        match self.show_custom_lesson(source, stop) {
             Ok(()) => {
                 self.author.source = source.into();
                 (self.author.mistake, self.author.link) = (Rc::default(), None);
             }
-            Err(mistake) => self.refuse(mistake),
+            Err(error) => self.report_error(error),
         }
     }
 
-    /// The address of the lesson that is looked at, if it is not built in: it brings the lesson to anybody. While the file has a
-    /// mistake there is none, nor if it is too long.
-    pub(crate) fn own_place(&self) -> Option<Route> {
+    /// Returns a shareable route that embeds the open lesson, unless it is built in, has an error or is too long.
+    pub(crate) fn custom_lesson_route(&self) -> Option<Route> {
         let Page::Lesson(page) = &self.page else { return None };
-        let has_place = !page.course.code.is_empty() && self.author.mistake.is_empty();
-        has_place.then(|| Route::Own(OwnPlace { code: page.course.code.to_string(), stop: page.stop }))
+        let has_route = !page.course.code.is_empty() && self.author.mistake.is_empty();
+        has_route.then(|| Route::Own(OwnPlace { code: page.course.code.to_string(), stop: page.stop }))
     }
 
     /// Opens the lesson of a route if it is neither built in nor loaded. Otherwise returns the route to follow.
-    pub(crate) fn go_to_own(&mut self, route: &Route) -> Option<Route> {
+    pub(crate) fn open_custom_lesson(&mut self, route: &Route) -> Option<Route> {
         let course = self.shelf.course(OWN);
         match route {
             Route::Own(place) => {
@@ -165,12 +164,12 @@ impl AppState {
                 match drafts::source(&place.code) {
                     Ok(source) => {
                         self.author.is_open = false;
-                        self.bring_lesson(&source, Some(place.stop));
+                        self.import_lesson(&source, Some(place.stop));
                     }
-                    Err(reason) => self.refuse(reason),
+                    Err(reason) => self.report_error(reason),
                 }
             }
-            // Without a lesson in it, the address is that of the latest draft.
+            // A URL without an embedded lesson refers to the latest draft.
             Route::Lesson { slug, stop } if slug == OWN => {
                 let draft = self.author.drafts().next().map(|(_, draft)| draft);
                 let draft = draft.filter(|draft| course.is_none() || **draft != *self.author.source);
@@ -182,13 +181,13 @@ impl AppState {
         None
     }
 
-    /// Whether the file of a lesson is shown.
+    /// Whether the editor is showing a lesson's source.
     pub fn is_writing(&self) -> bool {
         self.author.is_open && matches!(&self.page, Page::Lesson(page) if page.course.lesson.slug == OWN)
     }
 
     /// Shows a lesson at `stop`, or else at the current stop.
-    fn show_own(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
+    fn show_custom_lesson(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
         let (course, warning) = Course::play(OWN, source).map_err(|error| {
             // A misspelt key is often the cause.
             warnings(source)
@@ -202,7 +201,7 @@ impl AppState {
             .chain(warnings(source).iter().map(ToString::to_string))
             .collect();
         if !warnings.is_empty() {
-            self.refuse(warnings.join("\n"));
+            self.report_error(warnings.join("\n"));
         }
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
@@ -210,8 +209,8 @@ impl AppState {
         };
         let stop = stop.or(shown).unwrap_or(0).min(course.last_stop());
         self.shelf.put(Rc::clone(&course));
-        self.note_run();
-        // One that was left is another lesson of the same name.
+        self.save_open_run();
+        // A retained page with this slug belongs to a different lesson.
         drop(self.kept.take(&Route::Lesson { slug: OWN.to_owned(), stop: 0 }));
         let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(course, stop)));
         if shown.is_none() {
@@ -223,9 +222,9 @@ impl AppState {
 }
 
 impl crate::app::RequestQueue {
-    /// Offers a file that is here already to the browser.
-    pub(crate) fn offer(&mut self, parcel: ExportFormat, name: String, text: Rc<str>) {
+    /// Queues a file for download without a worker request.
+    pub(crate) fn offer(&mut self, format: ExportFormat, name: String, text: Rc<str>) {
         let id = self.next_id();
-        self.finished.push(Finished { id, parcel, name, text });
+        self.finished.push(Finished { id, parcel: format, name, text });
     }
 }

@@ -16,8 +16,8 @@ impl AppState {
             && !self.hall.is_framed
     }
 
-    /// The lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping back from
-    /// the beginning opens the previous one, so that a presenter with only a remote can undo an extra press.
+    /// Returns the lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping
+    /// back from the beginning opens the previous one, so that a presenter with only a remote can undo an extra press.
     ///
     /// Returns `None` when embedded, because the host page controls navigation.
     pub fn neighbour(&self, is_ahead: bool) -> Option<Entry> {
@@ -34,8 +34,8 @@ impl AppState {
         index().nth(if is_ahead { at + 1 } else { at.checked_sub(1)? })
     }
 
-    /// Opens it, and says whether there was one.
-    pub(crate) fn turn_over(&mut self, is_ahead: bool) -> bool {
+    /// Opens the next or previous lesson, or the course's closing page. Returns whether anything was opened.
+    pub(crate) fn open_adjacent_lesson(&mut self, is_ahead: bool) -> bool {
         if is_ahead && self.ends_course() {
             self.open_section(Section::Raft);
             return true;
@@ -43,7 +43,7 @@ impl AppState {
         let neighbour = self.neighbour(is_ahead);
         if let Some(lesson) = neighbour {
             self.go(&Route::Lesson { slug: lesson.slug.to_owned(), stop: 0 });
-            // Back leads to its end, if its text is here.
+            // Stepping back opens the previous lesson at its last stop.
             if let Page::Lesson(page) = &mut self.page
                 && !is_ahead
                 && page.course.lesson.slug == lesson.slug

@@ -9,22 +9,22 @@ use std::rc::Rc;
 /// A lesson that is being stepped through.
 #[derive(Clone, Debug)]
 pub struct LessonPage {
-    /// The lesson.
+    /// The lesson and its precomputed history.
     pub course: Rc<Course>,
-    /// The stop that is shown, or was when the person left the path.
+    /// The current stop, or the stop at which the user left the lesson's path.
     pub stop: usize,
-    /// The run: the lesson's, and the branches that the person added.
+    /// The lesson's run, including the branches that the user added.
     pub session: Session,
     /// The answers given, by part and item.
     pub answers: Map<(usize, usize), usize>,
-    /// Hands counted for answers, by part, item and choice.
+    /// The number of raised hands for each answer, by part, item and choice.
     pub hands: Map<(usize, usize, usize), u16>,
     /// Whether this stop's correct answer was revealed without the user answering.
     pub is_told: bool,
 }
 
 impl LessonPage {
-    /// A lesson, opened at a stop.
+    /// Opens a lesson at a stop.
     pub fn new(course: Rc<Course>, stop: usize) -> Self {
         let session = Session::with_history(course.history.clone(), course.lesson.terms);
         let (answers, hands) = (Map::default(), Map::default());
@@ -33,17 +33,17 @@ impl LessonPage {
         page
     }
 
-    /// The stop that is shown.
+    /// The current stop.
     pub fn at(&self) -> Stop {
         self.course.run.stops[self.stop]
     }
 
-    /// The part that is shown.
+    /// The current part.
     pub fn part(&self) -> &Part {
         &self.course.lesson.parts[self.at().part]
     }
 
-    /// The items of the part that can be seen at this stop.
+    /// The items of the current part that are visible at this stop.
     pub fn visible(&self) -> &[Item] {
         let part = self.part();
         &part.items[..self.at().items.min(part.items.len())]
@@ -81,8 +81,8 @@ impl LessonPage {
         has_next
     }
 
-    /// One step back. Between two stops, where somebody went by himself, it leads to the earlier one; from an answer that
-    /// was shown, to the question.
+    /// Steps back. From a moment between two stops, this goes to the earlier stop. From a revealed answer, it returns
+    /// to the question.
     pub fn back(&mut self) {
         if self.is_on_path() {
             let is_past = self.session.history.cursor() != self.course.moment(self.stop);
@@ -94,41 +94,41 @@ impl LessonPage {
         }
     }
 
-    /// The stop at which this many events have just happened, or else the last one before that.
+    /// Returns the first stop after exactly this many events, or else the last earlier stop.
     pub fn stop_after(&self, events: usize) -> usize {
         let stops = &self.course.run.stops;
         let exact = stops.iter().position(|stop| stop.events == events);
         exact.or_else(|| stops.iter().rposition(|stop| stop.events < events)).unwrap_or(0)
     }
 
-    /// The first stop of a part.
+    /// Returns the first stop of a part.
     pub fn first_stop(&self, part: usize) -> usize {
         self.course.run.stops.iter().position(|stop| stop.part == part).unwrap_or(0)
     }
 
-    /// Lets an event happen. The lesson's own next event keeps to the path.
+    /// Applies an event. If it is the lesson's next event, the cursor stays on the lesson's path.
     pub fn act(&mut self, event: &Event) -> Result<(), NotEnabled> {
         self.session.act(event)?;
         self.follow_cursor();
         Ok(())
     }
 
-    /// After the cursor has moved by itself: shows the stop that belongs to it, if it is on the path.
+    /// Updates the stop to match the cursor after the cursor has moved, if it is on the lesson's path.
     pub fn follow_cursor(&mut self) {
         let cursor = self.session.history.cursor();
         if !self.course.is_on_path(cursor) || self.course.moment(self.stop) == cursor {
             return;
         }
-        // Between the end of a part and the next one nothing happens: the nearest stop is meant.
+        // The end of one part and the start of the next share a moment, so choose the nearest stop.
         let (stops, events) = (&self.course.run.stops, cursor.0 as usize);
         let same = (0..stops.len()).filter(|&stop| stops[stop].events == events);
         let nearest = same.min_by_key(|stop| stop.abs_diff(self.stop));
         (self.stop, self.is_told) = (nearest.unwrap_or_else(|| self.stop_after(events)), false);
     }
 
-    /// The question that digits answer: the last one to be seen that has no answer yet.
+    /// Returns the question that the digit keys answer: the last visible one without an answer.
     ///
-    /// It stays open until it is seen which answer is right; where the run shows that, it can take several steps.
+    /// A question stays open until the correct answer is shown, which can take several steps if the run decides it.
     pub fn open_question(&self) -> Option<(usize, &Question)> {
         let last_first = self.visible().iter().enumerate().rev();
         last_first.filter(|_| self.is_on_path()).find_map(|(index, item)| match item {
@@ -139,12 +139,12 @@ impl LessonPage {
         })
     }
 
-    /// Whether the lesson has just asked and not gone on.
+    /// Whether the current stop asks a question that is still open.
     pub fn waits_for_answer(&self) -> bool {
         self.open_question().is_some_and(|(index, _)| self.is_news(index))
     }
 
-    /// The last event that may be previewed without giving away the next unanswered question.
+    /// Returns the last event that may be previewed without giving away the next unanswered question.
     pub fn open_until(&self) -> usize {
         let at = self.at();
         let asks = |stop: &&Stop| {
@@ -159,19 +159,19 @@ impl LessonPage {
         next.filter(|_| self.is_on_path()).map_or(usize::MAX, |stop| stop.events)
     }
 
-    /// Whether the next step only answers what the lesson has just asked.
+    /// Whether the next step only reveals the answer to the current question.
     pub fn is_to_be_told(&self) -> bool {
         let asked = self.open_question().filter(|(index, _)| self.is_news(*index));
         asked.is_some_and(|(index, _)| self.verdict(index).is_none())
     }
 
-    /// Whether an item has come to sight with this stop.
+    /// Whether an item first becomes visible at this stop.
     pub fn is_news(&self, item: usize) -> bool {
         let before = self.course.run.stops[..self.stop].last();
         before.is_none_or(|before| before.part != self.at().part || before.items <= item)
     }
 
-    /// The correct answer to a question in the current part.
+    /// Returns the correct answer to a question in the current part.
     pub fn right_answer(&self, item: usize) -> Option<usize> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         match self.verdict(item) {
@@ -180,7 +180,7 @@ impl LessonPage {
         }
     }
 
-    /// The wrong answer whose consequence is told: the one that was given, or else the one with the most hands.
+    /// Returns the wrong answer whose consequence is explained: the user's answer, or else the one with the most hands.
     pub fn mistake(&self, item: usize) -> Option<usize> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         let right = self.right_answer(item);
@@ -192,13 +192,13 @@ impl LessonPage {
         self.answer(item).filter(|&choice| Some(choice) != right).or_else(most_hands)
     }
 
-    /// Whether the run still has to show which answer is right.
+    /// Whether the run has yet to show the correct answer.
     pub fn is_undecided(&self, item: usize) -> bool {
         self.verdict(item).is_some_and(|verdict| self.at().events < verdict.events)
     }
 
-    /// Whether it has been shown which answer is right, by the run or by a step past the question, so that there is nothing
-    /// left to predict.
+    /// Whether the correct answer has been shown, by the run or by a step past the question, leaving nothing to
+    /// predict.
     pub fn is_settled(&self, item: usize) -> bool {
         let is_past = || self.is_told || !self.is_news(item);
         self.verdict(item).map_or_else(is_past, |verdict| self.at().events >= verdict.events)
@@ -215,7 +215,7 @@ impl LessonPage {
         self.course.run.verdict(self.at().part, item)
     }
 
-    /// The answer that was given to a question of the part that is shown.
+    /// Returns the user's answer to a question in the current part.
     pub fn answer(&self, item: usize) -> Option<usize> {
         self.answers.get(&(self.at().part, item)).copied()
     }

@@ -8,25 +8,25 @@ use crate::scene::{Target, Verb};
 use crate::share::Route;
 use crate::sim::{Event, MsgId, Step};
 
-/// What a hint of the tour is at.
+/// The control that a tour hint points at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TourStop {
-    /// The step button: the first proposer asks.
+    /// The step button, which makes the first proposer send its request.
     Begin,
-    /// A message that is to arrive.
+    /// A message for the user to deliver.
     Message(MsgId),
     /// The button that delivers the selected message.
     Deliver,
-    /// A message that is to be lost.
+    /// A message for the user to drop.
     Doomed(MsgId),
-    /// The button that loses the selected message.
+    /// The button that drops the selected message.
     Drop,
-    /// The step button again: so it goes on.
+    /// The step button again, to continue the lesson.
     GoOn,
 }
 
 impl TourStop {
-    /// Its key in the catalogue, behind `tour-`.
+    /// The catalogue key, without the `tour-` prefix.
     pub fn key(self) -> &'static str {
         match self {
             TourStop::Begin => "begin",
@@ -38,7 +38,7 @@ impl TourStop {
         }
     }
 
-    /// The message that it is at, if it is at one.
+    /// The message that the hint points at, if any.
     pub fn message(self) -> Option<MsgId> {
         match self {
             TourStop::Message(id) | TourStop::Doomed(id) => Some(id),
@@ -46,7 +46,7 @@ impl TourStop {
         }
     }
 
-    /// The button of the menu that it is at, if it is at one.
+    /// The verb of the menu button that the hint points at, if any.
     pub fn verb(self) -> Option<Verb> {
         match self {
             TourStop::Deliver => Some(Verb::Deliver),
@@ -57,7 +57,7 @@ impl TourStop {
 }
 
 impl AppState {
-    /// What the tour hints at now; nothing if nobody is on it.
+    /// The current tour hint, or `None` if the tour is not active.
     pub fn tour(&self) -> Option<TourStop> {
         let page = self.first_lesson().filter(|_| self.is_touring && !self.hall.is_seen())?;
         let steps = steps(page);
@@ -87,12 +87,12 @@ impl AppState {
         }
     }
 
-    /// Starts the tour from its beginning, wherever somebody is; or ends it for good.
-    pub(crate) fn lead(&mut self, is_wanted: bool) {
+    /// Restarts the tour from any page, or ends it permanently.
+    pub(crate) fn set_tour(&mut self, is_wanted: bool) {
         self.progress.has_toured = !is_wanted;
         self.is_touring = false;
         if is_wanted {
-            self.sheet = self.sheet.filter(|sheet| *sheet != DialogKind::Help);
+            self.sheet = self.sheet.filter(|dialog| *dialog != DialogKind::Help);
             self.go(&Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 });
         }
     }
@@ -108,24 +108,24 @@ impl AppState {
         let lost = steps.iter().position(|step| matches!(step.event, Event::Drop(_)));
         if steps.is_empty() {
             self.is_touring = true;
-        } else if self.is_touring && lost.is_some_and(|lost| lost + 1 < steps.len()) && has_answer(&steps) {
-            self.lead(false);
+        } else if self.is_touring && lost.is_some_and(|lost| lost + 1 < steps.len()) && has_reply(&steps) {
+            self.set_tour(false);
         }
     }
 }
 
 /// Whether the requesting node has received a message. No other node initiates in this lesson, so it is a reply.
-fn has_answer(steps: &[&Step]) -> bool {
-    let asker =
+fn has_reply(steps: &[&Step]) -> bool {
+    let requester =
         steps.iter().find_map(|step| if let Event::Act(node, _) = step.event { Some(node) } else { None });
-    let has_come = |step: &&Step| matches!(step.event, Event::Deliver(_));
+    let is_delivery = |step: &&Step| matches!(step.event, Event::Deliver(_));
     steps
         .iter()
-        .filter(|step| has_come(step))
-        .any(|step| step.consumed.as_ref().map(|packet| packet.to) == asker)
+        .filter(|step| is_delivery(step))
+        .any(|step| step.consumed.as_ref().map(|packet| packet.to) == requester)
 }
 
-/// What has happened on the line, up to the moment that is looked at.
+/// Returns the steps of the current branch up to the cursor.
 fn steps(page: &LessonPage) -> Vec<&Step> {
     let history = &page.session.history;
     let moments = &history.line()[..=history.position()];

@@ -3,21 +3,21 @@
 use crate::app::{AppState, Page, Problem, Session};
 use crate::sim::MomentId;
 
-/// What can be done with the tree of runs.
+/// An action on the tree of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunsAction {
-    /// Names a moment; an empty name takes its name away.
+    /// Names a moment. An empty name removes the existing one.
     Name(MomentId, String),
     /// Deletes the branch that starts at this moment. For the first branch, deletes only the unshared part.
     Delete(MomentId),
-    /// Chooses a moment for comparison, or no longer. With two, both runs are shown side by side.
+    /// Selects or deselects a moment for comparison. When two are selected, their runs are shown side by side.
     Compare(MomentId),
 }
 
 impl AppState {
-    /// Does something with the tree of runs.
+    /// Applies an action to the tree of runs.
     pub(crate) fn change_runs(&mut self, action: &RunsAction) {
-        let lessons_own = |head: MomentId, page: &Page| match page {
+        let is_lesson_branch = |head: MomentId, page: &Page| match page {
             Page::Lesson(page) => page.course.is_on_path(head),
             _ => false,
         };
@@ -26,8 +26,8 @@ impl AppState {
                 let own = self.session().and_then(|session| session.history.own_part(*head));
                 match own {
                     None => self.problem = Some(Problem::FirstBranch),
-                    Some(own) if lessons_own(own, &self.page) => self.problem = Some(Problem::LessonBranch),
-                    Some(own) => self.moved(|session| {
+                    Some(own) if is_lesson_branch(own, &self.page) => self.problem = Some(Problem::LessonBranch),
+                    Some(own) => self.move_cursor(|session| {
                         session.history.delete(own);
                     }),
                 }
@@ -47,10 +47,10 @@ impl AppState {
 }
 
 impl Session {
-    /// The two moments whose runs are compared, if two are chosen and neither is deleted.
+    /// The two moments whose runs are compared, if two are selected and neither is deleted.
     pub fn compared(&self) -> Option<(MomentId, MomentId)> {
-        let is_there = |id: &&MomentId| !self.history.glance(**id).is_hidden;
-        let chosen: Vec<MomentId> = self.chosen_runs.iter().filter(is_there).copied().collect();
+        let is_visible = |id: &&MomentId| !self.history.glance(**id).is_hidden;
+        let chosen: Vec<MomentId> = self.chosen_runs.iter().filter(is_visible).copied().collect();
         let [a, b] = chosen[..] else { return None };
         Some((a, b))
     }
@@ -60,7 +60,7 @@ impl Session {
         if let Some(index) = chosen.iter().position(|&known| known == moment) {
             chosen.remove(index);
         } else {
-            // The third takes the place of the one that was chosen first.
+            // A third selection replaces the oldest one.
             if chosen.len() == 2 {
                 chosen.remove(0);
             }

@@ -7,24 +7,24 @@ use crate::scene::protocols::{Summary, depiction};
 use crate::sim::{Event, Step, World};
 use crate::text::{Arg, Notation, Terms, say};
 
-/// What a run can be run to. It is always the next moment at which it becomes so.
+/// A condition at which "run to" stops. Playback stops at the next step that makes it true.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// Something is decided: a proposal becomes chosen, a transaction ends, or where nothing is chosen a request is
-    /// executed or somebody steps up as leader.
+    /// A decision is made: a proposal is chosen or a transaction ends. In protocols that choose no values, a request is
+    /// executed or a node becomes leader.
     Decision,
     /// A proposer enters another phase.
     Phase,
     /// A message of this kind is delivered.
     Message(MessageKind),
-    /// A safety property breaks that held before.
+    /// A safety property that held before the step is violated.
     PropertyBreaks,
-    /// This becomes true of a node's state.
+    /// This predicate on a node's state becomes true.
     Predicate(Predicate),
 }
 
 impl Goal {
-    /// Whether a step leads to it.
+    /// Whether this step reaches the goal.
     pub fn is_reached(&self, before: &World, step: &Step, now: &World) -> bool {
         match self {
             Goal::Decision if chooses(now.setup()) => step.chosen > 0,
@@ -51,7 +51,7 @@ impl Goal {
         }
     }
 
-    /// The goal in a few words.
+    /// Returns a short label for the goal.
     pub fn words(&self, notation: &Notation<'_>) -> String {
         match self {
             Goal::Decision => say("goal-decision", &[]),
@@ -62,7 +62,7 @@ impl Goal {
         }
     }
 
-    /// The goals that can be chosen in a cluster, with their words: those that need nothing to be typed.
+    /// Returns the labelled goals for a cluster, except those that need typed input.
     pub fn choices(setup: &Setup, terms: Terms) -> Vec<(Goal, String)> {
         let mut goals = vec![(Goal::Decision, say("goal-decision", &[]))];
         if chooses(setup) {
@@ -75,7 +75,7 @@ impl Goal {
     }
 }
 
-/// Whether something is proposed and chosen in a cluster, and said to be.
+/// Whether the cluster's protocol chooses proposed values and describes them as chosen.
 fn chooses(setup: &Setup) -> bool {
     setup.quorums().is_some() && setup.cluster().speaks_of_choices()
 }

@@ -7,9 +7,9 @@ use crate::sim::{Event, MsgId};
 use crate::text::say;
 
 impl AppState {
-    pub(crate) fn settle_messages(&mut self, fate: Fate, messages: &[MsgId]) {
+    pub(crate) fn apply_fate(&mut self, fate: Fate, messages: &[MsgId]) {
         let mut problem = None;
-        self.moved(|session| {
+        self.move_cursor(|session| {
             let from = session.history.cursor();
             let mut events: Vec<Event> = messages.iter().map(|&id| fate.event(id)).collect();
             while !events.is_empty() && problem.is_none() {
@@ -43,7 +43,7 @@ impl AppState {
     }
 
     /// Describes the next step, if it is a round of several events.
-    pub(crate) fn next_round_words(&self) -> Option<String> {
+    pub(crate) fn describe_next_round(&self) -> Option<String> {
         let session =
             self.session().filter(|_| self.layout().preferences.by_round && !self.keeps_secret())?;
         let mut after = self.page.clone();

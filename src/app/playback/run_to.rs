@@ -4,13 +4,13 @@ use crate::app::{Action, AppState, Goal, Page, Problem};
 use crate::lesson::Predicate;
 use crate::sim::{History, MomentId};
 
-/// A run to a goal gives up after this many steps: it may never come.
+/// The maximum number of steps that "run to" takes, because the goal may never be reached.
 pub const GOAL_STEPS_MAX: u32 = 5_000;
 
-/// Where somebody is: the moment and, in a lesson, the stop.
+/// A position in a run: the moment and, in a lesson, the stop.
 type Place = (MomentId, usize);
 
-/// A run to a goal that has just ended: the next step back takes it back as a whole.
+/// A "run to" jump that has just ended. The next step back undoes the whole jump.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Leap {
     from: Place,
@@ -18,12 +18,12 @@ pub struct Leap {
 }
 
 impl AppState {
-    /// On to a goal, or until there is nothing left to do or a lesson asks something.
+    /// Plays until the goal is reached, the run ends or a lesson asks a question.
     pub(crate) fn run_to(&mut self, goal: &Goal) {
         let Some(from) = self.place() else { return };
         self.pause();
         if !self.can_step() {
-            self.problem = self.goal_words(goal).map(Problem::NoWay);
+            self.problem = self.goal_label(goal).map(Problem::NoWay);
             return;
         }
         if let Some(session) = self.session_mut() {
@@ -34,14 +34,14 @@ impl AppState {
         if let Some(session) = self.session_mut() {
             session.leap = Some(Leap { from, to });
         }
-        self.problem = match (has_ended, self.goal_words(goal)) {
+        self.problem = match (has_ended, self.goal_label(goal)) {
             (Some(true), Some(goal)) => Some(Problem::GoalEnded(goal)),
             (Some(false), Some(goal)) => Some(Problem::NeverCame(goal, GOAL_STEPS_MAX)),
             _ => None,
         };
     }
 
-    /// On to what somebody has typed.
+    /// Parses a predicate and plays until it holds.
     pub(crate) fn run_to_typed(&mut self, text: &str) {
         let Some(session) = self.session() else { return };
         let view = session.view();
@@ -55,8 +55,8 @@ impl AppState {
         }
     }
 
-    /// Takes a run to a goal back, if that is what led to where we are.
-    pub(crate) fn leap_back(&mut self, action: &Action) -> bool {
+    /// Undoes a "run to" jump if the action steps back from its end. Returns whether it did.
+    pub(crate) fn undo_run_to(&mut self, action: &Action) -> bool {
         let place = self.place();
         let Some(session) = self.session_mut().filter(|_| matches!(action, Action::Back)) else {
             return false;
@@ -71,7 +71,8 @@ impl AppState {
         true
     }
 
-    /// Runs on; none if the goal is reached, or else whether the run has ended before.
+    /// Steps towards the goal. Returns `None` on reaching the goal or a question, `Some(true)` if the run ended, and
+    /// `Some(false)` at the step limit.
     fn run_until(&mut self, goal: &Goal) -> Option<bool> {
         for _ in 0..GOAL_STEPS_MAX {
             let history = &self.session()?.history;
@@ -80,7 +81,7 @@ impl AppState {
                 return Some(true);
             }
             let history = &self.session()?.history;
-            // At some stops of a lesson nothing happens, and to some several events lead.
+            // A lesson stop may have no events or several.
             let has_arrived = history.cursor() != cursor && reaches(history, position, goal);
             if has_arrived || matches!(&self.page, Page::Lesson(page) if page.waits_for_answer()) {
                 return None;
@@ -101,12 +102,12 @@ impl AppState {
         }
     }
 
-    fn goal_words(&self, goal: &Goal) -> Option<String> {
+    fn goal_label(&self, goal: &Goal) -> Option<String> {
         self.session().map(|session| goal.words(&session.view().notation()))
     }
 }
 
-/// Whether a goal was reached on the line since this position.
+/// Whether any step between this position and the cursor reached the goal.
 fn reaches(history: &History, position: usize, goal: &Goal) -> bool {
     let line = &history.line()[position..=history.position()];
     line.windows(2).any(|pair| {

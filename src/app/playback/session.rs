@@ -7,36 +7,36 @@ use crate::sim::{Event, History, MomentId, NotEnabled, Schedule};
 use crate::text::Terms;
 use std::rc::Rc;
 
-/// A run that is being looked at.
+/// An open run.
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// What has happened, in all branches.
+    /// The tree of all branches.
     pub history: History,
-    /// Whose words are used.
+    /// The terminology used for labels.
     pub terms: Terms,
     /// The current selection.
     pub selection: Option<Target>,
-    /// The node that is asked what it knows, if one is.
+    /// The node whose knowledge is shown, if any.
     pub knower: Option<NodeId>,
     /// The lanes of the space–time diagram.
     pub lanes: Lanes,
-    /// Who chooses the next step.
+    /// The scheduler that chooses the next step.
     pub player: Schedule,
-    /// Whether it plays.
+    /// Whether playback is running.
     pub is_playing: bool,
-    /// The moments that are chosen for comparison, at most two.
+    /// The moments selected for comparison, at most two.
     pub chosen_runs: Vec<MomentId>,
-    /// The run to a goal that has just ended, which the next step back takes back.
+    /// The "run to" jump that has just ended, which the next step back undoes.
     pub leap: Option<Leap>,
 }
 
 impl Session {
-    /// A new run.
+    /// Creates a session with an empty history.
     pub fn new(setup: Rc<Setup>, terms: Terms) -> Self {
         Self::with_history(History::new(setup), terms)
     }
 
-    /// A run that has a history already.
+    /// Creates a session from an existing history.
     pub fn with_history(history: History, terms: Terms) -> Self {
         Session {
             history,
@@ -51,17 +51,17 @@ impl Session {
         }
     }
 
-    /// The moment that is looked at, as scenes need it.
+    /// Returns the view of the current moment, for building scenes.
     pub fn view(&self) -> View<'_> {
         View { hidden: self.lanes.hidden(), ..View::of(&self.history, self.terms) }
     }
 
-    /// What the node that is asked can know, if one is asked.
+    /// Returns the knowledge of the inspected node, if any.
     pub fn knowledge(&self) -> Option<Knowledge> {
         self.knower.map(|node| Knowledge::of(&self.history, node, self.terms))
     }
 
-    /// The event that a step forward would bring: what happened next before, or what the player chooses.
+    /// Returns the event of the next step: the next one on the current branch, or else the scheduler's choice.
     pub fn next_event(&self) -> Option<Event> {
         let after = self.history.line().get(self.history.position() + 1);
         let known =
@@ -78,49 +78,50 @@ impl Session {
         })
     }
 
-    /// One step forward. False if there is none.
+    /// Steps forward. Returns `false` if there is no next step.
     pub fn step(&mut self) -> bool {
         let Some(event) = self.next_event() else { return false };
-        let is_players = self.history.position() + 1 == self.history.line().len();
+        let is_at_end = self.history.position() + 1 == self.history.line().len();
         let has_stepped = self.act(&event).is_ok();
-        if is_players {
-            // The player may have chosen what begins an older branch; what comes next is its choice all the same.
+        if is_at_end {
+            // The scheduler may have chosen the first event of an older branch. It must still choose the events after
+            // that.
             self.history.leave_line();
         }
         has_stepped
     }
 
-    /// Lets an event happen now.
+    /// Applies an event at the cursor.
     pub fn act(&mut self, event: &Event) -> Result<(), NotEnabled> {
         self.history.act(event)?;
         self.drop_stale_selection();
         Ok(())
     }
 
-    /// Goes to a place on the line.
+    /// Moves the cursor to a position on the current branch.
     pub fn seek(&mut self, position: usize) {
         self.history.seek(position);
         self.drop_stale_selection();
     }
 
-    /// Plays on from a moment of the line.
+    /// Starts playback from a moment on the current branch.
     pub fn play_from(&mut self, moment: MomentId) {
         self.history.travel(moment);
         self.drop_stale_selection();
         self.is_playing = true;
     }
 
-    /// Whether this may be something of this run: not a node that only another one had.
+    /// Whether the target can belong to this run. A node from a larger cluster cannot.
     pub fn has(&self, target: Target) -> bool {
         !matches!(target, Target::Node(node) if node.index() >= self.history.world().setup().size())
     }
 
-    /// Asks a node what it knows, or nobody any more.
+    /// Shows a node's knowledge, or leaves that view with `None`.
     pub fn ask(&mut self, node: Option<NodeId>) {
         self.knower = node.filter(|node| self.has(Target::Node(*node)));
     }
 
-    /// A message that is no longer in flight can't be selected.
+    /// Clears the selection if it is a message that is no longer in flight.
     pub fn drop_stale_selection(&mut self) {
         if let Some(Target::Message(id)) = self.selection
             && self.history.world().packet(id).is_none()

@@ -4,10 +4,10 @@ use crate::app::{Action, AppState, Page, Sandbox};
 use std::rc::Rc;
 
 impl AppState {
-    /// Moves the cursor or selects something. What a person has left by a step or a jump, undo returns to. The scrubber
-    /// is left out: it passes many moments while it is dragged.
-    pub(crate) fn move_noted(&mut self, action: Action) {
-        let is_noted = matches!(
+    /// Moves the cursor or changes the selection, recording steps and jumps for undo. The scrubber is excluded, because
+    /// dragging it passes through many moments.
+    pub(crate) fn move_with_undo(&mut self, action: Action) {
+        let is_undoable = matches!(
             action,
             Action::Step
                 | Action::Back
@@ -17,14 +17,14 @@ impl AppState {
                 | Action::NextPart
                 | Action::PreviousPart
         );
-        let from = self.session().filter(|_| is_noted).map(|session| session.history.cursor());
+        let from = self.session().filter(|_| is_undoable).map(|session| session.history.cursor());
         self.move_or_select(action);
         if let Some((from, session)) = from.zip(self.session_mut()) {
             session.history.came_from(from);
         }
     }
 
-    /// In the sandbox the start of a new run is undone too.
+    /// Undoes the last action. In the sandbox, this includes starting a new run.
     pub(crate) fn undo(&mut self) {
         self.pause();
         let before = match &self.page {
@@ -38,12 +38,13 @@ impl AppState {
             _ => None,
         };
         match before {
-            Some(sandbox) => self.turn_to(sandbox),
-            None => self.moved(|session| session.history.undo()),
+            Some(sandbox) => self.switch_sandbox(sandbox),
+            None => self.move_cursor(|session| session.history.undo()),
         }
     }
 
-    /// What was done since the new run was undone is not lost: the next undo leads back to it.
+    /// Redoes the last undone action. Changes made since a new run was undone are kept, and the next undo returns to
+    /// them.
     pub(crate) fn redo(&mut self) {
         let after = match &self.page {
             Page::Sandbox(sandbox) if !sandbox.session.history.can_redo() => {
@@ -54,13 +55,13 @@ impl AppState {
             _ => None,
         };
         match after {
-            Some(sandbox) => self.turn_to(sandbox),
-            None => self.moved(|session| session.history.redo()),
+            Some(sandbox) => self.switch_sandbox(sandbox),
+            None => self.move_cursor(|session| session.history.redo()),
         }
     }
 
-    fn turn_to(&mut self, sandbox: Sandbox) {
-        self.note_run();
+    fn switch_sandbox(&mut self, sandbox: Sandbox) {
+        self.save_open_run();
         self.page = Page::Sandbox(sandbox);
     }
 }

@@ -9,7 +9,7 @@ use super::{Action, AppState, LessonPage, Page, TimeTab, TimeView};
 use crate::lesson::{Block, Item};
 
 /// The state of presentation mode.
-#[expect(clippy::struct_excessive_bools, reason = "each is a state of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PresentationState {
     /// Whether presentation mode is on: one or two enlarged views, with narration.
@@ -163,7 +163,7 @@ impl AppState {
 
     /// On a blank screen, a step only restores the screen, so that the audience misses nothing. Returns whether the
     /// action was consumed.
-    pub(super) fn shows_again(&mut self, action: &Action) -> bool {
+    pub(super) fn unblank_screen(&mut self, action: &Action) -> bool {
         let moves = matches!(
             action,
             Action::Step | Action::Back | Action::Play | Action::First | Action::Last | Action::Close
@@ -188,7 +188,7 @@ impl AppState {
         true
     }
 
-    /// The narration at this moment, or nothing when off the lesson's path.
+    /// Returns the narration at this moment. It is empty when off the lesson's path.
     pub fn narration(&self) -> Vec<&Block> {
         match &self.page {
             Page::Lesson(page) if page.is_on_path() => page.story().0,
@@ -208,9 +208,9 @@ impl AppState {
     /// Adds `by` to the count of raised hands for an answer.
     pub(super) fn count_hands(&mut self, item: usize, choice: usize, by: i16) {
         let Page::Lesson(page) = &mut self.page else { return };
-        let place = (page.at().part, item, choice);
+        let key = (page.at().part, item, choice);
         let count = page.hands_for(item, choice).saturating_add_signed(by);
-        page.hands.insert(place, count);
+        page.hands.insert(key, count);
     }
 }
 
@@ -223,9 +223,9 @@ impl LessonPage {
         let before = last.and_then(|last| earlier.map(|stop| stop.items).find(|&items| items <= last));
         // The introduction appears together with the beginning of the first part.
         let intro = if part == 0 && before.is_none() { &self.course.lesson.intro[..] } else { &[] };
-        let told = self.visible()[before.unwrap_or(0)..].iter().filter_map(prose);
-        let is_news = last.map_or(self.stop == 0, |last| self.is_news(last));
-        (intro.iter().chain(told).collect(), is_news)
+        let blocks = self.visible()[before.unwrap_or(0)..].iter().filter_map(prose);
+        let is_new = last.map_or(self.stop == 0, |last| self.is_news(last));
+        (intro.iter().chain(blocks).collect(), is_new)
     }
 
     /// Whether any event occurred between the previous stop and this one.

@@ -11,19 +11,19 @@ use crate::text::say;
 /// A description of the current moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// Where we are, from the general to the particular: the deck, the lesson, its part.
+    /// The breadcrumb trail: the deck, the lesson and the part.
     pub trail: Vec<String>,
-    /// The address of this moment, from `#` on.
+    /// The URL fragment of this moment, starting at `#`.
     pub address: String,
-    /// The step that is looked at: the lesson's stop, or the place on the line. The first is 0.
+    /// The current step, from 0: the lesson's stop or the position on the current branch.
     pub at: usize,
-    /// The last step that there is.
+    /// The index of the last step.
     pub last: usize,
-    /// What the lesson tells.
+    /// The lesson's narration.
     pub story: String,
-    /// What the last step did, and why.
+    /// A description of the last step and its reason.
     pub step: String,
-    /// What comes next: the next step, then the next part.
+    /// Descriptions of the next step and the next part.
     pub next: Vec<String>,
     /// The lecturer's notes on this part.
     pub notes: Vec<String>,
@@ -38,13 +38,13 @@ pub struct Report {
 pub struct AudienceQuestion {
     /// The question's text.
     pub text: String,
-    /// The answers, each with the hands that were counted for it.
+    /// The answers, each with its count of raised hands.
     pub answers: Vec<(String, u16)>,
     /// For each answer, its consequence or the misconception behind it. Empty for the correct answer.
     pub consequences: Vec<String>,
-    /// Which answer is right, the first being 0.
+    /// The index of the correct answer, from 0.
     pub right: Option<usize>,
-    /// Why.
+    /// The explanation of the correct answer.
     pub why: String,
 }
 
@@ -65,7 +65,7 @@ impl Report {
             }
             _ => trail.push(say("nav-sandbox", &[])),
         }
-        // Where a part begins the next step is that.
+        // At a part boundary, the next step is described by the next part's title.
         next.dedup();
         Some(Report {
             trail,
@@ -76,13 +76,13 @@ impl Report {
             step: scene::spoken(&view),
             next,
             notes,
-            question: guessed(state).or_else(|| asked(state, state.current_question()?)),
+            question: prediction_question(state).or_else(|| lesson_question(state, state.current_question()?)),
             is_blank: state.hall.is_blank,
         })
     }
 }
 
-fn guessed(state: &AppState) -> Option<AudienceQuestion> {
+fn prediction_question(state: &AppState) -> Option<AudienceQuestion> {
     let guess = state.guess.as_ref()?;
     let answers = guess.prediction.answers.iter().map(|answer| answer.words.clone());
     Some(AudienceQuestion {
@@ -94,7 +94,7 @@ fn guessed(state: &AppState) -> Option<AudienceQuestion> {
     })
 }
 
-fn asked(state: &AppState, item: usize) -> Option<AudienceQuestion> {
+fn lesson_question(state: &AppState, item: usize) -> Option<AudienceQuestion> {
     let Page::Lesson(page) = &state.page else { return None };
     let Item::Ask(question) = page.visible().get(item)? else { return None };
     let answer = |(choice, answer): (usize, &crate::lesson::Choice)| {
@@ -110,14 +110,14 @@ fn asked(state: &AppState, item: usize) -> Option<AudienceQuestion> {
 }
 
 impl LessonPage {
-    /// How many hands were counted for an answer to a question of the part that is shown.
+    /// Returns the number of raised hands for an answer to a question in the current part.
     pub fn hands_for(&self, item: usize, choice: usize) -> u16 {
         self.hands.get(&(self.at().part, item, choice)).copied().unwrap_or(0)
     }
 }
 
 impl AppState {
-    /// The step that is looked at, and the last one: of the lesson while it keeps to its path, or else of the line.
+    /// Returns the current and last step: of the lesson while on its path, and otherwise of the current branch.
     pub fn step_and_last(&self) -> Option<(usize, usize)> {
         match &self.page {
             Page::Lesson(page) if page.is_on_path() => Some((page.stop, page.course.last_stop())),
@@ -128,10 +128,10 @@ impl AppState {
         }
     }
 
-    /// What the next step will do.
+    /// Describes the next step.
     pub fn next_words(&self) -> String {
-        if let Some(words) = self.next_round_words() {
-            return words;
+        if let Some(description) = self.describe_next_round() {
+            return description;
         }
         let nothing = || say("next-nothing", &[]);
         let Some(session) = self.session() else { return nothing() };
@@ -153,7 +153,7 @@ impl AppState {
                 if events == 0 {
                     return page.course.lesson.parts[stop.part].title.clone();
                 }
-                // A line about every message or timer of a kind is several events and one step.
+                // A script line about all messages or timers of a kind is one step with several events.
                 if let (2.., Some(event)) = (events, &event) {
                     let more = u32::try_from(events - 1).unwrap_or(u32::MAX);
                     let args = [("event", event_words(event).into()), ("count", more.into())];
@@ -164,10 +164,10 @@ impl AppState {
         event.as_ref().map_or_else(nothing, event_words)
     }
 
-    /// What somebody outside the page asks for, in words: `next`, `prev`, `first`, `last`, `blank`, `goto` with a step. Only a
-    /// speaker's window, which is ours, may press keys: `key` with the key. Anything else is nothing.
-    pub fn asked_for(&self, words: &str, at: Option<f64>, key: Option<&str>) -> Option<Action> {
-        match words {
+    /// Returns the action for an external command: `next`, `prev`, `first`, `last`, `blank`, or `goto` with a step.
+    /// Only the application's own speaker window may send `key` with a key. Unknown commands return `None`.
+    pub fn asked_for(&self, command: &str, at: Option<f64>, key: Option<&str>) -> Option<Action> {
+        match command {
             "next" => Some(Action::Step),
             "prev" => Some(Action::Back),
             "first" => Some(Action::First),

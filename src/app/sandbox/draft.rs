@@ -4,17 +4,17 @@ use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{Map, Member, SettingError, Setup, Value};
 use crate::share::{ClusterError, escaped, parse_cluster, write_cluster};
 
-/// A cluster that is being set up.
+/// The settings of a cluster that is being edited.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Draft {
-    /// Of single-decree Paxos with roles apart.
+    /// A draft for single-decree Paxos with separate roles.
     Apart(ApartDraft),
     /// A draft for any other protocol.
     Words(WordsDraft),
 }
 
 impl Draft {
-    /// The draft of a cluster as it is.
+    /// Creates a draft from an existing cluster.
     pub fn of(setup: &Setup) -> Self {
         match setup.apart() {
             Some(config) => Draft::Apart(ApartDraft::of(setup, config)),
@@ -22,9 +22,9 @@ impl Draft {
         }
     }
 
-    /// The default draft for a protocol.
+    /// Creates the default draft for a protocol.
     pub fn usual(key: &str) -> Self {
-        Self::of(&Setup::usual(key).expect("every construction has a usual cluster"))
+        Self::of(&Setup::usual(key).expect("every protocol has a default cluster"))
     }
 
     /// The protocol's key.
@@ -44,12 +44,12 @@ impl Draft {
     }
 }
 
-/// A cluster by its settings in words.
+/// A draft that consists of textual key–value settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WordsDraft {
-    /// What the settings are applied to.
+    /// The cluster that the settings are applied to.
     setup: Setup,
-    /// The settings as they are typed.
+    /// The settings as typed.
     settings: Vec<(&'static str, String)>,
 }
 
@@ -58,18 +58,18 @@ impl WordsDraft {
         WordsDraft { setup: setup.clone(), settings: setup.all_settings() }
     }
 
-    /// The keys of the settings that are rules, which can be switched off.
+    /// Returns the keys of the settings that switch a rule off.
     pub fn rules(&self) -> impl Iterator<Item = &'static str> {
         self.setup.cluster().rules().into_iter().map(|(key, _)| key)
     }
 
-    /// The settings: key, value as it is typed, and the values that it can have if they are few.
+    /// Returns each setting's key, typed value and options. The options are empty for free text.
     pub fn settings(&self) -> impl Iterator<Item = (&'static str, &str, &'static [&'static str])> {
         let options = |key: &str| self.setup.cluster().options(key);
         self.settings.iter().map(move |(key, value)| (*key, value.as_str(), options(key)))
     }
 
-    /// The same with another setting.
+    /// Returns a copy with one setting changed.
     #[must_use]
     pub fn with(&self, key: &str, value: &str) -> Self {
         let mut next = self.clone();
@@ -79,7 +79,7 @@ impl WordsDraft {
         next
     }
 
-    /// The same with more or fewer members in a list of them.
+    /// Returns a copy with a member list resized to `count`.
     #[must_use]
     pub fn with_members(&self, key: &str, count: usize) -> Self {
         let mut members = self.members(key);
@@ -90,19 +90,19 @@ impl WordsDraft {
         self.with(key, &Member::write_list(&members))
     }
 
-    /// The same with another value that a member wants.
+    /// Returns a copy with the value that a member proposes changed.
     #[must_use]
-    pub fn with_wish(&self, key: &str, index: usize, wish: &str) -> Self {
+    pub fn with_wish(&self, key: &str, index: usize, value: &str) -> Self {
         let mut members = self.members(key);
         if let Some(member) = members.get_mut(index) {
-            // What separates members can't stand in what one of them wants.
-            let wish = wish.trim().replace(';', ",");
-            member.wants = (!wish.is_empty()).then(|| Value::new(&wish));
+            // A value cannot contain the member separator.
+            let value = value.trim().replace(';', ",");
+            member.wants = (!value.is_empty()).then(|| Value::new(&value));
         }
         self.with(key, &Member::write_list(&members))
     }
 
-    /// A list of members, as far as it can be read.
+    /// Parses a member list. Returns an empty list if it is invalid.
     pub fn members(&self, key: &str) -> Vec<Member> {
         let text =
             self.settings.iter().find(|(other, _)| *other == key).map_or("", |(_, value)| value.as_str());
@@ -129,21 +129,20 @@ impl WordsDraft {
     }
 }
 
-/// A cluster of single-decree Paxos with roles apart.
+/// A draft for single-decree Paxos with separate roles.
 ///
-/// It is kept as the settings of an address are, so that one parser serves both and names a mistake in the same
-/// words.
+/// It stores the settings in their URL form, so that the form and URLs share one parser and its error messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApartDraft {
-    /// Each proposer's value and first number.
+    /// Each proposer's value and first ballot.
     pub proposers: Vec<(String, String)>,
-    /// The other settings by name; the two quorums apart, empty for a majority.
+    /// The other settings by name. The two quorum sizes have separate entries, which are empty for a majority.
     settings: Map<&'static str, String>,
 }
 
-/// The settings that an address has under the same name.
+/// The settings that have the same name in a URL.
 const NAMES: [&str; 7] = ["acceptors", "learners", "numbers", "rejections", "learning", "adoption", "eager"];
-/// What proposers want when they are added.
+/// The default values of newly added proposers.
 const VALUES: [&str; Config::PROPOSERS_MAX] = ["foo", "bar", "baz", "qux", "quux"];
 
 impl ApartDraft {
@@ -154,16 +153,16 @@ impl ApartDraft {
             .into_iter()
             .map(|name| (name, pairs.get(name).copied().unwrap_or_default().to_owned()))
             .collect();
-        // The rule of Paxos goes without saying in an address.
+        // A URL omits the standard Paxos rule.
         if settings.get("adoption").is_some_and(String::is_empty) {
             settings.insert("adoption", "highest".to_owned());
         }
-        let words = |quorum: Option<u32>| quorum.map_or_else(String::new, |quorum| quorum.to_string());
+        let to_text = |quorum: Option<u32>| quorum.map_or_else(String::new, |quorum| quorum.to_string());
         for rule in Setting::all() {
             settings.insert(rule.key(), config.switches.get(rule).to_owned());
         }
-        settings.insert("promise", words(config.promise_quorum));
-        settings.insert("accept", words(config.accept_quorum));
+        settings.insert("promise", to_text(config.promise_quorum));
+        settings.insert("accept", to_text(config.accept_quorum));
         let proposer = |proposer: &ProposerConfig| {
             let wants = proposer.wants.as_ref().map_or_else(String::new, Value::to_string);
             (wants, proposer.first.to_string())
@@ -171,12 +170,12 @@ impl ApartDraft {
         ApartDraft { proposers: config.proposers.iter().map(proposer).collect(), settings }
     }
 
-    /// A setting as it is typed.
+    /// Returns a setting as typed.
     pub fn get(&self, name: &str) -> &str {
         self.settings.get(name).map_or("", String::as_str)
     }
 
-    /// The same with another setting.
+    /// Returns a copy with one setting changed.
     #[must_use]
     pub fn with(&self, name: &'static str, value: String) -> Self {
         let mut next = self.clone();
@@ -184,7 +183,7 @@ impl ApartDraft {
         next
     }
 
-    /// The same with more or fewer proposers. New ones get the next values and numbers.
+    /// Returns a copy with `count` proposers. New proposers get the next default values and ballots.
     #[must_use]
     pub fn with_proposers(&self, count: usize) -> Self {
         let mut next = self.clone();
@@ -195,7 +194,7 @@ impl ApartDraft {
         next
     }
 
-    /// The same with another value and first number of a proposer.
+    /// Returns a copy with one proposer's value or first ballot changed.
     #[must_use]
     pub fn with_proposer(&self, index: usize, change: impl FnOnce(&mut (String, String))) -> Self {
         let mut next = self.clone();
@@ -229,28 +228,28 @@ mod tests {
     fn apart(setup: &Setup) -> ApartDraft {
         match Draft::of(setup) {
             Draft::Apart(draft) => draft,
-            Draft::Words(_) => panic!("roles are apart"),
+            Draft::Words(_) => panic!("expected separate roles"),
         }
     }
 
     #[test]
-    fn an_untouched_draft_builds_the_same_cluster() {
+    fn unchanged_draft_builds_the_same_cluster() {
         for key in Setup::KEYS {
-            let setup = Setup::usual(key).expect("every construction has a usual cluster");
+            let setup = Setup::usual(key).expect("every protocol has a default cluster");
             assert_eq!(Draft::of(&setup).build(), Ok(setup), "{key}");
             assert_eq!(Draft::usual(key).protocol(), key);
         }
     }
 
     #[test]
-    fn a_draft_keeps_what_the_form_does_not_show() {
+    fn draft_preserves_non_default_settings() {
         let odd =
-            parse_cluster("adoption=own&quorums=1,3&rejections=answered&proposers=:7").expect("a cluster");
+            parse_cluster("adoption=own&quorums=1,3&rejections=answered&proposers=:7").expect("a valid cluster");
         assert_eq!(Draft::of(&odd).build(), Ok(odd));
     }
 
     #[test]
-    fn a_draft_says_what_is_wrong() {
+    fn invalid_draft_reports_an_error() {
         let draft = apart(&default_cluster());
         assert_eq!(
             draft.with("promise", "9".to_owned()).build(),
@@ -261,28 +260,28 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_that_is_left_empty_stays_a_majority() {
+    fn empty_quorum_stays_a_majority() {
         let draft = apart(&default_cluster()).with("promise", "2".to_owned());
-        let applied = apart(&draft.build().expect("a sound cluster"));
+        let applied = apart(&draft.build().expect("a valid cluster"));
         assert_eq!((applied.get("promise"), applied.get("accept")), ("2", ""));
-        let larger = applied.with("acceptors", "5".to_owned()).build().expect("a sound cluster");
+        let larger = applied.with("acceptors", "5".to_owned()).build().expect("a valid cluster");
         assert_eq!(larger.apart().map(Config::accept_quorum), Some(3));
     }
 
     #[test]
-    fn a_value_with_any_sign_in_it_survives() {
+    fn value_keeps_special_characters() {
         let draft =
             apart(&default_cluster()).with_proposer(0, |proposer| proposer.0 = "a,b:&=% ü".to_owned());
-        let setup = draft.build().expect("a sound cluster");
-        let config = setup.apart().expect("roles are apart");
+        let setup = draft.build().expect("a valid cluster");
+        let config = setup.apart().expect("the roles are separate");
         assert_eq!(config.proposers[0].wants, Some(Value::new("a,b:&=% ü")));
     }
 
     #[test]
-    fn servers_come_and_go_and_want_things() {
-        let Draft::Words(draft) = Draft::usual("attempt-2") else { panic!("it has settings in words") };
+    fn server_count_and_values_can_be_edited() {
+        let Draft::Words(draft) = Draft::usual("attempt-2") else { panic!("expected key–value settings") };
         let draft = draft.with_members("servers", 5).with_wish("servers", 4, "Withdraw $50");
-        let setup = draft.build().expect("a sound cluster");
+        let setup = draft.build().expect("a valid cluster");
         assert_eq!((setup.size(), setup.cluster().values().len()), (5, 3));
         assert!(draft.with_members("servers", 1).build().is_err());
         assert_eq!(draft.with_wish("servers", 0, "one; two").build().map(|setup| setup.size()), Ok(5));

@@ -1,4 +1,4 @@
-//! Moves a run to an adjacent rung of the ladder by replaying its schedule there.
+//! Moves a run to an adjacent rung of the ladder by replaying its schedule rung.
 
 use crate::app::{AppState, Page, Sandbox, Session};
 use crate::scene::neighbour_setup;
@@ -6,12 +6,12 @@ use crate::sim::transpose;
 use std::rc::Rc;
 
 impl AppState {
-    /// Goes on with the same schedule on the rung above or below, in the sandbox. Undo brings back what was there.
+    /// Replays the schedule on the rung above or below, in the sandbox. Undo restores the previous run.
     pub(crate) fn climb(&mut self, is_above: bool) {
         let Some(session) = self.session() else { return };
         let (history, terms) = (&session.history, session.terms);
-        let Some(there) = neighbour_setup(history.world().setup(), is_above) else { return };
-        let session = Session::with_history(transpose(history, &there).history, terms);
+        let Some(rung) = neighbour_setup(history.world().setup(), is_above) else { return };
+        let session = Session::with_history(transpose(history, &rung).history, terms);
         self.explore();
         if let Page::Sandbox(sandbox) = &mut self.page {
             sandbox.session.is_playing = false;

@@ -9,28 +9,28 @@ use crate::share::{Run, write_link};
 use crate::sim::{Event, MomentId};
 use std::rc::Rc;
 
-/// A question about a step that somebody has before them.
+/// A prediction question about an upcoming step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Guess {
-    /// The question.
+    /// The question and its answers.
     pub prediction: Rc<Prediction>,
-    /// The answer that was given.
+    /// The index of the user's answer.
     pub given: Option<usize>,
-    /// Whether the step has been taken, so that everybody knows.
+    /// Whether the step has been taken, which reveals the answer.
     pub is_told: bool,
-    /// The address of a run in which the node does what the answer says; nothing if there is none.
+    /// The URL of a run in which the node behaves as the given answer claims, if there is one.
     pub consequence: Option<String>,
-    /// Hands counted for the answers.
+    /// The number of raised hands for each answer.
     pub hands: Vec<u16>,
-    /// The moment to which the question belongs; once it is answered, the one after it.
+    /// The moment that the question belongs to. Once it is answered, this is the following moment.
     at: MomentId,
 }
 
 impl AppState {
-    /// Asks what the selected message will do, or the next step if there is nothing to ask of that, or the first message in
-    /// flight of which there is. Asked again, the question is put away.
-    pub(crate) fn ask_for_guess(&mut self) {
-        // One question at a time: where the lesson asks, that is it.
+    /// Opens a prediction question, or closes the open one. The question is about the first of these that has one: the
+    /// selected message, the next step, or a message in flight.
+    pub(crate) fn toggle_prediction(&mut self) {
+        // Only one question is open at a time, and the lesson's question takes priority.
         if self.guess.take().is_some() || self.keeps_secret() {
             return;
         }
@@ -39,7 +39,7 @@ impl AppState {
             Some(Target::Message(id)) => Some(Event::Deliver(id)),
             _ => None,
         };
-        // The next step may be a proposer's own, of which everybody knows what it does.
+        // The next step may be a proposer's local step, which leaves nothing to predict.
         let arrivals = session.history.world().in_flight().iter().map(|packet| Event::Deliver(packet.id));
         let mut events = selected.into_iter().chain(session.next_event()).chain(arrivals);
         let found = events.find_map(|event| prediction(&session.history, session.terms, &event));
@@ -55,8 +55,8 @@ impl AppState {
         }
     }
 
-    /// Answers the question, and lets happen what it is about. The answer is whether there was a question to answer.
-    pub(crate) fn guesses(&mut self, choice: usize) -> bool {
+    /// Answers the open question and applies its event. Returns whether a question was open.
+    pub(crate) fn answer_prediction(&mut self, choice: usize) -> bool {
         let Some(guess) = self.guess.as_mut().filter(|guess| !guess.is_told) else { return false };
         if choice < guess.prediction.answers.len() {
             (guess.given, guess.is_told) = (Some(choice), true);
@@ -65,7 +65,7 @@ impl AppState {
             if let Some((session, guess)) = self.session().zip(self.guess.as_ref()) {
                 let answer = &guess.prediction.answers[choice];
                 let run = consequence(&session.history, session.terms, answer)
-                    .map(|there| Run::of_line(&there, session.terms, None));
+                    .map(|history| Run::of_line(&history, session.terms, None));
                 let (at, consequence) = (session.history.cursor(), run.and_then(|run| write_link(&run).ok()));
                 self.guess = Some(Guess { consequence, at, ..guess.clone() });
             }
@@ -73,16 +73,17 @@ impl AppState {
         true
     }
 
-    /// The step that an open question is about, if it is not the next one anyway: who goes on wants to see that.
-    pub(crate) fn asked_step(&self) -> Option<Event> {
+    /// Returns the open question's event if it differs from the next step, so that stepping forward can apply it
+    /// instead.
+    pub(crate) fn prediction_event(&self) -> Option<Event> {
         let (session, guess) = self.session().zip(self.guess.as_ref())?;
         let event = &guess.prediction.event;
         let is_open = !guess.is_told && guess.at == session.history.cursor();
         (is_open && session.next_event().as_ref() != Some(event)).then(|| event.clone())
     }
 
-    /// After an action: a question of another moment is put away. A step that was taken without an answer reveals it.
-    pub(crate) fn settle_guess(&mut self, was_step: bool) {
+    /// Closes the question after an action moves to another moment. A step taken without an answer reveals the answer.
+    pub(crate) fn update_prediction(&mut self, was_step: bool) {
         let now = self.session().map(|session| session.history.cursor());
         let Some(guess) = &mut self.guess else { return };
         let is_here = now == Some(guess.at);
@@ -101,15 +102,15 @@ impl AppState {
         matches!(action, Action::Step | Action::Tick)
     }
 
-    /// Counts hands for an answer to the question about the next step.
-    pub(crate) fn count_guesses(&mut self, choice: usize, by: i16) {
+    /// Adds `by` to the count of raised hands for an answer to the prediction question.
+    pub(crate) fn count_prediction_hands(&mut self, choice: usize, by: i16) {
         if let Some(count) = self.guess.as_mut().and_then(|guess| guess.hands.get_mut(choice)) {
             *count = count.saturating_add_signed(by);
         }
     }
 
-    /// Asks the same in the language that is spoken now.
-    pub(crate) fn guess_in_other_words(&mut self) {
+    /// Regenerates the question in the current language.
+    pub(crate) fn translate_prediction(&mut self) {
         let Some((session, guess)) = self.session().zip(self.guess.as_ref()) else { return };
         let mut history = session.history.clone();
         if guess.is_told {

@@ -7,45 +7,45 @@ use crate::share::{Signs, decode, encode};
 /// The progress and preferences that persist between visits.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// The furthest stop that was reached in each lesson, and whether it was the last one.
+    /// The progress in each lesson, by slug.
     pub lessons: Map<String, Reached>,
-    /// The lesson that was open last, and its stop.
+    /// The slug and stop of the most recently opened lesson.
     pub latest: Option<(String, usize)>,
-    /// The theme.
+    /// The selected theme.
     pub theme: Theme,
-    /// The challenges that were met, by their keys, with the fewest steps; 0 where it was seen that it is impossible.
+    /// The fewest steps for each solved challenge, by key. Zero means that the goal was proved unreachable.
     pub solved: Map<String, u32>,
-    /// Whether the tour was finished, or skipped.
+    /// Whether the tour was finished or skipped.
     pub has_toured: bool,
-    /// Whether the stage is read as a table.
+    /// Whether the stage is shown as a table.
     pub reads_tables: bool,
     /// Whether single-key shortcuts are off. Voice control can trigger them by accident.
     pub lacks_letters: bool,
 }
 
-/// Under these names, which no challenge has, stand settings behind the challenges: older versions pass over them.
+/// Settings are stored after the challenges, under keys that no challenge uses, so that older versions ignore them.
 const TOURED: &str = "~tour";
 const TABLES: &str = "~tables";
 const NO_LETTERS: &str = "~no-letters";
 
-/// How far a lesson was read.
+/// The progress in one lesson.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Reached {
-    /// The furthest stop.
+    /// The furthest stop reached.
     pub stop: usize,
-    /// Whether it was the last one.
+    /// Whether the last stop was reached.
     pub is_done: bool,
 }
 
-/// Light or dark.
+/// The colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system is set.
+    /// Follows the system setting.
     #[default]
     System,
-    /// Light.
+    /// Always light.
     Light,
-    /// Dark.
+    /// Always dark.
     Dark,
 }
 
@@ -72,8 +72,8 @@ impl Progress {
         }
         let settings =
             [(TOURED, self.has_toured), (TABLES, self.reads_tables), (NO_LETTERS, self.lacks_letters)];
-        for (key, is_so) in settings {
-            if is_so {
+        for (key, is_set) in settings {
+            if is_set {
                 write_text(&mut bytes, key);
                 write_number(&mut bytes, 1);
             }
@@ -81,7 +81,7 @@ impl Progress {
         encode(&bytes, Signs::Usual)
     }
 
-    /// Reads what [`Progress::to_text`] wrote; nothing if it is something else.
+    /// Parses the output of [`Progress::to_text`]. Returns `None` for invalid input.
     pub fn from_text(text: &str) -> Option<Self> {
         let bytes = decode(text, Signs::Usual)?;
         let mut reader = Reader(&bytes);
@@ -92,7 +92,7 @@ impl Progress {
         }
         progress.latest = if reader.flag()? { Some((reader.text()?, reader.number()?)) } else { None };
         progress.theme = *[Theme::System, Theme::Light, Theme::Dark].get(reader.number()?)?;
-        // An older version ended here.
+        // Data from older versions ends here.
         while !reader.0.is_empty() {
             progress.solved.insert(reader.text()?, u32::try_from(reader.number()?).ok()?);
         }
@@ -107,13 +107,13 @@ impl Progress {
 /// changed since the `last` save, and the stored value otherwise.
 pub fn merge_progress(here: &str, last: &str, kept: &str) -> String {
     let [here, last, kept] = [here, last, kept].map(|text| Progress::from_text(text).unwrap_or_default());
-    let set = |progress: &Progress| Progress {
+    let settings = |progress: &Progress| Progress {
         lessons: Map::default(),
         latest: None,
         solved: Map::default(),
         ..progress.clone()
     };
-    let mut next = if set(&here) == set(&last) { kept.clone() } else { here.clone() };
+    let mut next = if settings(&here) == settings(&last) { kept.clone() } else { here.clone() };
     next.latest = if here.latest == last.latest { kept.latest.clone() } else { here.latest.clone() };
     for (slug, reached) in here.lessons.iter().chain(kept.lessons.iter()) {
         let most = next.lessons.get_or_insert(slug.clone(), *reached);
@@ -171,7 +171,7 @@ impl Reader<'_> {
 }
 
 impl Theme {
-    /// The theme after this one.
+    /// Returns the next theme in the cycle.
     #[must_use]
     pub fn next(self) -> Self {
         match self {
@@ -192,8 +192,8 @@ impl Theme {
 }
 
 impl Progress {
-    /// Notes that a stop of a lesson is shown.
-    pub(crate) fn note(&mut self, slug: &str, stop: usize, last: usize) {
+    /// Records that a lesson's stop has been shown.
+    pub(crate) fn record(&mut self, slug: &str, stop: usize, last: usize) {
         let reached = self.lessons.get_or_insert(slug.to_owned(), Reached::default());
         reached.stop = reached.stop.max(stop);
         reached.is_done |= stop == last;
@@ -202,10 +202,10 @@ impl Progress {
 }
 
 impl AppState {
-    pub(crate) fn note_progress(&mut self) {
+    pub(crate) fn record_progress(&mut self) {
         if let Page::Lesson(page) = &self.page {
             let (slug, last) = (page.course.lesson.slug.clone(), page.course.last_stop());
-            self.progress.note(&slug, page.stop, last);
+            self.progress.record(&slug, page.stop, last);
         }
     }
 }
@@ -215,10 +215,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn progress_survives_being_kept() {
+    fn progress_round_trips() {
         let mut progress = Progress { theme: Theme::Dark, ..Progress::default() };
-        progress.note("duel", 7, 40);
-        progress.note("agents", 12, 12);
+        progress.record("duel", 7, 40);
+        progress.record("agents", 12, 12);
         progress.solved.insert("two-truths".to_owned(), 300);
         progress.solved.insert("underdog".to_owned(), 0);
         progress.has_toured = true;
@@ -228,42 +228,42 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_nothing() {
+    fn invalid_text_is_rejected() {
         for text in ["", "!", "AAAA====", "{\"theme\":\"dark\"}", "/////////w"] {
             let _ = Progress::from_text(text);
         }
         assert_eq!(Progress::from_text("not base64!"), None);
     }
 
-    /// What a browser has kept must be read by every later version.
+    /// Every later version must be able to read stored progress.
     #[test]
-    fn golden_progress_is_read() {
+    fn progress_encoding_is_stable() {
         let mut progress = Progress { theme: Theme::Light, ..Progress::default() };
-        progress.note("duel", 7, 40);
+        progress.record("duel", 7, 40);
         assert_eq!(progress.to_text(), "AQRkdWVsBwABBGR1ZWwHAQ");
     }
 
     #[test]
-    fn several_tabs_add_to_the_same_progress() {
+    fn progress_from_several_tabs_is_merged() {
         let mut old = Progress { theme: Theme::Dark, ..Progress::default() };
-        old.note("duel", 7, 40);
+        old.record("duel", 7, 40);
         old.solved.insert("underdog".to_owned(), 9);
         let (mut here, mut there) = (old.clone(), old.clone());
-        here.note("duel", 3, 40);
-        here.note("agents", 12, 12);
+        here.record("duel", 3, 40);
+        here.record("agents", 12, 12);
         here.solved.insert("underdog".to_owned(), 8);
-        there.note("duel", 20, 40);
+        there.record("duel", 20, 40);
         there.solved.insert("two-truths".to_owned(), 5);
         (there.theme, there.reads_tables) = (Theme::Light, true);
         let [old, here, there] = [old, here, there].map(|progress| progress.to_text());
-        let merged = Progress::from_text(&merge_progress(&here, &old, &there)).expect("our own text");
+        let merged = Progress::from_text(&merge_progress(&here, &old, &there)).expect("merged progress is valid");
         let reached = |slug: &str| merged.lessons.get(slug).map(|reached| (reached.stop, reached.is_done));
         assert_eq!((reached("duel"), reached("agents")), (Some((20, false)), Some((12, true))));
         assert_eq!((merged.solved.get("underdog"), merged.solved.get("two-truths")), (Some(&8), Some(&5)));
         assert_eq!(
             (merged.theme, merged.reads_tables),
             (Theme::Light, true),
-            "only the other tab has set it"
+            "only the other tab changed the settings"
         );
         assert_eq!(merged.latest, Some(("agents".to_owned(), 12)));
         assert_eq!(merge_progress(&here, "", ""), here, "the first visit");

@@ -17,13 +17,13 @@ struct Tab {
 #[derive(Serialize, Deserialize)]
 struct LessonHands {
     slug: String,
-    /// Tells lessons apart that are not built in.
+    /// The encoded source, which distinguishes custom lessons.
     code: String,
-    /// By part, item and choice.
+    /// The counts by part, item and choice.
     hands: Vec<((usize, usize, usize), u16)>,
 }
 
-/// Hands for an open question about the next step.
+/// The hand counts for an open prediction question.
 #[derive(Serialize, Deserialize)]
 struct QuestionHands {
     address: String,
@@ -44,7 +44,7 @@ impl Page {
 }
 
 impl AppState {
-    /// The text for [`AppState::restore_tab`].
+    /// Serializes the tab's state for [`AppState::restore_tab`].
     pub fn tab_state(&self) -> String {
         let pages = self.kept.pages().iter().chain([&self.page]).filter_map(Page::lesson);
         let lessons = pages.filter(|page| !page.hands.is_empty()).map(|page| LessonHands {
@@ -66,8 +66,8 @@ impl AppState {
                 finding.setup == *session.history.world().setup()
                     && finding.end.is_some_and(|(end, _)| session.history.line().contains(&end))
             });
-        let challenge = self.taken_up().filter(|_| !is_given_away).map(|it| it.challenge.key.to_owned());
-        serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge }).expect("plain data")
+        let challenge = self.active_challenge().filter(|_| !is_given_away).map(|it| it.challenge.key.to_owned());
+        serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge }).expect("the tab state is serializable")
     }
 
     /// Restores counted hands and the challenge in progress. Call it after the address has been opened.
@@ -81,7 +81,7 @@ impl AppState {
                 self.session_mut().filter(|session| session.history.cursor().0 == question.moment)
         {
             session.selection = question.message.map(|id| Target::Message(MsgId(id)));
-            self.ask_for_guess();
+            self.toggle_prediction();
             self.with_session(|session| session.selection = None);
             if let Some(guess) = self.guess.as_mut().filter(|guess| guess.hands.len() == question.hands.len())
             {
@@ -98,11 +98,11 @@ impl AppState {
     }
 
     fn restore_hands(&mut self, LessonHands { slug, code, hands }: LessonHands) {
-        let is_it = |page: &LessonPage| page.course.lesson.slug == slug && *page.course.code == *code;
+        let is_match = |page: &LessonPage| page.course.lesson.slug == slug && *page.course.code == *code;
         let hands = hands.into_iter().collect();
         match &mut self.page {
-            Page::Lesson(page) if is_it(page) => page.hands = hands,
-            Page::Sandbox(Sandbox { origin: Some(page), .. }) if is_it(page) => {
+            Page::Lesson(page) if is_match(page) => page.hands = hands,
+            Page::Sandbox(Sandbox { origin: Some(page), .. }) if is_match(page) => {
                 Rc::make_mut(page).hands = hands;
             }
             _ => {

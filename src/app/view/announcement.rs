@@ -14,63 +14,63 @@ use crate::text::{Arg, say};
 pub type Announcement = (Option<MomentId>, String);
 
 impl AppState {
-    /// The announcements for the current moment: the step and narration, then the question.
+    /// Returns the announcements for the current moment: the step and narration, then the question.
     pub fn aloud(&self) -> Vec<Announcement> {
         let Some((session, view)) = self.session().zip(self.view()) else { return Vec::new() };
         let step = scene::spoken(&view);
-        let (told, is_astray) = match &self.page {
-            Page::Lesson(page) => (page.told(step), !page.is_on_path()),
+        let (text, is_off_path) = match &self.page {
+            Page::Lesson(page) => (page.describe_step(step), !page.is_on_path()),
             _ => (step, false),
         };
-        let mut heard = vec![(Some(session.history.cursor()), told)];
-        if is_astray {
-            heard.push((None, say("lesson-off-path", &[])));
+        let mut announcements = vec![(Some(session.history.cursor()), text)];
+        if is_off_path {
+            announcements.push((None, say("lesson-off-path", &[])));
         }
         let question = match (&self.guess, &self.page) {
-            (Some(guess), _) => Some(guess.words(&heard[0].1)),
-            (None, Page::Lesson(page)) => self.current_question().and_then(|item| page.question_words(item)),
+            (Some(guess), _) => Some(guess.describe(&announcements[0].1)),
+            (None, Page::Lesson(page)) => self.current_question().and_then(|item| page.describe_question(item)),
             _ => None,
         };
-        heard.extend(question.map(|words| (None, words)));
-        heard
+        announcements.extend(question.map(|text| (None, text)));
+        announcements
     }
 }
 
 impl LessonPage {
-    /// The title of a new part, the last step and its narration.
-    fn told(&self, step: String) -> String {
+    /// Returns the title of a new part, the last step and its narration.
+    fn describe_step(&self, step: String) -> String {
         let is_at_stop = self.session.history.cursor() == self.course.moment(self.stop);
         if !self.is_on_path() || !is_at_stop {
             return step;
         }
-        let mut told = Vec::new();
+        let mut parts = Vec::new();
         if self.stop == self.first_stop(self.at().part) {
-            told.push(sentence(&self.part().title));
+            parts.push(sentence(&self.part().title));
         }
         if self.stop == 0 || self.has_stepped() {
-            told.push(step);
+            parts.push(step);
         }
-        let (story, is_news) = self.story();
-        told.extend(story.into_iter().filter(|_| is_news).map(Block::plain));
-        told.join(" ")
+        let (story, is_new) = self.story();
+        parts.extend(story.into_iter().filter(|_| is_new).map(Block::plain));
+        parts.join(" ")
     }
 
-    /// A question with its choices, or its outcome.
-    fn question_words(&self, item: usize) -> Option<String> {
+    /// Describes a question with its choices, or its outcome.
+    fn describe_question(&self, item: usize) -> Option<String> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         if !self.is_revealed(item) {
             let answers = question.choices.iter().map(|choice| Inline::plain(&choice.text));
-            return Some(asked(&Inline::plain(&question.text), answers));
+            return Some(format_question(&Inline::plain(&question.text), answers));
         }
-        let mut words = vec![feedback(self.answer(item), self.right_answer(item), |choice| {
+        let mut parts = vec![feedback(self.answer(item), self.right_answer(item), |choice| {
             Inline::plain(&question.choices[choice].text)
         })];
         if let Some((supposed, consequence)) = self.consequence(item) {
-            words.extend(supposed.map(|choice| supposing(&question.choices[choice].text)));
-            words.push(Inline::plain(&consequence.text));
+            parts.extend(supposed.map(|choice| introduce_supposition(&question.choices[choice].text)));
+            parts.push(Inline::plain(&consequence.text));
         }
-        words.push(Inline::plain(&question.explanation));
-        Some(words.join(" "))
+        parts.push(Inline::plain(&question.explanation));
+        Some(parts.join(" "))
     }
 
     /// Whether the correct answer may be shown.
@@ -78,7 +78,8 @@ impl LessonPage {
         !self.is_undecided(item) && (self.answer(item).is_some() || self.is_settled(item))
     }
 
-    /// The consequence of the wrong answer under discussion, with that answer's index if the user did not give it.
+    /// Returns the consequence of the wrong answer under discussion, with that answer's index if the user did not give
+    /// it.
     pub fn consequence(&self, item: usize) -> Option<(Option<usize>, &Consequence)> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         let mistake = self.mistake(item)?;
@@ -89,20 +90,20 @@ impl LessonPage {
 }
 
 impl Guess {
-    /// The question or its outcome, omitting anything that `step` already says.
-    fn words(&self, step: &str) -> String {
-        let about = &self.prediction;
+    /// Describes the question or its outcome, omitting anything that `step` already contains.
+    fn describe(&self, step: &str) -> String {
+        let prediction = &self.prediction;
         if !self.is_told {
-            return asked(&about.question, about.answers.iter().map(|answer| answer.words.clone()));
+            return format_question(&prediction.question, prediction.answers.iter().map(|answer| answer.words.clone()));
         }
-        let missed = self.given.map(|given| about.answers[given].missed.clone());
-        let why = Some(about.why.clone()).filter(|why| !step.contains(&**why));
-        let words = [
-            Some(feedback(self.given, Some(about.right), |at| about.answers[at].words.clone())),
+        let missed = self.given.map(|given| prediction.answers[given].missed.clone());
+        let why = Some(prediction.why.clone()).filter(|why| !step.contains(&**why));
+        let parts = [
+            Some(feedback(self.given, Some(prediction.right), |at| prediction.answers[at].words.clone())),
             missed,
             why,
         ];
-        words.into_iter().flatten().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" ")
+        parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
 }
 
@@ -112,16 +113,16 @@ fn sentence(title: &str) -> String {
     [title, end].concat()
 }
 
-/// A question followed by its answers and their keys.
-fn asked(question: &str, answers: impl Iterator<Item = String>) -> String {
-    let mut words = vec![say("quiz-predict", &[]), question.to_owned()];
+/// Formats a question followed by its answers and their keys.
+fn format_question(question: &str, answers: impl Iterator<Item = String>) -> String {
+    let mut parts = vec![say("quiz-predict", &[]), question.to_owned()];
     for (index, answer) in answers.enumerate() {
-        words.push([" ", &(index + 1).to_string(), ": ", &sentence(&answer)].concat());
+        parts.push([" ", &(index + 1).to_string(), ": ", &sentence(&answer)].concat());
     }
-    words.concat()
+    parts.concat()
 }
 
-/// Says whether the given answer was right, and quotes the right one if it was not.
+/// Returns whether the given answer was correct as a sentence, and quotes the correct answer if it was not.
 pub(crate) fn feedback(given: Option<usize>, right: Option<usize>, text: impl Fn(usize) -> String) -> String {
     if given.is_some() && given == right {
         return say("quiz-right", &[]);
@@ -131,8 +132,8 @@ pub(crate) fn feedback(given: Option<usize>, right: Option<usize>, text: impl Fn
     wrong.into_iter().chain(shown).collect::<Vec<_>>().join(" ")
 }
 
-/// Introduces the consequence of a wrong answer that nobody gave.
-pub(crate) fn supposing(answer: &[Inline]) -> String {
+/// Introduces the consequence of a wrong answer that the user did not give.
+pub(crate) fn introduce_supposition(answer: &[Inline]) -> String {
     say("quiz-suppose", &[quoted(&Inline::plain(answer))])
 }
 

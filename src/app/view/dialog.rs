@@ -12,7 +12,7 @@ use crate::tools::{Picture, WorkerRequest, Writing};
 pub enum DialogKind {
     /// Keyboard shortcuts and a legend for the stage.
     Help,
-    /// Links, files, pictures, traces.
+    /// Sharing and export: links, files, pictures and traces.
     Share,
 }
 
@@ -38,9 +38,10 @@ pub enum ExportFormat {
 }
 
 impl ExportFormat {
-    /// The file name: the title with dashes in place of non-alphanumeric characters. TLC files have fixed names.
+    /// Returns the file name: the title with dashes in place of non-alphanumeric characters. TLC files have fixed
+    /// names.
     pub fn file_name(self, title: &str) -> String {
-        let end = match self {
+        let extension = match self {
             ExportFormat::Tlc(file) => return file.name().to_owned(),
             ExportFormat::Run => "json",
             ExportFormat::Lesson => "md",
@@ -54,10 +55,10 @@ impl ExportFormat {
         };
         let words = title.split(|c: char| !is_letter_or_digit(c)).filter(|word| !word.is_empty());
         let name = words.map(str::to_lowercase).collect::<Vec<_>>().join("-");
-        format!("{}.{end}", if name.is_empty() { "run" } else { &name })
+        format!("{}.{extension}", if name.is_empty() { "run" } else { &name })
     }
 
-    /// The worker request that converts a packed run to this format.
+    /// Returns the worker request that converts a packed run to this format.
     pub(crate) fn request<'a>(self, title: &'a str, lanes: &'a str, run: &'a str) -> WorkerRequest<'a> {
         let draw = |wanted| WorkerRequest::Draw(Picture { wanted, lanes, title, run });
         match self {
@@ -89,8 +90,8 @@ impl Session {
     }
 
     /// Packs the run for export: every branch for a run file, otherwise only the current one.
-    pub(crate) fn packed(&self, parcel: ExportFormat) -> String {
-        write_packed(&if parcel == ExportFormat::Run { self.run() } else { self.line() })
+    pub(crate) fn packed(&self, format: ExportFormat) -> String {
+        write_packed(&if format == ExportFormat::Run { self.run() } else { self.line() })
     }
 }
 
@@ -99,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_title_becomes_the_name_of_a_file_anywhere() {
+    fn title_becomes_a_portable_file_name() {
         assert_eq!(ExportFormat::Run.file_name("Two proposers, one value"), "two-proposers-one-value.json");
         assert_eq!(ExportFormat::ShiViz.file_name("../../A₂ <b>"), "a₂-b.log");
         assert_eq!(ExportFormat::Itf.file_name("…"), "run.itf.json");

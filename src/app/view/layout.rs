@@ -5,7 +5,7 @@ use crate::scene::GridKind;
 use crate::text::Terms;
 use serde::{Deserialize, Serialize};
 
-/// The choices that are remembered between visits.
+/// The layout settings that persist between visits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 #[non_exhaustive]
@@ -18,7 +18,7 @@ pub struct Preferences {
     pub standard_terms: bool,
 }
 
-/// Which parts of the page are shown.
+/// The visibility of the page's panels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Layout {
@@ -28,9 +28,9 @@ pub struct Layout {
     pub is_setup_open: bool,
     /// Whether all safety properties are listed, and not only the violated ones.
     pub is_safety_open: bool,
-    /// Whether the selected node's menu is closed, so that it does not cover what the node has just sent.
+    /// Whether the selected node's menu is closed, so that it does not cover the messages that the node has just sent.
     pub is_menu_closed: bool,
-    /// Whether the companion view is the grid, if the person or the lesson has chosen.
+    /// Whether the companion view is the grid, if the user or the lesson has chosen.
     pub(crate) wants_grid: Option<bool>,
 }
 
@@ -57,12 +57,12 @@ pub enum LayoutChange {
 }
 
 impl AppState {
-    /// Which parts of the page are shown.
+    /// The current layout.
     pub fn layout(&self) -> Layout {
         self.time.layout
     }
 
-    /// The grid that the open run has.
+    /// The kind of grid for the open run, if it has one.
     pub fn grid_kind(&self) -> Option<GridKind> {
         GridKind::of(self.session()?.history.world().setup())
     }
@@ -102,8 +102,8 @@ impl AppState {
         }
     }
 
-    /// Opens the companion view that the lesson asks for, or undoes what the previous lesson asked for.
-    pub(crate) fn open_beside(&mut self, left: &Page) {
+    /// Opens the companion view that the lesson requests, or reverts the previous lesson's request.
+    pub(crate) fn open_companion(&mut self, left: &Page) {
         // The panel contains the scenario's notes.
         self.time.layout.is_setup_open =
             matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
@@ -120,7 +120,7 @@ impl AppState {
         }
     }
 
-    /// Closes one of the safety list, the checker and the settings.
+    /// Closes the first open panel among the safety list, the checker and the settings.
     pub(crate) fn close_panel(&mut self) {
         let layout = &mut self.time.layout;
         let panels = [&mut layout.is_safety_open, &mut self.checker.is_open, &mut layout.is_setup_open];

@@ -39,7 +39,7 @@ impl AppState {
     pub fn address(&self) -> String {
         self.in_language(match self.section() {
             Some(section) => section.address(),
-            None => write_route(&self.own_place().unwrap_or_else(|| self.route())),
+            None => write_route(&self.custom_lesson_route().unwrap_or_else(|| self.route())),
         })
     }
 
@@ -52,7 +52,7 @@ impl AppState {
     }
 
     /// Switches the language. More specific tags, such as `de-AT`, are accepted.
-    pub(crate) fn want_language(&mut self, tag: &str, by: LocaleSource) {
+    pub(crate) fn set_language(&mut self, tag: &str, by: LocaleSource) {
         let general = tag.split('-').next().unwrap_or_default();
         let Some(language) = languages().find(|language| language.tag.eq_ignore_ascii_case(general)) else {
             return;
@@ -65,13 +65,13 @@ impl AppState {
 
     /// Regenerates the text stored in the state. All other text is translated at render time.
     fn retranslate(&mut self) {
-        if self.problem.as_ref().is_some_and(Problem::is_in_words) {
+        if self.problem.as_ref().is_some_and(Problem::has_localized_text) {
             self.problem = None;
         }
         if !self.author.mistake.is_empty() {
             self.play_draft(None);
         }
-        self.guess_in_other_words();
+        self.translate_prediction();
     }
 
     /// Swaps the open lesson for its translation into the current language. The run is the same in every language.

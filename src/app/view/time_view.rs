@@ -5,19 +5,19 @@ use crate::protocol::{NodeId, Role};
 use crate::scene::{Metrics, Size, Stretch};
 use std::rc::Rc;
 
-/// How the region Space–time is set.
-#[expect(clippy::struct_excessive_bools, reason = "each is a button of its own")]
+/// The settings of the space–time panel.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TimeView {
-    /// Whether it is open, or only its title shows.
+    /// Whether the panel is expanded rather than collapsed to its title.
     pub is_open: bool,
-    /// Which of its pages is shown.
+    /// The selected tab.
     pub tab: TimeTab,
-    /// How wide a step is: a place in [`TimeView::COLUMNS`].
+    /// The width of a step, as an index into [`TimeView::COLUMNS`].
     zoom: usize,
-    /// Whether it keeps the moment that is looked at in sight.
+    /// Whether the diagram scrolls to keep the current moment visible.
     pub follows: bool,
-    /// The first step in sight.
+    /// The first visible step.
     pub first: usize,
     /// The size of the diagram's window.
     pub size: Size,
@@ -25,40 +25,40 @@ pub struct TimeView {
     pub has_menu: bool,
     /// Whether the panel is enlarged for a presentation.
     pub is_large: bool,
-    /// Whether the schedule is tried on the rung above, or on the one below.
+    /// Whether the Ladder tab replays the schedule on the rung above rather than below.
     pub looks_up: bool,
     pub(crate) layout: Layout,
 }
 
-/// A page of the region Space–time.
+/// A tab of the space–time panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TimeTab {
-    /// The diagram.
+    /// The space–time diagram.
     #[default]
     Diagram,
-    /// The steps in words.
+    /// The steps as a list of sentences.
     Log,
     /// The tree of runs.
     Runs,
     /// The protocol's rules.
     Rules,
-    /// The TLA+ specification; beside single-decree Paxos only.
+    /// The TLA+ specification. Available only for single-decree Paxos.
     Spec,
-    /// The same schedule on the rung above or below; on the ladder only.
+    /// The same schedule on the rung above or below. Available only on the ladder.
     Ladder,
 }
 
 impl TimeTab {
-    /// All pages, in the order of their tabs.
+    /// All tabs, in display order.
     pub const ALL: [TimeTab; 6] =
         [TimeTab::Diagram, TimeTab::Log, TimeTab::Runs, TimeTab::Rules, TimeTab::Spec, TimeTab::Ladder];
 
-    /// The page with this key.
+    /// Returns the tab with this key.
     pub fn named(key: &str) -> Option<TimeTab> {
         TimeTab::ALL.into_iter().find(|tab| tab.key() == key)
     }
 
-    /// The page's key in the catalogue.
+    /// The tab's key in the catalogue.
     pub fn key(self) -> &'static str {
         match self {
             TimeTab::Diagram => "diagram",
@@ -90,113 +90,113 @@ impl Default for TimeView {
 }
 
 impl TimeView {
-    /// The widths that a step can have, in CSS pixels.
+    /// The available step widths, in CSS pixels.
     const COLUMNS: [f32; 8] = [4.0, 8.0, 13.0, 20.0, 30.0, 44.0, 64.0, 90.0];
-    /// How many steps beyond those in sight are drawn, so that there is something to see while scrolling.
+    /// The number of steps drawn beyond the visible range, so that scrolling shows no gaps.
     const MARGIN: usize = 16;
-    /// How many steps the log shows before and after the one that is looked at.
+    /// The number of steps that the log shows before and after the current one.
     const LOG_REACH: usize = 60;
 
-    /// How wide a step is, in CSS pixels.
+    /// The width of a step, in CSS pixels.
     pub fn column(&self) -> f32 {
         // A phone can use the presentation layout too, but a few wide steps would fill its screen.
         Self::COLUMNS[self.zoom] * if self.is_large && self.size.width >= 600.0 { 2.5 } else { 1.0 }
     }
 
-    /// Whether steps can be wider, or narrower.
+    /// Whether the diagram can zoom further in (`is_in`) or out.
     pub fn can_zoom(&self, is_in: bool) -> bool {
         if is_in { self.zoom + 1 < Self::COLUMNS.len() } else { self.zoom > 0 }
     }
 
-    /// Shows the steps in words, or as a diagram; another page that is open stays.
-    pub(crate) fn show_words(&mut self, in_words: bool) {
+    /// Switches between the log and the diagram. Any other open tab stays open.
+    pub(crate) fn show_as_text(&mut self, as_text: bool) {
         let (from, to) =
-            if in_words { (TimeTab::Diagram, TimeTab::Log) } else { (TimeTab::Log, TimeTab::Diagram) };
+            if as_text { (TimeTab::Diagram, TimeTab::Log) } else { (TimeTab::Log, TimeTab::Diagram) };
         if self.tab == from {
             self.tab = to;
         }
     }
 
-    /// Wider or narrower steps, with the same one in the middle.
+    /// Zooms in or out, keeping the same step in the centre.
     pub(crate) fn zoom(&mut self, is_in: bool) {
         if self.can_zoom(is_in) {
-            let middle = self.first + self.in_sight() / 2;
+            let middle = self.first + self.visible_steps() / 2;
             self.zoom = if is_in { self.zoom + 1 } else { self.zoom - 1 };
-            self.first = middle.saturating_sub(self.in_sight() / 2);
+            self.first = middle.saturating_sub(self.visible_steps() / 2);
         }
     }
 
-    /// How many steps are in sight.
-    fn in_sight(&self) -> usize {
+    /// The number of visible steps.
+    fn visible_steps(&self) -> usize {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few hundred")]
         let steps = (self.size.width / self.column()).max(4.0) as usize;
         steps
     }
 
-    /// Turns the page when the moment that is looked at leaves it, or has no room for its words: two steps more.
+    /// Scrolls by a page when the current moment leaves the view or has no room for its label plus two more steps.
     pub(crate) fn follow(&mut self, now: usize, length: usize) {
-        let in_sight = self.in_sight();
+        let visible_steps = self.visible_steps();
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few hundred")]
         let behind = (Metrics::RIGHT / self.column()) as usize + 2;
         let is_out =
-            now < self.first || now + in_sight.div_ceil(8) + behind.min(in_sight / 4) > self.first + in_sight;
+            now < self.first || now + visible_steps.div_ceil(8) + behind.min(visible_steps / 4) > self.first + visible_steps;
         if self.follows && is_out {
-            self.first = if length < in_sight * 3 / 4 { 0 } else { now.saturating_sub(in_sight * 2 / 5) };
+            self.first = if length < visible_steps * 3 / 4 { 0 } else { now.saturating_sub(visible_steps * 2 / 5) };
         }
     }
 
-    /// The steps that are drawn.
+    /// The range of steps that is drawn.
     pub fn stretch(&self) -> Stretch {
         let from = self.first.saturating_sub(Self::MARGIN);
-        Stretch { from, to: self.first + self.in_sight() + Self::MARGIN }
+        Stretch { from, to: self.first + self.visible_steps() + Self::MARGIN }
     }
 
-    /// The steps of the log around the moment that is looked at.
+    /// Returns the range of steps that the log shows around the current moment.
     pub fn log_stretch(now: usize) -> Stretch {
         Stretch { from: now.saturating_sub(Self::LOG_REACH), to: now + Self::LOG_REACH }
     }
 }
 
-/// A change to how the region Space–time is set.
+/// A change to the settings of the space–time panel.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum TimeChange {
-    /// Open it, or fold it away.
+    /// Expand or collapse the panel.
     Toggle,
-    /// Show this page of it.
+    /// Select this tab.
     Show(TimeTab),
-    /// Try the schedule on the rung above, or below.
+    /// Replay the schedule on the rung above (`true`) or below.
     LookUp(bool),
-    /// Wider steps, or narrower.
+    /// Zoom in or out.
     Zoom {
-        /// Whether wider.
+        /// Whether to zoom in.
         is_in: bool,
     },
-    /// Keep the moment that is looked at in sight, or don't.
+    /// Toggle whether the diagram follows the current moment.
     Follow,
-    /// A person has scrolled to this step.
+    /// Record that the user has scrolled to this step.
     Look(usize),
-    /// The diagram's window has this size now.
+    /// Record the new size of the diagram's window.
     Resize(Size),
-    /// Change the lanes.
+    /// Move, hide or show a node's lane.
     Lane(NodeId, LaneChange),
-    /// Hide all nodes of a role, or show them again.
+    /// Hide or show all nodes of a role.
     Group(Role),
 }
 
 /// A change to a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneChange {
-    /// One place up.
+    /// Move the lane up by one position.
     Up,
-    /// One place down.
+    /// Move the lane down by one position.
     Down,
-    /// Hide it, or show it again.
+    /// Hide or show the lane.
     Toggle,
 }
 
 impl AppState {
-    /// Changes how the region Space–time is set.
-    pub(crate) fn change_time(&mut self, change: TimeChange) {
+    /// Applies a change to the settings of the space–time panel.
+    pub(crate) fn change_time_view(&mut self, change: TimeChange) {
         match change {
             TimeChange::Toggle => self.time.is_open = !self.time.is_open,
             TimeChange::Show(tab) => (self.time.tab, self.time.layout.wants_grid) = (tab, Some(false)),
@@ -226,14 +226,14 @@ impl AppState {
         }
     }
 
-    /// Shows the stage as a table and the diagram as a list of steps, or both as pictures again.
-    pub(crate) fn turn_table(&mut self) {
+    /// Switches the stage and the diagram between pictures and their text forms: a table and a list of steps.
+    pub(crate) fn toggle_table_view(&mut self) {
         self.progress.reads_tables = !self.progress.reads_tables;
-        self.time.show_words(self.progress.reads_tables);
+        self.time.show_as_text(self.progress.reads_tables);
     }
 
-    /// After anything has happened: the diagram follows.
-    pub(crate) fn follow_time(&mut self) {
+    /// Scrolls the diagram to follow the cursor.
+    pub(crate) fn scroll_diagram(&mut self) {
         if let Some(session) = self.session() {
             let (now, length) = (session.history.position(), session.history.line().len() - 1);
             self.time.follow(now, length);

@@ -17,15 +17,15 @@ pub(super) struct Import {
 }
 
 impl Import {
-    pub(super) fn words(&self) -> String {
+    pub(super) fn status(&self) -> String {
         let (done, total) = self.unpacker.borrow().progress();
-        // Whole tens, because screen readers announce every change.
+        // Round to multiples of ten, because screen readers announce every change.
         say("tools-replay", &[("percent", (done * 10 / total * 10).to_string().into())])
     }
 }
 
 impl AppState {
-    /// How many events of an import have been replayed, while it waits for [`crate::app::Intent::ContinueImport`].
+    /// The number of events replayed so far, while an import waits for [`crate::app::Intent::ContinueImport`].
     pub fn import_progress(&self) -> Option<usize> {
         self.errands.import.as_ref().map(|import| import.unpacker.borrow().progress().0)
     }
@@ -51,7 +51,7 @@ impl AppState {
             let mut warnings = ignored_settings(&import.source, &run);
             warnings.extend(erratum_notice(&run.setup));
             if !warnings.is_empty() {
-                self.refuse(warnings.join(" "));
+                self.report_error(warnings.join(" "));
             }
         } else {
             self.problem = Some(Problem::OtherTools);

@@ -5,46 +5,46 @@
 mod import;
 pub(crate) mod requests;
 
-/// A worker whose search has taken more bytes than this is ended with it, since what it holds is given back only then. A
-/// smaller one stays: the next search, or hint, begins at once.
-const LARGE: u64 = 64 << 20;
+/// A worker whose search used more bytes than this is terminated afterwards, which is the only way to free its memory.
+/// A smaller worker is reused, so that the next search or hint starts immediately.
+const LARGE_BYTES: u64 = 64 << 20;
 
-/// What the page knows of it.
+/// The state of the search worker.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Worker {
     /// The number of worker restarts.
     pub calls: u32,
-    /// Whether the search runs on the page's own thread, since no worker can be had.
+    /// Whether the search runs on the page's thread because no worker is available.
     pub is_missing: bool,
     is_large: bool,
 }
 
 impl Worker {
-    /// Ends the one that is there; another comes when something is asked of it.
+    /// Terminates the current worker. The next request starts a new one.
     pub fn call_anew(&mut self) {
         self.calls += 1;
         self.is_large = false;
     }
 
-    /// Its search takes so many bytes.
+    /// Records the search's memory use.
     pub fn takes(&mut self, bytes: u64) {
-        self.is_large |= bytes > LARGE;
+        self.is_large |= bytes > LARGE_BYTES;
     }
 
-    /// Its search has ended by itself.
+    /// Handles the end of a search, terminating the worker if it used too much memory.
     pub fn rest(&mut self) {
         if self.is_large && !self.is_missing {
             self.call_anew();
         }
     }
 
-    /// None can be had.
+    /// Records that no worker is available.
     pub fn lose(&mut self) {
         self.is_missing = true;
         self.call_anew();
     }
 
-    /// That one search had to do without a worker does not mean that the next one has to.
+    /// Clears an earlier failure, so that the next search tries to start a worker again.
     pub fn try_again(&mut self) {
         if std::mem::take(&mut self.is_missing) {
             self.call_anew();

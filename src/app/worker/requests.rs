@@ -65,7 +65,7 @@ pub struct Finished {
     pub text: Rc<str>,
 }
 
-/// How to handle a reply.
+/// The action to take on a reply.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Purpose {
     /// Show the QR code beside the link.
@@ -75,7 +75,7 @@ pub(crate) enum Purpose {
     /// Open the run parsed from this text.
     Open(Rc<str>),
     /// Restore the saved run of the page at this URL.
-    TakeUp(Rc<str>),
+    Restore(Rc<str>),
 }
 
 impl RequestQueue {
@@ -108,16 +108,16 @@ impl RequestQueue {
                 Purpose::Code(_) => Some(say("tools-code", &[])),
                 Purpose::Save(_, name) => Some(say("tools-save", &[("name", name.as_str().into())])),
                 Purpose::Open(_) => Some(say("tools-open", &[])),
-                Purpose::TakeUp(_) => None,
+                Purpose::Restore(_) => None,
             })
-            .or_else(|| self.import.as_ref().map(Import::words))
+            .or_else(|| self.import.as_ref().map(Import::status))
     }
 
     pub(crate) fn add(&mut self, purpose: Purpose, request: &WorkerRequest<'_>) {
         if self.is_lost {
             // Drop abandoned requests. Only the QR code is still on screen.
             self.waiting.retain(|waiting| matches!(waiting.purpose, Purpose::Code(_)));
-            self.call_again();
+            self.restart();
         }
         let id = self.next_id();
         let request = write_request(id, request).into();
@@ -130,15 +130,15 @@ impl RequestQueue {
         self.last
     }
 
-    fn call_again(&mut self) {
+    fn restart(&mut self) {
         self.is_lost = false;
         self.calls += 1;
     }
 
-    fn want_code(&mut self, text: &Rc<str>) {
+    fn request_code(&mut self, text: &Rc<str>) {
         let purpose = Purpose::Code(Rc::clone(text));
-        let is_asked = self.waiting.iter().any(|waiting| waiting.purpose == purpose);
-        if !is_asked && self.code(text).is_none() {
+        let is_pending = self.waiting.iter().any(|waiting| waiting.purpose == purpose);
+        if !is_pending && self.code(text).is_none() {
             self.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Code(_)));
             self.add(purpose, &WorkerRequest::Code(text));
         }
@@ -151,49 +151,49 @@ impl RequestQueue {
 }
 
 impl AppState {
-    /// A grid is small enough to draw without a worker.
-    pub(crate) fn export_grid(&mut self, parcel: ExportFormat, title: &str) {
+    /// Exports the grid, which is small enough to draw without a worker.
+    pub(crate) fn export_grid(&mut self, format: ExportFormat, title: &str) {
         let (Some(session), ExportFormat::Picture(wanted) | ExportFormat::Png(wanted)) =
-            (self.session(), parcel)
+            (self.session(), format)
         else {
             return;
         };
-        let form = if matches!(parcel, ExportFormat::Png(_)) { Form::Drawn } else { wanted.form };
+        let form = if matches!(format, ExportFormat::Png(_)) { Form::Drawn } else { wanted.form };
         let subject =
             Subject { history: &session.history, terms: session.terms, lanes: &session.lanes, title };
         if let Some(text) = export_grid(subject, session.history.position(), form, wanted.theme) {
             let id = self.errands.next_id();
             self.errands.finished.push(Finished {
                 id,
-                parcel,
-                name: parcel.file_name(title),
+                parcel: format,
+                name: format.file_name(title),
                 text: text.into(),
             });
         }
     }
 
     /// Applies a worker action.
-    pub(crate) fn use_tools(&mut self, action: &ToolsAction) {
+    pub(crate) fn handle_tools_action(&mut self, action: &ToolsAction) {
         match action {
-            ToolsAction::Code(text) => self.errands.want_code(text),
-            ToolsAction::Take(parcel, title) => {
+            ToolsAction::Code(text) => self.errands.request_code(text),
+            ToolsAction::Take(format, title) => {
                 self.problem = None;
                 let Some(session) = self.session() else { return };
-                let run = session.packed(*parcel);
+                let run = session.packed(*format);
                 let lanes = session.lanes.write(session.history.world().setup());
-                let purpose = Purpose::Save(*parcel, parcel.file_name(title));
-                self.errands.add(purpose, &parcel.request(title, &lanes, &run));
+                let purpose = Purpose::Save(*format, format.file_name(title));
+                self.errands.add(purpose, &format.request(title, &lanes, &run));
             }
             ToolsAction::Reply(id, answer) => {
                 if let Some(purpose) = self.errands.take(*id) {
-                    self.hear(*id, purpose, answer);
+                    self.handle_reply(*id, purpose, answer);
                 }
             }
-            ToolsAction::Lost => self.lose_tools(Problem::ToolsLost),
-            ToolsAction::Other => self.lose_tools(Problem::OtherTools),
+            ToolsAction::Lost => self.handle_worker_failure(Problem::ToolsLost),
+            ToolsAction::Other => self.handle_worker_failure(Problem::OtherTools),
             ToolsAction::Again => {
                 self.problem = None;
-                self.errands.call_again();
+                self.errands.restart();
             }
             ToolsAction::Offered(id) => self.errands.finished.retain(|finished| finished.id > *id),
         }
@@ -202,37 +202,37 @@ impl AppState {
     /// Imports a run from text, opening it once the worker has parsed it.
     pub(crate) fn open_text(&mut self, text: &str) {
         if crate::lesson::is_lesson(text) {
-            return self.bring_lesson(text, None);
+            return self.import_lesson(text, None);
         }
         self.errands.add(Purpose::Open(text.into()), &WorkerRequest::Open(text));
     }
 
     /// Asks the worker to parse a run saved by an earlier version.
-    pub(crate) fn take_up_file(&mut self, address: &str, file: &str) {
-        self.errands.add(Purpose::TakeUp(Rc::from(address)), &WorkerRequest::Open(file));
+    pub(crate) fn restore_legacy_file(&mut self, address: &str, file: &str) {
+        self.errands.add(Purpose::Restore(Rc::from(address)), &WorkerRequest::Open(file));
     }
 
-    fn hear(&mut self, id: u32, purpose: Purpose, answer: &Result<Rc<str>, Rc<str>>) {
+    fn handle_reply(&mut self, id: u32, purpose: Purpose, answer: &Result<Rc<str>, Rc<str>>) {
         match (purpose, answer) {
             (Purpose::Code(of), Ok(text)) => {
                 self.errands.code = Qr::parse(text).map(|code| (of, Rc::new(code)));
             }
-            (Purpose::Save(parcel, name), Ok(text)) => {
+            (Purpose::Save(format, name), Ok(text)) => {
                 let states = self.session().map_or(0, |session| session.history.line().len());
-                match parcel {
+                match format {
                     ExportFormat::Itf if text.len() > FILE_MAX || states > STATES_MAX => {
-                        self.refuse(itf_warning());
+                        self.report_error(itf_warning());
                     }
-                    ExportFormat::Run if text.len() > FILE_MAX => self.refuse(file_warning()),
+                    ExportFormat::Run if text.len() > FILE_MAX => self.report_error(file_warning()),
                     _ => {}
                 }
-                self.errands.finished.push(Finished { id, parcel, name, text: Rc::clone(text) });
+                self.errands.finished.push(Finished { id, parcel: format, name, text: Rc::clone(text) });
             }
             (Purpose::Open(text), Ok(run)) => self.begin_import(text, run),
-            (Purpose::TakeUp(address), Ok(run)) => self.take_up_packed(&format!("{address}\n{run}")),
-            // It may be from a newer version of the page: it is left alone.
-            (Purpose::TakeUp(_), Err(_)) => {}
-            (_, Err(words)) => self.problem = Some(Problem::Refused(Rc::clone(words))),
+            (Purpose::Restore(address), Ok(run)) => self.restore_packed(&format!("{address}\n{run}")),
+            // The run may come from a newer version, so it is left unchanged.
+            (Purpose::Restore(_), Err(_)) => {}
+            (_, Err(message)) => self.problem = Some(Problem::Refused(Rc::clone(message))),
         }
     }
 
@@ -246,7 +246,7 @@ impl AppState {
 
     /// Opens a run in the sandbox.
     pub(crate) fn open_run(&mut self, mut next: Sandbox) {
-        self.note_run();
+        self.save_open_run();
         if let Page::Sandbox(sandbox) = &mut self.page {
             // In the sandbox, undo restores the previous run.
             sandbox.session.is_playing = false;
@@ -259,10 +259,10 @@ impl AppState {
     }
 
     /// Handles a worker failure. The page keeps working, and requests wait for a restart.
-    fn lose_tools(&mut self, problem: Problem) {
+    fn handle_worker_failure(&mut self, problem: Problem) {
         self.errands.is_lost = true;
         // Runs saved by an earlier version are retried on the next visit; the user is not waiting for them.
-        self.errands.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::TakeUp(_)));
+        self.errands.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Restore(_)));
         if !self.errands.waiting.is_empty() {
             self.problem = Some(problem);
         }

@@ -1,7 +1,7 @@
 //! The lesson editor. It parses and plays every edit and shows the first error.
 
 use super::words;
-use super::words::{button, leaf, phrase, word};
+use super::words::{button, leaf, localized_attr, localized};
 use crate::app::{Action, Author, AuthorAction};
 use crate::text::say;
 use crate::ui::platform::browser;
@@ -10,28 +10,28 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// What an author can do with the lesson: read or write it, save it, share it.
+/// Renders the editor's toolbar: edit, save, share and resume a draft.
 pub fn author_bar(dispatch: &Dispatch, author: &Author) -> Html {
     let act = |action: AuthorAction| send(dispatch, Action::Author(action));
     let link = author.link.as_ref().map(|link| [browser::address_without_hash(), link.to_string()].concat());
     html! {
         <>
             <p class="actions">
-                <button type="button" class="line" aria-pressed={words::flag(author.is_open)} onclick={act(AuthorAction::Toggle)}>{ word("own-edit") }</button>
-                { button("line", word("own-save"), act(AuthorAction::Save)) }
-                <button type="button" class="line" disabled={!author.mistake.is_empty()} onclick={act(AuthorAction::Link)}>{ word("share-link") }</button>
+                <button type="button" class="line" aria-pressed={words::flag(author.is_open)} onclick={act(AuthorAction::Toggle)}>{ localized("own-edit") }</button>
+                { button("line", localized("own-save"), act(AuthorAction::Save)) }
+                <button type="button" class="line" disabled={!author.mistake.is_empty()} onclick={act(AuthorAction::Link)}>{ localized("share-link") }</button>
                 for (title, draft) in author.drafts().filter(|(_, draft)| **draft != *author.source) {
                     { button("line", say("own-resume", &[("title", title.into())]), act(AuthorAction::Resume(draft.into()))) }
                 }
             </p>
             if let Some(link) = link {
-                <input type="text" class="own-link" readonly=true aria-label={phrase("share-link-field")} value={link} />
+                <input type="text" class="own-link" readonly=true aria-label={localized_attr("share-link-field")} value={link} />
             }
         </>
     }
 }
 
-/// The field in which the lesson is written.
+/// Renders the text area for the lesson's source, with its error message.
 pub fn author_field(dispatch: &Dispatch, author: &Author) -> Html {
     let dispatch = dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
@@ -42,17 +42,17 @@ pub fn author_field(dispatch: &Dispatch, author: &Author) -> Html {
     });
     html! {
         <>
-            <textarea class="own-source" spellcheck="false" aria-label={phrase("own-source")} aria-invalid={words::flag(!author.mistake.is_empty())}
+            <textarea class="own-source" spellcheck="false" aria-label={localized_attr("own-source")} aria-invalid={words::flag(!author.mistake.is_empty())}
                 value={author.source.to_string()} {oninput} />
             <p role="status" class="own-mistake" data-sound={words::flag(author.mistake.is_empty())}>
-                { if author.mistake.is_empty() { word("own-sound") } else { Html::from(author.mistake.to_string()) } }
+                { if author.mistake.is_empty() { localized("own-sound") } else { Html::from(author.mistake.to_string()) } }
             </p>
             if let Some(line) = author.error_line() {
                 <p class="actions">
                     { button("line small", say("own-go-to-line", &[("line", line.to_string().into())]), Callback::from(move |_| select_line(line))) }
                 </p>
             }
-            { leaf("p", "quiet", word("own-hint")) }
+            { leaf("p", "quiet", localized("own-hint")) }
         </>
     }
 }

@@ -1,7 +1,7 @@
 //! The model checker's panel: goals, bounds and results.
 
 use super::icons::icon;
-use super::words::{button, leaf, nothing, word};
+use super::words::{button, leaf, nothing, localized};
 use crate::app::{
     Action, AppState, CheckAction, FindingView, Intent, Section, goals, loopless, preset_words, unsplit,
 };
@@ -16,25 +16,25 @@ fn act<E>(dispatch: &Dispatch, action: CheckAction) -> Callback<E> {
     send(dispatch, Action::Check(action))
 }
 
-/// The panel, or the button that opens it.
+/// Renders the panel, or the button that opens it.
 pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     let checker = &state.checker;
     if !checker.is_open {
         return html! {
-            <p class="actions">{ button("line", word("check-title"), act(dispatch, CheckAction::Open)) }</p>
+            <p class="actions">{ button("line", localized("check-title"), act(dispatch, CheckAction::Open)) }</p>
         };
     }
     html! {
         <section class="check" aria-labelledby="check-title">
             { task(dispatch, state) }
-            <h2 id="check-title" tabindex="-1">{ word("check-title") }</h2>
+            <h2 id="check-title" tabindex="-1">{ localized("check-title") }</h2>
             { search(dispatch, state, setup) }
-            <p class="actions">{ button("line small", word("check-close"), act(dispatch, CheckAction::Close)) }</p>
+            <p class="actions">{ button("line small", localized("check-close"), act(dispatch, CheckAction::Close)) }</p>
         </section>
     }
 }
 
-/// What is searched for, and what has come of it; then what to try by hand.
+/// Renders the standard check, followed by the goal, bounds and result of a custom search.
 fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     let checker = &state.checker;
     let begin = |is_from_now| act(dispatch, CheckAction::Begin { is_from_now });
@@ -45,34 +45,34 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
         <>
             if !has_task {
                 { preset(dispatch, state, setup) }
-                <h3>{ word("check-custom") }</h3>
+                <h3>{ localized("check-custom") }</h3>
             }
-            { leaf("p", "quiet", word("check-lead")) }
+            { leaf("p", "quiet", localized("check-lead")) }
             { goal_field(dispatch, setup, &checker.goal) }
             <FollowGoal goal={checker.goal.clone()} />
-            if let Some(words) = loopless(setup) {
-                { leaf("p", "quiet", words) }
+            if let Some(note) = loopless(setup) {
+                { leaf("p", "quiet", note) }
             }
             <p class="actions">
                 if checker.is_searching() && !checker.is_preset() {
-                    { button("line", word("check-cancel"), act(dispatch, CheckAction::Cancel)) }
+                    { button("line", localized("check-cancel"), act(dispatch, CheckAction::Cancel)) }
                 } else {
-                    { button(if has_task { "solid" } else { "line" }, word(from_start), begin(false)) }
-                    { button("line", word("check-from-now"), begin(true)) }
+                    { button(if has_task { "solid" } else { "line" }, localized(from_start), begin(false)) }
+                    { button("line", localized("check-from-now"), begin(true)) }
                 }
             </p>
             if checker.is_here() {
-                { leaf("p", "quiet", word("verdict-here")) }
+                { leaf("p", "quiet", localized("verdict-here")) }
             }
-            // One live region that stays, so that the verdict is heard when it comes.
+            // The live region is always present, so that screen readers announce the verdict when it arrives.
             <div class="verdict" role="status">
                 if !checker.is_preset() { { status(dispatch, state) } }
             </div>
             <details open={true}>
-                <summary>{ word("check-bounds") }</summary>
+                <summary>{ localized("check-bounds") }</summary>
                 <BoundFields bounds={checker.bounds} />
-                if let Some(words) = unsplit(&checker.bounds, setup) {
-                    { leaf("p", "", words) }
+                if let Some(note) = unsplit(&checker.bounds, setup) {
+                    { leaf("p", "", note) }
                 }
             </details>
         </>
@@ -83,14 +83,14 @@ fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     let checker = &state.checker;
     html! {
         <div class="preset">
-            <h3>{ word("preset-title") }</h3>
+            <h3>{ localized("preset-title") }</h3>
             <p>{ preset_words(&Preset::of(setup)) }</p>
-            <p class="quiet">{ word("preset-replaces") }</p>
+            <p class="quiet">{ localized("preset-replaces") }</p>
             <p class="actions">
                 if checker.is_searching() && checker.is_preset() {
-                    { button("line", word("check-cancel"), act(dispatch, CheckAction::Cancel)) }
+                    { button("line", localized("check-cancel"), act(dispatch, CheckAction::Cancel)) }
                 } else {
-                    { button("solid", word("preset-run"), send(dispatch, Intent::CheckPreset)) }
+                    { button("solid", localized("preset-run"), send(dispatch, Intent::CheckPreset)) }
                 }
             </p>
             <div class="preset-verdict" role="status">if checker.is_preset() { { status(dispatch, state) } }</div>
@@ -101,12 +101,12 @@ fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
 fn status(dispatch: &Dispatch, state: &AppState) -> Html {
     match state.finding() {
         Some(finding) => verdict(dispatch, state, &finding),
-        None if state.checker.is_searching() => leaf("p", "", word("verdict-searching")),
+        None if state.checker.is_searching() => leaf("p", "", localized("verdict-searching")),
         None => nothing(),
     }
 }
 
-/// The challenge or experiment that the sandbox was opened for.
+/// Renders the challenge or experiment that the sandbox was opened for.
 fn task(dispatch: &Dispatch, state: &AppState) -> Html {
     let back = |section: Section| html! { <a class="button line small" href={section.address()}>{ section.title() }</a> };
     html! {
@@ -117,16 +117,16 @@ fn task(dispatch: &Dispatch, state: &AppState) -> Html {
                 <p class="quiet">{ challenge.status }</p>
                 if let Some(hint) = challenge.hint { <p class="hint" role="status">{ hint }</p> }
                 <p class="actions">
-                    { button("line small", word("challenge-hint"), act(dispatch, CheckAction::Hint)) }
-                    { button("line small", word("challenge-restart"), act(dispatch, CheckAction::TakeUp(challenge.key))) }
+                    { button("line small", localized("challenge-hint"), act(dispatch, CheckAction::Hint)) }
+                    { button("line small", localized("challenge-restart"), act(dispatch, CheckAction::TakeUp(challenge.key))) }
                     { back(Section::Challenges) }
                 </p>
             </div>
         } else if let Some(experiment) = state.experiment() {
             <div class="task">
-                <p><b>{ word(&experiment.name_key()) }</b></p>
-                <p>{ word(&experiment.why_key()) }</p>
-                <p class="quiet">{ word(&experiment.source_key()) }</p>
+                <p><b>{ localized(&experiment.name_key()) }</b></p>
+                <p>{ localized(&experiment.why_key()) }</p>
+                <p class="quiet">{ localized(&experiment.source_key()) }</p>
                 <p class="actions">{ back(Section::Experiments) }</p>
             </div>
         }
@@ -138,7 +138,7 @@ struct FollowGoalProps {
     goal: AttrValue,
 }
 
-/// Keeps the goal's select in step when a challenge or a continued search changes the goal.
+/// Keeps the goal selector in sync when a challenge or a continued search changes the goal.
 #[component]
 fn FollowGoal(props: &FollowGoalProps) -> Html {
     use_effect_with(props.goal.clone(), |_| crate::ui::platform::browser::reset_selects(".check select"));
@@ -154,10 +154,10 @@ fn goal_field(dispatch: &Dispatch, setup: &Setup, goal: &str) -> Html {
         })
     };
     html! {
-        <label class="field">{ leaf("span", "", word("check-goal")) }
+        <label class="field">{ leaf("span", "", localized("check-goal")) }
             <select {onchange}>
-                for (key, words) in &goals(setup) {
-                    <option selected={*key == *goal} value={key.clone()}>{ words }</option>
+                for (key, label) in &goals(setup) {
+                    <option selected={*key == *goal} value={key.clone()}>{ label }</option>
                 }
             </select>
         </label>
@@ -175,20 +175,20 @@ fn BoundFields(BoundsProps { bounds }: &BoundsProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
 
-    Bounds::KEYS.into_iter().map(|(key, most)| bound_field(dispatch, bounds, key, most)).collect()
+    Bounds::KEYS.into_iter().map(|(key, max)| bound_field(dispatch, bounds, key, max)).collect()
 }
 
-fn bound_field(dispatch: &Dispatch, bounds: &Bounds, key: &'static str, most: u32) -> Html {
+fn bound_field(dispatch: &Dispatch, bounds: &Bounds, key: &'static str, max: u32) -> Html {
     let shown = bounds.get(key).unwrap_or(0).to_string();
     let onchange = {
         let (dispatch, shown) = (dispatch.clone(), shown.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let typed = input.value();
-            if typed.trim().parse::<u32>().is_ok_and(|number| number <= most) {
+            if typed.trim().parse::<u32>().is_ok_and(|number| number <= max) {
                 input.set_value(typed.trim());
             } else {
-                // The field says again what holds.
+                // Restore the current value.
                 input.set_value(&shown);
             }
             dispatch.dispatch(Action::Check(CheckAction::Bound(key, typed)));
@@ -226,7 +226,7 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
                 { leaf("p", "verdict-note", paragraph.to_owned()) }
             }
             if let Some(onclick) = continuation {
-                <p class="actions">{ button("line", word("check-continue"), onclick) }</p>
+                <p class="actions">{ button("line", localized("check-continue"), onclick) }</p>
             }
             <dl class="figures" aria-hidden={(tone == "searching").then_some("true")}>
                 for (number, caption) in &finding.figures {
@@ -237,7 +237,7 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
                 { leaf("p", "quiet", &finding.within) }
             }
             if finding.can_play {
-                <p class="actions">{ button("solid", word("check-play"), act(dispatch, CheckAction::Play)) }</p>
+                <p class="actions">{ button("solid", localized("check-play"), act(dispatch, CheckAction::Play)) }</p>
             }
         </>
     }

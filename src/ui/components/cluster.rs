@@ -1,6 +1,6 @@
 //! The cluster settings. A valid change starts a new run at once, and undo brings back the previous one.
 
-use super::words::{flag, leaf, word};
+use super::words::{flag, leaf, localized};
 use crate::app::{Action, ApartDraft, Draft, SERVERS, WordsDraft, warnings_of};
 use crate::check::{QuorumPair, quorum_pairs};
 use crate::protocol::Setup;
@@ -14,19 +14,18 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// What the form starts from.
 #[derive(PartialEq, Properties)]
 pub struct ClusterProps {
-    /// The cluster that runs.
+    /// The running cluster.
     pub setup: Rc<Setup>,
 }
 
-/// The form of a cluster.
+/// The form for editing the cluster.
 #[component]
 pub fn ClusterForm(props: &ClusterProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
-    // Settings that could not be applied, with the cluster that was running then.
+    // Settings that could not be applied, with the cluster that was running at the time.
     let invalid = use_state(|| None::<(Rc<Setup>, Draft)>);
     let shown = match &*invalid {
         Some((setup, draft)) if *setup == props.setup => draft.clone(),
@@ -49,21 +48,21 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
     let choose = draft.reform(|key: String| Draft::usual(&key));
     html! {
         <form class="cluster" {onsubmit}>
-            <h3>{ word("cluster-title") }</h3>
+            <h3>{ localized("cluster-title") }</h3>
             { choice("protocol", shown.protocol(), &Setup::KEYS, choose) }
             { match &shown {
                 Draft::Apart(apart) => apart_fields(&draft, apart),
-                Draft::Words(words) => words_fields(&draft, words),
+                Draft::Words(settings) => key_value_fields(&draft, settings),
             } }
             <div role="status">
-                if let Err(words) = &built {
-                    <p class="error">{ words }{ " " }{ word("cluster-not-applied") }</p>
+                if let Err(message) = &built {
+                    <p class="error">{ message }{ " " }{ localized("cluster-not-applied") }</p>
                 }
-                for words in built.as_ref().map(warnings_of).unwrap_or_default() {
-                    <p class="warning">{ words }</p>
+                for message in built.as_ref().map(warnings_of).unwrap_or_default() {
+                    <p class="warning">{ message }</p>
                 }
             </div>
-            <p class="actions"><button type="button" class="line" onclick={restart} disabled={built.is_err()}>{ word("cluster-apply") }</button></p>
+            <p class="actions"><button type="button" class="line" onclick={restart} disabled={built.is_err()}>{ localized("cluster-apply") }</button></p>
         </form>
     }
 }
@@ -82,22 +81,23 @@ fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
             { number("role-acceptors", apart.get("acceptors"), 1..=Config::ACCEPTORS_MAX, &set("acceptors")) }
             { number("role-learners", apart.get("learners"), 0..=Config::LEARNERS_MAX, &set("learners")) }
             { for (0..apart.proposers.len()).map(|index| proposer(draft, apart, index)) }
-            <p class="actions"><a class="button line small" href={format!("#/sandbox?{SERVERS}")}>{ word("start-servers") }</a></p>
+            <p class="actions"><a class="button line small" href={format!("#/sandbox?{SERVERS}")}>{ localized("start-servers") }</a></p>
             for (name, options) in CHOICES {
                 { choice(name, apart.get(name), &options, set(name)) }
             }
             { rules(["adoption"].into_iter().chain(Setting::rules().map(Setting::key)).map(rule_of)) }
-            <label class="field">{ word("cluster-promise-quorum") }{ text(apart.get("promise"), &say("cluster-majority", &[]), set("promise")) }</label>
-            <label class="field">{ word("cluster-accept-quorum") }{ text(apart.get("accept"), &say("cluster-majority", &[]), set("accept")) }</label>
+            <label class="field">{ localized("cluster-promise-quorum") }{ text(apart.get("promise"), &say("cluster-majority", &[]), set("promise")) }</label>
+            <label class="field">{ localized("cluster-accept-quorum") }{ text(apart.get("accept"), &say("cluster-majority", &[]), set("accept")) }</label>
             { quorum_chart(draft, apart) }
         </>
     }
 }
 
-/// Which sizes of quorums are safe together, for as many acceptors as there are: a press sets them.
+/// Renders a table of the safe and unsafe quorum sizes for the current number of acceptors. Clicking a cell selects its
+/// sizes.
 fn quorum_chart(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
-    let most = u32::try_from(Config::ACCEPTORS_MAX).unwrap_or(9);
-    let acceptors = apart.get("acceptors").parse().unwrap_or(3).clamp(1, most);
+    let max = u32::try_from(Config::ACCEPTORS_MAX).unwrap_or(9);
+    let acceptors = apart.get("acceptors").parse().unwrap_or(3).clamp(1, max);
     let size = |name: &str| apart.get(name).parse().unwrap_or(acceptors / 2 + 1);
     let now = (size("promise"), size("accept"));
     let cell = |pair: &QuorumPair| {
@@ -115,22 +115,22 @@ fn quorum_chart(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
     let pairs = quorum_pairs(acceptors);
     html! {
         <details class="quorums">
-            <summary>{ word("quorums-title") }</summary>
+            <summary>{ localized("quorums-title") }</summary>
             <table>
-                <tr><th scope="col">{ word("quorums-corner") }</th>{ for (1..=acceptors).map(|accept| html! { <th scope="col">{ accept }</th> }) }</tr>
+                <tr><th scope="col">{ localized("quorums-corner") }</th>{ for (1..=acceptors).map(|accept| html! { <th scope="col">{ accept }</th> }) }</tr>
                 for row in pairs.chunks(usize::try_from(acceptors).unwrap_or(1).max(1)) {
                     <tr><th scope="row">{ row[0].promise }</th>{ for row.iter().map(cell) }</tr>
                 }
             </table>
-            { leaf("p", "quiet", word("quorums-why")) }
+            { leaf("p", "quiet", localized("quorums-why")) }
         </details>
     }
 }
 
-/// The form fields for a protocol's key–value settings: member lists, choices and text.
-fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
+/// Renders the form fields for a protocol's key–value settings: member lists, choices and text.
+fn key_value_fields(draft: &Callback<Draft>, form: &WordsDraft) -> Html {
     let field = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
-        let set = change(draft, words, move |words, value| Draft::Words(words.with(key, &value)));
+        let set = change(draft, form, move |form, value| Draft::Words(form.with(key, &value)));
         if !options.is_empty() {
             return choice(key, value, options, set);
         }
@@ -139,21 +139,21 @@ fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
         {
             return number(&format!("role-{key}"), value, range, &set);
         }
-        let Some((_, wish)) = MEMBERS.into_iter().find(|(members, _)| *members == key) else {
+        let Some((_, label_key)) = MEMBERS.into_iter().find(|(members, _)| *members == key) else {
             return html! { <label class="field">{ say(&format!("cluster-{key}"), &[]) }{ text(value, &hint(key), set) }</label> };
         };
-        let members = words.members(key);
-        let resize = change(draft, words, move |words, count| {
-            Draft::Words(words.with_members(key, count.parse().unwrap_or(2)))
+        let members = form.members(key);
+        let resize = change(draft, form, move |form, count| {
+            Draft::Words(form.with_members(key, count.parse().unwrap_or(2)))
         });
         html! {
             <>
                 { number(&format!("role-{key}"), &members.len().to_string(), 2..=Config::ACCEPTORS_MAX, &resize) }
                 for (index, member) in members.iter().enumerate() {
                     <label class="field" data-owner={index.to_string()}>
-                        { say(wish, &[("name", Arg::Text(crate::text::node_label(&member.name)))]) }
-                        { text(member.wants.as_ref().map_or("", |value| value.as_str()), &hint(key), change(draft, words, move |words, value| {
-                            Draft::Words(words.with_wish(key, index, &value))
+                        { say(label_key, &[("name", Arg::Text(crate::text::node_label(&member.name)))]) }
+                        { text(member.wants.as_ref().map_or("", |value| value.as_str()), &hint(key), change(draft, form, move |form, value| {
+                            Draft::Words(form.with_wish(key, index, &value))
                         })) }
                     </label>
                 }
@@ -161,27 +161,28 @@ fn words_fields(draft: &Callback<Draft>, words: &WordsDraft) -> Html {
         }
     };
     // The termination protocol is an addition, and not a rule to switch off.
-    let is_rule = |key: &str| key != "termination" && words.rules().any(|rule| rule == key);
+    let is_rule = |key: &str| key != "termination" && form.rules().any(|rule| rule == key);
     let one = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
-        let set = change(draft, words, move |words, value| Draft::Words(words.with(key, &value)));
+        let set = change(draft, form, move |form, value| Draft::Words(form.with(key, &value)));
         rule(key, value, options, set)
     };
     html! {
         <>
-            { for words.settings().filter(|setting| !is_rule(setting.0)).map(field) }
-            if words.rules().any(is_rule) {
-                { rules(words.settings().filter(|setting| is_rule(setting.0)).map(one)) }
+            { for form.settings().filter(|setting| !is_rule(setting.0)).map(field) }
+            if form.rules().any(is_rule) {
+                { rules(form.settings().filter(|setting| is_rule(setting.0)).map(one)) }
             }
         </>
     }
 }
 
-/// The group of the rules that can be switched off.
+/// Renders the group of rules that can be switched off.
 fn rules(rules: impl Iterator<Item = Html>) -> Html {
-    html! { <fieldset class="rules"><legend>{ word("cluster-rules") }</legend>{ for rules }</fieldset> }
+    html! { <fieldset class="rules"><legend>{ localized("cluster-rules") }</legend>{ for rules }</fieldset> }
 }
 
-/// A rule: whether it is as it should be, the first of its options, and else what stands in its place. A number is typed.
+/// Renders a rule as a switch that is on for its first option, with a selector if it has several alternatives. A rule
+/// without options gets a text field.
 fn rule(key: &str, value: &str, options: &'static [&'static str], on: Callback<String>) -> Html {
     let Some((kept, others)) = options.split_first() else {
         return html! { <label class="field">{ say(&format!("cluster-{key}"), &[]) }{ text(value, "", on) }</label> };
@@ -202,7 +203,7 @@ fn rule(key: &str, value: &str, options: &'static [&'static str], on: Callback<S
     }
 }
 
-/// The settings that are numbers of nodes.
+/// The settings that are node counts, with their ranges.
 const COUNTS: [(&str, RangeInclusive<usize>); 5] = [
     ("replicas", 1..=Config::ACCEPTORS_MAX),
     ("servers", 1..=Config::ACCEPTORS_MAX),
@@ -211,10 +212,10 @@ const COUNTS: [(&str, RangeInclusive<usize>); 5] = [
     ("acceptors", 1..=Config::ACCEPTORS_MAX),
 ];
 
-/// The settings that are lists of nodes, each with what one of them is set up to do.
+/// The settings that are member lists, each with the catalogue key of a member's label.
 const MEMBERS: [(&str, &str); 2] = [("servers", "cluster-member-wants"), ("participants", "cluster-vote")];
 
-/// What holds where nothing is typed.
+/// Returns the placeholder of an empty field, which shows its default.
 fn hint(key: &str) -> String {
     match key {
         "participants" => "yes".to_owned(),
@@ -223,7 +224,7 @@ fn hint(key: &str) -> String {
     }
 }
 
-/// Changes the draft as it is now, by what is typed or chosen.
+/// Returns a callback that applies a typed or selected value to the current draft.
 fn change<T: Clone + 'static>(
     draft: &Callback<Draft>,
     now: &T,
@@ -233,7 +234,7 @@ fn change<T: Clone + 'static>(
     Callback::from(move |value: String| draft.emit(to(&now, value)))
 }
 
-/// The settings with a few possible values.
+/// The settings with a fixed set of values.
 const CHOICES: [(&str, [&str; 2]); 5] = [
     ("numbers", ["pairs", "plain"]),
     ("notation", ["pairs", "round.server"]),
@@ -253,8 +254,8 @@ fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, index: usize) -> Html {
     html! {
         <fieldset class="proposer-row" data-owner={index.to_string()}>
             <legend>{ say("cluster-proposer", &[("name", Arg::Text(name))]) }</legend>
-            <label>{ word("cluster-wants") }{ text(wants, "", change(|proposer, value| proposer.0 = value)) }</label>
-            <label>{ word("cluster-first") }{ text(first, "", change(|proposer, value| proposer.1 = value)) }</label>
+            <label>{ localized("cluster-wants") }{ text(wants, "", change(|proposer, value| proposer.0 = value)) }</label>
+            <label>{ localized("cluster-first") }{ text(first, "", change(|proposer, value| proposer.1 = value)) }</label>
         </fieldset>
     }
 }
@@ -294,7 +295,7 @@ fn choice(name: &str, value: &str, options: &[&'static str], on: Callback<String
         }
     });
     // A protocol has the same name everywhere.
-    let words = |option: &str| match name {
+    let option_label = |option: &str| match name {
         "protocol" => say(&format!("protocol-{option}"), &[]),
         _ => say(&format!("option-{name}-{option}").replace('.', "-"), &[]),
     };
@@ -302,7 +303,7 @@ fn choice(name: &str, value: &str, options: &[&'static str], on: Callback<String
         <label class="field"><span>{ say(&format!("cluster-{name}"), &[]) }</span>
             <select {onchange}>
                 for option in options {
-                    <option value={*option} selected={value == *option}>{ words(option) }</option>
+                    <option value={*option} selected={value == *option}>{ option_label(option) }</option>
                 }
             </select>
         </label>

@@ -1,4 +1,4 @@
-//! The view beside the stage, with its tabs: the grid, the space–time diagram, the steps in words, and others.
+//! The view beside the stage, with its tabs: the grid, the space–time diagram, the log, and others.
 
 use super::grid::GridView;
 use super::icons::icon;
@@ -8,7 +8,7 @@ use super::rules::rules_page;
 use super::runs::runs_panel;
 use super::specification::spec_page;
 use super::timeline::{Timeline, in_pieces};
-use super::words::{flag, nothing, phrase, unknown, word};
+use super::words::{flag, nothing, localized_attr, unknown, localized};
 use crate::app::{Action, AppState, LaneChange, LayoutChange, Session, TimeChange, TimeTab, TimeView};
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};
@@ -18,7 +18,7 @@ use crate::ui::store::{Dispatch, StateProps, send, target_attribute, use_dispatc
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The region Space–time of the run that is looked at.
+/// The space–time panel of the open run.
 #[component]
 pub fn Companion(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
@@ -26,9 +26,9 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
     let time = state.time_in_sight();
     let toggle = if time.is_open { "time-hide" } else { "time-show" };
     html! {
-        <section class="spacetime" aria-label={phrase("region-time")} data-open={flag(time.is_open)}>
+        <section class="spacetime" aria-label={localized_attr("region-time")} data-open={flag(time.is_open)}>
             <header class="time-head">
-                <h2 class="tag">{ word("region-time") }</h2>
+                <h2 class="tag">{ localized("region-time") }</h2>
                 if time.is_open {
                     { tabs(dispatch, state, session) }
                     if time.tab == TimeTab::Diagram && !state.shows_grid() {
@@ -73,7 +73,7 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
             log_list(dispatch, &rows, history.position(), marks, session.knowledge().as_ref())
         }
         TimeTab::Runs => html! {
-            <div class="runs-page" tabindex="0" role="group" aria-label={phrase("time-runs")}>
+            <div class="runs-page" tabindex="0" role="group" aria-label={localized_attr("time-runs")}>
                 { runs_panel(dispatch, session) }
                 { for session.compared().map(|(a, b)| pair(dispatch, session, time, a, b)) }
             </div>
@@ -86,12 +86,12 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
     }
 }
 
-/// Brings what belongs to the present step in sight.
+/// Scrolls the current step's entry into view.
 pub fn reveal_step(tab: TimeTab) {
     match tab {
         TimeTab::Log | TimeTab::Rules => browser::reveal(":is(.log, .rules-page) [aria-current]"),
         TimeTab::Spec => {
-            // Of the lit lines the last first, so that in the end the first is in sight.
+            // Reveal the last highlighted line first, so that the first one ends up visible.
             browser::reveal(".spec-line[data-lit=true]:not(:has(+ [data-lit=true]))");
             browser::reveal(".spec-line[data-lit=true]");
         }
@@ -114,7 +114,7 @@ fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
     };
     let others = TimeTab::ALL.into_iter().filter(|&it| it != TimeTab::Diagram && has(it)).map(tab);
     html! {
-        <div class="tabs" role="group" aria-label={phrase("time-tabs")}>
+        <div class="tabs" role="group" aria-label={localized_attr("time-tabs")}>
             if let Some(kind) = state.grid_kind() {
                 <button type="button" class="small" aria-pressed={flag(state.shows_grid())}
                     onclick={send(dispatch, LayoutChange::ShowGrid)}>{ kind.title() }</button>
@@ -124,7 +124,7 @@ fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
                 { for others }
             } else {
                 <details class="popover">
-                    <summary class="small">{ word("time-more") }</summary>
+                    <summary class="small">{ localized("time-more") }</summary>
                     <div>{ for others }</div>
                 </details>
             }
@@ -144,14 +144,14 @@ fn tools(dispatch: &Dispatch, session: &Session, time: &TimeView) -> Html {
         <div class="time-tools">
             { zoom(false) }
             { zoom(true) }
-            <button type="button" class="small" aria-pressed={time.follows.to_string()} title={phrase("time-follow-hint")}
-                onclick={send(dispatch, Action::Time(TimeChange::Follow))}>{ word("time-follow") }</button>
+            <button type="button" class="small" aria-pressed={time.follows.to_string()} title={localized_attr("time-follow-hint")}
+                onclick={send(dispatch, Action::Time(TimeChange::Follow))}>{ localized("time-follow") }</button>
             { lane_menu(session) }
         </div>
     }
 }
 
-/// Which lanes are shown, in which order.
+/// Renders the menu that hides, shows and reorders lanes.
 fn lane_menu(session: &Session) -> Html {
     let view = session.view();
     let named = |(node, is_shown)| (node, is_shown, view.notation().node(node));
@@ -175,20 +175,20 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
     let dispatch = &use_dispatch();
 
     let action = |node: NodeId, change: LaneChange| Action::Time(TimeChange::Lane(node, change));
-    let words = |key: &str, name: &str| say(key, &[("node", Arg::from(name))]);
-    // The last one stays.
+    let describe = |key: &str, name: &str| say(key, &[("node", Arg::from(name))]);
+    // The last visible lane cannot be hidden.
     let is_only = lanes.iter().filter(|lane| lane.1).count() == 1;
     let row = |(node, is_shown, name): &(NodeId, bool, String)| {
         let node = *node;
         html! {
             <li key={node.0}>
                 <label><input type="checkbox" checked={*is_shown} disabled={*is_shown && is_only} onchange={send(dispatch, action(node, LaneChange::Toggle))} />{ name }</label>
-                <button type="button" class="icon" aria-label={words("lane-up", name)} onclick={send(dispatch, action(node, LaneChange::Up))}>{ icon("up") }</button>
-                <button type="button" class="icon" aria-label={words("lane-down", name)} onclick={send(dispatch, action(node, LaneChange::Down))}>{ icon("down") }</button>
+                <button type="button" class="icon" aria-label={describe("lane-up", name)} onclick={send(dispatch, action(node, LaneChange::Up))}>{ icon("up") }</button>
+                <button type="button" class="icon" aria-label={describe("lane-down", name)} onclick={send(dispatch, action(node, LaneChange::Down))}>{ icon("down") }</button>
             </li>
         }
     };
-    // The last group stays, too.
+    // The last visible group cannot be hidden.
     let is_last = groups.iter().filter(|group| group.1).count() == 1;
     let group = |&(role, is_shown): &(Role, bool)| {
         html! {
@@ -197,7 +197,7 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
     };
     html! {
         <details class="popover">
-            <summary class="small">{ word("time-lanes") }</summary>
+            <summary class="small">{ localized("time-lanes") }</summary>
             <div>
                 <div class="lane-groups">{ for groups.iter().map(group) }</div>
                 <ul class="lane-list">{ for lanes.iter().map(row) }</ul>
@@ -206,7 +206,7 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
     }
 }
 
-/// The steps in words; each goes to its moment.
+/// Renders the log. Clicking a step goes to its moment.
 fn log_list(
     dispatch: &Dispatch,
     rows: &[JournalRow],
@@ -215,9 +215,9 @@ fn log_list(
     known: Option<&Knowledge>,
 ) -> Html {
     html! {
-        <ol class="log" tabindex="0" aria-label={phrase("time-log")}>
+        <ol class="log" tabindex="0" aria-label={localized_attr("time-log")}>
             if rows.is_empty() {
-                <li class="quiet">{ word("step-start") }</li>
+                <li class="quiet">{ localized("step-start") }</li>
             }
             for row in rows {
                 <li key={row.moment.0} data-target={row.target.map(target_attribute)} data-future={flag(row.at > now)}

@@ -10,8 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A drawing in pieces. Messages in it that are on their way can be acted on. A piece about which nothing has changed
-/// is passed over.
+/// Renders a drawing in pieces, skipping those that have not changed. Messages in flight can be selected.
 pub fn drawing(dispatch: &Dispatch, pieces: &[Rc<Piece>], marks: Marks) -> Html {
     let piece = |piece: &Rc<Piece>| {
         html! { <PieceView key={piece.key} piece={Rc::clone(piece)} marks={marks_within(piece, marks)} /> }
@@ -32,7 +31,7 @@ pub fn drawing(dispatch: &Dispatch, pieces: &[Rc<Piece>], marks: Marks) -> Html 
     }
 }
 
-/// A figure of a lesson: nothing in it can be acted on, and a screen reader says it as a whole.
+/// Renders a lesson's figure. It is not interactive, and screen readers announce it as a single image.
 pub fn illustration(figure: &Illustration) -> Html {
     let size = figure.drawing.size;
     html! {
@@ -42,31 +41,31 @@ pub fn illustration(figure: &Illustration) -> Html {
     }
 }
 
-/// Words of a drawing once more, above what covers them.
-pub fn words_above(part: &Part) -> Html {
+/// Renders a copy of a drawing's label above the element that covers it.
+pub fn label_above(part: &Part) -> Html {
     html! { <svg class="above" aria-hidden="true" key={part.key}>{ part_html(part, Marks::default()) }</svg> }
 }
 
-/// Selects the message on its way that an event is at, and says whether it is at one.
+/// Selects the in-flight message that an event targets. Returns whether there is one.
 fn select(dispatch: &Dispatch, event: &Event) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let arrow = element.and_then(|element| element.closest("[role=button]").ok().flatten());
     let Some(target) = arrow.and_then(|arrow| target_of(&arrow)) else { return false };
-    // The plot behind would travel.
+    // Otherwise the plot behind the message would handle the click and move the cursor.
     event.stop_propagation();
     dispatch.dispatch(Action::SelectInDiagram(target));
     true
 }
 
-/// The marks as far as a piece shows what is marked: the others stay as they are when something lights up.
+/// Keeps only the marks whose targets are in this piece, so that highlighting does not re-render the other pieces.
 fn marks_within(piece: &Piece, marks: Marks) -> Marks {
     let shown = |mark: Option<Target>| mark.filter(|_| piece.parts.iter().any(|part| part.target == mark));
     Marks { selected: shown(marks.selected), lit: shown(marks.lit) }
 }
 
-/// What the style sheets know of an ink: its class, its kind or course, its places in the palettes.
+/// The CSS attributes of an ink: its class, kind, state and palette indices.
 #[derive(Clone, Default)]
-struct Look {
+struct Style {
     class: &'static str,
     kind: Option<&'static str>,
     state: Option<&'static str>,
@@ -74,19 +73,19 @@ struct Look {
     value: Option<AttrValue>,
 }
 
-fn look(ink: Ink) -> Look {
-    let plain = |class: &'static str| Look { class, ..Look::default() };
-    let of_owner = |class, owner: Option<usize>| Look { owner: owner.map(slot_attribute), ..plain(class) };
-    let of_value = |class, value: usize| Look { value: Some(slot_attribute(value)), ..plain(class) };
+fn style_of(ink: Ink) -> Style {
+    let plain = |class: &'static str| Style { class, ..Style::default() };
+    let of_owner = |class, owner: Option<usize>| Style { owner: owner.map(slot_attribute), ..plain(class) };
+    let of_value = |class, value: usize| Style { value: Some(slot_attribute(value)), ..plain(class) };
     match ink {
         Ink::Ground => plain("ink-ground"),
         Ink::Lane => plain("ink-lane"),
         Ink::LaneDown => plain("ink-lane-down"),
         Ink::LaneName(owner) => of_owner("ink-lane-name", owner),
         Ink::Flight(kind, course) => {
-            Look { kind: Some(kind.key()), state: Some(course.key()), ..plain("ink-flight") }
+            Style { kind: Some(kind.key()), state: Some(course.key()), ..plain("ink-flight") }
         }
-        Ink::Head(kind) => Look { kind: Some(kind.key()), ..plain("ink-head") },
+        Ink::Head(kind) => Style { kind: Some(kind.key()), ..plain("ink-head") },
         Ink::Label => plain("ink-label"),
         Ink::Copy => plain("ink-copy"),
         Ink::Lost => plain("ink-lost"),
@@ -96,7 +95,7 @@ fn look(ink: Ink) -> Look {
         Ink::ValueText => plain("ink-value-text"),
         Ink::Chosen(slot) => of_value("ink-chosen", slot),
         Ink::ChosenText => plain("ink-chosen-text"),
-        Ink::Sign(sign) => Look { state: Some(sign.key()), ..plain("ink-sign") },
+        Ink::Sign(sign) => Style { state: Some(sign.key()), ..plain("ink-sign") },
         Ink::Band => plain("ink-band"),
         Ink::BandText => plain("ink-band-text"),
         Ink::Scale => plain("ink-scale"),
@@ -105,28 +104,27 @@ fn look(ink: Ink) -> Look {
         Ink::CardName => plain("ink-card-name"),
         Ink::Approval => plain("ink-approval"),
         Ink::Quiet => plain("ink-quiet"),
-        // What only the drawing of the stage has; on the page the stage is made of buttons.
+        // The remaining inks occur only in pictures of the stage. On the page, the stage is made of buttons.
         _ => plain(""),
     }
 }
 
-/// A part: an element with its looks; one that says something or can be acted on is a group with a title and room for
-/// the pointer.
+/// Renders a part as one styled element. A part with a target becomes a group with a title and a larger hit area.
 fn part_html(part: &Part, marks: Marks) -> Html {
-    let look = look(part.ink);
+    let style = style_of(part.ink);
     let unknown = part.is_unknown.then_some("true");
     let key = part.key;
     let Some(target) = part.target else {
         let title = (!part.title.is_empty()).then(|| title_html(&part.title));
-        return shape_html(&part.shape, look, unknown, key, title.unwrap_or_default());
+        return shape_html(&part.shape, style, unknown, key, title.unwrap_or_default());
     };
-    let Look { class, kind, state, .. } = look;
+    let Style { class, kind, state, .. } = style;
     let is_lit = marks.lights(target) || marks.selects(target);
-    // The pointer lights what it is at, and then has time to ask for its title. All the others do without.
+    // Only the hovered part needs a title, because hovering highlights it before the tooltip appears.
     let inner = html! {
         <>
-            { shape_html(&part.shape, Look { class: "grip", ..Look::default() }, None, 1, Html::default()) }
-            { shape_html(&part.shape, Look::default(), None, 2, Html::default()) }
+            { shape_html(&part.shape, Style { class: "grip", ..Style::default() }, None, 1, Html::default()) }
+            { shape_html(&part.shape, Style::default(), None, 2, Html::default()) }
             if marks.lights(target) {
                 { title_html(&part.title) }
             }
@@ -140,14 +138,14 @@ fn part_html(part: &Part, marks: Marks) -> Html {
     }
 }
 
-fn title_html(words: &str) -> Html {
-    html! { <title>{ words }</title> }
+fn title_html(content: &str) -> Html {
+    html! { <title>{ content }</title> }
 }
 
-/// A shape as one element: words, or a path, whose single attribute says all about where it is.
-fn shape_html(shape: &Shape, look: Look, unknown: Option<&'static str>, key: u64, title: Html) -> Html {
-    let Look { class, kind, state, owner, value } = look;
-    let Shape::Text(at, anchor, words) = shape else {
+/// Renders a shape as a single element: a text, or a path whose geometry is all in one attribute.
+fn shape_html(shape: &Shape, style: Style, unknown: Option<&'static str>, key: u64, title: Html) -> Html {
+    let Style { class, kind, state, owner, value } = style;
+    let Shape::Text(at, anchor, content) = shape else {
         return html! {
             <path {class} {key} data-kind={kind} data-state={state} data-owner={owner} data-value={value}
                 data-unknown={unknown} d={outline(shape)}>{ title }</path>
@@ -158,9 +156,9 @@ fn shape_html(shape: &Shape, look: Look, unknown: Option<&'static str>, key: u64
         Anchor::Middle => "middle",
         Anchor::End => "end",
     };
-    // What is too faint to be read by eye is not read out, either.
+    // Greyed-out text is also hidden from screen readers.
     html! {
-        <text {class} {key} data-unknown={unknown} aria-hidden={unknown} x={px(at.x)} y={px(at.y)} text-anchor={anchor}>{ words }</text>
+        <text {class} {key} data-unknown={unknown} aria-hidden={unknown} x={px(at.x)} y={px(at.y)} text-anchor={anchor}>{ content }</text>
     }
 }
 
@@ -168,11 +166,11 @@ fn numbers(points: &[Point]) -> Vec<f32> {
     points.iter().flat_map(|at| [at.x, at.y]).collect()
 }
 
-/// The path of a shape.
+/// Returns the SVG path data of a shape.
 fn outline(shape: &Shape) -> String {
     let mut path = String::new();
-    let mut add = |sign: &str, numbers: &[f32]| {
-        path.push_str(sign);
+    let mut add = |command: &str, numbers: &[f32]| {
+        path.push_str(command);
         for number in numbers {
             path.extend([&px(*number), " "]);
         }
@@ -184,7 +182,7 @@ fn outline(shape: &Shape) -> String {
             add("M", &numbers(points));
             add("z", &[]);
         }
-        // Its ends are half round, or straight.
+        // The ends are either rounded or straight.
         Shape::Rect(rect, round) => {
             let end = round.min(rect.width / 2.0);
             let side = rect.width - 2.0 * end;

@@ -4,7 +4,7 @@ use super::replay::Replay;
 use crate::app::duel::{back_off, preempt, start};
 use crate::sim::History;
 use crate::text::say;
-use crate::ui::components::words::{button, phrase, word};
+use crate::ui::components::words::{button, localized_attr, localized};
 use crate::ui::store::use_language;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,15 +34,15 @@ pub fn LiveDuel() -> Html {
         None => (say("duel-status", &[("ballot", ballot.into())]), "duel-preempt", change(preempt)),
     };
     html! {
-        <section class="duel" aria-label={phrase("duel-label")}>
+        <section class="duel" aria-label={localized_attr("duel-label")}>
             <div>
                 <Replay history={Rc::clone(&run)} from=1 step_ms=420 />
-                <button type="button" aria-label={phrase(label)} onclick={advance.clone()} />
+                <button type="button" aria-label={localized_attr(label)} onclick={advance.clone()} />
             </div>
             <p>
                 <span aria-live="polite">{ status }</span>
-                { button("solid small", word(label), advance) }
-                <button type="button" class="line small" aria-disabled={chosen.map(|_| "true")} onclick={change(back_off)}>{ word("duel-back-off") }</button>
+                { button("solid small", localized(label), advance) }
+                <button type="button" class="line small" aria-disabled={chosen.map(|_| "true")} onclick={change(back_off)}>{ localized("duel-back-off") }</button>
             </p>
         </section>
     }

@@ -2,14 +2,14 @@
 
 use super::card::{dots, value_pill};
 use super::icons::icon;
-use super::words::{flag, nothing, phrase, word};
+use super::words::{flag, nothing, localized_attr, localized};
 use crate::app::Action;
 use crate::scene::{self, CellState, Emphasis, GridCell, GridKind, GridRow, GridWindow};
 use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// With more rows, a cell's words share a line and empty columns give way.
+/// With more rows than this, a cell's text shares one line and empty columns shrink.
 const ROOMY_ROWS_MAX: usize = 6;
 
 #[component]
@@ -31,7 +31,7 @@ pub fn GridView(StateProps { state }: &StateProps) -> Html {
     let turn = |label: &str, first: Option<usize>| {
         let page = page.clone();
         let onclick = move |_| page.set(first.map(|first| ((run, cursor), first)));
-        html! { <button type="button" class="line small" disabled={first.is_none()} {onclick}>{ word(label) }</button> }
+        html! { <button type="button" class="line small" disabled={first.is_none()} {onclick}>{ localized(label) }</button> }
     };
     let can_select = window.selected.is_none() && grid.rows.iter().any(|row| row.ballot.is_some());
     html! {
@@ -43,14 +43,14 @@ pub fn GridView(StateProps { state }: &StateProps) -> Html {
             }
             <p class="grid-notes" aria-live={window.selected.map(|_| "polite")}>{ grid.notes.join(" ") }</p>
             if can_select {
-                <p class="quiet">{ word("grid-explain") }</p>
+                <p class="quiet">{ localized("grid-explain") }</p>
             }
         </div>
     }
 }
 
-/// A grid without controls.
-pub fn still_grid(mut grid: scene::Grid) -> Html {
+/// Renders a grid without controls.
+pub fn static_grid(mut grid: scene::Grid) -> Html {
     for row in &mut grid.rows {
         row.ballot = None;
         row.cells.iter_mut().for_each(|cell| cell.step = None);
@@ -108,10 +108,10 @@ fn Cell(CellProps { cell }: &CellProps) -> Html {
     let dispatch = use_dispatch();
     let (emphasis, remark) = match cell.emphasis {
         Some(Emphasis::Latest) => {
-            ("latest", html! { <span class="visually-hidden">{ word("grid-latest") }</span> })
+            ("latest", html! { <span class="visually-hidden">{ localized("grid-latest") }</span> })
         }
         Some(Emphasis::Conflict) => {
-            ("conflict", html! { <small class="conflict">{ word("grid-conflict") }</small> })
+            ("conflict", html! { <small class="conflict">{ localized("grid-conflict") }</small> })
         }
         Some(Emphasis::Evidence) => ("evidence", Html::default()),
         None => ("none", Html::default()),
@@ -131,7 +131,7 @@ fn Cell(CellProps { cell }: &CellProps) -> Html {
     html! {
         <td data-state={cell.state.key()} data-emphasis={emphasis} data-value={cell.value.as_ref().map(|value| slot_attribute(value.slot))}>
             if let Some(step) = cell.step {
-                <button type="button" title={phrase("grid-go")} onclick={send(&dispatch, Action::TravelTo(step))}>{ content }</button>
+                <button type="button" title={localized_attr("grid-go")} onclick={send(&dispatch, Action::TravelTo(step))}>{ content }</button>
             } else {
                 <span>{ content }</span>
             }

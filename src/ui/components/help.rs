@@ -1,8 +1,8 @@
 //! The help dialog: keyboard shortcuts and a legend for the stage.
 
-use super::dialog::{sheet, use_modal};
+use super::dialog::{modal_dialog, use_modal};
 use super::offline::about;
-use super::words::{button, leaf, word};
+use super::words::{button, leaf, localized};
 use crate::app::{Action, commands};
 use crate::share::{Route, write_route};
 use crate::text::{Terms, in_english, say};
@@ -15,16 +15,16 @@ pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
     let session = state.session();
     let kinds = session.map(|session| session.history.world().setup().cluster().kinds());
     let terms = session.map_or(Terms::Standard, |session| session.terms);
-    let (has_letters, kinds) = (!state.progress.lacks_letters, kinds.unwrap_or_default());
+    let (has_single_keys, kinds) = (!state.progress.lacks_letters, kinds.unwrap_or_default());
     let dispatch = use_dispatch();
     let dialog = use_modal();
     let body = html! {
             <div class="help-body" tabindex="0">
                 <section>
-                    { leaf("h3", "", word("help-keys")) }
+                    { leaf("h3", "", localized("help-keys")) }
                     <label class="letters">
-                        <input type="checkbox" checked={has_letters} onchange={send(&dispatch, Action::Letters)} />
-                        { word("help-letters") }
+                        <input type="checkbox" checked={has_single_keys} onchange={send(&dispatch, Action::Letters)} />
+                        { localized("help-letters") }
                     </label>
                     <dl class="keys">
                         for command in commands() {
@@ -35,7 +35,7 @@ pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
                 </section>
                 <section>
                     if !kinds.is_empty() {
-                        { leaf("h3", "", word("help-messages")) }
+                        { leaf("h3", "", localized("help-messages")) }
                     }
                     <ul class="legend">
                         for kind in &kinds {
@@ -46,26 +46,26 @@ pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
                             </li>
                         }
                     </ul>
-                    { leaf("h3", "", word("help-hands")) }
-                    { leaf("p", "", word("help-hands-text")) }
+                    { leaf("h3", "", localized("help-hands")) }
+                    { leaf("p", "", localized("help-hands-text")) }
                     <p class="actions">
-                        { button("line", word("tour-again"), send(&dispatch, Action::Tour(true))) }
-                        <a class="button line" href={write_route(&Route::Glossary(String::new()))}>{ word("help-glossary") }</a>
+                        { button("line", localized("tour-again"), send(&dispatch, Action::Tour(true))) }
+                        <a class="button line" href={write_route(&Route::Glossary(String::new()))}>{ localized("help-glossary") }</a>
                     </p>
                     { about() }
                 </section>
             </div>
     };
-    sheet(&dispatch, &dialog, "help", &say("help-title", &[]), body)
+    modal_dialog(&dispatch, &dialog, "help", &say("help-title", &[]), body)
 }
 
-/// Keys by the names that stand on them where the language is spoken.
+/// Translates key names to the labels on a keyboard for the current language.
 fn key_names(shown: &str) -> String {
     let names = || say("help-key-names", &[]);
-    let (english, ours) = (in_english(names), names());
+    let (english, local) = (in_english(names), names());
     let name = |key: &str| {
-        let mut pairs = english.split(' ').zip(ours.split(' '));
-        pairs.find(|(name, _)| *name == key).map_or(key, |(_, ours)| ours).to_owned()
+        let mut pairs = english.split(' ').zip(local.split(' '));
+        pairs.find(|(name, _)| *name == key).map_or(key, |(_, local)| local).to_owned()
     };
     shown.split(' ').map(name).collect::<Vec<_>>().join(" ")
 }

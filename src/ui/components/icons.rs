@@ -1,8 +1,8 @@
-//! Icons, as SVG paths on a grid of 16.
+//! Icons, as SVG paths on a 16 × 16 grid.
 
 use yew::prelude::*;
 
-/// An icon in the colour of its text. It has no name of its own: the button around it does.
+/// Renders an icon in the current text colour. It has no accessible name, so the enclosing button must have one.
 pub fn icon(name: &str) -> Html {
     let path = match name {
         "first" => "M3 3v10M13 3 6 8l7 5z",
@@ -52,7 +52,7 @@ pub fn icon(name: &str) -> Html {
     }
 }
 
-/// The brand's picture: two proposers and what they agree on.
+/// Renders the logo: two proposers and their chosen value.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 22 22" width="22" height="22" aria-hidden="true">

@@ -1,7 +1,7 @@
 //! Lists local steps, messages in flight and timers, with their actions.
 
 use super::icons::icon;
-use super::words::{button, flag, leaf, phrase, unknown, word};
+use super::words::{button, flag, leaf, localized_attr, unknown, localized};
 use crate::app::Action;
 use crate::scene::{InFlight, Knowledge, Marks, MessageRow, Target};
 use crate::sim::Event;
@@ -9,7 +9,7 @@ use crate::text::say;
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
-/// The region In flight: its lists, what is selected, what lights up, and what the node that is asked can know.
+/// Renders the In flight region with its selection and highlight. Entries unknown to the inspected node are greyed out.
 pub fn in_flight_region(
     dispatch: &Dispatch,
     list: &InFlight,
@@ -17,17 +17,17 @@ pub fn in_flight_region(
     known: Option<&Knowledge>,
     has_digits: bool,
 ) -> Html {
-    // While a question is open the digits answer it.
+    // While a question is open, the digit keys answer it.
     let digit = |at: usize| digit(if has_digits { at } else { usize::MAX });
-    // What another node is about to do nobody can know.
+    // A node cannot know what another node is about to do.
     let is_others = |event: &Event| unknown(known, |known| event.node() != Some(known.knower));
     let (steps, messages) = (list.steps.len(), list.messages.len());
     let hidden = list.count.saturating_sub(messages);
     html! {
-        <section class="block" aria-label={phrase("region-in-flight")}>
+        <section class="block" aria-label={localized_attr("region-in-flight")}>
             { leaf("h3", "", say("in-flight-title", &[("count", list.count.to_string().into())])) }
             if list.count == 0 {
-                { leaf("p", "quiet", word("in-flight-none")) }
+                { leaf("p", "quiet", localized("in-flight-none")) }
             }
             <ul class="rows">
                 for (index, offer) in list.steps.iter().enumerate() {
@@ -48,7 +48,7 @@ pub fn in_flight_region(
                         { icon("fire") }{ leaf("span", "row-label", &timer.label) }
                         <span class="go">
                             <button type="button" class="line small" aria-label={say("fire-label", &[("timer", timer.label.as_str().into())])}
-                                onclick={send(dispatch, Action::Do(timer.event.clone()))}>{ word("offer-fire") }</button>
+                                onclick={send(dispatch, Action::Do(timer.event.clone()))}>{ localized("offer-fire") }</button>
                         </span>
                     </li>
                 }
@@ -57,7 +57,7 @@ pub fn in_flight_region(
     }
 }
 
-/// The key that lets this happen, for the first nine.
+/// Renders the digit shortcut of an entry. Only the first nine entries have one.
 fn digit(at: usize) -> Html {
     if at < 9 {
         html! { <kbd class="digit" aria-hidden="true">{ at + 1 }</kbd> }
@@ -88,7 +88,7 @@ fn message_item(
                         { leaf("span", "copy", "×2") }
                     }
                     if row.is_held {
-                        { leaf("span", "held", word("row-held")) }
+                        { leaf("span", "held", localized("row-held")) }
                     }
                     { " " }<span class="route">{ &row.route }</span></span>
             </button>

@@ -2,7 +2,7 @@
 
 use super::icons::icon;
 use super::links::{Links, link_list};
-use super::words::{flag, leaf, nothing, phrase, unknown, word};
+use super::words::{flag, leaf, nothing, localized_attr, unknown, localized};
 use crate::app::Action;
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, NodeId, Role, Value};
@@ -14,7 +14,8 @@ use crate::ui::store::{Dispatch, StateProps, send, target_attribute, use_dispatc
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The region Inspector: the selected node, if one is, and the last step; grey if the node that is asked can't know of it.
+/// The Inspector region: the selected node or message, and the last step. Anything unknown to the inspected node is
+/// greyed out.
 #[component]
 pub fn Inspector(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
@@ -32,9 +33,9 @@ pub fn Inspector(StateProps { state }: &StateProps) -> Html {
     };
     let is_unknown = unknown(known, |known| !known.knows_step(session.history.position()));
     html! {
-        <section class="block" aria-label={phrase("region-inspector")}>
+        <section class="block" aria-label={localized_attr("region-inspector")}>
             { node }
-            { leaf("h3", "", word("inspector-why")) }
+            { leaf("h3", "", localized("inspector-why")) }
             <p class="why" data-unknown={is_unknown}>{ marked(&step.sentence, &met) }</p>
             for reason in &step.reasons {
                 { leaf("p", "source", &reason.source) }
@@ -51,7 +52,7 @@ fn node_view(
     known: Option<&Knowledge>,
     met: &Met,
 ) -> Html {
-    let is_asked = known.is_some_and(|known| known.knower == node);
+    let is_inspected = known.is_some_and(|known| known.knower == node);
     let is_stale = unknown(known, |known| known.knower != node);
     let panel = scene::node_panel(view, node);
     let offers = scene::offers(view, Target::Node(node));
@@ -60,7 +61,7 @@ fn node_view(
         <div class="node-view" data-target={target_attribute(Target::Node(node))}>
             <h3>{ &panel.title }
                 if panel.is_down {
-                    { " · " }{ word("card-down") }
+                    { " · " }{ localized("card-down") }
                 }
             </h3>
             <dl class="fields" data-unknown={is_stale}>
@@ -68,8 +69,8 @@ fn node_view(
                     <div data-changed={flag(field.is_changed)}>
                         <dt>{ marked(&field.label, met) }
                             if field.is_stable {
-                                <span class="stable" title={phrase("field-stable")}>{ icon("disk") }
-                                    { leaf("span", "visually-hidden", word("field-stable")) }</span>
+                                <span class="stable" title={localized_attr("field-stable")}>{ icon("disk") }
+                                    { leaf("span", "visually-hidden", localized("field-stable")) }</span>
                             }
                         </dt>
                         { leaf("dd", "", &field.value) }
@@ -79,8 +80,8 @@ fn node_view(
             { leaf("p", "quiet", &panel.storage) }
             <p class="actions">
                 { super::offers::buttons(dispatch, &offers, "line small") }
-                <button type="button" class="line small" aria-pressed={flag(is_asked)} title={phrase("know-hint")}
-                    onclick={send(dispatch, Action::Know((!is_asked).then_some(node)))}>{ word("know") }</button>
+                <button type="button" class="line small" aria-pressed={flag(is_inspected)} title={localized_attr("know-hint")}
+                    onclick={send(dispatch, Action::Know((!is_inspected).then_some(node)))}>{ localized("know") }</button>
             </p>
             if takes_requests {
                 <Propose {node} label={propose_label(view.setup().role(node))} />
@@ -111,7 +112,7 @@ pub struct ProposeProps {
     label: &'static str,
 }
 
-/// What a node of this role is asked for.
+/// Returns the catalogue key of the request field's label for a role.
 fn propose_label(role: Role) -> &'static str {
     match role {
         Role::Participant => "propose-vote",
@@ -119,7 +120,7 @@ fn propose_label(role: Role) -> &'static str {
     }
 }
 
-/// Asks a proposer for a value that the person types.
+/// A form that asks a node to propose a typed value.
 #[component]
 pub fn Propose(props: &ProposeProps) -> Html {
     use_language();
@@ -138,15 +139,15 @@ pub fn Propose(props: &ProposeProps) -> Html {
     };
     html! {
         <form class="propose" {onsubmit}>
-            <label>{ word(props.label) }
+            <label>{ localized(props.label) }
                 <input ref={field} type="text" maxlength={Value::LENGTH_MAX.to_string()} required={true} autocomplete="off" />
             </label>
-            <button type="submit" class="line small">{ word("propose-button") }</button>
+            <button type="submit" class="line small">{ localized("propose-button") }</button>
         </form>
     }
 }
 
-/// Starts phase 1 in a round of the user's choice.
+/// A form that starts phase 1 in a round of the user's choice.
 #[component]
 fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
     use_language();
@@ -160,8 +161,8 @@ fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
     };
     html! {
         <form class="propose" {onsubmit}>
-            <label>{ word(label) }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
-            <button type="submit" class="line small">{ word("prepare-round-button") }</button>
+            <label>{ localized(label) }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
+            <button type="submit" class="line small">{ localized("prepare-round-button") }</button>
         </form>
     }
 }

@@ -1,7 +1,7 @@
 //! The lesson panel: narration, the current question and the list of parts.
 
 use super::author::{author_bar, author_field};
-use super::words::{button, flag, leaf, phrase, tongue, word};
+use super::words::{button, flag, leaf, localized_attr, lang_attr, localized};
 use super::{drawing, prose, quiz};
 use crate::app::{Action, AppState, Author, LayoutChange, LessonPage, Page};
 use crate::lesson::{Figure, Item, Part};
@@ -12,17 +12,16 @@ use crate::ui::platform::browser;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use yew::prelude::*;
 
-/// What the region shows.
 #[derive(Clone, Properties)]
 pub struct LessonProps {
-    /// The lesson.
+    /// The open lesson.
     pub page: LessonPage,
-    /// What its author does, if it is the lesson that somebody writes here.
+    /// The editor's state, if this is a custom lesson.
     pub author: Option<Author>,
 }
 
 impl PartialEq for LessonProps {
-    /// The region depends on the stop, the answers and the path, not on the whole history.
+    /// The panel depends on the stop, the answers and the path, not on the whole history.
     fn eq(&self, other: &Self) -> bool {
         let (a, b) = (&self.page, &other.page);
         self.author == other.author
@@ -33,16 +32,16 @@ impl PartialEq for LessonProps {
     }
 }
 
-/// The region Lesson.
+/// The lesson panel.
 #[component]
 pub fn LessonPanel(props: &LessonProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let page = &props.page;
-    // What is new may lie out of sight: below, in a long part and on a phone; above, where a part begins.
+    // New content may be out of view: below in a long part or on a phone, and above when a part begins.
     let is_start = page.stop == page.first_stop(page.at().part);
-    let told = (page.is_told, page.answers.len());
-    use_effect_with((page.at().part, page.visible().len(), told, is_start), |(.., is_start)| {
+    let answered = (page.is_told, page.answers.len());
+    use_effect_with((page.at().part, page.visible().len(), answered, is_start), |(.., is_start)| {
         browser::reveal(if *is_start { ".lesson .eyebrow" } else { ".told > :last-child" });
         browser::reveal(".told > :last-child .explanation:last-child");
     });
@@ -51,59 +50,59 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
         ("part", Arg::from((page.at().part + 1).to_string())),
         ("parts", Arg::from(lesson.parts.len().to_string())),
     ];
-    let tongue = tongue(page.course.language);
+    let language = lang_attr(page.course.language);
     let by = lesson
         .deck
         .map_or_else(|| page.course.title().to_owned(), |deck| say("lesson-by", &[("by", deck.by.into())]));
     let met = Met::default();
-    // Where the lecture is about the duel.
+    // Offer the duel in the parts that discuss it.
     let can_duel = page.part().scenes.iter().any(|scene| scene == "R-duel");
     let print = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| print_lesson(&dispatch))
     };
     html! {
-        <section class="panel lesson" aria-label={phrase("region-lesson")}>
+        <section class="panel lesson" aria-label={localized_attr("region-lesson")}>
             <p class="eyebrow">{ by }{ " · " }{ say("lesson-place", &at) }</p>
-            <h2 lang={tongue}>{ &page.part().title }</h2>
+            <h2 lang={language}>{ &page.part().title }</h2>
             if let Some(author) = &props.author {
                 { author_bar(&dispatch, author) }
             }
             if let Some(author) = props.author.as_ref().filter(|author| author.is_open) {
                 { author_field(&dispatch, author) }
             }
-            if tongue.is_some() {
-                { leaf("p", "quiet", word("lesson-untranslated")) }
+            if language.is_some() {
+                { leaf("p", "quiet", localized("lesson-untranslated")) }
             }
-            <div class="told" lang={tongue}>
+            <div class="told" lang={language}>
                 if page.at().part == 0 {
                     { prose::blocks(&lesson.intro, &met) }
                 }
-                // By their keys they stay what they are when others come: an answer keeps the focus.
+                // Keys preserve the items when others are added, so that an answer keeps the focus.
                 for (index, item) in page.visible().iter().enumerate() {
                     <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, index, item, &met) }</>
                 }
             </div>
             if !page.is_on_path() {
                 <div class="aside-note">
-                    { leaf("p", "", word("lesson-off-path")) }
+                    { leaf("p", "", localized("lesson-off-path")) }
                     <button type="button" class="line" onclick={send(&dispatch, Action::Return)}>
-                        { word("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
+                        { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
                     </button>
                 </div>
             }
             <p class="actions">
                 <button type="button" class="line" onclick={send(&dispatch, Action::Explore)}>
-                    { word("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
+                    { localized("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
                 </button>
                 { terms_switch(&dispatch, page) }
                 if can_duel {
-                    { button("line", word("keep-duelling"), send(&dispatch, Action::KeepDuelling)) }
+                    { button("line", localized("keep-duelling"), send(&dispatch, Action::KeepDuelling)) }
                 }
-                { button("line", word("lesson-print"), print) }
+                { button("line", localized("lesson-print"), print) }
             </p>
-            { leaf("h3", "", word("lesson-steps")) }
-            <div lang={tongue}>{ parts(&dispatch, &lesson.parts, page.at().part) }</div>
+            { leaf("h3", "", localized("lesson-steps")) }
+            <div lang={language}>{ parts(&dispatch, &lesson.parts, page.at().part) }</div>
         </section>
     }
 }
@@ -129,7 +128,7 @@ pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
     drawing::illustration(&figure)
 }
 
-/// The list of parts.
+/// Renders the list of parts.
 fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
     html! {
         <ol class="steps">
@@ -147,7 +146,7 @@ fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
     }
 }
 
-/// The figure that the lesson has just shown: until the next step it stands in place of the stage.
+/// Renders the figure that the lesson has just shown. It replaces the stage until the next step.
 pub fn figure(state: &AppState) -> Option<Html> {
     let Page::Lesson(page) = &state.page else { return None };
     let is_shown = |(index, item): (usize, &Item)| match item {
@@ -158,12 +157,12 @@ pub fn figure(state: &AppState) -> Option<Html> {
     page.is_on_path().then(|| html! { <div class="hall-figure">{ figure_html(page, figure) }</div> })
 }
 
-/// The button that switches a deck's lesson to the standard terms.
+/// Renders the button that switches a deck's lesson to the standard terms.
 pub fn terms_switch(dispatch: &Dispatch, page: &LessonPage) -> Html {
     html! {
         if page.course.lesson.terms != Terms::Standard {
             <button type="button" class="line small terms" aria-pressed={flag(page.session.terms == Terms::Standard)}
-                onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ word("lesson-standard-terms") }</button>
+                onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ localized("lesson-standard-terms") }</button>
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The inspector's controls for cutting links and partitioning the network.
 
-use super::words::{button, leaf, word};
+use super::words::{button, leaf, localized};
 use crate::app::Action;
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::{View, event_words};
@@ -12,13 +12,13 @@ use yew::prelude::*;
 /// The links and nodes of a cluster.
 #[derive(Clone, PartialEq)]
 pub struct LinkList {
-    /// Labelled controls that cut or heal each link.
+    /// For each link: a label, the event that cuts or heals it, and whether it is cut.
     pub links: Vec<(String, Event, bool)>,
-    /// The nodes by name.
+    /// The nodes that can be partitioned, with their names.
     pub nodes: Vec<(NodeId, String)>,
 }
 
-/// The links and nodes of a view.
+/// Collects the links and nodes of a view.
 pub fn link_list(view: &View<'_>) -> LinkList {
     let link = |link| {
         let is_cut = view.world.cuts().contains(&link);
@@ -32,14 +32,13 @@ pub fn link_list(view: &View<'_>) -> LinkList {
     }
 }
 
-/// What the fold-out shows.
 #[derive(PartialEq, Properties)]
 pub struct LinksProps {
-    /// The links and nodes.
     pub list: LinkList,
 }
 
-/// The links and nodes as a fold-out. Which group each node is to be in is remembered here, until it is carried out.
+/// A collapsible list of links and nodes. Each node's partition group is local state until the user applies the
+/// partition.
 #[component]
 pub fn Links(props: &LinksProps) -> Html {
     use_language();
@@ -54,9 +53,9 @@ pub fn Links(props: &LinksProps) -> Html {
     html! {
         <details class="links">
             { leaf("summary", "", summary) }
-            { leaf("p", "quiet", word("links-hint")) }
+            { leaf("p", "quiet", localized("links-hint")) }
             <table class="groups">
-                { leaf("caption", "visually-hidden", word("links-groups")) }
+                { leaf("caption", "visually-hidden", localized("links-groups")) }
                 for (index, (_, name)) in props.list.nodes.iter().enumerate() {
                     <tr>
                         <th scope="row">{ name }</th>
@@ -68,14 +67,14 @@ pub fn Links(props: &LinksProps) -> Html {
                 }
             </table>
             <p class="actions">
-                { button("line small", word("links-split"), split(&dispatch, &props.list.nodes, &groups)) }
+                { button("line small", localized("links-split"), split(&dispatch, &props.list.nodes, &groups)) }
                 <button type="button" class="line small" disabled={cut == 0} onclick={send(&dispatch, Action::Do(Event::Heal))}>
-                    { word("event-heal") }
+                    { localized("event-heal") }
                 </button>
             </p>
             <ul class="link-list">
-                for (words, event, _) in &props.list.links {
-                    <li>{ button("small plain", words, send(&dispatch, Action::Do(event.clone()))) }</li>
+                for (label, event, _) in &props.list.links {
+                    <li>{ button("small plain", label, send(&dispatch, Action::Do(event.clone()))) }</li>
                 }
             </ul>
         </details>

@@ -1,7 +1,7 @@
 //! The band below the pictures: the lesson's text, its question, and the reason for the last step.
 
 use super::author::author_bar;
-use super::words::{button, nothing, phrase, tongue, word};
+use super::words::{button, nothing, localized_attr, lang_attr, localized};
 use super::{prose, quiz};
 use crate::app::{Action, AppState, Page, is_enabled};
 use crate::lesson::Item;
@@ -22,7 +22,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     });
     let Some(view) = state.view() else { return nothing() };
     let lesson = match &state.page {
-        // The editor's panel has the whole lesson.
+        // The editor's panel already shows the whole lesson.
         Page::Lesson(page) if page.course.lesson.slug != OWN || !state.author.is_open => Some(page),
         _ => None,
     };
@@ -34,22 +34,22 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     });
     // Sources cite the decks' slides, which a reader of any other lesson does not have.
     let has_sources = lesson.is_none_or(|page| page.course.lesson.deck.is_some());
-    let lang = lesson.and_then(|page| tongue(page.course.language));
+    let lang = lesson.and_then(|page| lang_attr(page.course.language));
     html! {
-        <section class="narration" aria-label={phrase("region-narration")}>
+        <section class="narration" aria-label={localized_attr("region-narration")}>
             if let Some(page) = lesson {
                 <div class="story" tabindex="0">
                     <header>
                         <h2 {lang}>{ &page.part().title }</h2>
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
-                            { button("line small", word("keep-duelling"), send(dispatch, Action::KeepDuelling)) }
+                            { button("line small", localized("keep-duelling"), send(dispatch, Action::KeepDuelling)) }
                         }
                         { super::lesson::terms_switch(dispatch, page) }
-                        { button("line small", word("command-explore"), send(dispatch, Action::Explore)) }
+                        { button("line small", localized("command-explore"), send(dispatch, Action::Explore)) }
                     </header>
                     <div class="told" {lang}>{ story }</div>
                     if !page.is_on_path() {
-                        <p>{ word("lesson-off-path") }</p>
+                        <p>{ localized("lesson-off-path") }</p>
                     }
                     if page.course.lesson.slug == OWN {
                         { author_bar(dispatch, &state.author) }
@@ -66,14 +66,14 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                 }
                 { counters(state) }
                 if is_enabled(state, "return") {
-                    { button("line small", word("command-return"), send(dispatch, Action::Return)) }
+                    { button("line small", localized("command-return"), send(dispatch, Action::Return)) }
                 }
             </div>
         </section>
     }
 }
 
-/// What the run has cost so far: in the sandbox, and in lessons that ask for it.
+/// Renders the run's costs so far, in the sandbox and in lessons that request them.
 pub fn counters(state: &AppState) -> Html {
     let is_wanted =
         !matches!(&state.page, Page::Lesson(page) if page.course.lesson.beside.as_deref() != Some("costs"));

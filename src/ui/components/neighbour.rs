@@ -1,7 +1,7 @@
 //! The Ladder tab: two diagrams that compare one schedule on adjacent rungs.
 
-use super::paired::{framed, low};
-use super::words::{button, flag, leaf, phrase, word};
+use super::paired::{framed, compact_metrics};
+use super::words::{button, flag, leaf, localized_attr, localized};
 use crate::app::{Action, Session, TimeChange, TimeView};
 use crate::scene::{self, SCHEDULE_MAX};
 use crate::share::{Route, write_route};
@@ -11,7 +11,7 @@ use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the page is drawn from. The run is told by its moments; what is in them does not change.
+/// Props that compare runs by their size and cursor, because moments are immutable.
 #[derive(Properties)]
 pub struct NeighbourProps {
     pub session: Rc<Session>,
@@ -27,7 +27,7 @@ impl NeighbourProps {
 
 impl PartialEq for NeighbourProps {
     fn eq(&self, other: &Self) -> bool {
-        let setup = |facts: &NeighbourProps| Rc::as_ptr(facts.session.history.world().setup());
+        let setup = |props: &NeighbourProps| Rc::as_ptr(props.session.history.world().setup());
         self.stamp() == other.stamp()
             && setup(self) == setup(other)
             && (self.time.looks_up, self.time.column().to_bits(), self.time.size)
@@ -35,7 +35,7 @@ impl PartialEq for NeighbourProps {
     }
 }
 
-/// The same schedule on the rung above or below.
+/// Shows the same schedule on the rung above or below.
 #[component]
 pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html {
     use_language();
@@ -53,10 +53,10 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
     };
     let pair = scene::neighbour(&session.history, session.terms, &session.lanes, time.looks_up);
     html! {
-        <div class="runs-page neighbour" tabindex="0" role="group" aria-label={phrase("time-ladder")}>
+        <div class="runs-page neighbour" tabindex="0" role="group" aria-label={localized_attr("time-ladder")}>
             <section class="block">
-                { leaf("h3", "", word("ladder-same")) }
-                <div class="tabs" role="group" aria-label={phrase("ladder-same")}>
+                { leaf("h3", "", localized("ladder-same")) }
+                <div class="tabs" role="group" aria-label={localized_attr("ladder-same")}>
                     { choice(false, "ladder-below") }
                     { choice(true, "ladder-above") }
                 </div>
@@ -65,14 +65,14 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
                     None if session.history.position() > SCHEDULE_MAX as usize => {
                         leaf("p", "quiet", say("ladder-too-long", &[("count", SCHEDULE_MAX.into())]))
                     }
-                    None => leaf("p", "quiet", word("ladder-end")),
+                    None => leaf("p", "quiet", localized("ladder-end")),
                 } }
-                <p><a href={write_route(&Route::Ladder)}>{ word("ladder-all") }</a></p>
+                <p><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
             </section>
             if let Some(pair) = &pair {
                 <div class="pair-diagrams">
                     for (diagram, title) in pair.diagrams.iter().zip(&pair.titles) {
-                        { framed(dispatch, low(time, diagram), diagram, title, None) }
+                        { framed(dispatch, compact_metrics(time, diagram), diagram, title, None) }
                     }
                 </div>
             }
@@ -80,21 +80,21 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
     }
 }
 
-/// What could not happen there, and the way there.
+/// Renders the steps that are impossible on the other rung, and a button that opens that rung.
 fn verdict(dispatch: &Dispatch, pair: &scene::Neighbour, is_above: bool) -> Html {
     html! {
         <>
             if pair.refused.is_empty() {
-                { leaf("p", "", word("ladder-all-apply")) }
+                { leaf("p", "", localized("ladder-all-apply")) }
             } else {
                 { leaf("p", "", say("ladder-some-apply", &[("count", (u32::try_from(pair.refused.len()).unwrap_or(0) + pair.hidden).into())])) }
                 <ul>
-                    for words in &pair.refused {
-                        { leaf("li", "", words) }
+                    for step in &pair.refused {
+                        { leaf("li", "", step) }
                     }
                 </ul>
             }
-            <p class="actions">{ button("line", word("ladder-go"), send(dispatch, Action::Climb { is_above })) }</p>
+            <p class="actions">{ button("line", localized("ladder-go"), send(dispatch, Action::Climb { is_above })) }</p>
         </>
     }
 }

@@ -4,7 +4,7 @@ use super::offers::menu;
 use super::rounds::RoundBar;
 use super::stage::{Scene, contents};
 use super::table::{table_region, table_switch};
-use super::words::{flag, nothing, phrase, unknown, word};
+use super::words::{flag, nothing, localized_attr, unknown, localized};
 use crate::app::{Action, Page};
 use crate::picture::decimal;
 use crate::scene::{self, Knowledge, Safety, Target, Verb};
@@ -63,8 +63,8 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
         },
     );
     html! {
-        <section class="network" aria-label={phrase("region-network")}>
-            <h2 class="tag">{ word("region-network") }</h2>
+        <section class="network" aria-label={localized_attr("region-network")}>
+            <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
             { chips(safety, knowledge.as_ref()) }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
@@ -85,25 +85,25 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// Who leads, what is chosen, and the quorum sizes.
+/// Renders status chips for the leaders, the chosen value and the quorum sizes.
 fn chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
     let chosen = safety.chosen.first().map(|choice| slot_attribute(choice.slot));
     let state = if safety.choice_holds { "sound" } else { "broken" };
-    let is_unheard = unknown(knowledge, |known| !known.knows_chosen);
-    // Who leads, and who can hear whom, is seen from outside only.
-    let is_asked = unknown(knowledge, |_| true);
+    let is_choice_unknown = unknown(knowledge, |known| !known.knows_chosen);
+    // Leadership and connectivity are visible only to an outside observer.
+    let is_unobservable = unknown(knowledge, |_| true);
     html! {
         <p class="chips">
             if let Some(leaders) = &safety.leaders_words {
-                <span class="chip" data-unknown={is_asked} data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
+                <span class="chip" data-unknown={is_unobservable} data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
             }
             if !safety.chosen_words.is_empty() {
-                <span class="chip" data-unknown={is_unheard} data-value={chosen.clone()} data-state={if chosen.is_some() { state } else { "open" }}>
+                <span class="chip" data-unknown={is_choice_unknown} data-value={chosen.clone()} data-state={if chosen.is_some() { state } else { "open" }}>
                     <i aria-hidden="true"></i>{ &safety.chosen_words }
                 </span>
             }
             if let Some(standstill) = &safety.standstill {
-                <span class="chip standing" data-unknown={is_asked} data-state="warning" title={standstill.words.clone()}>{ &standstill.short }</span>
+                <span class="chip standing" data-unknown={is_unobservable} data-state="warning" title={standstill.words.clone()}>{ &standstill.short }</span>
             }
             if !safety.quorum_words.is_empty() {
                 <span class="chip" data-state={safety.may_miss.then_some("warning")}>{ &safety.quorum_words }</span>
@@ -112,8 +112,9 @@ fn chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
     }
 }
 
-/// A click selects what it is at, or nothing. A second one on a selected message delivers it: two clicks, or Enter twice,
-/// move a run on. The stage hears for all that is on it: to hand a listener to each would cost more than to draw it.
+/// Returns the click handler that selects a target or clears the selection. Clicking a selected message delivers it, so
+/// two clicks or two presses of Enter advance the run. The stage has a single listener, because one per element would
+/// cost more than rendering them.
 fn select(dispatch: &Dispatch, selected: Option<Target>) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {

@@ -1,13 +1,13 @@
 //! Buttons for the available actions, in the stage's menu and the inspector.
 
-use super::words::phrase;
+use super::words::localized_attr;
 use crate::app::Action;
 use crate::picture::number as px;
 use crate::scene::{Offer, Point, Target};
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
-/// A button for each offer, with the key that does the same.
+/// Renders a button for each offer, with its shortcut.
 pub fn buttons(dispatch: &Dispatch, offers: &[Offer], class: &'static str) -> Html {
     let button = |offer: &Offer| {
         html! {
@@ -22,15 +22,15 @@ pub fn buttons(dispatch: &Dispatch, offers: &[Offer], class: &'static str) -> Ht
     offers.iter().map(button).collect()
 }
 
-/// What can be done with something, at a point beside it; nothing if there is nothing to do. The share of the menu to the left of
-/// that point is that of the room there, so that it is never cut off.
+/// Renders a target's menu at a point, or nothing if there are no offers. `share` is the fraction of the menu to the
+/// left of the point. It equals the fraction of the space on that side, so that the menu is never clipped.
 pub fn menu(dispatch: &Dispatch, at: Point, share: f32, target: Target, offers: &[Offer]) -> Html {
     if offers.is_empty() {
         return Html::default();
     }
     let swallow = Callback::from(|event: MouseEvent| event.stop_propagation());
     html! {
-        <div class="menu" role="toolbar" aria-label={phrase("menu-label")} onclick={swallow}
+        <div class="menu" role="toolbar" aria-label={localized_attr("menu-label")} onclick={swallow}
             data-target={target_attribute(target)} style={format!("left:{}px;top:{}px;--share:{}", px(at.x), px(at.y), px(share))}>
             { buttons(dispatch, offers, "") }
         </div>

@@ -11,39 +11,39 @@
 //! the user. Requesting it in the help dialog, or installing the page, starts it at once. Under `cargo xtask serve`,
 //! the worker removes earlier caches and unregisters itself.
 
-use super::words::{leaf, word};
+use super::words::{leaf, localized};
 use crate::text::say;
 use yew::prelude::*;
 
-/// Says that a newer version waits, and offers to go on with it.
+/// Renders the notices for an available or failed update.
 pub fn update_note() -> Html {
     html! {
         <div class="update" role="status">
             <div data-when="update">
-                { leaf("p", "", word("offline-update")) }
-                <button type="button" class="solid small" data-do="update">{ word("offline-update-now") }</button>
-                <button type="button" class="line small" data-do="later">{ word("offline-update-later") }</button>
+                { leaf("p", "", localized("offline-update")) }
+                <button type="button" class="solid small" data-do="update">{ localized("offline-update-now") }</button>
+                <button type="button" class="line small" data-do="later">{ localized("offline-update-later") }</button>
             </div>
             <div data-when="failed">
-                { leaf("p", "", word("offline-failed")) }
-                <button type="button" class="solid small" data-do="take">{ word("tools-again") }</button>
-                <button type="button" class="line small" data-do="dismiss">{ word("offline-update-later") }</button>
+                { leaf("p", "", localized("offline-failed")) }
+                <button type="button" class="solid small" data-do="take">{ localized("tools-again") }</button>
+                <button type="button" class="line small" data-do="dismiss">{ localized("offline-update-later") }</button>
             </div>
         </div>
     }
 }
 
-/// The version, and whether it works without a network.
+/// Renders the version and the offline status.
 pub fn about() -> Html {
     let version = say("offline-version", &[("version", env!("CARGO_PKG_VERSION").into())]);
     html! {
         <p class="about quiet">
             { version }
-            <span data-when="ready update later">{ word("offline-ready") }</span>
-            <span data-when="filling">{ word("offline-filling") }</span>
-            <span data-when="failed">{ word("offline-failed") }</span>
-            <button type="button" class="line small" data-when="offer failed" data-do="take">{ word("offline-take") }</button>
-            <button type="button" class="line small" data-when="update later" data-do="update">{ word("offline-update-now") }</button>
+            <span data-when="ready update later">{ localized("offline-ready") }</span>
+            <span data-when="filling">{ localized("offline-filling") }</span>
+            <span data-when="failed">{ localized("offline-failed") }</span>
+            <button type="button" class="line small" data-when="offer failed" data-do="take">{ localized("offline-take") }</button>
+            <button type="button" class="line small" data-when="update later" data-do="update">{ localized("offline-update-now") }</button>
         </p>
     }
 }

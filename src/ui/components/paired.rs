@@ -2,7 +2,7 @@
 
 use super::drawing::drawing;
 use super::timeline::{in_pieces, shifted};
-use super::words::phrase;
+use super::words::localized_attr;
 use crate::app::{Session, TimeView};
 use crate::picture::{decimal, number as px};
 use crate::scene::{self, Diagram, Marks, Metrics, Size};
@@ -10,23 +10,23 @@ use crate::sim::MomentId;
 use crate::ui::store::{Dispatch, slot_attribute};
 use yew::prelude::*;
 
-/// The diagrams of two runs, one above the other, from where they part.
+/// Renders the diagrams of two runs, one above the other, from the step where they diverge.
 pub fn pair(dispatch: &Dispatch, session: &Session, time: &TimeView, a: MomentId, b: MomentId) -> Html {
     let paired = scene::paired(&session.history, session.terms, &session.lanes, (a, b));
     let parts_at = paired.parts_at;
     let one = |(diagram, title): (Diagram, String)| {
-        framed(dispatch, low(time, &diagram), &diagram, &title, Some(parts_at))
+        framed(dispatch, compact_metrics(time, &diagram), &diagram, &title, Some(parts_at))
     };
     html! { <div class="pair-diagrams">{ for paired.diagrams.into_iter().map(one) }</div> }
 }
 
-/// As low as can be: two of them are looked at together.
-pub fn low(time: &TimeView, diagram: &Diagram) -> Metrics {
+/// Returns the metrics with the smallest height, so that two diagrams fit on screen together.
+pub fn compact_metrics(time: &TimeView, diagram: &Diagram) -> Metrics {
     Metrics::fitting(time.column(), Size { height: 0.0, ..time.size }, diagram.lanes.len())
 }
 
-/// A diagram that stands beside another one, with what it is called; from where they part it is marked. Nothing in it can
-/// be acted on: the messages and nodes of another run may have the numbers of others in this one.
+/// Renders a captioned diagram and marks the step where it diverges from another. It is not interactive, because the
+/// ids of another run's messages and nodes may mean something else in the open run.
 pub fn framed(
     dispatch: &Dispatch,
     metrics: Metrics,
@@ -43,7 +43,7 @@ pub fn framed(
     html! {
         <figure class="paired" style={format!("--u:{}", decimal(metrics.unit, 3))}>
             <figcaption>{ title }</figcaption>
-            <div class="paired-window" tabindex="0" role="group" aria-label={phrase("runs-paired")}>
+            <div class="paired-window" tabindex="0" role="group" aria-label={localized_attr("runs-paired")}>
                 <ul class="lane-names">
                     for (index, lane) in diagram.lanes.iter().enumerate() {
                         <li key={lane.node.0}>

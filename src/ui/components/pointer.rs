@@ -9,25 +9,25 @@ use std::fmt::Display;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// The overlay for the pen and the spotlight. It is cleared after each step
-/// and when the view or its size changes.
-pub fn ink(state: &AppState) -> Html {
+/// Renders the overlay for the pen and the spotlight. It is cleared after each step and when the view or its size
+/// changes.
+pub fn pointer_overlay(state: &AppState) -> Html {
     let moment = state.session().map(|session| session.history.cursor());
     match state.hall.pointer {
         Pointer::Hand => Html::default(),
         Pointer::Spotlight => html! { <Spotlight /> },
         Pointer::Pen => {
-            // What was drawn would stand beside what it was about.
+            // Changing the key clears the drawing, which would no longer line up with the picture.
             let (view, width) = (state.hall.view.key(), px(state.stage_size.width));
-            let sheet = format!("pen-{}-{view}-{width}", moment.map_or(0, |moment| moment.0));
-            html! { <Pen key={sheet} /> }
+            let drawing_key = format!("pen-{}-{view}-{width}", moment.map_or(0, |moment| moment.0));
+            html! { <Pen key={drawing_key} /> }
         }
     }
 }
 
 #[component]
 fn Spotlight() -> Html {
-    // What has the focus is lit too: whoever works by key moves the light with Tab.
+    // The spotlight also follows the focus, so that keyboard users can move it with Tab.
     let focused = || {
         let place = browser::focused()
             .filter(|_| !browser::is_focus_lost())
@@ -47,7 +47,7 @@ fn Spotlight() -> Html {
     html! { <div class="spotlight" aria-hidden="true" style={(*at).clone()} {onpointermove}></div> }
 }
 
-/// The style of a spotlight at this place.
+/// Returns the style of a spotlight at this position.
 fn light(x: impl Display, y: impl Display) -> String {
     format!("--x:{x}px;--y:{y}px")
 }
@@ -61,7 +61,7 @@ fn Pen() -> Html {
             if event.buttons() == 0 {
                 return;
             }
-            #[expect(clippy::cast_precision_loss, reason = "a place on a screen")]
+            #[expect(clippy::cast_precision_loss, reason = "screen coordinates are small")]
             let at = (event.offset_x() as f32, event.offset_y() as f32);
             let mut all = (*strokes).clone();
             match all.last_mut() {
@@ -71,7 +71,7 @@ fn Pen() -> Html {
             strokes.set(all);
         })
     };
-    // Whoever works by key reaches a thing by Tab, and frames it by Enter.
+    // Keyboard users reach an element with Tab and outline it with Enter.
     use_effect_with((*strokes).clone(), {
         let strokes = strokes.clone();
         move |_| {
@@ -99,7 +99,7 @@ fn Pen() -> Html {
     }
 }
 
-/// A dot is a stroke, too: its point stands twice.
+/// Formats a stroke's points. A single point is repeated, so that it draws a dot.
 fn points(stroke: &[(f32, f32)]) -> String {
     let all = stroke.iter().chain(stroke.first().filter(|_| stroke.len() == 1));
     all.map(|(x, y)| format!("{},{}", px(*x), px(*y))).collect::<Vec<_>>().join(" ")

@@ -6,12 +6,11 @@ use crate::text::{Met, node_label};
 use crate::ui::pages::glossary::marked;
 use yew::prelude::*;
 
-/// Blocks of prose. Terms that nobody has met yet lead to the glossary, but in code never.
+/// Renders blocks of prose. The first mention of each term links to the glossary, except in code.
 pub fn blocks(blocks: &[Block], met: &Met) -> Html {
     blocks.iter().map(|content| block(content, met)).collect()
 }
 
-/// A block of prose.
 pub fn block(block: &Block, met: &Met) -> Html {
     match block {
         Block::Paragraph(content) => match content.first().and_then(Inline::markup) {
@@ -32,7 +31,7 @@ pub fn block(block: &Block, met: &Met) -> Html {
     }
 }
 
-/// The content of a paragraph.
+/// Renders the content of a paragraph.
 pub fn inlines(content: &[Inline], met: &Met) -> Html {
     content.iter().map(|content| inline(content, met)).collect()
 }
@@ -52,7 +51,7 @@ fn inline(inline: &Inline, met: &Met) -> Html {
     }
 }
 
-/// A node's name set as code is shown as on its card: `A2` as A₂.
+/// Formats a node's name in code as on its card: `A2` becomes A₂.
 fn code_label(text: &str) -> String {
     let is_name = text.len() == 2 && text.starts_with(|c: char| c.is_ascii_uppercase());
     if is_name { node_label(text) } else { text.to_owned() }

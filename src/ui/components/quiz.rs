@@ -2,8 +2,8 @@
 
 use super::icons::icon;
 use super::prose;
-use super::words::{icon_button, leaf, phrase, word};
-use crate::app::{Action, Guess, LessonPage, feedback, supposing};
+use super::words::{icon_button, leaf, localized_attr, localized};
+use crate::app::{Action, Guess, LessonPage, feedback, introduce_supposition};
 use crate::lesson::{Exercise, Inline, Judgement, Question};
 use crate::picture::decimal;
 use crate::scene::invitation;
@@ -12,22 +12,22 @@ use crate::ui::pages::glossary::marked;
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
-/// A question as it stands.
+/// The display state of a question.
 struct Card {
     text: Html,
-    /// The answers, each with what its button does.
+    /// The answers, each with its click handler.
     answers: Vec<(Html, Callback<MouseEvent>)>,
     given: Option<usize>,
     right: Option<usize>,
     feedback: String,
-    /// Whether everybody knows.
+    /// Whether the correct answer has been revealed.
     is_told: bool,
-    /// What is said once everybody knows, in paragraphs.
+    /// The paragraphs of the explanation, shown once the answer is revealed.
     why: Vec<Html>,
 }
 
-/// A question of the lesson. Where the run itself answers it, that comes once it has. Terms lead to the glossary, but
-/// not from the answers: these are buttons, in which no link can stand.
+/// Renders a lesson's question. If the run decides the answer, the explanation waits until it has. Terms link to the
+/// glossary, except in the answers, because a button cannot contain a link.
 pub fn of_lesson(
     dispatch: &Dispatch,
     page: &LessonPage,
@@ -50,19 +50,19 @@ pub fn of_lesson(
             Inline::plain(&question.choices[choice].text)
         }),
         is_told,
-        // What nobody sees yet must not be the first mention of a term.
+        // Hidden text must not count as the first mention of a term.
         why: if is_told { why(page, item, question, met) } else { Vec::new() },
     })
 }
 
-/// What would follow if the mistake were none, with a run in which it does; then why it is one.
+/// Renders the consequence of the wrong answer, with a link to a run that shows it, followed by the explanation.
 fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<Html> {
     let setup = &page.course.lesson.setup;
     let consequence = page.consequence(item).map(|(supposed, consequence)| {
         html! {
             <>
                 if let Some(choice) = supposed {
-                    { supposing(&question.choices[choice].text) }{ " " }
+                    { introduce_supposition(&question.choices[choice].text) }{ " " }
                 }
                 { prose::inlines(&consequence.text, met) }
                 if !consequence.address.is_empty() {
@@ -74,7 +74,7 @@ fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<Ht
     consequence.into_iter().chain([prose::inlines(&question.explanation, met)]).collect()
 }
 
-/// A question about the next step. A wrong answer hears what would have had to be otherwise.
+/// Renders a prediction question. The feedback on a wrong answer explains what would have had to be different.
 pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
     let asked = &guess.prediction;
     let missed = guess.given.map(|given| asked.answers[given].missed.as_str()).unwrap_or_default();
@@ -82,7 +82,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
         let mut why = vec![marked(&asked.why, met)];
         if !missed.is_empty() {
             let watch = guess.consequence.as_ref().map(|address| {
-                html! { <>{ " " }<a href={address.clone()}>{ word("quiz-watch") }</a></> }
+                html! { <>{ " " }<a href={address.clone()}>{ localized("quiz-watch") }</a></> }
             });
             why.insert(0, html! { <>{ marked(missed, met) }{ watch.unwrap_or_default() }</> });
         }
@@ -93,7 +93,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
     };
     html! {
         <>
-            <button type="button" class="icon quiz-close" aria-label={phrase("command-close")} onclick={send(dispatch, Action::Guess)}>{ icon("close") }</button>
+            <button type="button" class="icon quiz-close" aria-label={localized_attr("command-close")} onclick={send(dispatch, Action::Guess)}>{ icon("close") }</button>
             { card(Card {
                 text: prediction(marked(&asked.question, met)),
                 answers: asked.answers.iter().enumerate().map(answer).collect(),
@@ -107,7 +107,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
     }
 }
 
-/// Disabled answers keep the focus, so a keyboard user continues from there.
+/// Renders a question with its answers. Disabled answers keep the focus, so that a keyboard user continues from there.
 /// The live region announces the result.
 fn card(card: Card) -> Html {
     let Card { given, right, is_told, .. } = card;
@@ -118,36 +118,36 @@ fn card(card: Card) -> Html {
         (false, false) => given.map(|_| "other"),
     };
     html! {
-        <div class="quiz" role="group" aria-label={phrase("quiz-label")}>
+        <div class="quiz" role="group" aria-label={localized_attr("quiz-label")}>
             <p class="quiz-question">{ card.text }</p>
             for (index, (text, onclick)) in card.answers.into_iter().enumerate() {
                 <button type="button" aria-disabled={is_closed.then_some("true")} aria-pressed={(given == Some(index)).then_some("true")}
                     data-answer={mark(index)} onclick={Some(onclick).filter(|_| !is_closed)}>
                     { leaf("kbd", "", index + 1) }
                     { leaf("span", "", text) }
-                    { mark(index).map(sign).unwrap_or_default() }
+                    { mark(index).map(mark_icon).unwrap_or_default() }
                 </button>
             }
-            for (index, words) in card.why.into_iter().enumerate().filter(|_| is_told) {
+            for (index, paragraph) in card.why.into_iter().enumerate().filter(|_| is_told) {
                 <p class="explanation">
                     if index == 0 {
                         <b>{ &card.feedback }</b>{ " " }
                     }
-                    { words }
+                    { paragraph }
                 </p>
             }
         </div>
     }
 }
 
-/// What stands behind an answer once everybody knows, for the eye and for the ear: colour alone tells nobody.
-fn sign(mark: &str) -> Html {
+/// Renders the icon and screen reader text that mark a revealed answer, because colour alone is not accessible.
+fn mark_icon(mark: &str) -> Html {
     let (name, key) = match mark {
         "right" => ("check", "quiz-mark-right"),
         "wrong" => ("close", "quiz-mark-wrong"),
         _ => return Html::default(),
     };
-    html! { <span class="sign">{ icon(name) }{ leaf("span", "visually-hidden", word(key)) }</span> }
+    html! { <span class="sign">{ icon(name) }{ leaf("span", "visually-hidden", localized(key)) }</span> }
 }
 
 fn verdict(is_right: bool, is_given: bool) -> &'static str {
@@ -158,11 +158,11 @@ fn verdict(is_right: bool, is_given: bool) -> &'static str {
     }
 }
 
-/// The hands that were counted for each answer of a question, with their shares.
+/// Renders the count and share of raised hands for each answer.
 pub fn hands(dispatch: &Dispatch, item: Option<usize>, counts: &[u16]) -> Html {
     let all = counts.iter().map(|&count| f32::from(count)).sum::<f32>().max(1.0);
     html! {
-        <div class="hands" role="group" aria-label={phrase("hands-label")}>
+        <div class="hands" role="group" aria-label={localized_attr("hands-label")}>
             for (choice, count) in counts.iter().enumerate() {
                 { hands_row(dispatch, (item, choice), *count, f32::from(*count) / all) }
             }
@@ -188,10 +188,10 @@ fn hands_row(dispatch: &Dispatch, (item, choice): (Option<usize>, usize), count:
 }
 
 fn prediction(question: Html) -> Html {
-    [leaf("span", "predict", word("quiz-predict")), question].into_iter().collect()
+    [leaf("span", "predict", localized("quiz-predict")), question].into_iter().collect()
 }
 
-/// The question of a "Play a role" exercise. The page shows the feedback.
+/// Renders the question of a "Play a role" exercise. The page shows the feedback.
 pub fn of_exercise(exercise: &Exercise, given: Option<usize>, answer: &Callback<usize>) -> Html {
     let answers = exercise.answers.iter().enumerate();
     card(Card {

@@ -1,12 +1,12 @@
-//! A small stage that plays a run by itself, for pages without a session.
+//! A small stage that plays a run automatically, for pages without a session.
 
-use super::grid::still_grid;
+use super::grid::static_grid;
 use super::stage::{Scene, contents};
 use crate::picture::decimal;
 use crate::scene::{self, GridWindow, Marks, Size, View};
 use crate::sim::History;
 use crate::text::Terms;
-use crate::ui::components::words::{button, flag, word};
+use crate::ui::components::words::{button, flag, localized};
 use crate::ui::platform::browser::{self, SizeWatch};
 use crate::ui::store::use_language;
 use gloo_timers::callback::Timeout;
@@ -21,10 +21,10 @@ pub struct ReplayProps {
     /// The step that is shown first.
     pub from: usize,
     pub step_ms: u32,
-    /// Whether to add the ballot table, the last step in words and a pause button.
+    /// Whether to add the ballot table, a description of the last step and a pause button.
     #[prop_or_default]
     pub has_details: bool,
-    /// Whether to hide what is chosen.
+    /// Whether to hide the chosen value.
     #[prop_or_default]
     pub is_secret: bool,
 }
@@ -69,14 +69,14 @@ pub fn Replay(props: &ReplayProps) -> Html {
         knowledge: None,
         has_actions: false,
     };
-    let label = word(if *is_paused { "replay-resume" } else { "replay-pause" });
+    let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {
         <div class="replay">
             <div class="canvas" ref={canvas} inert=true style={format!("--u:{}", decimal(stage.unit, 3))}
                 data-narrow={flag(stage.is_narrow)} data-flat={flag(stage.is_flat)}>{ contents(&scene) }</div>
             if props.has_details {
-                { for scene::grid(&history, view, GridWindow::default()).map(still_grid) }
+                { for scene::grid(&history, view, GridWindow::default()).map(static_grid) }
                 <p class="replay-step">
                     if at < end { { button("line small", label, pause) } }
                     <b role="status" data-holds={flag(safety.choice_holds)}>if !props.is_secret { { &safety.chosen_words } }</b>

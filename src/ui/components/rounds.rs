@@ -1,6 +1,6 @@
 //! The bar that delivers or drops a broadcast, or its replies, in one gesture.
 
-use super::words::{button, flag, phrase, word};
+use super::words::{button, flag, localized_attr, localized};
 use crate::app::{Fate, Intent};
 use crate::scene::Round;
 use crate::sim::MsgId;
@@ -16,7 +16,7 @@ pub struct RoundBarProps {
 pub fn RoundBar(RoundBarProps { rounds }: &RoundBarProps) -> Html {
     use_language();
     html! {
-        <div class="rounds" role="group" aria-label={phrase("round-list")}>
+        <div class="rounds" role="group" aria-label={localized_attr("round-list")}>
             for round in rounds {
                 <RoundControls key={round.messages().last().map_or(0, |id| id.0)} round={round.clone()} />
             }
@@ -41,7 +41,7 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
         Callback::from(move |_: MouseEvent| picked.set(next.clone()))
     };
     let all = |class, label, fate| {
-        button(class, word(label), send(&dispatch, Intent::Messages(fate, messages.clone())))
+        button(class, localized(label), send(&dispatch, Intent::Messages(fate, messages.clone())))
     };
     let choices = picked.as_ref().map(|ticked| {
         let toggled = |own: &[MsgId]| -> Vec<MsgId> { messages.iter().copied().filter(|id| ticked.contains(id) != own.contains(id)).collect() };
@@ -57,8 +57,8 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
                 for (name, own) in &round.nodes {
                     <label><input type="checkbox" checked={ticked.contains(&own[0])} onclick={pick(Some(toggled(own)))} />{ name }</label>
                 }
-                <button type="button" class="solid" disabled={ticked.is_empty()} {onclick}>{ word("offer-deliver") }</button>
-                if !ticked.is_empty() && ticked.len() < messages.len() { { button("line", word("round-drop-others"), drop_others) } }
+                <button type="button" class="solid" disabled={ticked.is_empty()} {onclick}>{ localized("offer-deliver") }</button>
+                if !ticked.is_empty() && ticked.len() < messages.len() { { button("line", localized("round-drop-others"), drop_others) } }
             </>
         }
     });
@@ -71,7 +71,7 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
             }
             if round.nodes.len() > 1 || choices.is_some() {
                 <button type="button" class="line" aria-expanded={flag(choices.is_some())} onclick={pick(choices.is_none().then(Vec::new))}>
-                    { word(if round.is_by_sender { "round-only-from" } else { "round-only-to" }) }
+                    { localized(if round.is_by_sender { "round-only-from" } else { "round-only-to" }) }
                 </button>
             }
             { choices.unwrap_or_else(|| all("line", "round-drop", Fate::Drop)) }

@@ -1,14 +1,14 @@
 //! The Rules tab: the protocol's pseudo-code beside that of the protocol it modifies.
 
-use super::words::{flag, phrase};
+use super::words::{flag, localized_attr};
 use crate::scene::{RuleRow, RuleSheet};
 use yew::prelude::*;
 
-/// The rules, side by side with what they change.
+/// Renders the rules beside those of the protocol that they modify.
 pub fn rules_page(sheet: &RuleSheet) -> Html {
     let is_pair = sheet.before.is_some();
     html! {
-        <div class="rules-page" tabindex="0" role="group" aria-label={phrase("time-rules")}>
+        <div class="rules-page" tabindex="0" role="group" aria-label={localized_attr("time-rules")}>
             <table>
                 <thead>
                     <tr>
@@ -29,7 +29,7 @@ fn rule_row(row: &RuleRow, is_pair: bool) -> Html {
         html! {
             <td data-change={mark} data-applied={flag(is_applied)} aria-current={is_applied.then_some("step")}>
                 if let Some(change) = mark {
-                    <span class="visually-hidden">{ phrase(change) }</span>
+                    <span class="visually-hidden">{ localized_attr(change) }</span>
                 }
                 { text.unwrap_or_default() }
             </td>

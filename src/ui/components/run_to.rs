@@ -1,7 +1,7 @@
 //! The menu of goals that playback can run to.
 
 use super::icons::icon;
-use super::words::{phrase, word};
+use super::words::{localized_attr, localized};
 use crate::app::{Action, Goal};
 use crate::protocol::Setup;
 use crate::text::{Terms, say};
@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The button and its menu. The browser opens and closes it: no state of ours.
+/// Renders the "run to" button and its menu. The menu is a native popover, so it needs no state.
 pub fn run_to_menu(dispatch: &Dispatch, setup: &Setup, terms: Terms) -> Html {
     let submit = {
         let dispatch = dispatch.clone();
@@ -23,7 +23,7 @@ pub fn run_to_menu(dispatch: &Dispatch, setup: &Setup, terms: Terms) -> Html {
             }
             let menu = form.closest("[popover]").ok().flatten();
             if let Some(menu) = menu.and_then(|menu| menu.dyn_into::<HtmlElement>().ok()) {
-                // It is open, or nobody could have submitted its form.
+                // The menu must be open, because its form was submitted.
                 let _ = menu.hide_popover();
             }
         })
@@ -35,15 +35,15 @@ pub fn run_to_menu(dispatch: &Dispatch, setup: &Setup, terms: Terms) -> Html {
                 { icon("menu") }
             </button>
             <div id="run-to" class="run-to" popover="auto" role="group" aria-label={label}>
-                for (goal, words) in Goal::choices(setup, terms) {
+                for (goal, label) in Goal::choices(setup, terms) {
                     <button type="button" popovertarget="run-to" popovertargetaction="hide"
-                        onclick={send(dispatch, Action::RunTo(goal))}>{ words }</button>
+                        onclick={send(dispatch, Action::RunTo(goal))}>{ label }</button>
                 }
                 <form onsubmit={submit}>
-                    <label>{ word("goal-predicate") }
-                        <input type="text" maxlength="80" required={true} placeholder={phrase("goal-predicate-hint")} autocomplete="off" spellcheck="false" />
+                    <label>{ localized("goal-predicate") }
+                        <input type="text" maxlength="80" required={true} placeholder={localized_attr("goal-predicate-hint")} autocomplete="off" spellcheck="false" />
                     </label>
-                    <button type="submit" class="line small">{ word("goal-go") }</button>
+                    <button type="submit" class="line small">{ localized("goal-go") }</button>
                 </form>
             </div>
         </>

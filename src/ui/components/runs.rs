@@ -1,7 +1,7 @@
 //! The runs panel: branches and their actions, named moments, and the comparison of two runs.
 
 use super::icons::icon;
-use super::words::{flag, leaf, phrase, word};
+use super::words::{flag, leaf, localized_attr, localized};
 use crate::app::{Action, RunsAction, Session};
 use crate::scene::{self, RunRow, SideBySide};
 use crate::sim::{MomentId, NAME_LENGTH_MAX};
@@ -10,16 +10,16 @@ use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The region Runs.
+/// Renders the Runs region.
 pub fn runs_panel(dispatch: &Dispatch, session: &Session) -> Html {
     let runs = scene::runs(&session.history, session.terms);
     let (cursor, here) = (runs.cursor, say("runs-name-here", &[]));
     let pair = session.compared().map(|(a, b)| scene::side_by_side(&session.history, session.terms, a, b));
-    // What somebody is about to name must not run away from him.
+    // Pause playback on focus, so that the moment does not change while the user names it.
     let onfocusin = session.is_playing.then(|| send(dispatch, Action::Play));
     html! {
-        <section class="block runs" aria-label={phrase("region-runs")} {onfocusin}>
-            { leaf("h3", "", word("region-runs")) }
+        <section class="block runs" aria-label={localized_attr("region-runs")} {onfocusin}>
+            { leaf("h3", "", localized("region-runs")) }
             <NameField moment={cursor} name={runs.cursor_name.clone()} label={here.clone()} hint={here.clone()} />
             <ul>
                 { for runs.rows.iter().map(|row| item(dispatch, row, session.chosen_runs.contains(&row.leaf))) }
@@ -28,7 +28,7 @@ pub fn runs_panel(dispatch: &Dispatch, session: &Session) -> Html {
                 { leaf("p", "quiet", say("runs-hidden", &[("count", u32::try_from(runs.hidden).unwrap_or(u32::MAX).into())])) }
             }
             if session.chosen_runs.len() == 1 {
-                { leaf("p", "quiet", word("runs-second")) }
+                { leaf("p", "quiet", localized("runs-second")) }
             }
             { for pair.as_ref().map(side_by_side) }
         </section>
@@ -43,7 +43,7 @@ pub struct NameFieldProps {
     pub hint: AttrValue,
 }
 
-/// A field for the name of a moment. It is drawn anew for another name or moment only: what is being typed would be gone.
+/// A field for a moment's name. It re-renders only when its props change, so that typed text is not lost.
 #[component]
 pub fn NameField(props: &NameFieldProps) -> Html {
     use_language();
@@ -51,7 +51,7 @@ pub fn NameField(props: &NameFieldProps) -> Html {
     let NameFieldProps { moment, name, label, hint } = props.clone();
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        // Blanks around it are no part of a name.
+        // Surrounding whitespace is not part of the name.
         input.set_value(input.value().trim());
         dispatch.dispatch(Action::Runs(RunsAction::Name(moment, input.value())));
     });
@@ -88,7 +88,7 @@ fn item(dispatch: &Dispatch, row: &RunRow, is_chosen: bool) -> Html {
                 }
                 { " " }{ &row.ending }
                 if row.is_here {
-                    { leaf("b", "", word("runs-here")) }
+                    { leaf("b", "", localized("runs-here")) }
                 }
             </span>
             <NameField moment={row.head} name={row.name.clone()} label={label("runs-name-of")} {hint} />
@@ -101,13 +101,13 @@ fn item(dispatch: &Dispatch, row: &RunRow, is_chosen: bool) -> Html {
     }
 }
 
-/// Two runs side by side, step by step; what they have in common is said and not shown.
+/// Renders two runs side by side, step by step. Their common prefix is summarized rather than listed.
 fn side_by_side(pair: &SideBySide) -> Html {
     html! {
         <table class="pair">
-            <caption>{ word("runs-side-by-side") }{ ": " }{ &pair.common }</caption>
+            <caption>{ localized("runs-side-by-side") }{ ": " }{ &pair.common }</caption>
             <thead><tr>
-                <th scope="col">{ word("runs-step") }</th>
+                <th scope="col">{ localized("runs-step") }</th>
                 for title in &pair.titles {
                     <th scope="col">{ title }</th>
                 }
@@ -117,11 +117,11 @@ fn side_by_side(pair: &SideBySide) -> Html {
                     <tr data-first={flag(row.is_first)}>
                         <th scope="row">{ row.step }
                             if row.is_first {
-                                <span class="visually-hidden">{ " " }{ word("runs-first-difference") }</span>
+                                <span class="visually-hidden">{ " " }{ localized("runs-first-difference") }</span>
                             }
                         </th>
                         for side in &row.sides {
-                            { leaf("td", "", side.as_ref().map_or("–", |(_, words)| words)) }
+                            { leaf("td", "", side.as_ref().map_or("–", |(_, text)| text)) }
                         }
                     </tr>
                 }

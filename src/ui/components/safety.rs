@@ -1,7 +1,7 @@
 //! The safety panel: each property's verdict, the chosen values and the quorum intersections.
 
 use super::icons::icon;
-use super::words::{flag, leaf, nothing, phrase, word};
+use super::words::{flag, leaf, nothing, localized_attr, localized};
 use crate::app::LayoutChange;
 use crate::scene::{self, Safety};
 use crate::text::{Met, say};
@@ -9,18 +9,18 @@ use crate::ui::pages::glossary::marked;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use yew::prelude::*;
 
-/// The region Safety, with what the run has cost where that is counted. It is grey while a node is asked what it knows: nobody
-/// in the cluster can judge all of it.
+/// The Safety region, with the run's costs if the protocol counts them. It is greyed out while a node's knowledge is
+/// shown, because no single node can evaluate the properties.
 #[component]
 pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
     let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
-    let (safety, costs, is_asked) = (&scene::safety(&view), &scene::costs(&view), session.knower.is_some());
+    let (safety, costs, shows_knowledge) = (&scene::safety(&view), &scene::costs(&view), session.knower.is_some());
     let met = Met::default();
     html! {
-        <section class="block" data-unknown={is_asked.then_some("true")} aria-label={phrase("region-safety")}>
-            { leaf("h3", "", word("region-safety")) }
+        <section class="block" data-unknown={shows_knowledge.then_some("true")} aria-label={localized_attr("region-safety")}>
+            { leaf("h3", "", localized("region-safety")) }
             if *safety == Safety::default() {
-                { leaf("p", "quiet", word("safety-secret")) }
+                { leaf("p", "quiet", localized("safety-secret")) }
             }
             if let Some(standstill) = &safety.standstill {
                 <p class="standstill">{ icon("pause") }<span>{ &standstill.words }</span></p>
@@ -55,7 +55,7 @@ pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
                 { leaf("p", "quiet", &safety.no_prospects) }
             }
             if !safety.prospects.is_empty() {
-                { leaf("h3", "", word("prospects-title")) }
+                { leaf("h3", "", localized("prospects-title")) }
                 <ul class="properties prospects">
                     for row in &safety.prospects {
                         <li data-open={row.is_open.to_string()}>
@@ -66,10 +66,10 @@ pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
                 </ul>
             }
             if !costs.is_empty() {
-                { leaf("h3", "", word("costs-title")) }
+                { leaf("h3", "", localized("costs-title")) }
                 <ul class="costs">
-                    for words in costs {
-                        { leaf("li", "", words) }
+                    for cost in costs {
+                        { leaf("li", "", cost) }
                     }
                 </ul>
             }
@@ -77,14 +77,14 @@ pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// One verdict for all properties. It opens to the violated ones by itself, and to all of them on a click.
+/// A single verdict for all properties. It lists the violated ones automatically, and all of them on a click.
 #[component]
 pub fn SafetyBadge(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let Some(view) = state.view() else { return nothing() };
     let (safety, is_open) = (scene::safety(&view), state.layout().is_safety_open);
     let violated: Vec<_> = safety.properties.iter().filter(|row| !row.holds).collect();
-    let (verdict, sign) = match violated[..] {
+    let (verdict, icon_name) = match violated[..] {
         _ if view.is_secret => ("badge-secret", "help"),
         [] => ("badge-safe", "check"),
         _ => ("badge-violated", "drop"),
@@ -93,7 +93,7 @@ pub fn SafetyBadge(StateProps { state }: &StateProps) -> Html {
     html! {
         <div class="badge" data-holds={flag(violated.is_empty())}>
             <button type="button" class="line" aria-expanded={flag(is_open)} onclick={send(&dispatch, LayoutChange::ToggleSafety)}>
-                { icon(sign) }{ word(verdict) }
+                { icon(icon_name) }{ localized(verdict) }
                 if !status.is_empty() {
                     { " · " }{ status }
                 }

@@ -4,7 +4,7 @@ use super::check::check_panel;
 use super::cluster::ClusterForm;
 use super::prose;
 use super::schedule::ScheduleForm;
-use super::words::{button, leaf, nothing, phrase, tongue, word};
+use super::words::{button, leaf, nothing, localized_attr, lang_attr, localized};
 use crate::app::{Action, AppState, Course, Page, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;
@@ -13,28 +13,28 @@ use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The sandbox's panel.
+/// The side panel of the sandbox.
 #[component]
 pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let Page::Sandbox(sandbox) = &state.page else { return nothing() };
     let setup = sandbox.session.history.world().setup();
     html! {
-        <section class="panel sandbox" aria-label={phrase("region-lesson")}>
+        <section class="panel sandbox" aria-label={localized_attr("region-lesson")}>
             if let Some(origin) = &sandbox.origin {
                 <div class="aside-note">
                     { leaf("p", "", say("sandbox-from", &[("title", origin.course.title().into())])) }
                     <button type="button" class="line" onclick={send(dispatch, Action::Return)}>
-                        { word("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
+                        { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
                     </button>
                 </div>
             }
             if state.checker.is_open {
                 { check_panel(dispatch, state, setup) }
             } else if let Some(start) = &sandbox.start {
-                { start_notes(dispatch, sandbox, start) }
+                { scenario_notes(dispatch, sandbox, start) }
             } else {
-                { leaf("h2", "", word("sandbox-title")) }
+                { leaf("h2", "", localized("sandbox-title")) }
             }
             if !state.checker.is_open {
                 { settings(dispatch, state, sandbox) }
@@ -43,15 +43,15 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// The checker, the scheduler and the cluster settings.
+/// Renders the checker, the scheduler and the cluster settings.
 fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
     let setup = sandbox.session.history.world().setup();
     html! {
         <>
-            { leaf("p", "quiet", word("sandbox-lead")) }
+            { leaf("p", "quiet", localized("sandbox-lead")) }
             if matches!(&**setup, Setup::Synod(config) if config.proposers.len() > 1) {
                 <p class="actions">
-                    { button("line", word("keep-duelling"), send(dispatch, Action::KeepDuelling)) }
+                    { button("line", localized("keep-duelling"), send(dispatch, Action::KeepDuelling)) }
                 </p>
             }
             { check_panel(dispatch, state, setup) }
@@ -61,19 +61,19 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
     }
 }
 
-/// What happened before the start, what to look at, and what to try.
-fn start_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &Course) -> Html {
+/// Renders a scenario's notes: what has happened so far, what to look at and what to try.
+fn scenario_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &Course) -> Html {
     let end = start.moment(start.last_stop());
     let met = Met::default();
-    let tongue = tongue(start.language);
+    let language = lang_attr(start.language);
     html! {
         <div class="lesson">
-            { leaf("p", "eyebrow", word("start-eyebrow")) }
+            { leaf("p", "eyebrow", localized("start-eyebrow")) }
             { leaf("h2", "", start.title()) }
-            if tongue.is_some() {
-                { leaf("p", "quiet", word("lesson-untranslated")) }
+            if language.is_some() {
+                { leaf("p", "quiet", localized("lesson-untranslated")) }
             }
-            <div class="told" lang={tongue}>
+            <div class="told" lang={language}>
                 { prose::blocks(&start.lesson.intro, &met) }
                 for part in &start.lesson.parts {
                     { leaf("h3", "", &part.title) }
@@ -85,7 +85,7 @@ fn start_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &Course) -> Html {
                 }
             </div>
             if sandbox.session.history.cursor() != end {
-                { leaf("p", "actions", button("line", word("start-return"), send(dispatch, Action::Travel(end)))) }
+                { leaf("p", "actions", button("line", localized("start-return"), send(dispatch, Action::Travel(end)))) }
             }
         </div>
     }

@@ -1,6 +1,6 @@
 //! The scheduler settings, such as in-order delivery, a random seed or the duel.
 
-use super::words::{button, leaf, word};
+use super::words::{button, leaf, localized};
 use crate::app::Action;
 use crate::sim::{Latency, RandomSchedule, Schedule};
 use crate::text::say;
@@ -14,7 +14,8 @@ pub struct ScheduleProps {
     pub player: Schedule,
 }
 
-/// Who plays, and with which rates. It is drawn anew for another player only: what is being typed would be gone.
+/// The form for the scheduler and its rates. It re-renders only when the scheduler changes, so that typed text is not
+/// lost.
 #[component]
 pub fn ScheduleForm(ScheduleProps { player }: &ScheduleProps) -> Html {
     use_language();
@@ -44,8 +45,8 @@ pub fn ScheduleForm(ScheduleProps { player }: &ScheduleProps) -> Html {
     };
     html! {
         <div class="schedule">
-            { leaf("h3", "", word("schedule-title")) }
-            <label class="field">{ leaf("span", "", word("schedule-player")) }
+            { leaf("h3", "", localized("schedule-title")) }
+            <label class="field">{ leaf("span", "", localized("schedule-player")) }
                 <select onchange={choose}>
                     for option in ["in-order", "synchronous", "round-robin", "calm", "stormy", "duel"] {
                         <option value={option} selected={option == current}>{ say(&format!("schedule-{option}"), &[]) }</option>
@@ -59,10 +60,10 @@ pub fn ScheduleForm(ScheduleProps { player }: &ScheduleProps) -> Html {
     }
 }
 
-/// A number of the schedule that can be changed: its key, its value, its greatest value, and how to set it.
+/// An editable scheduler parameter: its key, value, maximum and setter.
 type Rate = (&'static str, u32, u32, fn(&mut RandomSchedule, u32));
 
-/// How a number that was typed changes the schedule.
+/// A function that applies a typed number to the scheduler.
 type Apply = Box<dyn Fn(&mut RandomSchedule, u64)>;
 
 fn rates(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
@@ -72,10 +73,10 @@ fn rates(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
             let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
             let Some(input) = input else { return };
             let Ok(value) = input.value().trim().parse::<u64>() else {
-                // Not a number: the field says again what holds.
+                // The input is not a number, so restore the current value.
                 return input.set_value(&shown.to_string());
             };
-            // The number as it was understood: "+2" is 2, and what is too large the largest.
+            // Show the normalized value: "+2" becomes 2, and a value that is too large is clamped.
             let value = value.min(max);
             input.set_value(&value.to_string());
             let mut next = random.clone();
@@ -107,9 +108,9 @@ fn rates(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
     html! {
         <>
             <div class="field">
-                <label for="seed">{ word("schedule-seed") }</label>
+                <label for="seed">{ localized("schedule-seed") }</label>
                 <span class="stepper">
-                    { button("line small", word("schedule-new-seed"), renew) }
+                    { button("line small", localized("schedule-new-seed"), renew) }
                     <input id="seed" type="text" inputmode="numeric" value={random.seed.to_string()}
                         onchange={change(random.seed, u64::MAX, Box::new(|random, value| random.seed = value))} />
                 </span>
@@ -125,7 +126,7 @@ fn rates(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
     }
 }
 
-/// How long messages take.
+/// Renders the selector for the latency distribution.
 fn delays(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
     let current = random.latency;
     let onchange = {
@@ -139,7 +140,7 @@ fn delays(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
         })
     };
     html! {
-        <label class="field">{ leaf("span", "", word("rate-delay")) }
+        <label class="field">{ leaf("span", "", localized("rate-delay")) }
             <select {onchange}>
                 for latency in Latency::ALL {
                     <option value={latency.key()} selected={latency == current}>{ say(&format!("delay-{}", latency.key()), &[]) }</option>
@@ -149,7 +150,7 @@ fn delays(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
     }
 }
 
-/// A seed that nobody has thought of, short enough to be read out.
+/// Returns a random seed that is short enough to read aloud.
 fn new_seed() -> u64 {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "between 0 and 10,000")]
     let seed = (js_sys::Math::random() * 10_000.0) as u64;

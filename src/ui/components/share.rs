@@ -1,8 +1,8 @@
 //! The share dialog: a link with its QR code, run files, pictures and traces.
 
-use super::dialog::{sheet, use_modal};
+use super::dialog::{modal_dialog, use_modal};
 use super::problem::problem_html;
-use super::words::{button, flag, leaf, phrase, word};
+use super::words::{button, flag, leaf, localized_attr, localized};
 use crate::app::{Action, AuthorAction, ExportFormat, Intent, Problem, Session, ToolsAction};
 use crate::picture::{Form, Motif, Theme, Wanted};
 use crate::scene::{GridKind, Stretch};
@@ -16,20 +16,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The subject of the dialog.
 #[derive(Properties)]
 pub struct ShareProps {
-    /// The run.
+    /// The run to share.
     pub session: Rc<Session>,
-    /// What it is called.
+    /// The run's title.
     pub title: String,
-    /// The link to its line, whole, if it is short enough.
+    /// The full URL of the current branch, or an error if it is too long.
     pub link: Result<String, LinkTooLong>,
-    /// The link's QR code, once it is drawn.
+    /// The link's QR code, once it is ready.
     pub code: Option<Rc<Qr>>,
-    /// What is being prepared, in a sentence.
+    /// A status message for the export in progress.
     pub preparing: Option<String>,
-    /// What went wrong.
+    /// The current error, if any.
     pub problem: Option<Problem>,
 }
 
@@ -62,10 +61,10 @@ enum Picture {
     Grid,
 }
 
-/// The form that the page draws by itself, from the SVG.
+/// The key of the PNG format, which the page renders from the SVG.
 const PNG: &str = "png";
 
-/// The forms of pictures: their keys, and the form that is exported for them.
+/// The picture formats, as pairs of a key and the form that is exported.
 const FORMS: [(&str, Form); 5] = [
     ("svg", Form::Svg),
     (PNG, Form::Svg),
@@ -80,7 +79,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let dialog = use_modal();
-    let said = use_state(String::new);
+    let status = use_state(String::new);
     let is_large = use_state(|| false);
     let session = &props.session;
     let (position, last) = (session.history.position(), session.history.line().len() - 1);
@@ -95,43 +94,43 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
         }
     });
     let title: Rc<str> = Rc::from(&*props.title);
-    let take =
-        |parcel: ExportFormat| send(&dispatch, Action::Tools(ToolsAction::Take(parcel, Rc::clone(&title))));
-    let export_button = |key: &str, parcel: ExportFormat| button("line", word(key), take(parcel));
-    let download = |picture, parcel| match picture {
+    let export =
+        |format: ExportFormat| send(&dispatch, Action::Tools(ToolsAction::Take(format, Rc::clone(&title))));
+    let export_button = |key: &str, format: ExportFormat| button("line", localized(key), export(format));
+    let download = |picture, format| match picture {
         Picture::Grid => button(
             "line",
-            word("share-download"),
-            send(&dispatch, Intent::ExportGrid(parcel, Rc::clone(&title))),
+            localized("share-download"),
+            send(&dispatch, Intent::ExportGrid(format, Rc::clone(&title))),
         ),
-        _ => export_button("share-download", parcel),
+        _ => export_button("share-download", format),
     };
     let body = html! {
         <div class="share-body" tabindex="0" data-large={flag(*is_large)}>
-            <section aria-label={phrase("share-link")}>
-                { leaf("h3", "", word("share-link")) }
+            <section aria-label={localized_attr("share-link")}>
+                { leaf("h3", "", localized("share-link")) }
                 {
                     match &props.link {
-                        Ok(link) => link_html(link, props.code.as_deref(), props.problem.is_none(), &said, &is_large),
+                        Ok(link) => link_html(link, props.code.as_deref(), props.problem.is_none(), &status, &is_large),
                         Err(error) => leaf("p", "quiet", error.words()),
                     }
                 }
-                <p role="status" class="quiet">{ &*said }</p>
+                <p role="status" class="quiet">{ &*status }</p>
             </section>
-            <section aria-label={phrase("share-file")}>
-                { leaf("h3", "", word("share-file")) }
-                { leaf("p", "quiet", word("share-file-hint")) }
+            <section aria-label={localized_attr("share-file")}>
+                { leaf("h3", "", localized("share-file")) }
+                { leaf("p", "quiet", localized("share-file-hint")) }
                 <p class="actions">
                     { export_button("share-save", ExportFormat::Run) }
-                    { button("line", word("share-record"), send(&dispatch, Action::Author(AuthorAction::Record(Rc::clone(&title))))) }
-                    <label class="button line">{ word("share-open") }
+                    { button("line", localized("share-record"), send(&dispatch, Action::Author(AuthorAction::Record(Rc::clone(&title))))) }
+                    <label class="button line">{ localized("share-open") }
                         <input type="file" class="visually-hidden" accept=".json,.itf,.md,application/json,text/markdown" onchange={open_file(dispatch.clone())} />
                     </label>
                 </p>
-                { leaf("h3", "", word("share-picture")) }
-                { leaf("p", "quiet", word("share-picture-hint")) }
+                { leaf("h3", "", localized("share-picture")) }
+                { leaf("p", "quiet", localized("share-picture-hint")) }
                 { picture_form(&choice, position, last, GridKind::of(session.history.world().setup()), download) }
-                { leaf("h3", "", word("share-trace")) }
+                { leaf("h3", "", localized("share-trace")) }
                 <p class="actions">
                     { export_button("share-itf", ExportFormat::Itf) }
                     { export_button("share-shiviz", ExportFormat::ShiViz) }
@@ -142,7 +141,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
             </section>
         </div>
     };
-    sheet(&dispatch, &dialog, "share", &say("share-title", &[]), body)
+    modal_dialog(&dispatch, &dialog, "share", &say("share-title", &[]), body)
 }
 
 fn open_file(dispatch: Dispatch) -> Callback<Event> {
@@ -150,7 +149,7 @@ fn open_file(dispatch: Dispatch) -> Callback<Event> {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
             read_file(&file, &dispatch);
-            // The same file can be chosen again.
+            // Reset the input, so that the same file can be chosen again.
             input.set_value("");
         }
     })
@@ -160,50 +159,50 @@ fn link_html(
     link: &str,
     code: Option<&Qr>,
     is_expected: bool,
-    said: &UseStateHandle<String>,
+    status: &UseStateHandle<String>,
     is_large: &UseStateHandle<bool>,
 ) -> Html {
     let copy = {
-        let (link, said) = (link.to_owned(), said.clone());
+        let (link, status) = (link.to_owned(), status.clone());
         Callback::from(move |_: MouseEvent| {
-            // The field shows what is copied, and is there to copy from where the browser does not let us.
+            // Selecting the field shows what is copied, and lets the user copy it manually if the browser refuses.
             browser::select_field("#share-link");
-            let said = said.clone();
+            let status = status.clone();
             browser::copy(&link, move |is_done| {
-                said.set(say(if is_done { "share-copied" } else { "share-copy-by-hand" }, &[]));
+                status.set(say(if is_done { "share-copied" } else { "share-copy-by-hand" }, &[]));
             });
         })
     };
-    let hand_on = {
+    let share_link = {
         let link = link.to_owned();
-        Callback::from(move |_: MouseEvent| browser::hand_on(&link))
+        Callback::from(move |_: MouseEvent| browser::share_link(&link))
     };
     let size = {
         let is_large = is_large.clone();
         Callback::from(move |_: MouseEvent| is_large.set(!*is_large))
     };
-    let place = &link[link.find('#').unwrap_or(0)..];
+    let fragment = &link[link.find('#').unwrap_or(0)..];
     html! {
         <>
-            { leaf("p", "quiet", word("share-link-hint")) }
+            { leaf("p", "quiet", localized("share-link-hint")) }
             if link.starts_with("file:") {
-                { leaf("p", "quiet", word("share-link-file")) }
+                { leaf("p", "quiet", localized("share-link-file")) }
             }
             <p class="actions">
-                <input id="share-link" type="text" readonly={true} value={link.to_owned()} aria-label={phrase("share-link-field")} />
-                { button("solid", word("share-copy"), copy) }
-                if browser::can_hand_on() {
-                    { button("line", word("share-system"), hand_on) }
+                <input id="share-link" type="text" readonly={true} value={link.to_owned()} aria-label={localized_attr("share-link-field")} />
+                { button("solid", localized("share-copy"), copy) }
+                if browser::can_share() {
+                    { button("line", localized("share-system"), share_link) }
                 }
             </p>
-            <p><a href={["?present", place].concat()} target="_blank" rel="noopener">{ word("share-present") }</a></p>
+            <p><a href={["?present", fragment].concat()} target="_blank" rel="noopener">{ localized("share-present") }</a></p>
             if code.is_none() && is_expected {
                 <div class="qr qr-waiting"></div>
             }
             if let Some(qr) = code {
                 { qr_html(qr) }
                 if qr.size > Qr::COARSE_MAX {
-                    { leaf("p", "quiet", word("share-qr-fine")) }
+                    { leaf("p", "quiet", localized("share-qr-fine")) }
                 }
                 <button type="button" class="line small" aria-pressed={flag(**is_large)} onclick={size}>
                     { say(if **is_large { "share-qr-small" } else { "share-qr-large" }, &[]) }
@@ -216,7 +215,7 @@ fn link_html(
 fn qr_html(qr: &Qr) -> Html {
     let (quiet, all) = (-Qr::QUIET, qr.size + 2 * Qr::QUIET);
     html! {
-        <svg class="qr" role="img" aria-label={phrase("share-qr")} viewBox={format!("{quiet} {quiet} {all} {all}")}
+        <svg class="qr" role="img" aria-label={localized_attr("share-qr")} viewBox={format!("{quiet} {quiet} {all} {all}")}
             shape-rendering="crispEdges">
             <rect class="qr-ground" x={quiet.to_string()} y={quiet.to_string()} width={all.to_string()} height={all.to_string()} />
             <path class="qr-dark" d={qr.path.clone()} />
@@ -224,7 +223,7 @@ fn qr_html(qr: &Qr) -> Html {
     }
 }
 
-/// A choice of the form: what it is about, what can be chosen, what is chosen, and what choosing does.
+/// A selector of the picture form: its label key, options, selected index and setter.
 type Options<'a> = (&'a str, &'a [(&'a str, String)], usize, fn(&mut Choice, usize));
 
 fn picture_form(
@@ -236,7 +235,7 @@ fn picture_form(
 ) -> Html {
     let chosen = **choice;
     let (key, form) = FORMS[chosen.form];
-    // A sequence diagram is no picture of a moment.
+    // A sequence diagram cannot show a single moment.
     let picture = if form == Form::Mermaid { Picture::Diagram } else { chosen.picture };
     let is_stage = picture != Picture::Diagram;
     let motif = if is_stage {
@@ -245,7 +244,7 @@ fn picture_form(
         Motif::Diagram(Stretch { from: chosen.from.min(chosen.to), to: chosen.to })
     };
     let wanted = Wanted { motif, form, theme: chosen.theme };
-    let parcel = if key == PNG { ExportFormat::Png(wanted) } else { ExportFormat::Picture(wanted) };
+    let format = if key == PNG { ExportFormat::Png(wanted) } else { ExportFormat::Picture(wanted) };
     let mut motifs =
         vec![("stage", say("share-motif-stage", &[])), ("diagram", say("share-motif-diagram", &[]))];
     motifs.extend(grid.map(|kind| ("grid", kind.title())));
@@ -267,7 +266,7 @@ fn picture_form(
                 { step_field(choice, "share-from", chosen.from, last, |choice, at| choice.from = at) }
                 { step_field(choice, "share-to", chosen.to, last, |choice, at| choice.to = at) }
             }
-            { download(picture, parcel) }
+            { download(picture, format) }
         </div>
     }
 }
@@ -286,8 +285,8 @@ fn select_html(choice: &UseStateHandle<Choice>, (key, options, at, set): Options
     html! {
         <label class="field">{ leaf("span", "", say(key, &[])) }
             <select {onchange}>
-                for (index, (_, words)) in options.iter().enumerate() {
-                    <option selected={index == at}>{ words }</option>
+                for (index, (_, label)) in options.iter().enumerate() {
+                    <option selected={index == at}>{ label }</option>
                 }
             </select>
         </label>

@@ -1,7 +1,7 @@
 //! The Specification tab: the TLA+ text with the last action highlighted, the values of its conjuncts, and the enabled
 //! actions.
 
-use super::words::{button, flag, leaf, phrase, word};
+use super::words::{button, flag, leaf, localized_attr, localized};
 use crate::app::{Action, CheckAction, ExportFormat, ToolsAction};
 use crate::check::spec::TlcFile;
 use crate::scene::{SpecLine, SpecSheet};
@@ -9,28 +9,28 @@ use crate::ui::store::{Dispatch, send};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The specification beside the run.
+/// Renders the specification beside the run.
 pub fn spec_page(dispatch: &Dispatch, sheet: &SpecSheet) -> Html {
     html! {
         <div class="spec-page">
             <div class="spec-side">
                 <p role="status" data-allowed={flag(sheet.is_allowed)}>{ &sheet.taken }</p>
-                { leaf("h3", "", word("spec-enabled")) }
+                { leaf("h3", "", localized("spec-enabled")) }
                 <ul>
                     for (action, event) in &sheet.enabled {
                         <li><button type="button" class="line small" onclick={send(dispatch, Action::Do(event.clone()))}>{ action }</button></li>
                     }
                 </ul>
                 if !sheet.idle.is_empty() {
-                    { leaf("h3", "", word("spec-idle")) }
+                    { leaf("h3", "", localized("spec-idle")) }
                     <ul class="spec-idle">
                         for (action, why) in &sheet.idle {
                             <li>{ leaf("code", "", action) }{ " " }{ leaf("span", "quiet", why) }</li>
                         }
                     </ul>
                 }
-                { button("line small", word("spec-refute"), send(dispatch, Action::Check(CheckAction::Refute))) }
-                { leaf("p", "quiet", word("spec-tlc")) }
+                { button("line small", localized("spec-refute"), send(dispatch, Action::Check(CheckAction::Refute))) }
+                { leaf("p", "quiet", localized("spec-tlc")) }
                 <p class="actions">{ for TlcFile::ALL.into_iter().map(|file| tlc_button(dispatch, file)) }</p>
                 <dl>
                     for (name, value) in &sheet.variables {
@@ -39,14 +39,14 @@ pub fn spec_page(dispatch: &Dispatch, sheet: &SpecSheet) -> Html {
                     }
                 </dl>
             </div>
-            <pre tabindex="0" role="group" aria-label={phrase("time-spec")}>{ for sheet.lines.iter().map(line) }</pre>
+            <pre tabindex="0" role="group" aria-label={localized_attr("time-spec")}>{ for sheet.lines.iter().map(line) }</pre>
         </div>
     }
 }
 
 fn tlc_button(dispatch: &Dispatch, file: TlcFile) -> Html {
-    let take = ToolsAction::Take(ExportFormat::Tlc(file), Rc::from(""));
-    button("line small", file.name(), send(dispatch, Action::Tools(take)))
+    let export = ToolsAction::Take(ExportFormat::Tlc(file), Rc::from(""));
+    button("line small", file.name(), send(dispatch, Action::Tools(export)))
 }
 
 fn line(line: &SpecLine) -> Html {

@@ -1,4 +1,4 @@
-//! The contents of the stage, on screen and on paper: wires, cards, message tokens and their labels.
+//! The contents of the stage, on screen and in print: wires, cards, message tokens and their labels.
 //!
 //! The scene gives each message's previous and current position, and CSS animates between them. A step therefore costs
 //! one render, an animation can be interrupted, and a paused page does no work. The stage and the diagram share one
@@ -6,7 +6,7 @@
 
 use super::card::NodeCard;
 use super::wires::wires;
-use super::words::{flag, heard_by, phrase, unknown};
+use super::words::{flag, last_message_from, localized_attr, unknown};
 use crate::picture::number as px;
 use crate::scene::{self, Knowledge, Marks, Pill, PillState, PlacedCard, Safety, Stage, Target, View};
 use crate::sim::History;
@@ -32,7 +32,7 @@ pub fn contents(props: &Scene<'_>) -> Html {
             for column in &stage.columns {
                 <span class="column" style={format!("left:{}px", px(column.x))} aria-hidden="true">{ &column.title }</span>
             }
-            <ul class="layer" aria-label={phrase("stage-nodes")}>
+            <ul class="layer" aria-label={localized_attr("stage-nodes")}>
                 { for stage.cards.iter().map(|placed| card(placed, props)) }
             </ul>
             <div class="layer" aria-hidden="true">
@@ -41,7 +41,7 @@ pub fn contents(props: &Scene<'_>) -> Html {
                         style={format!("left:{}px;top:{}px", px(caption.rect.centre().x), px(caption.rect.centre().y))}>{ caption.text }</span>
                 }
             </div>
-            <ul class="layer" aria-label={phrase("stage-messages")}>
+            <ul class="layer" aria-label={localized_attr("stage-messages")}>
                 { for stage.pills.iter().map(|pill| token(pill, props)) }
             </ul>
         </>
@@ -54,14 +54,14 @@ fn card(placed: &PlacedCard, props: &Scene<'_>) -> Html {
         <NodeCard key={node.0} placed={placed.clone()} marks={props.marks.of(Target::Node(node))}
             action={scene::next_action(props.view, node).filter(|_| props.has_actions)}
             refusal={scene::last_refusal(props.history, props.view, node)}
-            meets={props.safety.meeting.as_ref().is_some_and(|meeting| meeting.nodes.contains(&node))}
-            knows={props.knowledge.is_some_and(|known| known.knower == node)} heard={heard_by(props.knowledge, node)} />
+            in_intersection={props.safety.meeting.as_ref().is_some_and(|meeting| meeting.nodes.contains(&node))}
+            is_inspected={props.knowledge.is_some_and(|known| known.knower == node)} last_message={last_message_from(props.knowledge, node)} />
     }
 }
 
 fn token(pill: &Pill, props: &Scene<'_>) -> Html {
     let marks = props.marks;
-    // What is on its way nobody knows: it may be lost. What arrives its receiver sees.
+    // No node can observe a message in flight, which may yet be lost. The receiver observes a message that arrives.
     let is_unknown = unknown(props.knowledge, |known| pill.state != PillState::Arrived || !known.knows_now());
     let (state, is_gone) = match pill.state {
         PillState::Flying => ("flying", false),
@@ -74,11 +74,11 @@ fn token(pill: &Pill, props: &Scene<'_>) -> Html {
     let style = format!("{start}--x:{}px;--y:{}px", px(pill.at.x), px(pill.at.y));
     let target = Target::Message(pill.id);
     let is_selected = marks.selects(target);
-    let words = &pill.label;
+    let label = &pill.label;
     let mut name = pill.spoken.clone();
-    // Whoever speaks to the page says what is read there.
-    if !name.starts_with(words.as_str()) {
-        name.extend([", ", words]);
+    // The accessible name includes the visible label, because voice control users say what they read.
+    if !name.starts_with(label.as_str()) {
+        name.extend([", ", label]);
     }
     let ballot = props.view.world.packet(pill.id).and_then(|packet| packet.message.ballot());
     let owner = ballot

@@ -2,14 +2,14 @@
 //! prefer text. Every element has an explicit ARIA role, because some browsers drop table semantics in the phone
 //! layout.
 
-use super::words::{flag, heard_by, leaf, phrase, unknown, word};
+use super::words::{flag, last_message_from, leaf, localized_attr, unknown, localized};
 use crate::app::Action;
 use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
 use crate::text::say;
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
-/// The region Network as a table; what the node that is asked can't know of is grey.
+/// Renders the Network region as tables. Anything unknown to the inspected node is greyed out.
 pub fn table_region(
     dispatch: &Dispatch,
     table: &Table,
@@ -19,12 +19,12 @@ pub fn table_region(
     known: Option<&Knowledge>,
 ) -> Html {
     html! {
-        <section class="network table" aria-label={phrase("region-network")} key="table">
+        <section class="network table" aria-label={localized_attr("region-network")} key="table">
             <header>
                 { table_switch(dispatch, true) }
                 <p>{ &safety.chosen_words }{ " · " }{ &safety.quorum_words }</p>
             </header>
-            <div class="tables" tabindex="0" role="group" aria-label={phrase("stage-table")}>
+            <div class="tables" tabindex="0" role="group" aria-label={localized_attr("stage-table")}>
                 if !changed_rules.is_empty() {
                     <p class="changed-rules">{ changed_rules }</p>
                 }
@@ -37,25 +37,25 @@ pub fn table_region(
     }
 }
 
-/// The switch between the picture and the table.
+/// Renders the switch between the picture and the table.
 pub fn table_switch(dispatch: &Dispatch, is_table: bool) -> Html {
     html! {
         <button type="button" class="line small table-switch" aria-pressed={flag(is_table)} title={format!("{} (A)", say("command-table", &[]))}
-            onclick={send(dispatch, Action::Table)}>{ word("stage-table") }</button>
+            onclick={send(dispatch, Action::Table)}>{ localized("stage-table") }</button>
     }
 }
 
 fn messages(dispatch: &Dispatch, table: &Table, known: Option<&Knowledge>) -> Html {
     if table.messages.is_empty() {
-        return leaf("p", "quiet", word("in-flight-none"));
+        return leaf("p", "quiet", localized("in-flight-none"));
     }
     html! {
         <table class="messages" role="table">
-            { leaf("caption", "", word("stage-messages")) }
+            { leaf("caption", "", localized("stage-messages")) }
             <thead role="rowgroup">
                 <tr role="row">
                     for key in ["table-message", "message-from", "message-to", "table-acts"] {
-                        <th scope="col" role="columnheader">{ word(key) }</th>
+                        <th scope="col" role="columnheader">{ localized(key) }</th>
                     }
                 </tr>
             </thead>
@@ -78,15 +78,15 @@ fn message_line(dispatch: &Dispatch, line: &MessageLine, known: Option<&Knowledg
             <th scope="row" role="rowheader">
                 <span class="swatch" data-kind={line.kind.key()} aria-hidden="true"></span>{ " " }{ &line.label }
                 if line.is_copy {
-                    { leaf("span", "held", word("message-copy")) }
+                    { leaf("span", "held", localized("message-copy")) }
                 }
                 if line.is_held {
-                    { leaf("span", "held", word("row-held")) }
+                    { leaf("span", "held", localized("row-held")) }
                 }
             </th>
-            <td role="cell" data-label={phrase("message-from")}>{ &line.from }</td>
-            <td role="cell" data-label={phrase("message-to")}>{ &line.to }</td>
-            { acts(dispatch, &line.offers, &line.spoken) }
+            <td role="cell" data-label={localized_attr("message-from")}>{ &line.from }</td>
+            <td role="cell" data-label={localized_attr("message-to")}>{ &line.to }</td>
+            { actions_cell(dispatch, &line.offers, &line.spoken) }
         </tr>
     }
 }
@@ -97,11 +97,11 @@ fn nodes(dispatch: &Dispatch, group: &NodeGroup, marks: Marks, known: Option<&Kn
             { leaf("caption", "", &group.title) }
             <thead role="rowgroup">
                 <tr role="row">
-                    <th scope="col" role="columnheader">{ word("table-name") }</th>
+                    <th scope="col" role="columnheader">{ localized("table-name") }</th>
                     for field in &group.fields {
                         <th scope="col" role="columnheader">{ field }</th>
                     }
-                    <th scope="col" role="columnheader">{ word("table-acts") }</th>
+                    <th scope="col" role="columnheader">{ localized("table-acts") }</th>
                 </tr>
             </thead>
             <tbody role="rowgroup">
@@ -122,33 +122,33 @@ fn node_line(
 ) -> Html {
     let target = Target::Node(line.node);
     let is_selected = marks.selects(target);
-    let heard = heard_by(known, line.node);
+    let last_message = last_message_from(known, line.node);
     html! {
-        <tr role="row" data-unknown={heard.is_some().then_some("true")} data-target={target_attribute(target)} key={line.node.0}>
+        <tr role="row" data-unknown={last_message.is_some().then_some("true")} data-target={target_attribute(target)} key={line.node.0}>
             <th scope="row" role="rowheader">
-                <button type="button" class="small" aria-pressed={flag(is_selected)} title={phrase("table-inspect")}
+                <button type="button" class="small" aria-pressed={flag(is_selected)} title={localized_attr("table-inspect")}
                     onclick={send(dispatch, Action::Select((!is_selected).then_some(target)))}>{ &line.name }</button>
-                if let Some(heard) = &heard {
-                    { leaf("span", "held", heard) }
+                if let Some(last_message) = &last_message {
+                    { leaf("span", "held", last_message) }
                 } else if line.is_down {
-                    { leaf("span", "held", word("card-down")) }
+                    { leaf("span", "held", localized("card-down")) }
                 }
             </th>
             for (field, (value, is_changed)) in fields.iter().zip(&line.cells) {
-                <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span aria-hidden={heard.is_some().then_some("true")}>{ value }</span></td>
+                <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span aria-hidden={last_message.is_some().then_some("true")}>{ value }</span></td>
             }
-            { acts(dispatch, &line.offers, &line.name) }
+            { actions_cell(dispatch, &line.offers, &line.name) }
         </tr>
     }
 }
 
-/// What can be done, as buttons that say with what.
-fn acts(dispatch: &Dispatch, offers: &[Offer], with: &str) -> Html {
+/// Renders a button for each offer. The accessible names include `subject`.
+fn actions_cell(dispatch: &Dispatch, offers: &[Offer], subject: &str) -> Html {
     html! {
         <td role="cell" class="acts">
             for offer in offers {
                 <button type="button" class="line small" data-verb={offer.verb.name()}
-                    aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", with.into())])}
+                    aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", subject.into())])}
                     onclick={send(dispatch, Action::Do(offer.event.clone()))}>{ &offer.label }</button>
             }
         </td>

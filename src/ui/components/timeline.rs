@@ -2,9 +2,9 @@
 //!
 //! Only the visible steps are rendered. The window follows the current moment until the user scrolls.
 
-use super::drawing::{drawing, words_above};
+use super::drawing::{drawing, label_above};
 use super::offers::menu;
-use super::words::{flag, phrase};
+use super::words::{flag, localized_attr};
 use crate::app::{Action, TimeChange};
 use crate::picture::{decimal, number as px};
 use crate::scene::{self, Drawing, Ink, Lane, Marks, Metrics, Offer, Piece, Point, Shape, Size, Target};
@@ -20,7 +20,6 @@ pub fn in_pieces(drawing: Drawing) -> Vec<Rc<Piece>> {
     scene::pieces(drawing.parts).into_iter().map(Rc::new).collect()
 }
 
-/// What the diagram shows.
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
     pub lanes: Vec<Lane>,
@@ -29,16 +28,16 @@ pub struct TimelineProps {
     pub metrics: Metrics,
     pub now: usize,
     pub length: usize,
-    /// The first step in sight.
+    /// The first visible step.
     pub first: usize,
-    /// Whether nothing has moved: somebody came back, or a run begins.
+    /// Whether to skip the animation, because the cursor moved back or the run has just begun.
     pub is_still: bool,
     pub marks: Marks,
-    /// What can be done with what was selected here.
+    /// The offers for the target that was selected in the diagram.
     pub offers: Vec<Offer>,
 }
 
-/// The diagram in its window, which scrolls.
+/// The diagram in its scrolling window.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     use_language();
@@ -56,9 +55,9 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             move || drop(watch)
         }
     });
-    // How far it is scrolled, by the program or by a person: asking the browser would make it lay out the page.
+    // The scroll offset, whether set by the code or the user. It is cached because reading it would force a layout.
     let scrolled = use_mut_ref(|| 0);
-    // The first step in sight for which the program has scrolled.
+    // The first visible step that the code last scrolled to.
     let placed = use_mut_ref(|| 0);
     use_effect_with((props.first, metrics.column.to_bits()), {
         let (window, scrolled, first) = (window.clone(), scrolled.clone(), props.first);
@@ -66,7 +65,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         move |_| {
             placed.replace(first);
             let mut scrolled = scrolled.borrow_mut();
-            // Whoever pans stays where they are, between two steps as well.
+            // Keep the user's scroll position, even if it lies between two steps.
             if metrics.first_at(*scrolled) != first
                 && let Some(window) = window.cast::<Element>()
             {
@@ -82,8 +81,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 return;
             };
             let left = window.scroll_left();
-            // Any position that we did not set comes from the user, unless the diagram has shrunk and we are
-            // about to scroll: on a busy machine the browser draws before that.
+            // Any position that we did not set comes from the user, unless the diagram has shrunk and we are about to
+            // scroll. On a busy machine, the browser draws before that scroll.
             if (left - *scrolled.borrow()).abs() <= 1 || *placed.borrow() != first {
                 return;
             }
@@ -96,7 +95,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     };
     let size = props.size;
     let now = shifted(metrics.x(props.now));
-    // What is still on its way ends a little behind the moment that is looked at, and is not veiled.
+    // Messages in flight end slightly after the current moment and must not be dimmed.
     let edge = metrics.x(props.now) + metrics.column.min(26.0) * 0.8 + 4.0;
     let veil = shifted(edge);
     let travel = travel(&dispatch, metrics, props.length);
@@ -104,12 +103,12 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         "time-diagram-label",
         &[("at", props.now.to_string().into()), ("last", props.length.to_string().into())],
     );
-    // There is room to turn to the last page, too: what comes next has its place in sight.
+    // Leave room to scroll to the last page, so that the next steps are visible when they come.
     let width = format!("max({}px,100% + {}px)", px(size.width + 64.0), metrics.scrolled_to(props.first));
     html! {
         <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
             <div class="time-sheet" style={format!("--u:{};width:{width};height:{}px", decimal(metrics.unit, 3), px(size.height))}>
-                <ul class="lane-names" aria-label={phrase("time-lanes")}>
+                <ul class="lane-names" aria-label={localized_attr("time-lanes")}>
                     for (index, lane) in props.lanes.iter().enumerate() {
                         { lane_name(&dispatch, lane, metrics.y(index), props.marks) }
                     }
@@ -126,20 +125,20 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// The words of what has been sent, where they reach under the veil over what is still to come: again above it, to be read whole.
+/// Renders the labels of sent messages again above the veil that dims later steps, so that they remain readable.
 fn above_veil(props: &TimelineProps, edge: f32) -> Html {
     let metrics = props.metrics;
     let parts = props.pieces.iter().flat_map(|piece| &piece.parts);
     let covered = parts.filter(|part| {
         part.ink == Ink::Label
             && !part.is_unknown
-            && matches!(&part.shape, Shape::Text(at, _, words)
-                if metrics.step_at(at.x) <= props.now && at.x + metrics.width_of(words) > edge)
+            && matches!(&part.shape, Shape::Text(at, _, text)
+                if metrics.step_at(at.x) <= props.now && at.x + metrics.width_of(text) > edge)
     });
-    covered.map(words_above).collect()
+    covered.map(label_above).collect()
 }
 
-/// The menu of the selected message, at the open end of its line.
+/// Renders the menu of the selected message, at the open end of its line.
 fn pending_menu(dispatch: &Dispatch, props: &TimelineProps) -> Html {
     let Some(target) = props.marks.selected else { return Html::default() };
     let tip = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
@@ -152,12 +151,12 @@ fn pending_menu(dispatch: &Dispatch, props: &TimelineProps) -> Html {
     menu(dispatch, Point { x, y }, 0.5, target, &props.offers)
 }
 
-/// The style of what is moved to the right.
+/// Returns a style that shifts an element to the right.
 pub fn shifted(by: f32) -> String {
     format!("transform:translateX({}px)", px(by))
 }
 
-/// A click goes to the moment at which it is.
+/// Returns the click handler that goes to the moment under the pointer.
 fn travel(dispatch: &Dispatch, metrics: Metrics, length: usize) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
@@ -165,9 +164,9 @@ fn travel(dispatch: &Dispatch, metrics: Metrics, length: usize) -> Callback<Mous
         let plot = target.and_then(|element| element.closest(".time-plot").ok().flatten());
         let Some(plot) = plot else { return };
         let place = plot.get_bounding_client_rect();
-        // On a very large screen style sheets magnify the diagram.
+        // The style sheets magnify the diagram on very large screens.
         let scale = f64::from(plot.client_width()) / place.width();
-        #[expect(clippy::cast_possible_truncation, reason = "a place on the screen")]
+        #[expect(clippy::cast_possible_truncation, reason = "screen coordinates are small")]
         let x = ((f64::from(event.client_x()) - place.left()) * scale) as f32;
         dispatch.dispatch(Action::TravelTo(metrics.step_at(x).min(length)));
     })

@@ -1,6 +1,6 @@
 //! The tour's hint, and the outline around the control that it describes.
 
-use super::words::{button, phrase, word};
+use super::words::{button, localized_attr, localized};
 use crate::app::{Action, TourStop};
 use crate::scene::Size;
 use crate::ui::platform::beside::{put_around, put_beside};
@@ -10,10 +10,10 @@ use gloo_events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What must not be covered by a hint.
+/// The elements that a hint must not cover.
 const CONTENT: &str = ".card, .pill:enabled, .menu, .chip, .caption, .round, .table tr, .transport";
 
-/// What somebody is to press, in the picture or in the table.
+/// Returns the selector of the control to press, in the picture or in the table.
 fn selector(stop: TourStop) -> String {
     let verb = if matches!(stop, TourStop::Message(_)) { "deliver" } else { "drop" };
     match (stop.message(), stop.verb()) {
@@ -31,7 +31,7 @@ pub struct TourProps {
     pub size: Size,
 }
 
-/// The hint of the tour, if somebody is on it.
+/// The current hint of the tour.
 #[component]
 pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
     use_language();
@@ -40,18 +40,18 @@ pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
     let put = {
         let (hint, frame) = (hint.clone(), frame.clone());
         move || {
-            let about = browser::all(&selector(stop)).into_iter().next();
-            if let (Some(about), Some(hint), Some(frame)) =
-                (about, hint.cast::<Element>(), frame.cast::<Element>())
+            let control = browser::all(&selector(stop)).into_iter().next();
+            if let (Some(control), Some(hint), Some(frame)) =
+                (control, hint.cast::<Element>(), frame.cast::<Element>())
             {
-                put_around(&frame, &about);
-                put_beside(&hint, &about, CONTENT);
+                put_around(&frame, &control);
+                put_beside(&hint, &control, CONTENT);
             }
         }
     };
     use_effect_with((stop, size.width.to_bits(), size.height.to_bits()), move |_| {
         put();
-        // What is to be pressed flies to its place, and moves when the window does.
+        // The control moves during animations, and when the window is resized or scrolled.
         let listeners = ["animationend", "transitionend", "resize", "scroll"].map(|kind| {
             let put = put.clone();
             let options = gloo_events::EventListenerOptions::run_in_capture_phase();
@@ -59,14 +59,14 @@ pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
         });
         move || drop(listeners)
     });
-    // Whoever works by key goes through the whole tour with Enter.
+    // Focus the control, so that keyboard users can complete the tour with Enter.
     use_effect_with(stop, |stop| browser::focus_first(&selector(*stop)));
     html! {
-        <aside class="tour" aria-label={phrase("tour-title")}>
+        <aside class="tour" aria-label={localized_attr("tour-title")}>
             <div class="tour-frame" ref={frame} aria-hidden="true"></div>
             <div class="hint" ref={hint}>
-                <p aria-live="polite">{ word(&format!("tour-{}", stop.key())) }</p>
-                { button("small", word("tour-skip"), send(&dispatch, Action::Tour(false))) }
+                <p aria-live="polite">{ localized(&format!("tour-{}", stop.key())) }</p>
+                { button("small", localized("tour-skip"), send(&dispatch, Action::Tour(false))) }
             </div>
         </aside>
     }

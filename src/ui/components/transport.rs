@@ -2,7 +2,7 @@
 
 use super::icons::icon;
 use super::run_to::run_to_menu;
-use super::words::{button, icon_button, nothing, phrase, word};
+use super::words::{button, icon_button, nothing, localized_attr, localized};
 use crate::app::{Action, AppState, Goal, LayoutChange, Page, Session, is_enabled};
 use crate::picture::{decimal, number};
 use crate::scene::{self, Tick, Timeline};
@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The scrubber: over the steps of a run, or over the stops of a lesson while it keeps to its path.
+/// Builds the scrubber's timeline: the stops of a lesson while on its path, and otherwise the steps of the run.
 fn timeline(state: &AppState, session: &Session) -> Timeline {
     let timeline = scene::timeline(&session.history, session.terms);
     match &state.page {
@@ -23,7 +23,7 @@ fn timeline(state: &AppState, session: &Session) -> Timeline {
     }
 }
 
-/// The toolbar Transport.
+/// The playback toolbar.
 #[component]
 pub fn Transport(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
@@ -32,17 +32,17 @@ pub fn Transport(StateProps { state }: &StateProps) -> Html {
     let step_size = if state.layout().preferences.by_round { "by-round" } else { "by-message" };
     html! {
         <footer>
-            <div class="transport" role="toolbar" aria-label={phrase("region-transport")}>
+            <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
                 { buttons(dispatch, session, state.speed) }
-                <input type="checkbox" class="more" aria-label={phrase("transport-more")} title={phrase("transport-more")} />
+                <input type="checkbox" class="more" aria-label={localized_attr("transport-more")} title={localized_attr("transport-more")} />
                 { scrubber(dispatch, &timeline) }
                 <div class="next">
-                    { icon_button(phrase("command-undo"), "↶".into(), !is_enabled(state, "undo"), send(dispatch, Action::Undo)) }
-                    { icon_button(phrase("command-redo"), "↷".into(), !is_enabled(state, "redo"), send(dispatch, Action::Redo)) }
-                    { icon_button(phrase("command-guess"), icon("help"), false, send(dispatch, Action::Guess)) }
-                    { button("line step-size", word(step_size), send(dispatch, LayoutChange::ToggleStepSize)) }
+                    { icon_button(localized_attr("command-undo"), "↶".into(), !is_enabled(state, "undo"), send(dispatch, Action::Undo)) }
+                    { icon_button(localized_attr("command-redo"), "↷".into(), !is_enabled(state, "redo"), send(dispatch, Action::Redo)) }
+                    { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Action::Guess)) }
+                    { button("line step-size", localized(step_size), send(dispatch, LayoutChange::ToggleStepSize)) }
                     <button type="button" class="next-step" onclick={send(dispatch, Action::Step)}>
-                        <span class="quiet">{ word("next-label") }</span>{ " " }<b>{ state.next_words() }</b><kbd aria-hidden="true">{ "→" }</kbd>
+                        <span class="quiet">{ localized("next-label") }</span>{ " " }<b>{ state.next_words() }</b><kbd aria-hidden="true">{ "→" }</kbd>
                     </button>
                 </div>
             </div>
@@ -52,7 +52,7 @@ pub fn Transport(StateProps { state }: &StateProps) -> Html {
 
 fn buttons(dispatch: &Dispatch, session: &Session, speed: i8) -> Html {
     let button = |name: &'static str, id: &'static str, action: Action| {
-        icon_button(phrase(&format!("command-{id}")), icon(name), false, send(dispatch, action))
+        icon_button(localized_attr(&format!("command-{id}")), icon(name), false, send(dispatch, action))
     };
     let (play_icon, play_label) =
         if session.is_playing { ("pause", "transport-pause") } else { ("play", "command-play") };
@@ -66,20 +66,20 @@ fn buttons(dispatch: &Dispatch, session: &Session, speed: i8) -> Html {
             { button("last", "last", Action::Last) }
             { button("decide", "decide", Action::RunTo(Goal::Decision)) }
             { run_to_menu(dispatch, session.history.world().setup(), session.terms) }
-            <span class="speed" role="group" aria-label={phrase("speed-label")}>
-                <button type="button" class="icon" aria-label={phrase("command-slower")} onclick={send(dispatch, Action::Slower)}>{ "−" }</button>
-                <output>{ speed_words(speed) }</output>
-                <button type="button" class="icon" aria-label={phrase("command-faster")} onclick={send(dispatch, Action::Faster)}>{ "+" }</button>
+            <span class="speed" role="group" aria-label={localized_attr("speed-label")}>
+                <button type="button" class="icon" aria-label={localized_attr("command-slower")} onclick={send(dispatch, Action::Slower)}>{ "−" }</button>
+                <output>{ speed_label(speed) }</output>
+                <button type="button" class="icon" aria-label={localized_attr("command-faster")} onclick={send(dispatch, Action::Faster)}>{ "+" }</button>
             </span>
         </div>
     }
 }
 
-fn speed_words(speed: i8) -> String {
+fn speed_label(speed: i8) -> String {
     if speed < 0 { format!("1/{}×", 1 << -speed) } else { format!("{}×", 1 << speed) }
 }
 
-/// The scrubber: a slider for hand and key, with the steps and the branches drawn behind it.
+/// Renders the scrubber: a slider for pointer and keyboard, with the steps and branches drawn behind it.
 fn scrubber(dispatch: &Dispatch, timeline: &Timeline) -> Html {
     let (forks, dispatch) = (dispatch.clone(), dispatch.clone());
     let oninput = Callback::from(move |event: InputEvent| {
@@ -89,13 +89,13 @@ fn scrubber(dispatch: &Dispatch, timeline: &Timeline) -> Html {
         }
     });
     let (at, last) = (timeline.position, timeline.length);
-    let words = [("at", Arg::from(at.to_string())), ("last", Arg::from(last.to_string()))];
+    let args = [("at", Arg::from(at.to_string())), ("last", Arg::from(last.to_string()))];
     html! {
         <div class="scrubber">
             <i class="done" aria-hidden="true" style={format!("transform:scaleX({})", decimal(share(at, last), 3))}></i>
             <Track length={timeline.length} ticks={timeline.ticks.clone()} />
             <input type="range" min="0" max={last.to_string()} value={at.to_string()} {oninput}
-                aria-label={phrase("scrubber-label")} aria-valuetext={say("scrubber-place", &words)} />
+                aria-label={localized_attr("scrubber-label")} aria-valuetext={say("scrubber-place", &args)} />
             for fork in &timeline.forks {
                 <button type="button" class="fork" style={percent(fork.at, last)}
                     aria-label={fork.label.clone()} title={fork.label.clone()} key={fork.at}
@@ -111,23 +111,22 @@ fn scrubber(dispatch: &Dispatch, timeline: &Timeline) -> Html {
     }
 }
 
-/// The style of what stands on the scrubber.
+/// Returns the style that positions a marker on the scrubber.
 fn percent(at: usize, of: usize) -> String {
     format!("left:{}%", number(share(at, of) * 100.0))
 }
 
 fn share(at: usize, of: usize) -> f32 {
-    #[expect(clippy::cast_precision_loss, reason = "a place on a screen")]
+    #[expect(clippy::cast_precision_loss, reason = "used only for screen positions")]
     let share = at as f32 / of.max(1) as f32;
     share
 }
 
-/// The kinds of ticks: those of messages, a node's own step, a fault, a choice.
+/// The kinds of ticks: the message kinds, a local step, a fault and a chosen value.
 const TICKS: [&str; 9] =
     ["prepare", "promise", "accept", "accepted", "success", "reject", "act", "fault", "chosen"];
 
-/// How much longer a line grows until its ticks move together: less than anybody could see, at most one part in this
-/// many.
+/// The track is rescaled only when the run has grown by about one part in this many, which is too little to see.
 const SCALES: usize = 500;
 
 #[derive(PartialEq, Properties)]
@@ -136,8 +135,8 @@ pub struct TrackProps {
     pub ticks: Vec<Tick>,
 }
 
-/// The steps behind the slider: one path for each kind, since hundreds of elements would cost more than all the rest
-/// of a step. A tick stands at its step and the picture is scaled, so that a step leaves all ticks before it alone.
+/// The ticks behind the slider. Each kind is one path, because hundreds of elements would cost more than the rest of a
+/// step. Ticks are positioned by step and the picture is scaled, so that a new step leaves earlier ticks unchanged.
 #[component]
 fn Track(TrackProps { length, ticks }: &TrackProps) -> Html {
     let path = |kind: &str| {

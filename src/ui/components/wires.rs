@@ -6,8 +6,8 @@ use crate::scene::{Knowledge, Marks, Point, Stage, Target};
 use crate::ui::store::{slot_attribute, target_attribute};
 use yew::prelude::*;
 
-/// Links and the lines of messages. Links can be clicked; by key they are reached through the inspector. No node can know
-/// that one is cut.
+/// Renders the links and the message arrows. Links can be clicked, and keyboard users reach them through the inspector.
+/// No node can observe that a link is cut.
 pub fn wires(stage: &Stage, marks: Marks, known: Option<&Knowledge>) -> Html {
     html! {
         <svg class="wires" aria-hidden="true">
@@ -49,7 +49,7 @@ fn cross(at: Point) -> Html {
     html! { <path class="cross" {d} /> }
 }
 
-/// An arrow's head: three points, the tip where the line ends.
+/// Returns the path of a triangular arrowhead with its tip at the end of the line.
 fn head(from: Point, to: Point, size: f32) -> String {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let length = dx.hypot(dy).max(1.0);

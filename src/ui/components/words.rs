@@ -5,56 +5,57 @@ use crate::scene::Knowledge;
 use crate::text::{say, spoken};
 use yew::prelude::*;
 
-/// A sentence of the catalogue, as an attribute.
-pub fn phrase(key: &str) -> AttrValue {
+/// Returns a catalogue message as an attribute value.
+pub fn localized_attr(key: &str) -> AttrValue {
     AttrValue::from(say(key, &[]))
 }
 
-/// A sentence of the catalogue, as text.
-pub fn word(key: &str) -> Html {
-    Html::from(phrase(key))
+/// Returns a catalogue message as a text node.
+pub fn localized(key: &str) -> Html {
+    Html::from(localized_attr(key))
 }
 
-/// An element that holds one thing, and has a class or nothing.
+/// Renders an element with a single child and a class, which may be empty.
 #[expect(clippy::ignored_unit_patterns, reason = "in the expansion of a dynamic tag")]
 pub fn leaf(name: &'static str, class: &'static str, content: impl Into<Html>) -> Html {
     html! { <@{name} {class}>{ content.into() }</@> }
 }
 
-/// The attribute `lang` of what is written in the language with this tag: nothing if the page is, or if nobody knows.
-pub fn tongue(tag: &'static str) -> Option<&'static str> {
+/// Returns the `lang` attribute for text in this language, or `None` if it is the page's language or unknown.
+pub fn lang_attr(tag: &'static str) -> Option<&'static str> {
     Some(tag).filter(|tag| !tag.is_empty() && *tag != spoken())
 }
 
-/// Yes or no, as style sheets and screen readers read it.
-pub fn flag(is_so: bool) -> &'static str {
-    if is_so { "true" } else { "false" }
+/// Formats a boolean for a data or ARIA attribute.
+pub fn flag(value: bool) -> &'static str {
+    if value { "true" } else { "false" }
 }
 
-/// The attribute `data-unknown` of what the node that is asked, if one is, can't know of: style sheets grey it.
+/// Returns the `data-unknown` attribute, which greys out an element, if a node is inspected and lacks this knowledge.
 pub fn unknown(known: Option<&Knowledge>, lacks: impl FnOnce(&Knowledge) -> bool) -> Option<&'static str> {
     known.is_some_and(lacks).then_some("true")
 }
 
-/// A button that says what it does.
-pub fn button(class: &'static str, words: impl Into<Html>, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" {class} {onclick}>{ words.into() }</button> }
+/// Renders a button with a text label.
+pub fn button(class: &'static str, label: impl Into<Html>, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} {onclick}>{ label.into() }</button> }
 }
 
-/// A button with a sign, whose label says what it does.
-pub fn icon_button(label: AttrValue, sign: Html, disabled: bool, onclick: Callback<MouseEvent>) -> Html {
+/// Renders a button with an icon, and a label for its tooltip and screen readers.
+pub fn icon_button(label: AttrValue, icon: Html, disabled: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button type="button" class="icon" aria-label={label.clone()} title={label} {disabled} {onclick}>{ sign }</button>
+        <button type="button" class="icon" aria-label={label.clone()} title={label} {disabled} {onclick}>{ icon }</button>
     }
 }
 
-/// What the node that is asked, if another one is, has heard of this one: its last message.
-pub fn heard_by(known: Option<&Knowledge>, node: NodeId) -> Option<String> {
+/// Describes the last message that the inspected node received from `node`. Returns `None` unless another node is
+/// inspected.
+pub fn last_message_from(known: Option<&Knowledge>, node: NodeId) -> Option<String> {
     let known = known.filter(|known| known.knower != node)?;
     Some(known.heard(node).map_or_else(|| say("card-unheard", &[]), str::to_owned))
 }
 
-/// What a component renders when it has nothing to show. Yew 0.23 can panic on a component without any node
+/// Returns the output of a component with no content. Yew 0.23 can panic on a component that renders no node
 /// (<https://github.com/yewstack/yew/issues/4092>).
 pub fn nothing() -> Html {
     Html::from("")

@@ -11,12 +11,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How long after a step the address follows, in milliseconds, with all steps until then. Browsers refuse to change it too often
-/// (Chromium 200 times in ten seconds, Safari 100 times in thirty), and whoever holds a key down would be left at an old one.
+/// The delay before the URL is updated after a step, in milliseconds. Later steps share the update. Browsers limit URL
+/// changes (Chromium to 200 in ten seconds, Safari to 100 in thirty), so holding a key down would otherwise leave a
+/// stale URL.
 const ADDRESS_AFTER_MS: u32 = 400;
 
-/// The page that the address asks for, on arrival and whenever it changes.
-pub fn arrival(mut act: impl FnMut(Action)) {
+/// Dispatches the actions that open the current URL, on page load and whenever the URL changes.
+pub fn open_current_url(mut act: impl FnMut(Action)) {
     let hash = browser::hash();
     if let Some(tag) = language_of(&repaired(&hash)) {
         act(Action::Speak(tag.to_owned(), LocaleSource::Link));
@@ -24,23 +25,23 @@ pub fn arrival(mut act: impl FnMut(Action)) {
     act(Action::Arrive(hash));
 }
 
-/// Goes where the address leads, and has it follow. A page that is told apart from the one before gets an entry of its own in the
+/// Navigates when the URL changes, and updates the URL when the state changes. Each new page gets its own entry in the
 /// browser's history.
 #[hook]
 pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Dispatch) {
-    // The address as the page knows it.
+    // The last URL fragment that the page has seen.
     let known = use_mut_ref(browser::hash);
-    let (dispatch, heard) = (dispatch.clone(), Rc::clone(&known));
+    let (dispatch, latest) = (dispatch.clone(), Rc::clone(&known));
     use_effect_with((), move |()| {
         let listener = EventListener::new(&browser::window(), "hashchange", move |_| {
             leave_field();
-            heard.replace(browser::hash());
-            arrival(|action| dispatch.dispatch(action));
+            latest.replace(browser::hash());
+            open_current_url(|action| dispatch.dispatch(action));
         });
         move || drop(listener)
     });
     let last = use_mut_ref(|| page.clone());
-    // The address that is to follow; empty for none.
+    // The pending URL fragment, or an empty string if there is none.
     let next = use_mut_ref(String::new);
     let has_failed = state.problem.as_ref().is_some_and(Problem::is_about_address);
     use_effect_with((state.address(), has_failed), move |(shown, has_failed): &(String, bool)| {
@@ -49,12 +50,12 @@ pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Di
         let hash = if *has_failed || is_new_page { String::new() } else { shown.clone() };
         let (is_late, is_waiting) = (!hash.is_empty(), !next.replace(hash).is_empty());
         if is_new_page {
-            follow(&known, shown, true);
+            update_url(&known, shown, true);
         } else if is_late && !is_waiting {
             let late = move || {
                 let hash = next.take();
                 if !hash.is_empty() {
-                    follow(&known, &hash, false);
+                    update_url(&known, &hash, false);
                 }
             };
             Timeout::new(ADDRESS_AFTER_MS, late).forget();
@@ -62,11 +63,11 @@ pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Di
     });
 }
 
-/// Has the address say what is shown. Who has gone elsewhere meanwhile, by a link or the back button, goes there, even if the page
-/// has not heard of it yet: a busy machine says so late.
-fn follow(known: &RefCell<String>, hash: &str, is_new_page: bool) {
+/// Updates the URL to match the state, unless the user has navigated in the meantime. On a busy machine, the
+/// `hashchange` event for a link or the Back button may not have arrived yet.
+fn update_url(known: &RefCell<String>, hash: &str, is_new_page: bool) {
     if *known.borrow() == browser::hash() {
-        // A redirect is replaced, or the Back button would lead forward again.
+        // A redirect replaces its history entry, because the Back button would otherwise lead forward again.
         browser::show_hash(hash, is_new_page && redirect(&browser::hash()).is_none());
         known.replace(browser::hash());
     }

@@ -19,7 +19,7 @@ pub struct RunProps {
     pub deferred: Store,
 }
 
-/// The state, except right after a step: then it is the previous state until the next frame has been painted.
+/// Returns the state, or the previous state after a step until the next frame has been painted.
 #[hook]
 pub fn use_deferred(state: &Store) -> Store {
     let painted = use_state_eq(|| state.clone());
@@ -38,7 +38,8 @@ pub fn use_deferred(state: &Store) -> Store {
     shown
 }
 
-/// Another run is shown at once, because the old one's controls would not apply to it.
+/// Whether the cursor moved within the same run. Another run is shown at once, because the old one's controls would not
+/// apply to it.
 fn is_step(before: &AppState, after: &AppState) -> bool {
     before.session().zip(after.session()).is_some_and(|(a, b)| {
         Rc::ptr_eq(a.history.world().setup(), b.history.world().setup())

@@ -10,49 +10,49 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// What had the focus last, as far as it can be taken away.
+/// The element that last had the focus, described by where the focus should go if it disappears.
 enum Held {
-    /// Nothing of the run.
+    /// The element is not part of the run's interface.
     Nothing,
-    /// Something after which the first of these has it.
+    /// Focus the first element that matches this selector.
     Before(&'static str),
-    /// One of those that do the same, and which of them it was.
+    /// Focus the equivalent control that matches this selector, at this index.
     Same(String, usize),
 }
 
 thread_local! {
-    /// A page has one focus.
+    /// The most recent focus. A page has only one.
     static HELD: RefCell<Held> = const { RefCell::new(Held::Nothing) };
 }
 
-/// The next message, or the button that steps if there is none.
+/// The next message, or the step button if there is none.
 const NEXT: &str = ".pill:not([disabled]), .next-step";
 /// The step button, in normal and presentation mode.
 const STEP: &str = ".next-step, .hall-tools button + button";
 
-/// A message that is delivered, a menu that closes and a question that is put away take the focus with them. Whoever works
-/// by key goes on at the next message, or at the step button if there is none. In the table that is the button that does the
-/// same with the next.
+/// Restores the focus when its element is removed, such as a delivered message, a closed menu or a closed question. The
+/// focus moves to the next message, or to the step button if there is none. In the table, it moves to the same button
+/// in the next row.
 #[hook]
 pub fn use_focus_rescue(state: &AppState) {
     use_effect_with((), move |()| {
         let listener = EventListener::new(&browser::window(), "focusin", |event| {
-            HELD.set(look(event));
+            HELD.set(held_by(event));
         });
         move || drop(listener)
     });
     let cursor = state.session().map(|session| session.history.cursor());
-    // A part of a lesson takes its questions along when the next one begins, though nothing happens then.
+    // A new part of a lesson removes the previous part's questions without moving the cursor.
     let stop = if let Page::Lesson(page) = &state.page { page.stop } else { 0 };
     use_effect_with((cursor, stop, state.progress.reads_tables, state.guess.is_some()), |_| rescue());
 }
 
-/// Gives the focus to what comes next, if what had it is gone.
+/// Moves the focus to the next element if the focused one has been removed.
 pub fn rescue() {
     if !browser::is_focus_lost() {
         return;
     }
-    // Taken out first: whatever gets the focus now is noted at once.
+    // Take the value first, because moving the focus updates it immediately.
     let next = match HELD.replace(Held::Nothing) {
         Held::Nothing => return,
         Held::Same(same, index) if browser::focus_nth(&same, index) => return,
@@ -62,30 +62,30 @@ pub fn rescue() {
     browser::focus_first(next);
 }
 
-/// Whoever comes to another page hears so: its heading has the focus, or the term for which the glossary was opened. The
-/// first page the browser announces by itself, and the tour says what to press. There is no place while there is nothing to
-/// be seen.
+/// Focuses the heading of a new page, or the requested glossary term, so that screen readers announce it. This is
+/// skipped for the first page, which the browser announces, and during the tour, which sets its own focus. `place` is
+/// `None` while nothing is shown.
 #[hook]
-pub fn use_arrival(place: Option<String>, is_led: bool) {
+pub fn use_heading_focus(place: Option<String>, is_touring: bool) {
     let last = use_mut_ref(|| None);
     use_effect_with(place, move |place| {
         let Some(place) = place else { return };
         let before = last.replace(Some(place.clone()));
-        if is_led || before.is_none_or(|before| before == *place) {
+        if is_touring || before.is_none_or(|before| before == *place) {
             return;
         }
         let term = browser::all(".glossary [data-lit=true] th").into_iter().next();
-        let about = term.or_else(|| browser::all("main h1").into_iter().next());
-        if let Some(about) = about.and_then(|about| about.dyn_into::<HtmlElement>().ok()) {
-            about.set_tab_index(-1);
-            let still = FocusOptions::new();
-            still.set_prevent_scroll(true);
-            let _ = about.focus_with_options(&still);
+        let heading = term.or_else(|| browser::all("main h1").into_iter().next());
+        if let Some(heading) = heading.and_then(|heading| heading.dyn_into::<HtmlElement>().ok()) {
+            heading.set_tab_index(-1);
+            let options = FocusOptions::new();
+            options.set_prevent_scroll(true);
+            let _ = heading.focus_with_options(&options);
         }
     });
 }
 
-/// Ends typing in a field, before the page is another's: what was typed belongs to what is left.
+/// Commits the focused field before navigation, so that its text applies to the page being left.
 pub fn leave_field() {
     let focused = browser::window().document().and_then(|document| document.active_element());
     if let Some(field) = focused.and_then(|focused| focused.dyn_into::<HtmlInputElement>().ok()) {
@@ -93,11 +93,11 @@ pub fn leave_field() {
     }
 }
 
-/// The first stops of Tab: they lead past all else, to the picture and to the button that steps.
-pub fn skips() -> Html {
+/// Renders the skip links: the first Tab stops, which lead to the picture and to the step button.
+pub fn skip_links() -> Html {
     let skip = |region: &str, place: &'static str| {
-        let words = say("skip-to", &[("region", say(region, &[]).into())]);
-        button("solid", words, Callback::from(move |_| browser::focus_first(place)))
+        let label = say("skip-to", &[("region", say(region, &[]).into())]);
+        button("solid", label, Callback::from(move |_| browser::focus_first(place)))
     };
     html! {
         <p class="skips">
@@ -107,7 +107,7 @@ pub fn skips() -> Html {
     }
 }
 
-fn look(event: &Event) -> Held {
+fn held_by(event: &Event) -> Held {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(element) = element else { return Held::Nothing };
     if browser::is_within(event, ".panel, .narration, .guess, .hall-question") {

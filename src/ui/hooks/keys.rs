@@ -13,13 +13,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
-/// Listens to keys until dropped.
+/// Listens for key presses until the listener is dropped.
 pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(&browser::window(), "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         // On many keyboards `[` and `]` are typed with AltGr, which some systems report as Ctrl and Alt together.
-        let is_typed = event.get_modifier_state("AltGraph") || (event.alt_key() && is_sign(&event.key()));
+        let is_typed = event.get_modifier_state("AltGraph") || (event.alt_key() && is_symbol(&event.key()));
         let press = KeyPress {
             key: event.key(),
             ctrl: !is_typed && (event.ctrl_key() || event.meta_key()),
@@ -28,7 +28,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
         if (event.alt_key() && !is_typed) || event.is_composing() || belongs_to_element(event, &press) {
             return;
         }
-        if turns_diagram(event, &press) {
+        if scrolls_diagram(event, &press) {
             event.prevent_default();
             return;
         }
@@ -36,7 +36,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
         if let Some(intent) = intent_for(&store.0, &press, focused_target()) {
             event.prevent_default();
             let Intent::Action(action) = intent else { return act(intent) };
-            // Who holds a key down wants to the end of this lesson, and not into the next one.
+            // Holding a key down stops at the edge of the lesson instead of opening the adjacent one.
             let is_ahead = matches!(action, Action::Step);
             if event.repeat()
                 && (is_ahead || matches!(action, Action::Back))
@@ -45,32 +45,32 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
                 return;
             }
             // A presentation opened by a link goes full screen now, because browsers require a user gesture.
-            // The speaker's window can't be opened by the same key.
+            // The same gesture cannot also open the speaker window.
             let is_other = matches!(action, Action::Close | Action::Hall(PresentationAction::Speaker));
-            let fills = store.0.hall.is_on && !is_other && browser::can_fill_screen();
-            if fills {
-                browser::fill_screen(true);
+            let enters_fullscreen = store.0.hall.is_on && !is_other && browser::can_enter_fullscreen();
+            if enters_fullscreen {
+                browser::set_fullscreen(true);
             }
-            if !fills || !matches!(action, Action::Hall(PresentationAction::Present)) {
+            if !enters_fullscreen || !matches!(action, Action::Hall(PresentationAction::Present)) {
                 act(action.into());
             }
         }
     })
 }
 
-/// Whether a key types a single sign that is neither a letter nor a digit.
-fn is_sign(key: &str) -> bool {
-    let mut signs = key.chars();
-    signs.next().is_some_and(|sign| !is_letter_or_digit(sign)) && signs.next().is_none()
+/// Whether a key types a single character that is neither a letter nor a digit.
+fn is_symbol(key: &str) -> bool {
+    let mut chars = key.chars();
+    chars.next().is_some_and(|character| !is_letter_or_digit(character)) && chars.next().is_none()
 }
 
-/// Whether the focused element itself wants this key: text fields want all but Escape, buttons want Enter and
-/// Space, sliders and radio buttons the arrows.
+/// Whether the focused element handles this key itself. Text fields handle all keys except Escape, buttons handle
+/// Space, and sliders and radio buttons also handle the arrows.
 fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return false;
     };
-    // What can't be pressed any more wants nothing.
+    // A disabled element handles no keys.
     if element.has_attribute("aria-disabled") {
         return false;
     }
@@ -90,8 +90,9 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     }
 }
 
-/// Shows earlier or later steps of the diagram that has the focus: the arrows, which would scroll it, step the run.
-fn turns_diagram(event: &KeyboardEvent, press: &KeyPress) -> bool {
+/// Scrolls the focused diagram on Shift with Page Up or Page Down, because the arrow keys step the run. Returns whether
+/// it did.
+fn scrolls_diagram(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let pages = match press.key.as_str() {
         "PageUp" => -1,
         "PageDown" => 1,
@@ -104,9 +105,9 @@ fn turns_diagram(event: &KeyboardEvent, press: &KeyPress) -> bool {
     true
 }
 
-/// Listens to where the pointer and the focus are until dropped: what they are at lights up wherever it is shown.
+/// Highlights the hovered or focused target in every view, until the listeners are dropped.
 pub fn listen_to_marks(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Action) + 'static) -> [EventListener; 2] {
-    let look = Rc::new(move |event: &web_sys::Event| {
+    let highlight_target = Rc::new(move |event: &web_sys::Event| {
         let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let at = element.and_then(|element| target_of(&element));
         if latest.borrow().0.highlight != at {
@@ -114,17 +115,17 @@ pub fn listen_to_marks(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Action) + 's
         }
     });
     ["mouseover", "focusin"].map(|kind| {
-        let look = Rc::clone(&look);
-        EventListener::new(&browser::window(), kind, move |event| look(event))
+        let highlight_target = Rc::clone(&highlight_target);
+        EventListener::new(&browser::window(), kind, move |event| highlight_target(event))
     })
 }
 
-/// What on the stage or in a list has the focus.
+/// Returns the target that has the focus, on the stage or in a list.
 fn focused_target() -> Option<Target> {
     target_of(&browser::focused()?.into())
 }
 
-/// The node, message or link that an element shows or belongs to.
+/// Returns the node, message or link that an element shows or belongs to.
 pub fn target_of(element: &Element) -> Option<Target> {
     parse_target(&element.closest("[data-target]").ok().flatten()?.get_attribute("data-target")?)
 }
@@ -132,7 +133,7 @@ pub fn target_of(element: &Element) -> Option<Target> {
 #[hook]
 pub fn use_keys(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
-    // The listener is installed once; it reads the state that was drawn last.
+    // The listener is installed once and reads the most recently rendered state.
     *latest.borrow_mut() = Rc::new((**store).clone());
     use_last_good(Rc::clone(&latest.borrow()));
     let dispatch = dispatch.clone();

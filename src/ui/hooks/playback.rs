@@ -5,7 +5,7 @@ use crate::ui::store::Dispatch;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// Playing: one tick after each step. Paused, there is no timer at all.
+/// Schedules one tick after each step during playback. No timer runs while playback is paused.
 #[hook]
 pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
     let session = state.session();
@@ -22,10 +22,10 @@ pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
     });
 }
 
-/// Whether this step has come so soon after the one before it that nobody could see a message fly: with a key held
-/// down, or playing at speed. Motion that is cut short by the next step is only a blur, and costs frames.
+/// Whether this step followed the previous one too quickly to animate, as with a held key or fast playback. An
+/// animation that the next step interrupts is only a blur, and costs frames.
 #[hook]
-pub fn use_rush(cursor: Option<crate::sim::MomentId>) -> bool {
+pub fn use_rapid_steps(cursor: Option<crate::sim::MomentId>) -> bool {
     const SOON_MS: f64 = 150.0;
     let last = use_mut_ref(|| (cursor, f64::NEG_INFINITY, false));
     let mut last = last.borrow_mut();

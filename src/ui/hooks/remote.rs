@@ -19,23 +19,25 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, KeyboardEvent, MessageEvent, Window};
 use yew::prelude::*;
 
-/// Who looks on.
+/// The windows that receive reports.
 #[derive(Default)]
-struct Onlookers {
-    /// The windows of this page on this machine that belong together.
+struct Subscribers {
+    /// The channel shared with this page's speaker windows.
     channel: Option<BroadcastChannel>,
-    /// Whether one of them has asked. Until then each gets one report, which tells those that were there before us to ask.
-    has_asked: bool,
-    /// Whether that one has been sent.
+    /// Whether a window on the channel has subscribed. Until then, the channel gets a single report, which prompts
+    /// already open windows to subscribe.
+    has_subscriber: bool,
+    /// Whether that first report has been sent.
     is_announced: bool,
-    /// Windows that have asked: the page around us, or a speaker's window where there is no channel.
+    /// The directly subscribed windows: the embedding page, or a speaker window if there is no channel.
     windows: Vec<Window>,
     /// Addresses that another origin knows because it supplied them: the first of this tab, or any of a frame.
     supplied: Vec<String>,
 }
 
-impl Onlookers {
-    /// Whether other origins may hear of a page. They hear nothing of the visitor's own lessons and files.
+impl Subscribers {
+    /// Whether other origins may receive reports about a page. They receive none about the visitor's own lessons and
+    /// files.
     fn is_public(&self, page: &Page) -> bool {
         let is_supplied =
             |code: &str| !code.is_empty() && self.supplied.iter().any(|address| address.contains(code));
@@ -47,16 +49,17 @@ impl Onlookers {
     }
 
     fn is_waiting(&self) -> bool {
-        self.has_asked || !self.is_announced || !self.windows.is_empty()
+        self.has_subscriber || !self.is_announced || !self.windows.is_empty()
     }
 }
 
 /// The key under which a tab stores its presentation view.
 const PRESENTATION_KEY: &str = "paxoscope.hall";
 
-/// The initial display mode: the one in the URL, or presentation mode if it was on before a reload.
-pub fn first_look() -> Option<Action> {
-    let kept = browser::load_of_tab(PRESENTATION_KEY);
+/// Returns the action for the initial display mode: the one in the URL, or presentation mode if it was on before a
+/// reload.
+pub fn initial_mode() -> Option<Action> {
+    let kept = browser::load_for_tab(PRESENTATION_KEY);
     let action = if browser::is_framed() {
         PresentationAction::Frame
     } else if browser::has_parameter("present") || !kept.is_empty() {
@@ -67,81 +70,82 @@ pub fn first_look() -> Option<Action> {
     Some(Action::Hall(action))
 }
 
-/// The address that this window was opened with. After a reload, the current one may contain the visitor's own lesson.
+/// Returns the address that this window was opened with. After a reload, the current one may contain the visitor's own
+/// lesson.
 fn first_address() -> String {
     const KEY: &str = "paxoscope.first-address";
-    if browser::page_around().is_some() {
+    if browser::parent_window().is_some() {
         return browser::hash();
     }
-    if browser::load_of_tab(KEY).is_empty() {
+    if browser::load_for_tab(KEY).is_empty() {
         browser::save_for_tab(KEY, &format!("/{}", browser::hash()));
     }
-    browser::load_of_tab(KEY)
+    browser::load_for_tab(KEY)
 }
 
-/// Tells onlookers of the moment that is looked at, and hears what they ask for.
+/// Sends subscribers a report on the current moment, and handles their commands.
 #[hook]
 pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
     *latest.borrow_mut() = Rc::new((**store).clone());
-    let onlookers = use_mut_ref(|| Onlookers { supplied: vec![first_address()], ..Onlookers::default() });
+    let subscribers = use_mut_ref(|| Subscribers { supplied: vec![first_address()], ..Subscribers::default() });
     use_effect_with((), {
-        let (onlookers, dispatch) = (Rc::clone(&onlookers), dispatch.clone());
+        let (subscribers, dispatch) = (Rc::clone(&subscribers), dispatch.clone());
         move |()| {
             let channel = BroadcastChannel::new(&browser::channel_name()).ok();
-            let hear = |is_ours: bool| {
-                let (latest, onlookers, dispatch) =
-                    (Rc::clone(&latest), Rc::clone(&onlookers), dispatch.clone());
-                move |event: &Event| hear(event.unchecked_ref(), is_ours, &latest, &onlookers, &dispatch)
+            let on_message = |is_ours: bool| {
+                let (latest, subscribers, dispatch) =
+                    (Rc::clone(&latest), Rc::clone(&subscribers), dispatch.clone());
+                move |event: &Event| handle_message(event.unchecked_ref(), is_ours, &latest, &subscribers, &dispatch)
             };
-            let mut listeners = vec![EventListener::new(&browser::window(), "message", hear(false))];
+            let mut listeners = vec![EventListener::new(&browser::window(), "message", on_message(false))];
             if let Some(channel) = &channel {
-                listeners.push(EventListener::new(channel, "message", hear(true)));
+                listeners.push(EventListener::new(channel, "message", on_message(true)));
             }
-            onlookers.borrow_mut().channel = channel;
-            if let Some(around) = browser::page_around() {
-                onlookers.borrow_mut().windows.push(around);
+            subscribers.borrow_mut().channel = channel;
+            if let Some(parent) = browser::parent_window() {
+                subscribers.borrow_mut().windows.push(parent);
                 listeners.push(EventListener::new_with_options(
                     &browser::window(),
                     "hashchange",
                     EventListenerOptions::run_in_capture_phase(),
-                    move |_| onlookers.borrow_mut().supplied.push(browser::hash()),
+                    move |_| subscribers.borrow_mut().supplied.push(browser::hash()),
                 ));
             }
             move || drop(listeners)
         }
     });
-    // A report costs as much as drawing a region: without onlookers there is none.
-    let is_awaited = onlookers.borrow().is_waiting();
+    // A report costs as much as rendering a region, so none is built without subscribers.
+    let is_awaited = subscribers.borrow().is_waiting();
     let report = (is_awaited.then(|| Report::of(&store.0)).flatten(), spoken());
     let state = Rc::clone(&store.0);
     use_effect_with(report, move |(report, _)| {
         if let Some(report) = report {
-            tell(&mut onlookers.borrow_mut(), report, &state.page);
+            send_report(&mut subscribers.borrow_mut(), report, &state.page);
         }
     });
-    let hall = store.0.hall;
-    // A window that opens ends the full screen, and is not to end presenting.
+    let presentation = store.0.hall;
+    // Opening a window exits full screen, which must not end the presentation.
     let has_opened = use_mut_ref(|| false);
     let opens = Rc::clone(&has_opened);
-    use_effect_with(hall.speakers, move |asked| {
+    use_effect_with(presentation.speakers, move |asked| {
         if *asked > 0 {
-            opens.replace(browser::has_full_screen());
+            opens.replace(browser::is_fullscreen());
             open_speaker();
         }
     });
-    let shown = if hall.is_on { hall.view.key() } else { "" };
+    let shown = if presentation.is_on { presentation.view.key() } else { "" };
     use_effect_with(shown, |shown| {
-        // A frame shares what the tab keeps with the page around it, which may have been ours.
+        // A frame shares session storage with the embedding page, which may also be Paxoscope.
         if !browser::is_framed() {
             browser::save_for_tab(PRESENTATION_KEY, shown);
         }
     });
     let leave = dispatch.clone();
-    use_effect_with(hall.is_on, move |is_on| browser::fill_screen(*is_on));
+    use_effect_with(presentation.is_on, move |is_on| browser::set_fullscreen(*is_on));
     use_effect_with((), move |()| {
         let listener = EventListener::new(&browser::window(), "fullscreenchange", move |_| {
-            if !browser::has_full_screen() && !has_opened.take() {
+            if !browser::is_fullscreen() && !has_opened.take() {
                 leave.dispatch(Action::Hall(PresentationAction::Leave));
             }
         });
@@ -149,40 +153,40 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     });
 }
 
-/// Before the page is printed the whole lesson is put beside what the screen shows, for the printer only. Firefox takes its copy
-/// of the page before anything can be drawn anew: so the key and the button for printing prepare the lesson first, and print then.
+/// Adds a print-only copy of the whole lesson before printing. Firefox snapshots the page before it can be re-rendered,
+/// so the print shortcut and button render the lesson first and then print.
 #[hook]
-pub fn use_paper(dispatch: &Dispatch) {
+pub fn use_printing(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
         let by_key = {
             let dispatch = dispatch.clone();
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&browser::window(), "keydown", options, move |event| {
-                if event.dyn_ref::<KeyboardEvent>().is_some_and(asks_for_paper) {
+                if event.dyn_ref::<KeyboardEvent>().is_some_and(is_print_shortcut) {
                     event.prevent_default();
                     print_lesson(&dispatch);
                 }
             })
         };
-        let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_on_paper)| {
+        let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_printing)| {
             let dispatch = dispatch.clone();
             EventListener::new(&browser::window(), event, move |_| {
-                dispatch.dispatch(Action::Hall(PresentationAction::Print(is_on_paper)));
+                dispatch.dispatch(Action::Hall(PresentationAction::Print(is_printing)));
             })
         });
         move || drop((by_key, listeners))
     });
 }
 
-/// Prepares the whole lesson, and prints it then.
+/// Renders the whole lesson, then prints it.
 pub fn print_lesson(dispatch: &Dispatch) {
     dispatch.dispatch(Action::Hall(PresentationAction::Print(true)));
     print_soon(dispatch.clone(), 100);
 }
 
-/// Prints once the whole lesson is there, if there is one: on a slow computer Yew takes several turns for that. It is asked so
-/// many times at most.
+/// Prints once the printable lesson, if any, has been rendered. That takes Yew several turns on a slow computer, so
+/// this retries up to `tries` times.
 fn print_soon(dispatch: Dispatch, tries: u32) {
     let print = move || {
         let is_awaited = browser::find(".lesson .steps").is_some() && browser::find(".paper").is_none();
@@ -195,16 +199,16 @@ fn print_soon(dispatch: Dispatch, tries: u32) {
     Timeout::new(0, print).forget();
 }
 
-fn asks_for_paper(key: &KeyboardEvent) -> bool {
+fn is_print_shortcut(key: &KeyboardEvent) -> bool {
     (key.ctrl_key() || key.meta_key()) && !key.alt_key() && !key.shift_key() && key.key() == "p"
 }
 
-/// What a message to us says.
-fn hear(
+/// Handles a message from another window.
+fn handle_message(
     event: &MessageEvent,
     is_ours: bool,
     latest: &RefCell<Rc<Store>>,
-    onlookers: &RefCell<Onlookers>,
+    subscribers: &RefCell<Subscribers>,
     dispatch: &Dispatch,
 ) {
     let data = event.data();
@@ -212,26 +216,26 @@ fn hear(
         return;
     }
     let state = Rc::clone(&latest.borrow());
-    let what = text_of(&data, "do").unwrap_or_default();
-    if what == "state" {
-        // A window of another page is none of this page's kind, so asking for its kind would turn it away.
-        let onlookers = &mut *onlookers.borrow_mut();
+    let command = text_of(&data, "do").unwrap_or_default();
+    if command == "state" {
+        // A checked cast would reject a window from another page, which is not an instance of this page's `Window`.
+        let subscribers = &mut *subscribers.borrow_mut();
         match event.source().map(JsCast::unchecked_into::<Window>) {
-            Some(asker) if onlookers.windows.contains(&asker) => {}
-            Some(asker) => onlookers.windows.push(asker),
-            None => onlookers.has_asked = true,
+            Some(sender) if subscribers.windows.contains(&sender) => {}
+            Some(sender) => subscribers.windows.push(sender),
+            None => subscribers.has_subscriber = true,
         }
         if let Some(report) = Report::of(&state.0) {
-            tell(onlookers, &report, &state.0.page);
+            send_report(subscribers, &report, &state.0.page);
         }
         return;
     }
     let at = Reflect::get(&data, &"at".into()).ok().and_then(|at| at.as_f64());
-    let is_ours = is_ours || browser::is_near(event);
+    let is_ours = is_ours || browser::is_same_origin(event);
     let key = text_of(&data, "key").filter(|_| is_ours);
-    if let Some(action) = state.0.asked_for(&what, at, key.as_deref()) {
+    if let Some(action) = state.0.asked_for(&command, at, key.as_deref()) {
         dispatch.dispatch(action);
-    } else if let Some(key) = key.filter(|_| what == "key")
+    } else if let Some(key) = key.filter(|_| command == "key")
         && let Some(intent) = intent_for(&state.0, &KeyPress { key, ..KeyPress::default() }, None)
     {
         dispatch.dispatch(intent);
@@ -242,21 +246,21 @@ fn text_of(object: &JsValue, name: &str) -> Option<String> {
     Reflect::get(object, &name.into()).ok()?.as_string()
 }
 
-fn tell(onlookers: &mut Onlookers, report: &Report, page: &Page) {
-    let report = &written(report, !onlookers.is_announced);
-    onlookers.is_announced = true;
-    if let Some(channel) = &onlookers.channel {
+fn send_report(subscribers: &mut Subscribers, report: &Report, page: &Page) {
+    let report = &report_to_js(report, !subscribers.is_announced);
+    subscribers.is_announced = true;
+    if let Some(channel) = &subscribers.channel {
         let _ = channel.post_message(report);
     }
-    // "/" is our own origin. A file has none, but only another file can open it.
-    let audience = if onlookers.is_public(page) || browser::is_file() { "*" } else { "/" };
-    for window in &onlookers.windows {
+    // "/" means our own origin. A local file has no origin, but only another local file can open it.
+    let audience = if subscribers.is_public(page) || browser::is_file() { "*" } else { "/" };
+    for window in &subscribers.windows {
         let _ = window.post_message(report, audience);
     }
 }
 
-/// The words of the speaker's window, which knows them by what stands behind the hyphen.
-const SPEAKER_WORDS: [&str; 11] = [
+/// The catalogue keys of the speaker window's labels. The window receives them without the `speaker-` prefix.
+const SPEAKER_LABELS: [&str; 11] = [
     "speaker-title",
     "speaker-clock",
     "speaker-again",
@@ -270,8 +274,8 @@ const SPEAKER_WORDS: [&str; 11] = [
     "speaker-waiting",
 ];
 
-/// A report as others read it; the first says that it is.
-fn written(report: &Report, is_first: bool) -> JsValue {
+/// Converts a report to the JavaScript object that subscribers receive. The first report is marked as such.
+fn report_to_js(report: &Report, is_first: bool) -> JsValue {
     let object = Object::new();
     let set = |name: &str, value: JsValue| {
         let _ = Reflect::set(&object, &name.into(), &value);
@@ -279,11 +283,11 @@ fn written(report: &Report, is_first: bool) -> JsValue {
     set("from", "paxoscope".into());
     set("lang", spoken().into());
     set("dir", direction().into());
-    let words = Object::new();
-    for key in SPEAKER_WORDS {
-        let _ = Reflect::set(&words, &key["speaker-".len()..].into(), &say(key, &[]).into());
+    let labels = Object::new();
+    for key in SPEAKER_LABELS {
+        let _ = Reflect::set(&labels, &key["speaker-".len()..].into(), &say(key, &[]).into());
     }
-    set("words", words.into());
+    set("words", labels.into());
     set("trail", list(&report.trail));
     set("address", report.address.as_str().into());
     set("at", number(report.at));
@@ -315,7 +319,7 @@ fn list(texts: &[String]) -> JsValue {
     texts.iter().map(|text| JsValue::from_str(text)).collect::<Array>().into()
 }
 
-/// The window's address says where it finds this page, and what it says until it has.
+/// Opens the speaker window. Its URL contains the channel name, the language and the text to show until it connects.
 fn open_speaker() {
     let address =
         ["speaker.html#", &browser::channel_name(), "&", spoken(), "&", &say("speaker-waiting", &[])];
@@ -323,8 +327,8 @@ fn open_speaker() {
 }
 
 /// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.
-pub fn dress(state: &AppState) {
+pub fn apply_presentation_styles(state: &AppState) {
     let is_seen = state.hall.is_seen() && state.session().is_some();
-    let hall = if state.hall.is_framed { "framed" } else { "on" };
-    browser::mark_page("data-hall", is_seen.then_some(hall));
+    let mode = if state.hall.is_framed { "framed" } else { "on" };
+    browser::set_root_attr("data-hall", is_seen.then_some(mode));
 }

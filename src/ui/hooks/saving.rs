@@ -1,7 +1,7 @@
 //! Saves runs and imports files that are dropped on the page.
 
 use crate::app::{Action, AppState, AuthorAction, Problem};
-use crate::ui::components::words::{button, word};
+use crate::ui::components::words::{button, localized};
 use crate::ui::platform::browser;
 use crate::ui::platform::files::read_file;
 use crate::ui::store::{Dispatch, Store, send};
@@ -12,16 +12,16 @@ use wasm_bindgen::JsCast;
 use web_sys::DragEvent;
 use yew::prelude::*;
 
-/// How long after the last change the run is kept, in milliseconds: while steps come fast, it waits.
+/// The delay between the last change and saving the run, in milliseconds. Rapid steps postpone the save.
 const SAVE_AFTER_MS: u32 = 400;
 
-/// Keeps the run a moment after it has changed, and when the page is left or hidden: some browsers end a hidden one without
-/// a word. While it plays it is in motion, and only that counts. If the browser refuses, that is said once.
+/// Saves the run shortly after it changes, and when the page is hidden or left, because some browsers discard a hidden
+/// page without notice. During playback, only hiding or leaving the page saves it. A storage failure is reported once.
 #[hook]
 pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
     *latest.borrow_mut() = Rc::new((**store).clone());
-    // What was there when the page was opened has been taken up.
+    // The runs that were stored when the page opened have already been loaded.
     let last = use_mut_ref(|| browser::load_runs().unwrap_or_default());
     let has_refused = use_mut_ref(|| false);
     let save = {
@@ -32,10 +32,10 @@ pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
             }
             let store = Rc::clone(&latest.borrow());
             let Some(runs) = store.0.to_save() else { return };
-            // Firefox lets other events happen while it keeps something, and one of them may lead here again.
+            // Firefox dispatches other events while it writes to storage, so this closure may be re-entered.
             let before = last.borrow().clone();
-            let is_kept = browser::save_runs(&runs, &before);
-            if is_kept {
+            let is_saved = browser::save_runs(&runs, &before);
+            if is_saved {
                 last.replace(runs);
             } else if !has_refused.replace(true) {
                 dispatch.dispatch(Action::Fail(Problem::NotKept));
@@ -63,7 +63,7 @@ pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     });
 }
 
-/// A run that is dropped on the page is opened.
+/// Opens a file that is dropped on the page.
 #[hook]
 pub fn use_drop(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
@@ -74,7 +74,7 @@ pub fn use_drop(dispatch: &Dispatch) {
             EventListener::new_with_options(&browser::window(), kind, options, move |event| {
                 let files =
                     event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| {
-                        // Text that is dragged about within the page is none of ours.
+                        // Ignore text that is dragged within the page.
                         data.types().includes(&"Files".into(), 0).then(|| data.files())
                     });
                 let Some(files) = files else { return };
@@ -102,8 +102,8 @@ pub fn use_drafts(state: &AppState, dispatch: &Dispatch) -> Html {
         if *is_refused {
             <div class="update unsaved" role="alert">
                 <div>
-                    <p>{ word("draft-not-stored") }</p>
-                    { button("solid small", word("draft-download"), send(dispatch, Action::Author(AuthorAction::Save))) }
+                    <p>{ localized("draft-not-stored") }</p>
+                    { button("solid small", localized("draft-download"), send(dispatch, Action::Author(AuthorAction::Save))) }
                 </div>
             </div>
         }
@@ -112,9 +112,9 @@ pub fn use_drafts(state: &AppState, dispatch: &Dispatch) -> Html {
 
 const TAB_KEY: &str = "paxoscope.tab.1";
 
-/// What this tab kept before it was reloaded. Frames share a tab's storage, so they keep nothing.
+/// Loads the state that this tab saved before a reload. Frames share the tab's storage, so they do not use it.
 pub fn load_tab() -> String {
-    if browser::is_framed() { String::new() } else { browser::load_of_tab(TAB_KEY) }
+    if browser::is_framed() { String::new() } else { browser::load_for_tab(TAB_KEY) }
 }
 
 pub fn save_tab(text: &str) {

@@ -3,7 +3,7 @@
 use crate::app::{Action, AppState, CheckAction, ExportFormat, Intent, ToolsAction};
 use crate::text::say;
 use crate::tools::Reply;
-use crate::ui::components::words::word;
+use crate::ui::components::words::localized;
 use crate::ui::platform::files::{download, download_png};
 use crate::ui::platform::worker::{Requests, WorkerEvent, use_worker};
 use crate::ui::store::Dispatch;
@@ -11,15 +11,15 @@ use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Has the tools do what is wanted, and gives the browser the files that have come. Searches have a worker of their own:
-/// they take long, and are ended by ending their worker.
+/// Sends pending requests to the workers and downloads the finished files. Searches have their own worker, because they
+/// take long and are cancelled by terminating it.
 #[hook]
 pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
-    let errands = &state.errands;
-    let waiting = errands.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
+    let queue = &state.errands;
+    let waiting = queue.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
     let requests = Requests {
         pending: waiting.collect(),
-        generation: errands.calls(),
+        generation: queue.calls(),
         on_main_thread: false,
         is_search: false,
     };
@@ -27,7 +27,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     use_worker(requests, move |event| {
         to_files.dispatch(Action::Tools(match event {
             WorkerEvent::Reply(Reply::Done(id, text)) => ToolsAction::Reply(id, Ok(text.into())),
-            WorkerEvent::Reply(Reply::Failed(id, words)) => ToolsAction::Reply(id, Err(words.into())),
+            WorkerEvent::Reply(Reply::Failed(id, message)) => ToolsAction::Reply(id, Err(message.into())),
             WorkerEvent::Crashed(_) => ToolsAction::Lost,
             WorkerEvent::Reply(_) | WorkerEvent::Unavailable => return,
         }));
@@ -52,14 +52,14 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Reply(Reply::Done(id, report) | Reply::Progress(id, report)) => {
                 CheckAction::Report(id, report.into())
             }
-            WorkerEvent::Reply(Reply::Failed(id, words)) => CheckAction::Refused(id, words.into()),
+            WorkerEvent::Reply(Reply::Failed(id, message)) => CheckAction::Refused(id, message.into()),
             WorkerEvent::Crashed(id) => CheckAction::Refused(id, say("problem-tools-lost", &[]).into()),
             WorkerEvent::Unavailable => CheckAction::Lost,
             WorkerEvent::Reply(Reply::Ready(_)) => return,
         }));
     });
-    use_effect_with(errands.finished().last().map(|finished| finished.id), {
-        let (finished, dispatch) = (errands.finished().to_vec(), dispatch.clone());
+    use_effect_with(queue.finished().last().map(|finished| finished.id), {
+        let (finished, dispatch) = (queue.finished().to_vec(), dispatch.clone());
         move |last: &Option<u32>| {
             for file in finished {
                 match file.parcel {
@@ -74,16 +74,16 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     });
 }
 
-/// A button that calls the tools again.
-pub fn again_button(dispatch: &Dispatch) -> Html {
+/// Renders a button that restarts the worker.
+pub fn retry_button(dispatch: &Dispatch) -> Html {
     crate::ui::components::words::button(
         "line",
-        word("tools-again"),
+        localized("tools-again"),
         crate::ui::store::send(dispatch, Action::Tools(ToolsAction::Again)),
     )
 }
 
-/// Says that a file is being read or written. An open dialog says so itself.
+/// Renders a status message while a file is being read or written. An open dialog shows its own.
 pub fn busy_note(state: &AppState) -> Html {
     html! { <p class="fetching" aria-live="polite">{ state.errands.words().filter(|_| state.sheet.is_none()) }</p> }
 }

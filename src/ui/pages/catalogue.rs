@@ -4,7 +4,7 @@ use crate::app::{Chapter, DeckView, HomeEntry, Progress, Reading, Section, Start
 use crate::lesson::Deck;
 use crate::share::{Route, write_route};
 use crate::text::{ENGLISH, say};
-use crate::ui::components::words::{leaf, phrase, tongue, word};
+use crate::ui::components::words::{leaf, localized_attr, lang_attr, localized};
 use yew::prelude::*;
 
 pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
@@ -15,7 +15,7 @@ pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
         <>
             <p class="lead">{ byline(&view) }</p>
             if deck.is_some_and(|deck| deck.key == "meling") {
-                <p><a href={write_route(&Route::Ladder)}>{ word("ladder-all") }</a></p>
+                <p><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
             }
             <div class="deck chapters">{ for view.chapters.iter().map(chapter_list) }</div>
         </>
@@ -25,19 +25,19 @@ pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
 pub fn scenarios(progress: &Progress) -> Html {
     html! {
         <>
-            <p class="lead">{ word("what-if-lead") }</p>
-            <div class="decks what-if">{ for home(progress, "").starts.iter().map(start_card) }</div>
+            <p class="lead">{ localized("what-if-lead") }</p>
+            <div class="decks what-if">{ for home(progress, "").starts.iter().map(scenario_card) }</div>
         </>
     }
 }
 
-/// The link to a deck's page.
+/// Renders the link to a deck's page.
 pub fn deck_tile(view: &DeckView) -> Html {
     let section = Section::Deck(view.deck);
     html! {
         <a class="tile" href={section.address()}>
             { for view.deck.map(|deck| thumb(deck.key)) }
-            <b lang={view.deck.and(tongue(ENGLISH))}>{ section.title() }</b>
+            <b lang={view.deck.and(lang_attr(ENGLISH))}>{ section.title() }</b>
             <span>{ byline(view) }</span>
         </a>
     }
@@ -49,7 +49,7 @@ fn byline(view: &DeckView) -> String {
     format!("{by} · {}", say("deck-read", &[("done", done.into()), ("count", count.into())]))
 }
 
-/// The style and the message for how far a lesson has been read.
+/// Returns the style name and catalogue key for a lesson's reading progress.
 pub fn reading_keys(reading: Reading) -> (&'static str, &'static str) {
     match reading {
         Reading::New => ("new", "reading-new"),
@@ -58,7 +58,7 @@ pub fn reading_keys(reading: Reading) -> (&'static str, &'static str) {
     }
 }
 
-/// The little picture of a deck: what it is about, in the colours of the messages.
+/// Renders a deck's thumbnail, which sketches its topic in the message colours.
 fn thumb(deck: &str) -> Html {
     const LANES: (&str, &str) = ("lane", "M16 16H284M16 38H284M16 60H284");
     let strokes: &[(&str, &str)] = match deck {
@@ -116,8 +116,8 @@ fn chapter_list(chapter: &Chapter) -> Html {
     }
 }
 
-fn start_card(group: &StartGroup) -> Html {
-    let title = phrase(&format!("starts-{}", group.key));
+fn scenario_card(group: &StartGroup) -> Html {
+    let title = localized_attr(&format!("starts-{}", group.key));
     html! {
         <section class="deck" aria-label={title.clone()}>
             { leaf("h2", "", title) }
@@ -142,20 +142,20 @@ pub fn entry(entry: &HomeEntry) -> Html {
         <li data-reading={state.map(|(state, _)| state)}>
             <a href={write_route(&entry.route)}>
                 <i aria-hidden="true"></i>
-                <span class="lesson-title" lang={tongue(entry.languages[0])}>{ &entry.title }
-                    if let Some(tag) = tongue(entry.languages[1]) {
-                        { " " }<abbr title={phrase("lesson-untranslated")}>{ tag }</abbr>
+                <span class="lesson-title" lang={lang_attr(entry.languages[0])}>{ &entry.title }
+                    if let Some(tag) = lang_attr(entry.languages[1]) {
+                        { " " }<abbr title={localized_attr("lesson-untranslated")}>{ tag }</abbr>
                     }
                 </span>
                 if !entry.fails.is_empty() {
                     { leaf("span", "fails", say("entry-fails", &[("properties", entry.fails.join(", ").into())])) }
                 }
-                <span class="summary" lang={tongue(entry.languages[0])}>{ &entry.summary }</span>
+                <span class="summary" lang={lang_attr(entry.languages[0])}>{ &entry.summary }</span>
                 if let Some(part) = entry.part {
                     { leaf("span", "summary found", say("search-part", &[("part", part.into())])) }
                 }
-                if let Some((_, words)) = state {
-                    { leaf("span", "visually-hidden", word(words)) }
+                if let Some((_, key)) = state {
+                    { leaf("span", "visually-hidden", localized(key)) }
                 }
             </a>
         </li>

@@ -3,13 +3,13 @@
 use crate::app::AppState;
 use crate::check::Experiment;
 use crate::text::say;
-use crate::ui::components::words::word;
+use crate::ui::components::words::localized;
 use yew::prelude::*;
 
 pub fn challenges(state: &AppState) -> Html {
     html! {
         <>
-            <p class="lead">{ word("challenges-lead") }</p>
+            <p class="lead">{ localized("challenges-lead") }</p>
             <div class="tiles wide">
                 for challenge in state.challenges() {
                     <a class="tile" href={format!("#/challenges/{}", challenge.key)}>
@@ -27,7 +27,7 @@ pub fn challenges(state: &AppState) -> Html {
 pub fn experiments() -> Html {
     html! {
         <>
-            <p class="lead">{ word("experiments-lead") }</p>
+            <p class="lead">{ localized("experiments-lead") }</p>
             { group("synod") }
             { group("multi-paxos") }
             { group("pmmc") }
@@ -38,11 +38,11 @@ pub fn experiments() -> Html {
 fn group(protocol: &str) -> Html {
     html! {
         <section>
-            <h2>{ word(&format!("protocol-{protocol}")) }</h2>
+            <h2>{ localized(&format!("protocol-{protocol}")) }</h2>
             <div class="tiles wide">
                 for experiment in Experiment::all().filter(|it| it.construction == protocol) {
                     <a class="tile" href={format!("#/experiments/{}", experiment.key)}>
-                        <b>{ word(&experiment.name_key()) }</b>
+                        <b>{ localized(&experiment.name_key()) }</b>
                         <span>{ outcome(experiment) }</span>
                     </a>
                 }
@@ -51,7 +51,7 @@ fn group(protocol: &str) -> Html {
     }
 }
 
-/// What comes of an experiment, in a few words.
+/// Describes an experiment's outcome in a few words.
 fn outcome(experiment: &Experiment) -> String {
     match experiment.breaks {
         Some(damage) if experiment.has_opening() => {

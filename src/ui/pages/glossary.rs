@@ -4,7 +4,7 @@
 use crate::lesson::{Deck, decks};
 use crate::share::{Route, write_route};
 use crate::text::{Met, Piece, Term, mentions, terms};
-use crate::ui::components::words::{flag, leaf, nothing, word};
+use crate::ui::components::words::{flag, leaf, nothing, localized};
 use crate::ui::platform::beside::put_beside;
 use crate::ui::platform::browser;
 use crate::ui::store::use_language;
@@ -18,12 +18,12 @@ fn address(term: Term) -> String {
     write_route(&Route::Glossary(term.key.to_owned()))
 }
 
-/// A text in which terms that nobody has met yet lead to the glossary.
+/// Renders text in which the first mention of each term links to the glossary.
 pub fn marked(text: &str, met: &Met) -> Html {
     let piece = |piece: &Piece<'_>| match *piece {
-        Piece::Plain(words) => Html::from(words.to_owned()),
-        Piece::Mention(words, term) => html! {
-            <a class="term" href={address(term)} data-term={term.key} aria-description={term.meaning()}>{ words.to_owned() }</a>
+        Piece::Plain(content) => Html::from(content.to_owned()),
+        Piece::Mention(content, term) => html! {
+            <a class="term" href={address(term)} data-term={term.key} aria-description={term.meaning()}>{ content.to_owned() }</a>
         },
     };
     mentions(text, met).iter().map(piece).collect()
@@ -34,7 +34,7 @@ pub struct GlossaryProps {
     pub at: String,
 }
 
-/// The glossary, at one of its terms.
+/// The glossary page, scrolled to the term `at` if there is one.
 #[component]
 pub fn GlossaryPage(GlossaryProps { at }: &GlossaryProps) -> Html {
     use_language();
@@ -46,12 +46,12 @@ pub fn GlossaryPage(GlossaryProps { at }: &GlossaryProps) -> Html {
     });
     html! {
         <main class="home glossary" tabindex="0">
-            { leaf("h1", "", word("glossary-title")) }
-            { leaf("p", "lead", word("glossary-lead")) }
+            { leaf("h1", "", localized("glossary-title")) }
+            { leaf("p", "lead", localized("glossary-lead")) }
             <table role="table">
                 <thead role="rowgroup">
                     <tr role="row">
-                        <th scope="col" role="columnheader">{ word("glossary-common") }</th>
+                        <th scope="col" role="columnheader">{ localized("glossary-common") }</th>
                         for deck in decks() {
                             <th scope="col" role="columnheader">{ deck.by }<span class="quiet">{ deck.title }</span></th>
                         }
@@ -72,7 +72,7 @@ fn row(term: Term, is_lit: bool) -> Html {
         html! {
             <td role="cell" data-label={deck.by}>
                 { match term.word_of(deck.key) {
-                    Some(word) => Html::from(word),
+                    Some(name) => Html::from(name),
                     None => leaf("span", "quiet", "–"),
                 } }
             </td>
@@ -86,13 +86,14 @@ fn row(term: Term, is_lit: bool) -> Html {
     }
 }
 
-/// The note that explains the term somebody is at. It hears for all terms of the page, so that they cost nothing.
+/// The tooltip that defines the hovered or focused term. Its listeners serve the whole page, so that terms need none of
+/// their own.
 #[component]
 pub fn TermNote() -> Html {
     use_language();
     let shown = use_state(|| None::<Element>);
     let note = use_node_ref();
-    // What is shown by now, for listeners that were installed before.
+    // The term currently shown, for listeners that were installed in an earlier render.
     let latest = use_mut_ref(|| None::<Element>);
     use_effect_with((), {
         let (shown, latest) = (shown.clone(), latest.clone());
@@ -107,36 +108,36 @@ pub fn TermNote() -> Html {
             move || drop(listeners)
         }
     });
-    let about = (*shown).clone();
-    use_effect_with(about.clone(), {
+    let anchor = (*shown).clone();
+    use_effect_with(anchor.clone(), {
         let note = note.clone();
-        move |about| {
-            if let (Some(about), Some(note)) = (about, note.cast::<Element>()) {
-                put_beside(&note, about, "");
+        move |anchor| {
+            if let (Some(anchor), Some(note)) = (anchor, note.cast::<Element>()) {
+                put_beside(&note, anchor, "");
             }
         }
     });
-    let term = about.and_then(|about| Term::find(&about.get_attribute("data-term")?));
-    // Who hears the page is told the same by the term itself, and needs no link beside one.
+    let term = anchor.and_then(|anchor| Term::find(&anchor.get_attribute("data-term")?));
+    // The tooltip is hidden from screen readers, because the term itself already has the definition and the link.
     let Some(term) = term else { return nothing() };
     html! {
         <div class="term-note" ref={note} aria-hidden="true">
             <p>{ leaf("b", "", term.name()) }{ " " }{ term.meaning() }</p>
-            <a href={address(term)} tabindex="-1">{ word("glossary-link") }</a>
+            <a href={address(term)} tabindex="-1">{ localized("glossary-link") }</a>
         </div>
     }
 }
 
 type Show = Rc<dyn Fn(Option<Element>)>;
 
-/// What is done when something happens.
+/// An event handler.
 type Listener = Rc<dyn Fn(&Event)>;
 
-/// Pointer and focus show a term's meaning, and so does the first tap, which else would lead away at once. All that leaves
-/// the term, and Escape, puts it away.
+/// Shows a term's definition on hover, focus or tap. A tap does not follow the link. Leaving the term or pressing
+/// Escape hides the definition.
 fn listen(show: &Show) -> Vec<EventListener> {
     let element = |event: &Event| event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let look = {
+    let hover = {
         let show = Rc::clone(show);
         move |event: &Event| {
             let Some(at) = element(event) else { return };
@@ -145,16 +146,16 @@ fn listen(show: &Show) -> Vec<EventListener> {
             }
         }
     };
-    let is_finger = Rc::new(std::cell::Cell::new(false));
+    let is_touch = Rc::new(std::cell::Cell::new(false));
     let touch = {
-        let is_finger = Rc::clone(&is_finger);
+        let is_touch = Rc::clone(&is_touch);
         move |event: &Event| {
-            is_finger
+            is_touch
                 .set(event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch"));
         }
     };
     let tap = move |event: &Event| {
-        if is_finger.get() && browser::is_within(event, ".term") {
+        if is_touch.get() && browser::is_within(event, ".term") {
             event.prevent_default();
         }
     };
@@ -172,10 +173,10 @@ fn listen(show: &Show) -> Vec<EventListener> {
     let on = |kind: &'static str, act: Listener| {
         EventListener::new_with_options(&window, kind, options, move |event| act(event))
     };
-    let (look, leave): (Listener, Listener) = (Rc::new(look), Rc::new(leave));
+    let (hover, leave): (Listener, Listener) = (Rc::new(hover), Rc::new(leave));
     vec![
-        on("mouseover", Rc::clone(&look)),
-        on("focusin", look),
+        on("mouseover", Rc::clone(&hover)),
+        on("focusin", hover),
         on("pointerdown", Rc::new(touch)),
         on("click", Rc::new(tap)),
         on("keydown", Rc::clone(&leave)),

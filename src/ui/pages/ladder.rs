@@ -6,18 +6,18 @@ use crate::protocol::Setup;
 use crate::scene::{RungRow, rungs};
 use crate::share::{Route, write_route};
 use crate::text::{Met, say};
-use crate::ui::components::words::{flag, leaf, word};
+use crate::ui::components::words::{flag, leaf, localized};
 use crate::ui::store::use_language;
 use yew::prelude::*;
 
-/// The page of all rungs.
+/// The page that lists all rungs.
 #[component]
 pub fn LadderPage() -> Html {
     use_language();
     html! {
         <main class="home ladder">
-            { leaf("h1", "", word("ladder-title")) }
-            { leaf("p", "lead", word("ladder-lead")) }
+            { leaf("h1", "", localized("ladder-title")) }
+            { leaf("p", "lead", localized("ladder-lead")) }
             <ol class="rungs">
                 for row in &rungs() {
                     { rung(row) }
@@ -38,20 +38,20 @@ fn rung(row: &RungRow) -> Html {
             <h2>{ &row.title }</h2>
             { leaf("p", "by", say("ladder-slides", &[("slides", row.slides.replace(" to ", "–").into()), ("several", if row.slides.contains(' ') { "yes" } else { "no" }.into())])) }
             <dl>
-                { leaf("dt", "", word("ladder-adds")) }
+                { leaf("dt", "", localized("ladder-adds")) }
                 { leaf("dd", "", marked(&row.adds, &met)) }
                 if !row.fixes.is_empty() {
-                    { leaf("dt", "", word("ladder-fixes")) }
+                    { leaf("dt", "", localized("ladder-fixes")) }
                     { leaf("dd", "", marked(&row.fixes, &met)) }
                 }
-                { leaf("dt", "", word("ladder-breaks")) }
+                { leaf("dt", "", localized("ladder-breaks")) }
                 <dd>{ marked(&row.breaks, &met) }{ links(&failing) }</dd>
                 if !row.messages.is_empty() {
-                    { leaf("dt", "", word("ladder-messages")) }
+                    { leaf("dt", "", localized("ladder-messages")) }
                     { leaf("dd", "mono", row.messages.join(", ")) }
                 }
                 if !row.fields.is_empty() {
-                    { leaf("dt", "", word("ladder-fields")) }
+                    { leaf("dt", "", localized("ladder-fields")) }
                     { leaf("dd", "mono", row.fields.join(", ")) }
                 }
             </dl>
@@ -66,7 +66,7 @@ fn rung(row: &RungRow) -> Html {
             }
             <p class="ways">
                 { links(&others) }
-                { for sandbox.map(|route| html! { <a href={write_route(&route)}>{ word("ladder-try") }</a> }) }
+                { for sandbox.map(|route| html! { <a href={write_route(&route)}>{ localized("ladder-try") }</a> }) }
             </p>
         </li>
     }

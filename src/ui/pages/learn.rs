@@ -5,7 +5,7 @@ use crate::app::{PathLesson, Progress, Reading, Section, learning_path};
 use crate::lesson::PracticeRole;
 use crate::share::write_route;
 use crate::text::say;
-use crate::ui::components::words::word;
+use crate::ui::components::words::localized;
 use yew::prelude::*;
 
 pub const PRACTICE: Section = Section::Practice(PracticeRole::Acceptor, 1);
@@ -21,7 +21,7 @@ pub fn course(progress: &Progress, has_summaries: bool) -> Html {
     );
     html! {
         <>
-            <p class="lead">{ word("learn-lead") }</p>
+            <p class="lead">{ localized("learn-lead") }</p>
             <div class="deck path">
                 <label><progress max={count} value={done} />{ status }</label>
                 <ol>{ for (1..).zip(&path).map(|(number, it)| lesson(number, it, has_summaries)) }</ol>
@@ -34,13 +34,13 @@ pub fn course(progress: &Progress, has_summaries: bool) -> Html {
     }
 }
 
-/// The link to the first unfinished lesson.
+/// Renders the link to the first unfinished lesson.
 pub fn start(progress: &Progress) -> Html {
     let path = learning_path(progress);
     let is_new = path.iter().all(|lesson| lesson.reading == Reading::New);
     html! {
         if let Some(next) = path.iter().find(|lesson| lesson.reading != Reading::Done) {
-            <a class="button solid" href={write_route(&next.route)}>{ word(if is_new { "learn-start" } else { "learn-continue" }) }</a>
+            <a class="button solid" href={write_route(&next.route)}>{ localized(if is_new { "learn-start" } else { "learn-continue" }) }</a>
         }
     }
 }
@@ -54,7 +54,7 @@ fn lesson(number: u32, lesson: &PathLesson, has_summary: bool) -> Html {
                 <span class="lesson-title">{ format!("{number}. {}", lesson.entry.title) }</span>
                 <span class="quiet">{ say("learn-minutes", &[("minutes", lesson.minutes.into())]) }</span>
                 if has_summary { <span class="summary">{ lesson.entry.summary }</span> }
-                <span class="visually-hidden">{ word(status) }</span>
+                <span class="visually-hidden">{ localized(status) }</span>
             </a>
         </li>
     }
@@ -72,12 +72,12 @@ pub fn raft() -> Html {
     ];
     html! {
         <>
-            <p class="lead">{ word("raft-lead") }</p>
+            <p class="lead">{ localized("raft-lead") }</p>
             <table class="plain-table">
                 <thead><tr><th scope="col">{ "Multi-Paxos" }</th><th scope="col">{ "Raft" }</th></tr></thead>
                 <tbody>
                     for key in ROWS {
-                        <tr><th scope="row">{ word(key) }</th><td>{ word(&format!("{key}.raft")) }</td></tr>
+                        <tr><th scope="row">{ localized(key) }</th><td>{ localized(&format!("{key}.raft")) }</td></tr>
                     }
                 </tbody>
             </table>

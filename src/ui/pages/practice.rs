@@ -4,7 +4,7 @@ use crate::app::Section;
 use crate::lesson::{Judgement, PracticeRole, exercise};
 use crate::share::{Run, write_link};
 use crate::text::{Terms, spoken};
-use crate::ui::components::words::{phrase, word};
+use crate::ui::components::words::{localized_attr, localized};
 use crate::ui::components::{quiz, replay::Replay};
 use crate::ui::store::use_language;
 use std::rc::Rc;
@@ -36,26 +36,26 @@ pub fn PracticePage(&PracticeProps { role, seed }: &PracticeProps) -> Html {
         };
         html! {
             <>
-                <p><b>{ word(verdict) }</b>{ " " }{ &answer.remark }</p>
-                <p>{ word("practice-rule") }{ " " }{ &exercise.explanation }</p>
+                <p><b>{ localized(verdict) }</b>{ " " }{ &answer.remark }</p>
+                <p>{ localized("practice-rule") }{ " " }{ &exercise.explanation }</p>
             </>
         }
     });
     html! {
         <div class="exercise">
             <div>
-                <nav class="actions" aria-label={phrase("practice-title")}>
+                <nav class="actions" aria-label={localized_attr("practice-title")}>
                     for &other in PracticeRole::ALL {
                         <a class="button line small" aria-current={(other == role).then_some("page")}
-                            href={Section::Practice(other, seed).address()}>{ word(&format!("role-{}", other.key())) }</a>
+                            href={Section::Practice(other, seed).address()}>{ localized(&format!("role-{}", other.key())) }</a>
                     }
                 </nav>
                 { question }
                 <div class="feedback" aria-live="polite">{ feedback }</div>
                 if answer.is_some() {
                     <p class="actions">
-                        <a class="button solid" href={Section::Practice(role, seed.wrapping_add(1)).address()}>{ word("practice-next") }</a>
-                        <a class="button line" href={write_link(&Run::of_line(&linked, Terms::Standard, None)).ok()}>{ word("practice-open") }</a>
+                        <a class="button solid" href={Section::Practice(role, seed.wrapping_add(1)).address()}>{ localized("practice-next") }</a>
+                        <a class="button line" href={write_link(&Run::of_line(&linked, Terms::Standard, None)).ok()}>{ localized("practice-open") }</a>
                     </p>
                 }
             </div>

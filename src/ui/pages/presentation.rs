@@ -11,11 +11,11 @@ use crate::ui::components::icons::icon;
 use crate::ui::components::lesson::figure;
 use crate::ui::components::narration::counters;
 use crate::ui::components::network::Network;
-use crate::ui::components::pointer::ink;
-use crate::ui::components::words::{button, flag, icon_button, leaf, nothing, phrase, word};
+use crate::ui::components::pointer::pointer_overlay;
+use crate::ui::components::words::{button, flag, icon_button, leaf, nothing, localized_attr, localized};
 use crate::ui::components::{prose, quiz};
 use crate::ui::hooks::deferred::RunProps;
-use crate::ui::hooks::focus::skips;
+use crate::ui::hooks::focus::skip_links;
 use crate::ui::platform::browser;
 use crate::ui::store::{Dispatch, send, use_dispatch};
 use yew::prelude::*;
@@ -25,7 +25,7 @@ use yew::prelude::*;
 pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = &use_dispatch();
 
-    let hall = state.hall;
+    let presentation = state.hall;
     let Some(report) = Report::of(state) else { return nothing() };
     let has_slide = story_place(state, &report) == StoryPlace::Slide;
     let has_grid = state.shows_grid() && !has_slide;
@@ -33,18 +33,18 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
     html! {
         <>
-            <main class="hall" data-view={hall.view.key()} data-grid={flag(has_grid)} data-slide={flag(has_slide)} data-pointer={pointer_key(hall.pointer)}>
-                { skips() }
+            <main class="hall" data-view={presentation.view.key()} data-grid={flag(has_grid)} data-slide={flag(has_slide)} data-pointer={pointer_key(presentation.pointer)}>
+                { skip_links() }
                 <header class="hall-head">
                     { leaf("h1", "", title) }
                     { leaf("p", "quiet", above) }
                     { counters(state) }
                 </header>
-                <div class="middle" data-time={flag(hall.has_diagram())}>
-                    if hall.has_stage() {
+                <div class="middle" data-time={flag(presentation.has_diagram())}>
+                    if presentation.has_stage() {
                         { figure(state).unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }
                     }
-                    if has_grid || hall.has_diagram() && !(has_slide && hall.has_stage()) {
+                    if has_grid || presentation.has_diagram() && !(has_slide && presentation.has_stage()) {
                         <Companion state={deferred.clone()} />
                     }
                     if has_slide {
@@ -52,36 +52,36 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                     }
                 </div>
                 { question(dispatch, state) }
-                { ink(state) }
+                { pointer_overlay(state) }
             </main>
             { bar(dispatch, state, &report) }
-            if hall.is_blank {
-                <button type="button" class="hall-blank" aria-label={phrase("hall-blank")} onclick={send(dispatch, Action::Hall(PresentationAction::Blank))}></button>
+            if presentation.is_blank {
+                <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, Action::Hall(PresentationAction::Blank))}></button>
             }
         </>
     }
 }
 
-/// The line below the picture.
+/// Renders the bar below the picture.
 fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
-    let hall = state.hall;
+    let presentation = state.hall;
     let toggle = |label: &str, name: &str, is_on: bool, change: LayoutChange| {
         html! {
-            <button type="button" class="icon" aria-label={phrase(label)} title={phrase(label)} aria-pressed={flag(is_on)}
+            <button type="button" class="icon" aria-label={localized_attr(label)} title={localized_attr(label)} aria-pressed={flag(is_on)}
                 onclick={send(dispatch, change)}>{ icon(name) }</button>
         }
     };
     let step = |label: &str, name: &str, action: Action| {
-        icon_button(phrase(label), icon(name), false, send(dispatch, action))
+        icon_button(localized_attr(label), icon(name), false, send(dispatch, action))
     };
     html! {
         <footer>
-            <div class="hall-bar" role="toolbar" aria-label={phrase("region-transport")}>
-                { words(state, report) }
-                { place(state, report) }
+            <div class="hall-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
+                { caption(state, report) }
+                { progress(state, report) }
                 <div class="hall-tools">
                     if is_enabled(state, "return") {
-                        { button("line small", word("command-return"), send(dispatch, Action::Return)) }
+                        { button("line small", localized("command-return"), send(dispatch, Action::Return)) }
                     }
                     { step("command-back", "back", Action::Back) }
                     { step("command-step", "step", Action::Step) }
@@ -89,23 +89,23 @@ fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
                     if state.grid_kind().is_some() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
                     }
-                    { tools(dispatch, hall, &report.address) }
+                    { tools(dispatch, presentation, &report.address) }
                 </div>
             </div>
         </footer>
     }
 }
 
-/// Longer text does not fit below the picture.
+/// The maximum length of a caption, in characters. Longer text does not fit below the picture.
 const CAPTION_MAX: usize = 420;
 
-/// Where the lesson's text goes.
+/// The position of the lesson's narration.
 #[derive(Clone, Copy, PartialEq)]
 enum StoryPlace {
     Caption,
-    /// Long text that is new stands beside the picture.
+    /// Long narration appears beside the picture while it is new.
     Slide,
-    /// There is none, or it has had its slide.
+    /// There is no narration, or its slide has already been shown.
     Nowhere,
 }
 
@@ -121,8 +121,8 @@ fn story(state: &AppState) -> Html {
     html! { <div class="hall-story">{ for state.narration().into_iter().map(|block| prose::block(block, &Met::all())) }</div> }
 }
 
-/// The lesson's text and the last step.
-fn words(state: &AppState, report: &Report) -> Html {
+/// Renders the lesson's narration and the last step.
+fn caption(state: &AppState, report: &Report) -> Html {
     let has_caption = story_place(state, report) == StoryPlace::Caption;
     let is_step =
         !matches!(&state.page, Page::Lesson(page) if !report.story.is_empty() && !page.has_stepped());
@@ -138,45 +138,45 @@ fn words(state: &AppState, report: &Report) -> Html {
     }
 }
 
-fn tools(dispatch: &Dispatch, hall: PresentationState, address: &str) -> Html {
+fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) -> Html {
     let tool = |label: &str, name: &str, is_on: Option<bool>, action: PresentationAction| {
-        let label = phrase(label);
+        let label = localized_attr(label);
         html! {
             <button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={is_on.map(flag)}
                 onclick={send(dispatch, Action::Hall(action))}>{ icon(name) }</button>
         }
     };
-    let at = |pointer: Pointer| Some(hall.pointer == pointer);
+    let at = |pointer: Pointer| Some(presentation.pointer == pointer);
     html! {
         <>
             { tool("command-view", "view", None, PresentationAction::NextView) }
-            if hall.is_on {
-                { icon_button(phrase("command-guess"), icon("help"), false, send(dispatch, Action::Guess)) }
+            if presentation.is_on {
+                { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Action::Guess)) }
                 { tool("command-speaker", "speaker", None, PresentationAction::Speaker) }
                 { tool("command-spotlight", "spotlight", at(Pointer::Spotlight), PresentationAction::Point(Pointer::Spotlight)) }
                 { tool("command-pen", "pen", at(Pointer::Pen), PresentationAction::Point(Pointer::Pen)) }
-                { tool("command-blank", "blank", Some(hall.is_blank), PresentationAction::Blank) }
+                { tool("command-blank", "blank", Some(presentation.is_blank), PresentationAction::Blank) }
                 { tool("command-present", "close", None, PresentationAction::Present) }
             } else {
-                <a class="icon button" target="_blank" rel="noopener" href={[&*browser::address_without_hash(), address].concat()} aria-label={phrase("hall-open")}
-                    title={phrase("hall-open")}>{ icon("out") }</a>
+                <a class="icon button" target="_blank" rel="noopener" href={[&*browser::address_without_hash(), address].concat()} aria-label={localized_attr("hall-open")}
+                    title={localized_attr("hall-open")}>{ icon("out") }</a>
             }
         </>
     }
 }
 
-/// More parts than this are told by numbers.
+/// The maximum number of parts shown as dots. Longer lessons show numbers instead.
 const DOTS_MAX: usize = 16;
 
-/// How far the lesson has come, or the run.
-fn place(state: &AppState, report: &Report) -> Html {
-    let words = format!("{} / {}", report.at, report.last);
+/// Renders the progress through the lesson or run.
+fn progress(state: &AppState, report: &Report) -> Html {
+    let label = format!("{} / {}", report.at, report.last);
     match &state.page {
         Page::Lesson(page) if page.course.lesson.parts.len() <= DOTS_MAX => {
             let at = page.at().part;
             html! {
-                <p class="hall-dots" title={words.clone()}>
-                    <span class="visually-hidden">{ words }</span>
+                <p class="hall-dots" title={label.clone()}>
+                    <span class="visually-hidden">{ label }</span>
                     for index in 0..page.course.lesson.parts.len() {
                         <i data-state={match index.cmp(&at) {
                             std::cmp::Ordering::Less => "done",
@@ -187,11 +187,11 @@ fn place(state: &AppState, report: &Report) -> Html {
                 </p>
             }
         }
-        _ => leaf("p", "hall-place", words),
+        _ => leaf("p", "hall-place", label),
     }
 }
 
-/// The audience's current question, with a count of hands for each answer.
+/// Renders the audience's current question, with a count of hands for each answer.
 fn question(dispatch: &Dispatch, state: &AppState) -> Html {
     let (card, item, counts) = if let Some(guess) = &state.guess {
         (quiz::of_guess(dispatch, guess, &Met::all()), None, guess.hands.clone())

@@ -9,18 +9,18 @@ use crate::ui::components::lesson::item_html;
 use crate::ui::components::paired::framed;
 use crate::ui::components::prose;
 use crate::ui::components::stage::{Scene, contents};
-use crate::ui::components::words::{flag, leaf, tongue};
+use crate::ui::components::words::{flag, leaf, lang_attr};
 use crate::ui::store::Dispatch;
 use yew::prelude::*;
 
-/// How wide a diagram is on paper, in CSS pixels: an A4 page between its margins, on its side.
+/// The width of a printed diagram, in CSS pixels: a landscape A4 page between its margins.
 const WIDTH: f32 = 960.0;
 
-/// The lesson on paper. Answers are those that were given; the questions are there for those who were not.
-pub fn lesson_on_paper(dispatch: &Dispatch, page: &LessonPage) -> Html {
+/// Renders the printable lesson. Answered questions show their answers, and the others are left open.
+pub fn printable_lesson(dispatch: &Dispatch, page: &LessonPage) -> Html {
     let lesson = &page.course.lesson;
     let part = |(index, part): (usize, &crate::lesson::Part)| {
-        // Where a part begins its questions are open, unless somebody has answered them.
+        // At a part's first stop, its questions are open unless the user has answered them.
         let mut page = page.clone();
         page.go(page.first_stop(index));
         let page = &page;
@@ -35,7 +35,7 @@ pub fn lesson_on_paper(dispatch: &Dispatch, page: &LessonPage) -> Html {
         }
     };
     html! {
-        <div class="paper" lang={tongue(page.course.language)}>
+        <div class="paper" lang={lang_attr(page.course.language)}>
             { leaf("h1", "", page.course.title()) }
             if let Some(deck) = lesson.deck {
                 { leaf("p", "quiet", format!("{} · {}", deck.title, deck.by)) }
@@ -46,10 +46,10 @@ pub fn lesson_on_paper(dispatch: &Dispatch, page: &LessonPage) -> Html {
     }
 }
 
-/// How many steps a diagram on paper has at most, so that none is wider than the page.
+/// The maximum number of steps in a printed diagram, so that it fits the page's width.
 const STEPS_MAX: usize = 28;
 
-/// The diagram of a part's steps, or several for many; nothing if nothing happens in it.
+/// Renders a part's steps as one or more diagrams, or nothing if the part has no events.
 fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
     let stops = || page.course.run.stops.iter().enumerate().filter(|(_, stop)| stop.part == part);
     let before = page.first_stop(part).checked_sub(1).map_or(0, |stop| page.course.run.stops[stop].events);
@@ -62,7 +62,7 @@ fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
     run.leave_line();
     let count = stop.events - before;
     let each = count.div_ceil(count.div_ceil(STEPS_MAX));
-    // Few steps have more room each.
+    // With fewer steps, each gets a wider column.
     #[expect(clippy::cast_precision_loss, reason = "at most 29 columns")]
     let column = ((WIDTH - 170.0) / (each + 1) as f32).clamp(26.0, 72.0);
     let drawn = |from: usize| {
@@ -76,22 +76,22 @@ fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
     html! {
         <>
             { for (before..stop.events).step_by(each).map(drawn) }
-            <ol class="strip" data-many={flag(page.course.history.line().len() > MANY)}>
-                { for (before + 1..=stop.events).map(|at| still(&run, page, at)) }
+            <ol class="strip" data-many={flag(page.course.history.line().len() > LONG_LESSON_STEPS)}>
+                { for (before + 1..=stop.events).map(|at| snapshot(&run, page, at)) }
             </ol>
         </>
     }
 }
 
-/// The stages of a lesson with more steps are smaller: nine on a page instead of four.
-const MANY: usize = 100;
-/// How large the stage of a single step is.
-const STILL: Size = Size { width: 720.0, height: 400.0 };
+/// A lesson with more steps than this prints smaller stages: nine per page instead of four.
+const LONG_LESSON_STEPS: usize = 100;
+/// The size of the stage for a single step.
+const SNAPSHOT_SIZE: Size = Size { width: 720.0, height: 400.0 };
 
-/// What a step has led to, as the stage shows it, and the step in words.
-fn still(run: &History, page: &LessonPage, at: usize) -> Html {
+/// Renders the stage after a step, with a description of the step.
+fn snapshot(run: &History, page: &LessonPage, at: usize) -> Html {
     let view = View::at(run, run.line()[at], page.session.terms);
-    let (stage, safety, mut history) = (&scene::stage(&view, STILL), &scene::safety(&view), run.clone());
+    let (stage, safety, mut history) = (&scene::stage(&view, SNAPSHOT_SIZE), &scene::safety(&view), run.clone());
     history.seek(at);
     let scene = Scene {
         history: &history,

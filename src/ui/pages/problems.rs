@@ -4,7 +4,7 @@ use crate::app::Section;
 use crate::check::{VoteTable, problem_sheet};
 use crate::scene::reach_view;
 use crate::text::{node_label, say};
-use crate::ui::components::words::{button, word};
+use crate::ui::components::words::{button, localized};
 use crate::ui::platform::browser;
 use crate::ui::store::use_language;
 use yew::prelude::*;
@@ -22,12 +22,12 @@ pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
         <div class="problems">
             <p class="lead">{ say("problems-lead", &[("seed", seed.to_string().into())]) }</p>
             <p class="actions">
-                { button("solid", word("problems-print"), Callback::from(|_| drop(browser::window().print()))) }
-                <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ word("problems-next") }</a>
+                { button("solid", localized("problems-print"), Callback::from(|_| drop(browser::window().print()))) }
+                <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ localized("problems-next") }</a>
             </p>
             <ol>{ for tables.iter().map(problem) }</ol>
             <details>
-                <summary>{ word("problems-key") }</summary>
+                <summary>{ localized("problems-key") }</summary>
                 <ol>{ for tables.iter().map(answer) }</ol>
             </details>
         </div>
@@ -50,11 +50,11 @@ fn problem(table: &VoteTable) -> Html {
 }
 
 fn answer(table: &VoteTable) -> Html {
-    let view = reach_view(&table.to_string()).expect("a sheet has only tables that were decided");
+    let view = reach_view(&table.to_string()).expect("every table on a sheet is decidable");
     let address = browser::address_without_hash() + &Section::Reach(cells(table)).address();
     html! {
         <li>
-            <b>{ word(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ ". " }</b>{ view.explanation.join(" ") }
+            <b>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ ". " }</b>{ view.explanation.join(" ") }
             <p><a href={address.clone()}>{ address }</a></p>
         </li>
     }

@@ -7,7 +7,7 @@ use crate::scene::{ReachView, reach_view};
 use crate::share::{Run, write_link};
 use crate::text::{Terms, node_label, spoken};
 use crate::ui::components::replay::Replay;
-use crate::ui::components::words::word;
+use crate::ui::components::words::localized;
 use crate::ui::store::{use_dispatch, use_language};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -27,7 +27,7 @@ pub fn ReachPage(ReachProps { cells }: &ReachProps) -> Html {
     html! {
         <div class="exercise">
             <div>
-                <p>{ word("reach-lead") }</p>
+                <p>{ localized("reach-lead") }</p>
                 <VoteForm cells={cells.clone()} />
                 <div class="feedback">
                     { match &*answer {
@@ -46,12 +46,12 @@ pub fn ReachPage(ReachProps { cells }: &ReachProps) -> Html {
 fn verdict(view: &ReachView) -> Html {
     html! {
         <>
-            <div role="alert"><h2>{ word(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }</h2></div>
+            <div role="alert"><h2>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }</h2></div>
             for sentence in &view.explanation { <p>{ sentence }</p> }
             if let Some(run) = &view.run {
-                <p><a class="button solid" href={write_link(&Run::of_line(run, Terms::Standard, None)).ok()}>{ word("reach-continue") }</a></p>
+                <p><a class="button solid" href={write_link(&Run::of_line(run, Terms::Standard, None)).ok()}>{ localized("reach-continue") }</a></p>
                 <table class="plain-table">
-                    <thead><tr><th scope="col">{ word("reach-quorum") }</th><th scope="col">{ word("reach-must-send") }</th></tr></thead>
+                    <thead><tr><th scope="col">{ localized("reach-quorum") }</th><th scope="col">{ localized("reach-must-send") }</th></tr></thead>
                     <tbody>for (quorum, value) in &view.quorums { <tr><th scope="row">{ quorum }</th><td>{ value }</td></tr> }</tbody>
                 </table>
             }
@@ -83,7 +83,7 @@ fn VoteForm(ReachProps { cells }: &ReachProps) -> Html {
         let (draft, mut cells) = (draft.clone(), draft.to_vec());
         let disabled = count == 0 || count > Config::ACCEPTORS_MAX.max(cells.len());
         cells.resize(count, String::new());
-        html! { <button type="button" class="line small" {disabled} onclick={move |_| draft.set(cells.clone())}>{ word(label) }</button> }
+        html! { <button type="button" class="line small" {disabled} onclick={move |_| draft.set(cells.clone())}>{ localized(label) }</button> }
     };
     let asked = Section::Reach(draft.iter().map(|typed| cell(typed)).collect());
     let onsubmit = move |event: SubmitEvent| {
@@ -94,14 +94,14 @@ fn VoteForm(ReachProps { cells }: &ReachProps) -> Html {
         <form {onsubmit}>
             <div class="votes">{ for draft.iter().enumerate().map(field) }</div>
             <p class="actions">
-                <button type="submit" class="solid">{ word("reach-ask") }</button>
+                <button type="submit" class="solid">{ localized("reach-ask") }</button>
                 { resize("reach-more", draft.len() + 1) }{ resize("reach-fewer", draft.len() - 1) }
             </p>
         </form>
     }
 }
 
-/// Turns one field into one cell. `(3, x)` and `3 x` mean `3:x`.
+/// Normalizes a typed field into a cell. Both `(3, x)` and `3 x` become `3:x`.
 fn cell(typed: &str) -> String {
     let parts: Vec<_> =
         typed.split(|c: char| c.is_whitespace() || "(),;:".contains(c)).filter(|it| !it.is_empty()).collect();

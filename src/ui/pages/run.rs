@@ -15,7 +15,7 @@ use crate::ui::components::quiz;
 use crate::ui::components::safety::{SafetyBadge, SafetyPanel};
 use crate::ui::components::sandbox::SandboxPanel;
 use crate::ui::components::transport::Transport;
-use crate::ui::components::words::{flag, icon_button, nothing, phrase};
+use crate::ui::components::words::{flag, icon_button, nothing, localized_attr};
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
@@ -25,10 +25,10 @@ use yew::prelude::*;
 pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = use_dispatch();
     let has_details = state.layout().preferences.details;
-    let is_asked = state.session().is_some_and(|session| session.knower.is_some());
+    let shows_knowledge = state.session().is_some_and(|session| session.knower.is_some());
     html! {
         <>
-            <main class={if has_details { "workbench" } else { "overview" }} data-asked={is_asked.then_some("true")}
+            <main class={if has_details { "workbench" } else { "overview" }} data-asked={shows_knowledge.then_some("true")}
                 data-secret={state.keeps_secret().then_some("true")}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
                 <Panel state={deferred.clone()} />
@@ -45,14 +45,15 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
                 }
             </main>
             if let Some(guess) = &state.guess {
-                <section class="guess" aria-label={phrase("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
+                <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
             }
             <Transport state={deferred.clone()} />
         </>
     }
 }
 
-/// The panel on the left. Outside the workbench it opens only for the settings, the checker, a start's notes and the editor.
+/// The panel on the left. Outside the workbench it opens only for the settings, the checker, a scenario's notes and the
+/// editor.
 #[component]
 fn Panel(StateProps { state }: &StateProps) -> Html {
     let layout = state.layout();
@@ -77,7 +78,7 @@ fn Beside(StateProps { state }: &StateProps) -> Html {
             <SafetyBadge state={state.clone()} />
             if let Some(Target::Node(_)) = state.marks().selected {
                 <div class="inspector">
-                    { icon_button(phrase("inspector-close"), icon("close"), false, send(&dispatch, Action::Select(None))) }
+                    { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, Action::Select(None))) }
                     <Inspector state={state.clone()} />
                 </div>
             } else if let Some(figure) = figure(state) {
@@ -89,7 +90,7 @@ fn Beside(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// The workbench's lists.
+/// The workbench's side column: messages in flight, the inspector and the safety panel.
 #[component]
 fn Lists(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();

@@ -1,4 +1,4 @@
-//! Chooses the page under the home page.
+//! Renders the current section: the home page or a page under it.
 
 use super::{
     catalogue, challenges, home::HomePage, learn, practice::PracticePage, problems::ProblemSheet,
@@ -6,7 +6,7 @@ use super::{
 };
 use crate::app::Section;
 use crate::text::ENGLISH;
-use crate::ui::components::words::tongue;
+use crate::ui::components::words::lang_attr;
 use crate::ui::platform::browser;
 use crate::ui::store::StateProps;
 use yew::prelude::*;
@@ -31,11 +31,11 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Problems(seed) => html! { <ProblemSheet {seed} /> },
         Section::Practice(role, seed) => html! { <PracticePage key={section.address()} {role} {seed} /> },
     };
-    let lang = tongue(ENGLISH).filter(|_| matches!(section, Section::Deck(Some(_))));
+    let lang = lang_attr(ENGLISH).filter(|_| matches!(section, Section::Deck(Some(_))));
     html! { <main class="home"><h1 {lang}>{ section.title() }</h1>{ content }</main> }
 }
 
-/// A button-like link to a section.
+/// Renders a link to a section, styled as a button.
 pub fn link(section: &Section) -> Html {
     html! { <a class="button line" href={section.address()}>{ section.title() }</a> }
 }

@@ -5,14 +5,14 @@ use crate::picture::number as px;
 use crate::scene::{Rect, Size, beside};
 use web_sys::Element;
 
-/// Puts a note beside an element, clear of everything that matches a selector. Its style is the browser's from then on: the
-/// page has no word in it, so moving a note redraws nothing.
-pub fn put_beside(note: &Element, about: &Element, clear_of: &str) {
-    let around = browser::rect_of(about);
+/// Positions a note beside an element, clear of all elements that match a selector. The style is set directly in the
+/// DOM, bypassing Yew, so moving a note renders nothing.
+pub fn put_beside(note: &Element, anchor: &Element, clear_of: &str) {
+    let around = browser::rect_of(anchor);
     let own = browser::rect_of(note);
     let obstacles: Vec<Rect> = browser::all(clear_of)
         .iter()
-        .filter(|other| !other.contains(Some(about)) && !about.contains(Some(other)))
+        .filter(|other| !other.contains(Some(anchor)) && !anchor.contains(Some(other)))
         .map(browser::rect_of)
         .collect();
     let at =
@@ -21,9 +21,9 @@ pub fn put_beside(note: &Element, about: &Element, clear_of: &str) {
         note.set_attribute("style", &format!("left:{}px;top:{}px;visibility:visible", px(at.x), px(at.y)));
 }
 
-/// Lays a frame around an element.
-pub fn put_around(frame: &Element, about: &Element) {
-    let Rect { x, y, width, height } = browser::rect_of(about);
+/// Positions a frame around an element.
+pub fn put_around(frame: &Element, anchor: &Element) {
+    let Rect { x, y, width, height } = browser::rect_of(anchor);
     let [x, y, width, height] = [x, y, width, height].map(px);
     let style = format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px;visibility:visible");
     let _ = frame.set_attribute("style", &style);

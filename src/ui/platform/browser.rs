@@ -13,28 +13,27 @@ use web_sys::{
     ScrollIntoViewOptions, ScrollLogicalPosition, Window,
 };
 
-/// The window.
 pub fn window() -> Window {
     web_sys::window().expect("a page has a window")
 }
 
-/// What stands behind the `#` of the address.
+/// Returns the URL fragment.
 pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Shows an address. A new page gets an entry of its own in the browser's history; a step within one replaces it.
+/// Sets the URL fragment. A new page gets its own history entry, and a step within a page replaces the current entry.
 pub fn show_hash(hash: &str, is_new_page: bool) {
     if self::hash() == hash || (hash == "#/" && self::hash().is_empty()) {
         return;
     }
     let Ok(history) = window().history() else { return };
     let state = wasm_bindgen::JsValue::NULL;
-    // The links of the page name no language: the address that one led to only gets it.
+    // The page's links omit the language. Adding it to the URL that a link led to does not create a history entry.
     let is_new_page = is_new_page
         && !is_same_place(hash, &self::hash())
         && Section::parse(hash).is_none_or(|section| Some(section) != Section::parse(&self::hash()));
-    // Where it is refused, the address stays a little behind, no more.
+    // If the browser refuses, the URL is merely stale.
     let _ = if is_new_page {
         history.push_state_with_url(&state, "", Some(hash))
     } else {
@@ -44,25 +43,25 @@ pub fn show_hash(hash: &str, is_new_page: bool) {
 
 const PROGRESS_KEY: &str = "paxoscope.progress.1";
 
-/// What was kept from earlier visits.
+/// Loads the progress saved by earlier visits.
 pub fn load_progress() -> Progress {
     Progress::from_text(&load(PROGRESS_KEY)).unwrap_or_default()
 }
 
-/// Keeps something for the next visit.
+/// Saves the progress for the next visit.
 pub fn save_progress(progress: &Progress) {
     save(PROGRESS_KEY, &progress.to_text(), merge_progress);
 }
 
 const RUN_KEY: &str = "paxoscope.run.1";
 
-/// The runs that the browser keeps.
+/// Loads the stored runs, if any.
 pub fn load_runs() -> Option<String> {
     Some(load(RUN_KEY)).filter(|runs| !runs.is_empty())
 }
 
-/// Keeps runs, of which this tab knows the `last` ones as they were kept, and those that other tabs have kept meanwhile. False
-/// if the browser refuses: what is too large for its storage is not kept.
+/// Saves runs, merging them with those that other tabs have stored since this tab saved `last`. Returns `false` if the
+/// browser refuses, for example because its storage is full.
 pub fn save_runs(runs: &str, last: &str) -> bool {
     let storage = window().local_storage().ok().flatten();
     let all = merge_changed(runs, last, &load_runs().unwrap_or_default());
@@ -71,19 +70,19 @@ pub fn save_runs(runs: &str, last: &str) -> bool {
 
 const LANGUAGE_KEY: &str = "paxoscope.language.1";
 
-/// The tag of the language that somebody has chosen here.
+/// Loads the tag of the language that the user chose.
 pub fn load_language() -> Option<String> {
     window().local_storage().ok().flatten()?.get_item(LANGUAGE_KEY).ok().flatten()
 }
 
-/// Keeps the language that somebody has chosen.
+/// Saves the language that the user chose.
 pub fn save_language(tag: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.set_item(LANGUAGE_KEY, tag);
     }
 }
 
-/// The tags of the languages that the browser is set to, the dearest first.
+/// Returns the browser's language tags, most preferred first.
 pub fn languages() -> Vec<String> {
     let tags = js_sys::Reflect::get(&window().navigator(), &"languages".into()).unwrap_or_default();
     js_sys::Array::from(&tags).iter().filter_map(|tag| tag.as_string()).collect()
@@ -91,18 +90,18 @@ pub fn languages() -> Vec<String> {
 
 const LESSON_KEY: &str = "paxoscope.lesson.1";
 
-/// The drafts of lessons that somebody has written here.
+/// Loads the user's lesson drafts.
 pub fn load_drafts() -> String {
     load(LESSON_KEY)
 }
 
-/// Keeps the drafts of lessons. Returns false if the browser refuses.
+/// Saves the lesson drafts. Returns `false` if the browser refuses.
 pub fn save_drafts(drafts: &str) -> bool {
     save(LESSON_KEY, drafts, merge_drafts)
 }
 
 /// Sets the theme, the title and the language of the document.
-pub fn dress(theme: Theme, title: &str) {
+pub fn update_document(theme: Theme, title: &str) {
     let Some(document) = window().document() else { return };
     document.set_title(title);
     if let Some(root) = document.document_element() {
@@ -114,20 +113,20 @@ pub fn dress(theme: Theme, title: &str) {
     }
 }
 
-/// The size of an element's content.
+/// Returns the size of an element's content.
 pub fn size_of(element: &Element) -> Size {
     #[expect(clippy::cast_precision_loss, reason = "screens are smaller than 2^24 pixels")]
     Size { width: element.client_width() as f32, height: element.client_height() as f32 }
 }
 
-/// Calls back whenever an element changes its size, until dropped.
+/// A resize observer that calls back whenever an element changes size, until it is dropped.
 pub struct SizeWatch {
     observer: ResizeObserver,
     _callback: Closure<dyn FnMut(js_sys::Array)>,
 }
 
 impl SizeWatch {
-    /// Watches an element.
+    /// Starts observing an element.
     pub fn new(element: &Element, mut on_size: impl FnMut(Size) + 'static) -> Option<Self> {
         let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             let entry = entries.get(0).unchecked_into::<ResizeObserverEntry>();
@@ -145,13 +144,13 @@ impl Drop for SizeWatch {
     }
 }
 
-/// The element that has the focus, if it is an HTML element.
+/// Returns the focused element, if it is an HTML element.
 pub fn focused() -> Option<HtmlElement> {
     window().document()?.active_element()?.dyn_into().ok()
 }
 
-/// Whether the focus has fallen back to the page as a whole, or is about to: what has just been disabled keeps it
-/// until the next frame, and in some browsers for good.
+/// Whether the focus has fallen back to the body, or is about to. A newly disabled element keeps the focus until the
+/// next frame, and in some browsers indefinitely.
 pub fn is_focus_lost() -> bool {
     focused()
         .is_none_or(|element| element.tag_name() == "BODY" || element.matches(":disabled").unwrap_or(false))
@@ -163,28 +162,28 @@ pub fn is_within(event: &web_sys::Event, selector: &str) -> bool {
     element.is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
-/// All elements that match a selector, in the order of the page.
+/// Returns all elements that match a selector, in document order.
 pub fn all(selector: &str) -> Vec<Element> {
     let found = window().document().and_then(|document| document.query_selector_all(selector).ok());
     let Some(found) = found else { return Vec::new() };
     (0..found.length()).filter_map(|index| found.get(index)?.dyn_into().ok()).collect()
 }
 
-/// Where an element is in the window.
+/// Returns an element's bounds relative to the viewport.
 pub fn rect_of(element: &Element) -> Rect {
     let rect = element.get_bounding_client_rect();
-    #[expect(clippy::cast_possible_truncation, reason = "places in a window")]
+    #[expect(clippy::cast_possible_truncation, reason = "viewport coordinates are small")]
     let [x, y, width, height] = [rect.x(), rect.y(), rect.width(), rect.height()].map(|length| length as f32);
     Rect { x, y, width, height }
 }
 
-/// The size of what the window shows of the page.
+/// Returns the size of the viewport.
 pub fn window_size() -> Size {
     let root = window().document().and_then(|document| document.document_element());
     root.map_or(Size { width: 0.0, height: 0.0 }, |root| size_of(&root))
 }
 
-/// The first element that matches a selector.
+/// Returns the first element that matches a selector.
 pub fn find(selector: &str) -> Option<Element> {
     window().document()?.query_selector(selector).ok().flatten()
 }
@@ -196,14 +195,14 @@ pub fn focus_first(selector: &str) {
     }
 }
 
-/// Focuses one of the elements that match a selector, or the last where there are fewer. False if there is none.
+/// Focuses the match of a selector at `index`, or the last match if there are fewer. Returns `false` if there is none.
 pub fn focus_nth(selector: &str, index: usize) -> bool {
     let found = all(selector);
     let element = found.get(index).or(found.last()).and_then(|element| element.dyn_ref::<HtmlElement>());
     element.is_some_and(|element| element.focus().is_ok())
 }
 
-/// Brings the first element that matches a selector into sight, if it is out of it.
+/// Scrolls the first element that matches a selector into view, if necessary.
 pub fn reveal(selector: &str) {
     if let Some(element) = find(selector) {
         let options = ScrollIntoViewOptions::new();
@@ -212,7 +211,7 @@ pub fn reveal(selector: &str) {
     }
 }
 
-/// Scrolls so that the first element that matches a selector stands in the middle.
+/// Scrolls the first element that matches a selector to the centre of the view.
 pub fn reveal_in_middle(selector: &str) {
     if let Some(element) = all(selector).first() {
         let options = ScrollIntoViewOptions::new();
@@ -221,15 +220,15 @@ pub fn reveal_in_middle(selector: &str) {
     }
 }
 
-/// The address of the page, without the place in it and without how it is shown.
+/// Returns the page's URL without its query and fragment.
 pub fn address_without_hash() -> String {
     let address = window().location().href().unwrap_or_default();
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// Whether a message is from a page of the same origin. Files have none; what frames or opens a file is another one, on the
-/// same disk.
-pub fn is_near(event: &MessageEvent) -> bool {
+/// Whether a message comes from the same origin. Local files have no origin, but only another file on the same disk can
+/// embed or open one.
+pub fn is_same_origin(event: &MessageEvent) -> bool {
     window().location().origin().is_ok_and(|origin| origin == event.origin()) || is_file()
 }
 
@@ -249,34 +248,34 @@ pub fn has_parameter(name: &str) -> bool {
     })
 }
 
-/// Whether the page stands in a frame of another one's, as its address says.
+/// Whether the URL marks the page as embedded in a frame.
 pub fn is_framed() -> bool {
     has_parameter("embed")
 }
 
-/// The page that has this one in a frame, if it stands in one.
-pub fn page_around() -> Option<Window> {
+/// Returns the embedding window, if this page is in a frame.
+pub fn parent_window() -> Option<Window> {
     let parent = window().parent().ok().flatten()?;
     (parent != window()).then_some(parent)
 }
 
-/// What this tab alone keeps under a key while its page is loaded anew; empty for nothing.
-pub fn load_of_tab(key: &str) -> String {
+/// Loads a value from this tab's session storage, which survives a reload. Returns an empty string if there is none.
+pub fn load_for_tab(key: &str) -> String {
     let storage = window().session_storage().ok().flatten();
     storage.and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default()
 }
 
-/// Keeps a text for this tab alone.
+/// Saves a value in this tab's session storage.
 pub fn save_for_tab(key: &str, text: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
         let _ = storage.set_item(key, text);
     }
 }
 
-/// The name under which this page and its speaker's window find each other. A page that is loaded anew keeps it.
+/// Returns the name of the channel between this page and its speaker window. The name survives a reload.
 pub fn channel_name() -> String {
     const KEY: &str = "paxoscope.channel";
-    let mut name = load_of_tab(KEY);
+    let mut name = load_for_tab(KEY);
     if name.is_empty() {
         let number = js_sys::Math::random().to_bits() ^ js_sys::Date::now().to_bits();
         name = format!("paxoscope-{number:x}");
@@ -285,13 +284,13 @@ pub fn channel_name() -> String {
     name
 }
 
-/// Opens a window beside this one, or brings it to the front if it is open.
+/// Opens a popup window, or brings it to the front if it is already open.
 pub fn open_window(address: &str, name: &str) {
     let _ = window().open_with_url_and_target_and_features(address, name, "popup,width=900,height=700");
 }
 
-/// Sets an attribute of the whole document, or removes it.
-pub fn mark_page(name: &str, value: Option<&str>) {
+/// Sets or removes an attribute of the root element.
+pub fn set_root_attr(name: &str, value: Option<&str>) {
     let root = window().document().and_then(|document| document.document_element());
     if let Some(root) = root.filter(|root| root.get_attribute(name).as_deref() != value) {
         let _ = match value {
@@ -301,80 +300,79 @@ pub fn mark_page(name: &str, value: Option<&str>) {
     }
 }
 
-/// Whether the page could fill the screen, and does not.
-pub fn can_fill_screen() -> bool {
+/// Whether full screen is allowed but not active.
+pub fn can_enter_fullscreen() -> bool {
     let document: JsValue = window().document().into();
     let is_allowed = js_sys::Reflect::get(&document, &"fullscreenEnabled".into());
-    is_allowed.is_ok_and(|is_allowed| is_allowed.is_truthy()) && !has_full_screen()
+    is_allowed.is_ok_and(|is_allowed| is_allowed.is_truthy()) && !is_fullscreen()
 }
 
-/// Fills the screen with the page, or ends that. A browser that refuses shows the page in its window.
-pub fn fill_screen(is_full: bool) {
+/// Enters or exits full screen. If the browser refuses, the page stays in its window.
+pub fn set_fullscreen(is_full: bool) {
     let Some(document) = window().document() else { return };
     let (object, name): (JsValue, _) = if is_full {
         (document.document_element().into(), "requestFullscreen")
-    } else if has_full_screen() {
+    } else if is_fullscreen() {
         (document.into(), "exitFullscreen")
     } else {
         return;
     };
-    if let Some(call) = ability(&object, name)
+    if let Some(call) = method(&object, name)
         && let Ok(promise) = call.call0(&object)
-        && let Some(catch) = ability(&promise, "catch")
+        && let Some(catch) = method(&promise, "catch")
     {
         let _ = catch.call1(&promise, &Closure::once_into_js(|_: JsValue| {}));
     }
 }
 
-/// Whether something of the page fills the screen.
-pub fn has_full_screen() -> bool {
+/// Whether an element of the page is in full screen.
+pub fn is_fullscreen() -> bool {
     let document = window().document();
     document.is_some_and(|document| {
         js_sys::Reflect::get(&document, &"fullscreenElement".into()).is_ok_and(|element| element.is_object())
     })
 }
 
-/// Selects all that stands in a field.
+/// Selects the entire text of an input field.
 pub fn select_field(selector: &str) {
     if let Some(field) = find(selector).and_then(|element| element.dyn_into::<HtmlInputElement>().ok()) {
         field.select();
     }
 }
 
-/// A function of the browser's navigator, where there is one: some have it only in pages that came over a secure
-/// connection, or not at all.
-fn ability(object: &JsValue, name: &str) -> Option<js_sys::Function> {
+/// Looks up a method of a browser object. Some APIs exist only in secure contexts, or not at all.
+fn method(object: &JsValue, name: &str) -> Option<js_sys::Function> {
     js_sys::Reflect::get(object, &name.into()).ok()?.dyn_into().ok()
 }
 
-/// Copies a text, and says whether that was possible.
+/// Copies text to the clipboard, and calls `done` with whether it succeeded.
 pub fn copy(text: &str, done: impl Fn(bool) + Clone + 'static) {
     let clipboard = js_sys::Reflect::get(&window().navigator(), &"clipboard".into()).unwrap_or_default();
-    let write = ability(&clipboard, "writeText").and_then(|write| write.call1(&clipboard, &text.into()).ok());
+    let write = method(&clipboard, "writeText").and_then(|write| write.call1(&clipboard, &text.into()).ok());
     let Some(promise) = write else { return done(false) };
     let failed = done.clone();
     let done = Closure::once_into_js(move |_: JsValue| done(true));
     let failed = Closure::once_into_js(move |_: JsValue| failed(false));
-    if let Some(then) = ability(&promise, "then") {
+    if let Some(then) = method(&promise, "then") {
         let _ = then.call2(&promise, &done, &failed);
     }
 }
 
 /// Whether the system has a native share dialog.
-pub fn can_hand_on() -> bool {
-    ability(&window().navigator(), "share").is_some()
+pub fn can_share() -> bool {
+    method(&window().navigator(), "share").is_some()
 }
 
 /// Passes a link to the native share dialog.
-pub fn hand_on(link: &str) {
+pub fn share_link(link: &str) {
     let navigator = window().navigator();
     let data = js_sys::Object::new();
     let _ = js_sys::Reflect::set(&data, &"url".into(), &link.into());
-    if let Some(share) = ability(&navigator, "share")
+    if let Some(share) = method(&navigator, "share")
         && let Ok(promise) = share.call1(&navigator, &data)
-        && let Some(catch) = ability(&promise, "catch")
+        && let Some(catch) = method(&promise, "catch")
     {
-        // Whoever changes their mind has done nothing wrong.
+        // The promise is rejected if the user cancels, which is not an error.
         let _ = catch.call1(&promise, &Closure::once_into_js(|_: JsValue| {}));
     }
 }

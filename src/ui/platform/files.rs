@@ -12,10 +12,10 @@ use web_sys::{
     HtmlImageElement, Url,
 };
 
-/// Gives the browser a text to be saved under this name.
+/// Downloads text as a file with this name.
 pub fn download(name: &str, text: &str) {
     if let Some(blob) = blob_of(text, "text/plain;charset=utf-8") {
-        offer(name, &blob);
+        download_blob(name, &blob);
     }
 }
 
@@ -25,7 +25,7 @@ fn blob_of(text: &str, kind: &str) -> Option<Blob> {
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options).ok()
 }
 
-fn offer(name: &str, blob: &Blob) {
+fn download_blob(name: &str, blob: &Blob) {
     let Some(document) = browser::window().document() else { return };
     let Ok(address) = Url::create_object_url_with_blob(blob) else { return };
     let link = document.create_element("a").ok().and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok());
@@ -37,11 +37,11 @@ fn offer(name: &str, blob: &Blob) {
     let _ = Url::revoke_object_url(&address);
 }
 
-/// How many pixels of a PNG stand for one of the picture's: sharp on a projector. Where the browser has no canvas of that size
-/// it is one.
+/// The number of PNG pixels per picture pixel, chosen to look sharp on a projector. It falls back to 1 if the browser
+/// cannot create a canvas that large.
 const PNG_SCALE: u32 = 2;
 
-/// Draws an SVG picture on a canvas, and gives the browser the PNG to be saved.
+/// Renders an SVG picture on a canvas and downloads it as PNG.
 pub fn download_png(dispatch: Dispatch, name: String, svg: &str) {
     let Some(address) =
         blob_of(svg, "image/svg+xml").and_then(|blob| Url::create_object_url_with_blob(&blob).ok())
@@ -63,18 +63,18 @@ pub fn download_png(dispatch: Dispatch, name: String, svg: &str) {
 fn save_png(dispatch: Dispatch, name: String, image: HtmlImageElement, scale: u32) {
     let drawn = image.clone();
     let save = Closure::once_into_js(move |blob: JsValue| match blob.dyn_into::<Blob>() {
-        Ok(blob) => offer(&name, &blob),
+        Ok(blob) => download_blob(&name, &blob),
         Err(_) if scale > 1 => save_png(dispatch, name, image, scale - 1),
         Err(_) => dispatch.dispatch(Action::Fail(Problem::NoPng)),
     });
     let save: &Function = save.unchecked_ref();
     if draw(&drawn, scale, save).is_none() {
-        // Some browsers refuse a canvas that is too large at once, others give nothing for it.
+        // Some browsers reject an oversized canvas immediately, and others return no blob for it.
         let _ = save.call1(&JsValue::NULL, &JsValue::NULL);
     }
 }
 
-/// Draws a picture on a canvas, of which a function gets the PNG: nothing if the canvas is too large.
+/// Draws an image on a canvas and passes the PNG to `save`. Returns `None` if the canvas is too large.
 fn draw(image: &HtmlImageElement, scale: u32, save: &Function) -> Option<()> {
     let canvas = browser::window().document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
@@ -88,12 +88,12 @@ fn draw(image: &HtmlImageElement, scale: u32, save: &Function) -> Option<()> {
     canvas.to_blob(save).ok()
 }
 
-/// Reads a file that somebody brought, and opens the run in it.
+/// Reads a file that the user chose, and opens its run or lesson.
 pub fn read_file(file: &File, dispatch: &Dispatch) {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a file's size")]
     let size = file.size() as usize;
     if size > FILE_MAX {
-        // A film is not worth the memory that reading it takes.
+        // Reject a large file, such as a video, without reading it into memory.
         dispatch.dispatch(Action::Fail(Problem::TooLarge(size)));
         return;
     }
@@ -112,7 +112,7 @@ trait Then {
 }
 
 impl Then for js_sys::Promise {
-    /// Calls a function of JavaScript with what is promised. A promise that is broken changes nothing.
+    /// Calls a JavaScript function with the resolved value. A rejection is ignored.
     fn then_with_function(&self, function: &JsValue) -> Result<JsValue, JsValue> {
         let then = js_sys::Reflect::get(self, &"then".into())?;
         then.unchecked_into::<js_sys::Function>().call1(self, function)

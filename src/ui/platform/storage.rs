@@ -6,11 +6,12 @@ use crate::protocol::Map;
 use std::cell::RefCell;
 use web_sys::Storage;
 
-/// What is kept next, made of what is here, what this tab has kept last, and what is kept now, perhaps by another tab.
+/// A three-way merge of this tab's value, the value that it last saved, and the stored value, which another tab may
+/// have changed.
 type Merge = fn(&str, &str, &str) -> String;
 
 thread_local! {
-    /// What this tab has kept last, by keys.
+    /// The value that this tab last saved under each key.
     static LAST: RefCell<Map<&'static str, String>> = RefCell::default();
 }
 
@@ -18,18 +19,18 @@ fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten().filter(|_| !is_framed())
 }
 
-/// What is kept under a key; empty for nothing.
+/// Loads the value of a key, or an empty string if there is none.
 pub fn load(key: &str) -> String {
     storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default()
 }
 
-/// Keeps a text under a key. Returns false if storage is full or disabled.
+/// Merges a value with the stored one and saves the result. Returns `false` if storage is full or disabled.
 pub fn save(key: &'static str, text: &str, merge: Merge) -> bool {
     let Some(storage) = storage() else { return false };
     let last = LAST.with_borrow(|last| last.get(key).cloned()).unwrap_or_default();
-    let kept = load(key);
-    let next = merge(text, &last, &kept);
-    let is_stored = next == kept || storage.set_item(key, &next).is_ok();
+    let stored = load(key);
+    let next = merge(text, &last, &stored);
+    let is_stored = next == stored || storage.set_item(key, &next).is_ok();
     if is_stored {
         LAST.with_borrow_mut(|last| last.insert(key, text.to_owned()));
     }

@@ -25,13 +25,13 @@ pub struct Requests {
     pub pending: Vec<(u32, Rc<str>)>,
     /// When this changes, the worker is replaced and the pending requests are sent again.
     pub generation: u32,
-    /// Whether to do without a worker.
+    /// Whether to run the requests on the page's thread.
     pub on_main_thread: bool,
     /// Whether the requests are searches, which have a faster module.
     pub is_search: bool,
 }
 
-/// What the page hears from a worker.
+/// An event from a worker.
 pub enum WorkerEvent<'a> {
     Reply(Reply<'a>),
     /// The worker did not start. The requests run on the page's thread instead.
@@ -129,7 +129,7 @@ impl Handle {
         ))
     }
 
-    /// A callback that does not keep the handle alive.
+    /// Returns a callback that does not keep the handle alive.
     fn callback<T: ?Sized>(self: &Rc<Self>, call: fn(&Rc<Self>, &T)) -> impl Fn(&T) + use<T> {
         let handle: Weak<Self> = Rc::downgrade(self);
         move |argument| {
@@ -173,7 +173,7 @@ impl Handle {
     }
 }
 
-/// The bindings and binary of the search module. Development builds and the single file have none.
+/// Returns the URLs of the search module's bindings and binary. Development builds and the single file have none.
 fn search_files() -> Option<String> {
     web_sys::window()?
         .document()?
