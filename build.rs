@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 fn main() -> io::Result<()> {
-    let files = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets this variable")).join("static");
+    let files =
+        PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets this variable")).join("static");
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets this variable"));
     write_languages(&files.join("text"), &out)?;
     write_fonts(&files.join("fonts"), &out)?;
@@ -84,7 +85,9 @@ fn read_translations(
         let slug = name(&path).trim_end_matches(".md").to_owned();
         let lesson = lessons::Lesson { slug, source: fs::read_to_string(&path)? };
         let heading = lessons::title_and_summary(&lesson).map_err(io::Error::other)?;
-        translations.titles.insert(lesson.slug.clone(), [heading[0].to_owned(), heading[1].to_owned(), tag.to_owned()]);
+        translations
+            .titles
+            .insert(lesson.slug.clone(), [heading[0].to_owned(), heading[1].to_owned(), tag.to_owned()]);
         translated.push((lesson, path));
     }
     Ok((translations, translated))

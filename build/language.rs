@@ -40,7 +40,7 @@ pub fn titles(source: &str) -> Result<Lessons, String> {
             let (slug, title) = line.split_once(": ").ok_or_else(not_understood)?;
             let columns = [title.to_owned(), String::new(), "en".to_owned()];
             if lessons.titles.insert(slug.to_owned(), columns).is_some() {
-                return Err(format!("titles.txt: {slug} stands twice"));
+                return Err(format!("titles.txt: {slug} is listed twice"));
             }
             latest = Some(slug.to_owned());
         }
@@ -66,7 +66,7 @@ pub fn code(source: &str, code: &str) -> Result<BTreeMap<String, String>, String
     };
     let lines: BTreeMap<String, String> = code.lines().map(text).filter_map(translated).collect();
     match known.keys().find(|english| !lines.keys().any(|line| line.trim_start() == **english)) {
-        Some(english) => Err(format!("code.txt: no construction has the line \"{english}\"")),
+        Some(english) => Err(format!("code.txt: no protocol has the line \"{english}\"")),
         None => Ok(lines),
     }
 }

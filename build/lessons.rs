@@ -42,7 +42,7 @@ pub fn index(lessons: &[Lesson]) -> Result<String, String> {
             front_matter_value(source, "protocol").unwrap_or("synod"),
         ];
         if columns.iter().any(|text| text.contains('\t')) {
-            return Err(format!("{slug}.md: there is a tab in the head"));
+            return Err(format!("{slug}.md: the front matter contains a tab"));
         }
         let _ = writeln!(index, "{}", columns.join("\t"));
     }
@@ -50,8 +50,9 @@ pub fn index(lessons: &[Lesson]) -> Result<String, String> {
 }
 
 pub fn title_and_summary(lesson: &Lesson) -> Result<[&str; 2], String> {
-    let entry =
-        |key| front_matter_value(&lesson.source, key).ok_or_else(|| format!("{}.md: has no {key}", lesson.slug));
+    let entry = |key| {
+        front_matter_value(&lesson.source, key).ok_or_else(|| format!("{}.md: has no {key}", lesson.slug))
+    };
     Ok([entry("title")?, entry("summary")?])
 }
 
@@ -62,7 +63,7 @@ pub fn contents<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Result<String,
         let (parts, scenes) = headings(source);
         let (parts, scenes) = (parts.join(PART_SEPARATOR), scenes.join(","));
         if [&parts, &scenes].iter().any(|text| text.contains('\t')) {
-            return Err(format!("{slug}.md: there is a tab in a heading"));
+            return Err(format!("{slug}.md: a heading contains a tab"));
         }
         let _ = writeln!(lines, "{slug}\t{scenes}\t{parts}");
     }
@@ -119,11 +120,17 @@ pub fn groups(list: &str) -> Result<Vec<(&str, &str)>, String> {
     for line in names(list) {
         match line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
             Some(key) => group = Some(key),
-            None => scenarios.push((group.ok_or_else(|| format!("starts.txt: {line} is in no group"))?, line)),
+            None => {
+                scenarios.push((group.ok_or_else(|| format!("starts.txt: {line} is in no group"))?, line))
+            }
         }
     }
     let unique: BTreeSet<&str> = scenarios.iter().map(|(_, slug)| *slug).collect();
-    if unique.len() == scenarios.len() { Ok(scenarios) } else { Err("starts.txt: a name stands twice".to_owned()) }
+    if unique.len() == scenarios.len() {
+        Ok(scenarios)
+    } else {
+        Err("starts.txt: a name is listed twice".to_owned())
+    }
 }
 
 /// Returns the value of a key in a lesson's front matter.

@@ -131,7 +131,8 @@ mod tests {
     #[test]
     fn protocol_state_counts_match_stateright() {
         for (ballots, losses, depth) in [(1, 0, 9), (2, 0, 7), (1, 1, 7), (2, 2, 6)] {
-            let (ours, theirs) = (our_protocol(ballots, losses, depth), stateright_protocol(ballots, losses, depth));
+            let (ours, theirs) =
+                (our_protocol(ballots, losses, depth), stateright_protocol(ballots, losses, depth));
             assert_eq!(Counts { bytes: 0, ..ours }, theirs, "{ballots} {losses} {depth}");
         }
     }

@@ -146,7 +146,8 @@ fn title_of(setup: &Setup) -> String {
 
 fn wanted_of(options: &Export, run: &LoadedRun, form: Form) -> Wanted {
     let all_steps = Stretch::all(&run.history);
-    let stretch = Stretch { from: options.from.unwrap_or(all_steps.from), to: options.to.unwrap_or(all_steps.to) };
+    let stretch =
+        Stretch { from: options.from.unwrap_or(all_steps.from), to: options.to.unwrap_or(all_steps.to) };
     let motif = if options.stage || options.grid {
         Motif::Stage(options.at.unwrap_or_else(|| run.history.position()))
     } else {
@@ -333,7 +334,10 @@ mod tests {
         let [a, b, l] = names(&drawn(Some("B,A,-L"), false).expect("a picture"));
         assert!(b < a && b.is_some() && l.is_none());
         let stage = drawn(Some("-B"), true).expect("a picture");
-        assert!(!stage.contains(">B</text>") && stage.contains(">A</text>"), "a hidden node is also hidden on the stage");
+        assert!(
+            !stage.contains(">B</text>") && stage.contains(">A</text>"),
+            "a hidden node is also hidden on the stage"
+        );
         assert!(drawn(Some("A,Z"), false).is_err());
         assert!(drawn(Some("-A,-B,-A1,-A2,-A3,-L"), false).is_err(), "every node is hidden");
         fs::remove_file(&file).expect("the file exists");

@@ -67,7 +67,9 @@ static COMMANDS: &[Command] = &[
     command("first", &["Home"], "Home", has_run, |_, _| Action::First.into()),
     command("last", &["End"], "End", has_run, |_, _| Action::Last.into()),
     command("play", &[" "], "Space", has_run, |_, _| Action::Play.into()),
-    command("decide", &["Shift+ArrowRight"], "Shift →", has_run, |_, _| Action::RunTo(Goal::Decision).into()),
+    command("decide", &["Shift+ArrowRight"], "Shift →", has_run, |_, _| {
+        Action::RunTo(Goal::Decision).into()
+    }),
     command("previous-part", &["["], "[", is_lesson, |_, _| Action::PreviousPart.into()),
     command("next-part", &["]"], "]", is_lesson, |_, _| Action::NextPart.into()),
     command("faster", &["+", "="], "+", has_run, |_, _| Action::Faster.into()),
@@ -75,7 +77,9 @@ static COMMANDS: &[Command] = &[
     command("choose", DIGITS, "1 – 9", has_run, |_, press| {
         Action::Choose(press.key.parse().unwrap_or(0)).into()
     }),
-    command("deliver-round", &["Shift+d"], "Shift D", has_run, |target, _| Intent::Round(Fate::Deliver, target)),
+    command("deliver-round", &["Shift+d"], "Shift D", has_run, |target, _| {
+        Intent::Round(Fate::Deliver, target)
+    }),
     command("drop-round", &["Shift+x"], "Shift X", has_run, |target, _| Intent::Round(Fate::Drop, target)),
     command("step-size", &["m"], "M", has_run, |_, _| LayoutChange::ToggleStepSize.into()),
     command("deliver", &["d"], "D", has_run, |target, _| Action::Act(Verb::Deliver, target).into()),

@@ -174,7 +174,8 @@ impl Evidence<'_> {
         let chosen: Set<String> = values.iter().map(|value| normalized(value.as_str())).collect();
         // A single value may contain commas, as `1,000` does, or be written in quotes, as `"none"` must be.
         let written = text.split_once('=').map(|(_, values)| normalized(values)).unwrap_or_default();
-        let is_whole = chosen.len() == 1 && !expected.is_empty() && chosen.contains(written.trim_matches('"'));
+        let is_whole =
+            chosen.len() == 1 && !expected.is_empty() && chosen.contains(written.trim_matches('"'));
         if expected.is_empty() && chosen.contains("none") {
             return Some(say("lesson-value-none", &[]));
         }
@@ -312,7 +313,8 @@ fn verdict(property: Property, text: Span<'_>) -> Result<Wish, LessonError> {
 }
 
 fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
-    let (name, state) = text.split_once(":").ok_or_else(|| text.quoting_error("lesson-unknown-expectation"))?;
+    let (name, state) =
+        text.split_once(":").ok_or_else(|| text.quoting_error("lesson-unknown-expectation"))?;
     let node = pattern::node(notation, name)?;
     match state.text.to_lowercase().as_str() {
         "up" => return Ok(Wish::IsUp(node, true)),
@@ -326,7 +328,11 @@ fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonErr
     Ok(Wish::Fields(node, fields.collect::<Result<_, _>>()?))
 }
 
-fn field_expectation(notation: &Notation<'_>, node: NodeId, text: Span<'_>) -> Result<FieldWish, LessonError> {
+fn field_expectation(
+    notation: &Notation<'_>,
+    node: NodeId,
+    text: Span<'_>,
+) -> Result<FieldWish, LessonError> {
     let (name, value) = text.split_once("=").ok_or_else(|| text.quoting_error("lesson-bad-field"))?;
     let key = field_key(notation, node, name)?;
     Ok(FieldWish { place: text.place, key, text: value.text.to_owned() })

@@ -246,10 +246,10 @@ impl<'a> Entries<'a> {
                 &[("text", learning.text.into()), ("words", "proposer".into())],
             ));
         }
-        let members = config
-            .acceptors
-            .iter()
-            .map(|name| Member { name: name.clone(), wants: proposer_named(name).and_then(|it| it.wants.clone()) });
+        let members = config.acceptors.iter().map(|name| Member {
+            name: name.clone(),
+            wants: proposer_named(name).and_then(|it| it.wants.clone()),
+        });
         config.set_servers(&members.collect::<Vec<_>>());
         (config.layout, config.learning) = (Layout::Together, Learning::ViaProposer);
         if self.get("notation").is_none() && self.get("terms").is_none() {

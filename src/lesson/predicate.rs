@@ -90,8 +90,9 @@ impl Predicate {
     /// Parses a predicate.
     pub fn parse(notation: &Notation<'_>, text: &str) -> Result<Self, LessonError> {
         let text = Span::within(text, 0..text.len()).trim();
-        let found =
-            OPERATORS.iter().filter_map(|&(operator, comparison)| Some((text.text.find(operator)?, operator, comparison)));
+        let found = OPERATORS
+            .iter()
+            .filter_map(|&(operator, comparison)| Some((text.text.find(operator)?, operator, comparison)));
         // The leftmost operator wins. On a tie the longer one wins, because it comes first in the list.
         let (_, operator, comparison) =
             found.min_by_key(|&(at, ..)| at).ok_or_else(|| text.quoting_error("predicate-form"))?;
@@ -198,7 +199,11 @@ fn is_empty_field(value: &FieldValue) -> bool {
 }
 
 /// Parses an operand according to the type of the field.
-fn parse_operand(notation: &Notation<'_>, value: &FieldValue, text: Span<'_>) -> Result<Operand, LessonError> {
+fn parse_operand(
+    notation: &Notation<'_>,
+    value: &FieldValue,
+    text: Span<'_>,
+) -> Result<Operand, LessonError> {
     if text.text.is_empty() {
         return Err(text.quoting_error("predicate-nothing"));
     }

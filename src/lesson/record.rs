@@ -167,7 +167,8 @@ impl Recorder<'_> {
             let nth = |nth: usize| format!("{} {description}", pattern::format_ordinal(nth));
             patterns.extend((1..=world.in_flight().len()).map(nth));
         }
-        patterns.into_iter()
+        patterns
+            .into_iter()
             .map(|description| format!("{} {description}", verb.key()))
             .find(|line| self.resolves_to(world, line, event))
     }

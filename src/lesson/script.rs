@@ -192,7 +192,8 @@ impl Command {
             }
             Command::Act(node, about, value) => {
                 let value_of = |act| world.node(*node).act_value(world.setup(), *node, act);
-                let acts: Vec<Act> = world.acts(*node).into_iter().filter(|act| about.matches_act(*act)).collect();
+                let acts: Vec<Act> =
+                    world.acts(*node).into_iter().filter(|act| about.matches_act(*act)).collect();
                 match acts.iter().find(|act| value_of(**act).as_ref() == Some(value)) {
                     Some(act) => Ok(Event::Act(*node, *act)),
                     None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),

@@ -96,7 +96,8 @@ impl<'a> Span<'a> {
     pub fn without_comment(self) -> Self {
         let is_comment = |&(at, _): &(usize, &str)| {
             let is_boundary = |c: Option<char>| c.is_none_or(char::is_whitespace);
-            is_boundary(self.text[..at].chars().next_back()) && is_boundary(self.text[at + 1..].chars().next())
+            is_boundary(self.text[..at].chars().next_back())
+                && is_boundary(self.text[at + 1..].chars().next())
         };
         let end = self.text.match_indices('#').find(is_comment);
         self.part(&self.text[..end.map_or(self.text.len(), |(at, _)| at)])

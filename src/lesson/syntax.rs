@@ -2,7 +2,7 @@
 
 use super::script::{About, Command, Line, Order, Verb};
 use super::source::Span;
-use super::synonyms::{keyword, first_word};
+use super::synonyms::{first_word, keyword};
 use super::{LessonError, expect, given, pattern, synonyms};
 use crate::protocol::{Act, Link, MessageKind, NodeId, NodeSet, Role, Timer, Value};
 use crate::sim::Event;
@@ -35,7 +35,9 @@ pub(super) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line
 
 fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonError> {
     let order = match text.word() {
-        (word, rest) if first_word(notation, word) == "expect" => Order::Expect(expect::parse(notation, rest)?),
+        (word, rest) if first_word(notation, word) == "expect" => {
+            Order::Expect(expect::parse(notation, rest)?)
+        }
         _ if text.is("answer") => Order::Answer,
         _ => Order::Do(commands(notation, text)?),
     };

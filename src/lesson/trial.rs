@@ -120,7 +120,12 @@ impl Trial {
 
     /// Returns the events up to the first moment after `asked` events at which the facts hold. The error describes the
     /// mismatch in the final state.
-    fn events_until_facts_hold(&self, history: &History, terms: Terms, asked: usize) -> Result<Vec<Event>, String> {
+    fn events_until_facts_hold(
+        &self,
+        history: &History,
+        terms: Terms,
+        asked: usize,
+    ) -> Result<Vec<Event>, String> {
         let notation = Notation { setup: history.world().setup(), terms };
         let (mut events, mut why) = (Vec::new(), String::new());
         for moment in history.line().iter().map(|id| history.moment(*id)) {

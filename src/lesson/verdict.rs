@@ -33,7 +33,8 @@ pub(super) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
         _ => Vec::new(),
     });
     let lines: Vec<(LineId, &Order)> = lines.collect();
-    let first = |predicate: fn(&Order) -> bool| lines.iter().find(|(_, order)| predicate(order)).map(|(id, _)| *id);
+    let first =
+        |predicate: fn(&Order) -> bool| lines.iter().find(|(_, order)| predicate(order)).map(|(id, _)| *id);
     first(|order| matches!(order, Order::Answer)).or_else(|| first(Order::is_step))
 }
 

@@ -21,9 +21,8 @@ pub fn is_letter_or_digit(ch: char) -> bool {
 /// Whether text displays as written: it has a visible character, and no control, invisible or bidirectional formatting
 /// characters.
 pub fn is_plain(text: &str) -> bool {
-    let is_invisible = |ch: char| {
-        ch.is_whitespace() || matches!(ch, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}')
-    };
+    let is_invisible =
+        |ch: char| ch.is_whitespace() || matches!(ch, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
     let is_forbidden = |ch: char| {
         ch.is_control()
             || matches!(ch, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}' | '\u{180e}'

@@ -15,7 +15,12 @@ pub fn rule_name(setup: &Setup, key: &str) -> Option<String> {
 
 /// Describes a changed setting with one of three messages: rule enabled, rule disabled, or any other setting. Numeric
 /// values are not translated.
-pub(super) fn describe_setting([kept, broken, set]: [&str; 3], setup: &Setup, key: &str, option: &str) -> String {
+pub(super) fn describe_setting(
+    [kept, broken, set]: [&str; 3],
+    setup: &Setup,
+    key: &str,
+    option: &str,
+) -> String {
     if let Some(rule) = rule_name(setup, key) {
         let is_kept = setup.cluster().options(key).first() == Some(&option);
         return say(if is_kept { kept } else { broken }, &[("rule", rule.into())]);

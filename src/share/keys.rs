@@ -37,7 +37,10 @@ pub(super) const TERMS: Table<Terms, 6> = [
 ];
 
 /// Returns a value's index in the table, which is its code in links, and its name.
-pub(super) fn index_and_name<T: PartialEq, const N: usize>(table: &Table<T, N>, value: &T) -> (usize, &'static str) {
+pub(super) fn index_and_name<T: PartialEq, const N: usize>(
+    table: &Table<T, N>,
+    value: &T,
+) -> (usize, &'static str) {
     let index = table.iter().position(|(_, other)| other == value).expect("every variant is in its table");
     (index, table[index].0)
 }

@@ -92,7 +92,10 @@ impl Run {
             terms,
             schedule,
             events,
-            names: history.names().filter_map(|(id, name)| Some((renumbered(id)?, name.to_owned()))).collect(),
+            names: history
+                .names()
+                .filter_map(|(id, name)| Some((renumbered(id)?, name.to_owned())))
+                .collect(),
             cursor: renumbered(history.cursor()).unwrap_or(end),
             end,
         }
@@ -200,7 +203,8 @@ impl HistoryBuilder {
 /// Estimates a state's contribution to the history's memory use.
 fn weight_of(before: &World, event: &Event, after: &World) -> usize {
     let ledger = after.ledger();
-    let ledger_entries = ledger.acceptances.len() + ledger.led.len() + ledger.learned.len() + ledger.proposed.len();
+    let ledger_entries =
+        ledger.acceptances.len() + ledger.led.len() + ledger.learned.len() + ledger.proposed.len();
     let shares_ledger = std::ptr::eq(before.ledger(), ledger);
     let received = event.message().and_then(|id| before.packet(id)).map(|packet| packet.to);
     let is_learner = received.is_some_and(|node| after.setup().role(node) == Role::Learner);

@@ -28,8 +28,9 @@ fn deliver_harmless(world: &World) -> Option<Event> {
         let is_too_late = || {
             let (promised, requested) = (world.node(packet.to).promised(), packet.message.ballot());
             let ballots = promised.zip(requested);
-            ballots
-                .is_some_and(|(promised, requested)| world.setup().numbering().compare(promised, requested).is_gt())
+            ballots.is_some_and(|(promised, requested)| {
+                world.setup().numbering().compare(promised, requested).is_gt()
+            })
         };
         !packet.is_held && (packet.message.kind() != MessageKind::Accept || is_too_late())
     };

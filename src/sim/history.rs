@@ -165,7 +165,8 @@ impl History {
     }
 
     fn child_by(&self, parent: MomentId, event: &Event) -> Option<MomentId> {
-        let has_event = |id: &&MomentId| self.moment(**id).step.as_ref().is_some_and(|step| step.event == *event);
+        let has_event =
+            |id: &&MomentId| self.moment(**id).step.as_ref().is_some_and(|step| step.event == *event);
         self.moment(parent).children.iter().find(has_event).copied()
     }
 

@@ -39,7 +39,7 @@ pub use history::{History, Moment, MomentId};
 pub use issued::{Issued, NumberBreach};
 pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight, Vote};
 pub use moments::{Glance, Mark};
-pub(crate) use random::Chance;
+pub(crate) use random::SeededRng;
 pub use random::{Latency, RandomSchedule};
 pub use schedule::Schedule;
 pub use slots::{SlotBook, SlotBreach, SlotPage};

@@ -134,7 +134,8 @@ impl Moments {
     }
 
     fn change_children(&mut self, parent: MomentId, change: impl FnOnce(&mut Vec<MomentId>)) {
-        let children = &mut self.list.get_mut(parent.index()).expect("the id belongs to this history").children;
+        let children =
+            &mut self.list.get_mut(parent.index()).expect("the id belongs to this history").children;
         change(children);
         let glance = &mut self.glances[parent.index()];
         (glance.forks, glance.goes_on) = (children.len() > 1, !children.is_empty());

@@ -111,13 +111,13 @@ impl RandomSchedule {
 
     /// Returns the randomly chosen event for this state.
     pub fn next(&self, world: &World) -> Option<Event> {
-        let mut rng = Chance::new(self.seed, world.steps());
+        let mut rng = SeededRng::new(self.seed, world.steps());
         self.fault(world, &mut rng)
             .or_else(|| self.progress(world, &mut rng))
             .or_else(|| world.down().iter().next().map(Event::Restart))
     }
 
-    fn fault(&self, world: &World, rng: &mut Chance) -> Option<Event> {
+    fn fault(&self, world: &World, rng: &mut SeededRng) -> Option<Event> {
         let down = world.down();
         if down.len() < self.crashed_max && rng.occurs(self.crash) {
             // Clients never crash.
@@ -142,7 +142,7 @@ impl RandomSchedule {
         None
     }
 
-    fn progress(&self, world: &World, rng: &mut Chance) -> Option<Event> {
+    fn progress(&self, world: &World, rng: &mut SeededRng) -> Option<Event> {
         let age = |since: u32| world.steps() - since;
         // With unrestricted reordering, no random number is drawn.
         let is_fifo = self.reordering < 1000 && !rng.occurs(self.reordering);
@@ -161,7 +161,9 @@ impl RandomSchedule {
         others.extend(fires.map(|pending| Event::Fire(pending.node, pending.timer)));
         let messages = ready().count();
         match rng.below(messages + others.len()) {
-            Some(index) if index < messages => ready().nth(index).map(|packet| self.deliver_or_fault(packet, rng)),
+            Some(index) if index < messages => {
+                ready().nth(index).map(|packet| self.deliver_or_fault(packet, rng))
+            }
             Some(index) => Some(others.swap_remove(index - messages)),
             // Nothing is due, so skip ahead to the earliest message or timer.
             None => soonest.map(|(packet, _)| self.deliver_or_fault(packet, rng)).or_else(|| {
@@ -188,9 +190,9 @@ impl RandomSchedule {
         let span = self.latency_max.saturating_sub(self.latency_min);
         let delay = match self.latency {
             Latency::Memoryless | Latency::Fixed => self.latency_max,
-            Latency::Uniform => self.latency_min + Chance::of(self.seed, packet.id).up_to(span),
+            Latency::Uniform => self.latency_min + SeededRng::of(self.seed, packet.id).up_to(span),
             Latency::HeavyTailed => {
-                let mut rng = Chance::of(self.seed, packet.id);
+                let mut rng = SeededRng::of(self.seed, packet.id);
                 let doublings = rng.0.next_u32().leading_zeros().min(31);
                 self.latency_min + rng.up_to((1 << doublings) - 1 + (1 << doublings)).min(span)
             }
@@ -198,7 +200,7 @@ impl RandomSchedule {
         packet.sent_at.saturating_add(delay)
     }
 
-    fn deliver_or_fault(&self, packet: &Packet, rng: &mut Chance) -> Event {
+    fn deliver_or_fault(&self, packet: &Packet, rng: &mut SeededRng) -> Event {
         if rng.occurs(self.loss) {
             Event::Drop(packet.id)
         } else if packet.copy_of.is_none() && rng.occurs(self.duplication.min(Self::DUPLICATION_MAX)) {
@@ -232,9 +234,9 @@ impl<'a> Deliverable<'a> {
 }
 
 /// A seeded random source. Each step has its own stream, so the choice does not depend on how a state was reached.
-pub(crate) struct Chance(ChaCha8Rng);
+pub(crate) struct SeededRng(ChaCha8Rng);
 
-impl Chance {
+impl SeededRng {
     /// Returns the random source for a generated exercise.
     pub(crate) fn for_exercise(seed: u32) -> Self {
         Self::stream(seed.into(), 2, 0)
@@ -264,7 +266,7 @@ impl Chance {
         key[8] = purpose;
         let mut generator = ChaCha8Rng::from_seed(key);
         generator.set_stream(number.into());
-        Chance(generator)
+        SeededRng(generator)
     }
 
     /// Returns a number from 0 to `max`, inclusive.

@@ -117,7 +117,8 @@ impl SlotPage {
         let breach_of = |chosen: &Proposal| {
             let differs = |other: &&Proposal| other.ballot > chosen.ballot && other.value != chosen.value;
             // Two values in the same ballot are also a violation, whichever was chosen.
-            let shares_ballot = |other: &&Proposal| other.ballot == chosen.ballot && other.value != chosen.value;
+            let shares_ballot =
+                |other: &&Proposal| other.ballot == chosen.ballot && other.value != chosen.value;
             let accepted = || self.votes.iter().map(|(proposal, _)| proposal);
             let accepted = accepted().find(differs).or_else(|| accepted().find(shares_ballot))?;
             Some(SlotBreach { slot, chosen: chosen.clone(), accepted: accepted.clone(), step })

@@ -27,7 +27,8 @@ pub fn transpose(history: &History, setup: &Rc<Setup>) -> Transposed {
     for (index, pair) in history.line().windows(2).enumerate().take(history.position()) {
         let (before, after) = (&history.moment(pair[0]).world, history.moment(pair[1]));
         let Some(step) = &after.step else { continue };
-        let translated = translate_event(&step.event, before, other.world(), |id| pairs.ids.get(&id).copied());
+        let translated =
+            translate_event(&step.event, before, other.world(), |id| pairs.ids.get(&id).copied());
         match translated.filter(|event| other.act(event).is_ok()) {
             Some(_) => {
                 let done = other.moment(other.cursor()).step.clone();

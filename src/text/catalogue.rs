@@ -144,7 +144,8 @@ mod tests {
     #[test]
     fn numbers_select_a_plural_form_and_are_grouped() {
         let catalogue = Catalogue::new("en", "key = { $n ->\n [one] one step\n *[other] { $n } steps\n }");
-        let steps = |count: u32| catalogue.format("key", None, &[("n", count.into())]).expect("the message exists");
+        let steps =
+            |count: u32| catalogue.format("key", None, &[("n", count.into())]).expect("the message exists");
         assert_eq!([steps(1), steps(12_345)], ["one step", "12,345 steps"]);
     }
 }

@@ -1,7 +1,7 @@
 //! The glossary from `static/text/<language>/glossary.ftl`: each term's definition, its name in each deck, and its
 //! inflected forms. This module splits a text at those forms so that the page can link them.
 
-use super::catalogue::{has, deck_term, say};
+use super::catalogue::{deck_term, has, say};
 use super::language::{in_english, spoken};
 use crate::protocol::is_letter_or_digit;
 use std::cell::{Cell, RefCell};

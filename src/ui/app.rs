@@ -1,7 +1,7 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
 use super::store::{Dispatch, Language, StateProps, Store};
-use super::titles::{page_key, page_identity, shows_presentation, slug, title, trail};
+use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
 use crate::app::{Action, AppState, DialogKind, LayoutChange, LocaleSource, Page};
 use crate::text::spoken;
 use crate::ui::components::announcement::LiveRegion;
@@ -13,7 +13,7 @@ use crate::ui::components::share::ShareDialog;
 use crate::ui::components::tour::TourHint;
 use crate::ui::hooks::address::{open_current_url, use_address};
 use crate::ui::hooks::deferred::use_deferred;
-use crate::ui::hooks::focus::{use_heading_focus, use_focus_rescue};
+use crate::ui::hooks::focus::{use_focus_rescue, use_heading_focus};
 use crate::ui::hooks::keys::use_keys;
 use crate::ui::hooks::playback::{use_clock, use_rapid_steps};
 use crate::ui::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
@@ -57,7 +57,9 @@ pub fn App() -> Html {
     });
     let state = &store.0;
     let theme = state.progress.theme;
-    use_effect_with((theme, title(state), spoken()), |(theme, title, _)| browser::update_document(*theme, title));
+    use_effect_with((theme, title(state), spoken()), |(theme, title, _)| {
+        browser::update_document(*theme, title)
+    });
     use_effect_with(state.speech, |speech| {
         if speech.by == LocaleSource::Person {
             browser::save_language(speech.wanted);

@@ -99,8 +99,7 @@ fn step_prediction_is_announced_but_closing_it_is_not() {
 #[test]
 fn leaving_the_path_is_announced_once() {
     let mut state = opened("#/lesson/duel/2");
-    let event =
-        state.session().expect("a run").history.world().enabled().pop().expect("an enabled event");
+    let event = state.session().expect("a run").history.world().enabled().pop().expect("an enabled event");
     let announced = announce(&mut state, Action::Do(event));
     assert!(announced.contains("You have left the lesson’s path."), "{announced}");
     let announced = announce(&mut state, Action::Step);

@@ -50,7 +50,11 @@ fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
     let stop = lesson(&state).stop;
     let longer = SMALL.replace("-> top", "-> top, mid");
     write(&mut state, AuthorAction::Edit(Rc::from(&*longer)));
-    assert_eq!((lesson(&state).course.run.events.len(), lesson(&state).stop), (3, stop), "the stop is unchanged");
+    assert_eq!(
+        (lesson(&state).course.run.events.len(), lesson(&state).stop),
+        (3, stop),
+        "the stop is unchanged"
+    );
     let broken = SMALL.replace("deliver prepare A -> top", "deliver prepare A -> nobody");
     write(&mut state, AuthorAction::Edit(Rc::from(&*broken)));
     assert!(state.author.mistake.starts_with("14:"), "{}", state.author.mistake);
@@ -260,12 +264,20 @@ fn returning_to_a_custom_lesson_restores_its_source() {
 #[test]
 fn drafts_of_several_tabs_are_merged() {
     let merge = |here: &str, last: &str, stored: &str| {
-        merge_drafts(&here.replace(' ', "\u{1e}"), &last.replace(' ', "\u{1e}"), &stored.replace(' ', "\u{1e}"))
-            .replace('\u{1e}', " ")
+        merge_drafts(
+            &here.replace(' ', "\u{1e}"),
+            &last.replace(' ', "\u{1e}"),
+            &stored.replace(' ', "\u{1e}"),
+        )
+        .replace('\u{1e}', " ")
     };
     assert_eq!(merge("tea", "", "tea"), "tea", "no tab changed a draft");
     assert_eq!(merge("tea2 milk", "tea milk", "tea milk"), "tea2 milk", "this tab changed a draft");
-    assert_eq!(merge("tea2 milk", "tea milk", "tea milk2"), "tea2 milk2", "each tab changed a different draft");
+    assert_eq!(
+        merge("tea2 milk", "tea milk", "tea milk2"),
+        "tea2 milk2",
+        "each tab changed a different draft"
+    );
     assert_eq!(merge("tea2", "tea", "tea3"), "tea2 tea3", "both tabs changed the same draft");
     assert_eq!(merge("", "tea", "tea milk"), "milk", "an empty draft is deleted");
 }

@@ -179,7 +179,9 @@ fn run_beyond_the_limits_does_not_count() {
     let world = World::clone(state.session().expect("a run").history.world());
     let (challenge, bounds) = (active(&state).key, Bounds::parse("partitions=1 timers=1").expect("bounds"));
     let goal = Goal::parse("non-blocking").expect("a goal");
-    let (Outcome::Found(_, events), _) = Finder::new(world, bounds, vec![goal]).run() else { panic!("no run found") };
+    let (Outcome::Found(_, events), _) = Finder::new(world, bounds, vec![goal]).run() else {
+        panic!("no run found")
+    };
     assert_eq!(events.len(), 4);
     do_all(&mut state, &events);
     let beyond = |what: &str| format!("This run does not count: more {what} than the challenge allows.");

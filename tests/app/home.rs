@@ -133,7 +133,10 @@ fn search_covers_titles_summaries_decks_chapters_scenes_and_parts() {
     assert!(found("r-ex2").contains(&competing), "scene");
     assert!(found("paxos by example").contains(&"Phase 2: accept and choose".to_owned()), "deck");
     let home = home(&Progress::default(), "selecting value ballot");
-    let hit = home.entries().find(|entry| entry.title == "Phase 2: accept and choose").expect("a match on a part title");
+    let hit = home
+        .entries()
+        .find(|entry| entry.title == "Phase 2: accept and choose")
+        .expect("a match on a part title");
     assert_eq!(hit.part, Some("Selecting a value for ballot 6"));
 }
 

@@ -1,6 +1,6 @@
 //! Opening and exporting long runs.
 
-use crate::common::runs::line_in;
+use crate::common::runs::scheduled_events;
 use paxoscope::app::{Action, AppState, ExportFormat, Intent, Problem, Progress, ToolsAction};
 use paxoscope::share::{
     FILE_MAX, Run, can_reopen_itf, itf_warning, parse_cluster, parse_itf, write_file, write_itf,
@@ -13,7 +13,7 @@ use std::rc::Rc;
 fn run(steps: usize) -> Run {
     let setup = Rc::new(parse_cluster("protocol=multi-paxos&clients=3&requests=9999").expect("a cluster"));
     let mut history = History::new(Rc::clone(&setup));
-    for event in line_in(&setup, &Schedule::InOrder, steps) {
+    for event in scheduled_events(&setup, &Schedule::InOrder, steps) {
         history.act(&event).expect("an enabled event");
     }
     Run::of_line(&history, Terms::Standard, None)

@@ -167,7 +167,11 @@ fn remote_steps_through_a_whole_lesson_and_back() {
         assert_eq!(stop(&state), at);
         if lesson(&state).is_to_be_told() {
             press(&mut state, "PageDown");
-            assert_eq!((stop(&state), lesson(&state).is_told), (at, true), "the answer is revealed before moving on");
+            assert_eq!(
+                (stop(&state), lesson(&state).is_told),
+                (at, true),
+                "the answer is revealed before moving on"
+            );
             revealed += 1;
         }
     }
@@ -176,11 +180,7 @@ fn remote_steps_through_a_whole_lesson_and_back() {
     press(&mut state, "PageDown");
     assert_eq!((stop(&state), slug(&state)), (0, "quorums".to_owned()));
     press(&mut state, "PageUp");
-    assert_eq!(
-        (stop(&state), slug(&state)),
-        (last, "duel".to_owned()),
-        "one press too many can be reversed"
-    );
+    assert_eq!((stop(&state), slug(&state)), (last, "duel".to_owned()), "one press too many can be reversed");
     for at in (0..last).rev() {
         press(&mut state, "PageUp");
         assert_eq!(stop(&state), at);

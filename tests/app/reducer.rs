@@ -94,7 +94,11 @@ fn answering_plays_the_deciding_event() {
         state.reduce(Action::Back);
         assert_eq!(question_status(&state, item), (Some(given), false), "going back keeps the answer");
         state.reduce(Action::Answer { item, choice: 1 });
-        assert_eq!((question_status(&state, item).0, lesson(&state).stop), (Some(given), before), "the answer is final");
+        assert_eq!(
+            (question_status(&state, item).0, lesson(&state).stop),
+            (Some(given), before),
+            "the answer is final"
+        );
     }
 }
 

@@ -125,7 +125,9 @@ fn unreached_goal_is_reported() {
     assert_eq!((at(&state), problem_text(&state)), (0, String::new()));
     let mut state = opened("#/sandbox");
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
-    assert!(problem_text(&state).starts_with("Until a property is violated: not reached before the run ended"));
+    assert!(
+        problem_text(&state).starts_with("Until a property is violated: not reached before the run ended")
+    );
     let end = at(&state);
     state.reduce(Action::RunTo(Goal::Phase));
     assert!(problem_text(&state).ends_with("there is nothing left to do."), "{}", problem_text(&state));
@@ -150,7 +152,11 @@ fn run_to_finds_a_violated_property() {
 fn growing_log_violates_no_property() {
     let mut state = opened("#/sandbox?protocol=pmmc");
     state.reduce(Action::RunTo(Goal::PropertyBreaks));
-    assert!(problem_text(&state).starts_with("Until a property is violated: not"), "{}", problem_text(&state));
+    assert!(
+        problem_text(&state).starts_with("Until a property is violated: not"),
+        "{}",
+        problem_text(&state)
+    );
     assert!(history(&state).world().ledger().chosen.len() > 1);
     assert!(runs(history(&state), Terms::Standard).rows.iter().all(|row| !row.is_broken));
 }
@@ -194,7 +200,10 @@ fn predicates_become_true_during_a_run() {
         assert_eq!(truths[0], text.starts_with("B.wants"), "{text} at the start");
     }
     let is_accepting = truths("A.phase = accepting");
-    assert!(is_accepting.contains(&true) && !is_accepting[is_accepting.len() - 1], "A leads, then is preempted");
+    assert!(
+        is_accepting.contains(&true) && !is_accepting[is_accepting.len() - 1],
+        "A leads, then is preempted"
+    );
     assert!(truths("mid.accepted = ((2,B), bar)").contains(&true));
     assert!(truths("top.promised < (1,A)")[0], "none is below every ballot");
     assert!(truths("top.promised = none")[0]);

@@ -137,7 +137,8 @@ fn changing_the_cluster_keeps_the_previous_run() {
 fn continued_link_is_stored_beside_the_users_own_run() {
     let mut state = at(first_sandbox());
     play(&mut state, &[Action::Choose(1), Action::Step]);
-    let link = parse_route(&state.session().expect("a run").link().expect("the run fits in a link")).expect("a link");
+    let link = parse_route(&state.session().expect("a run").link().expect("the run fits in a link"))
+        .expect("a link");
     play(&mut state, &[Action::Step, Action::Go(link.clone()), Action::Step, Action::Step, Action::Step]);
     let saved = state.to_save().expect("two runs");
     for (route, moments) in [(first_sandbox(), 4), (link, 6)] {

@@ -24,8 +24,9 @@ fn one_in(rng: &mut Rng, times: u64) -> bool {
 fn random_cluster(rng: &mut Rng) -> Config {
     let acceptors = [1, 2, 2, 3, 3][below(rng, 5)];
     let mut config = Config { eager: one_in(rng, 2), ..Config::apart(2, acceptors, below(rng, 2)) };
-    let quorum =
-        |rng: &mut Rng| one_in(rng, 3).then(|| 1 + u32::try_from(below(rng, acceptors)).expect("the value fits"));
+    let quorum = |rng: &mut Rng| {
+        one_in(rng, 3).then(|| 1 + u32::try_from(below(rng, acceptors)).expect("the value fits"))
+    };
     (config.promise_quorum, config.accept_quorum) = (quorum(rng), quorum(rng));
     if one_in(rng, 4) {
         config.rejections = Rejections::Answered;

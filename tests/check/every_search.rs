@@ -42,7 +42,9 @@ fn state_is_stuck_only_if_a_client_cannot_be_served() {
     let one = || start("single-server", &[("clients", "1"), ("requests", "1")]);
     assert_eq!(explore(one(), "proposals=1", "stuck"), Outcome::Complete);
     assert_eq!(explore(one(), "proposals=1 drops=1", "stuck"), Outcome::Complete);
-    let Outcome::Found(_, events) = explore(one(), "proposals=1 crashes=1", "stuck") else { panic!("not stuck") };
+    let Outcome::Found(_, events) = explore(one(), "proposals=1 crashes=1", "stuck") else {
+        panic!("not stuck")
+    };
     assert!(matches!(events[..], [Event::Act(..), Event::Crash(_)]), "{events:?}");
 }
 

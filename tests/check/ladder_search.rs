@@ -5,7 +5,7 @@
 //! delivery, an execution with its reply, a crash, or a failure detection with the prepare that follows. A message may
 //! be delayed forever, which is equivalent to losing it.
 
-use crate::common::rungs::{with_requests, cluster, nodes};
+use crate::common::rungs::{cluster, nodes, with_requests};
 use crate::common::search::{Found, Move, search};
 use paxoscope::protocol::{Act, MessageKind, Node, NodeId, Role, Timer, ladder};
 use paxoscope::sim::{Event, Packet, World};

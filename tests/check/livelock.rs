@@ -55,7 +55,8 @@ fn assert_duel(start: &World, begin: usize, events: &[Event]) {
     assert!(first.in_flight().is_empty() && last.in_flight().is_empty());
     assert_eq!(fingerprint(first), fingerprint(last));
     let prepares = |node: u8| {
-        let is_prepare = |event: &&Event| matches!(event, Event::Act(id, Act::Prepare { .. }) if id.0 == node);
+        let is_prepare =
+            |event: &&Event| matches!(event, Event::Act(id, Act::Prepare { .. }) if id.0 == node);
         events[begin..].iter().filter(is_prepare).count()
     };
     assert_eq!([0, 1].map(prepares), [1, 1]);
@@ -151,7 +152,8 @@ fn renumbering_ballots_preserves_successors() {
                 world = after;
                 let highest = world.setup().proposers().filter_map(|id| world.node(id).last_ballot(id));
                 let highest = highest.map(|ballot| ballot.round).max().unwrap_or(0);
-                let (first_round, expected) = known.entry(fingerprint(&world)).or_insert((highest, successors(&world)));
+                let (first_round, expected) =
+                    known.entry(fingerprint(&world)).or_insert((highest, successors(&world)));
                 if *first_round != highest {
                     assert_eq!(*expected, successors(&world), "{first_round} and {highest}");
                     compared += 1;

@@ -61,7 +61,8 @@ fn unexplained(world: &World, seeds: u64) -> (u32, u32) {
         }
         if !judge(Property::Agreement, &world).holds() {
             violations += 1;
-            unexplained += u32::from(BALLOT_PROPERTIES.iter().all(|&property| judge(property, &world).holds()));
+            unexplained +=
+                u32::from(BALLOT_PROPERTIES.iter().all(|&property| judge(property, &world).holds()));
         }
     }
     (violations, unexplained)
@@ -106,7 +107,8 @@ fn ballot_properties_hold_in_random_runs() {
 /// Covers every schedule of two proposers with one proposal each. Both properties must also be checked by default.
 #[test]
 fn ballot_properties_hold_in_every_schedule() {
-    let paxos = Experiment { settings: &[], ..*Experiment::named("promise-again").expect("a known experiment") };
+    let paxos =
+        Experiment { settings: &[], ..*Experiment::named("promise-again").expect("a known experiment") };
     let world = start(&paxos);
     assert!(BALLOT_PROPERTIES.iter().all(|property| properties(world.setup()).contains(property)));
     let (outcome, progress) =

@@ -40,7 +40,10 @@ fn search(preset: &Preset) -> (Outcome, Coverage) {
     let root = World::clone(preset.start().expect("an opening").world());
     let mut finder = Finder::new(root, preset.bounds, preset.goals());
     while finder.advance(1_000).is_none() {}
-    (finder.outcome().expect("the search has ended").clone(), finder.coverage().expect("not a livelock search"))
+    (
+        finder.outcome().expect("the search has ended").clone(),
+        finder.coverage().expect("not a livelock search"),
+    )
 }
 
 #[test]

@@ -211,7 +211,8 @@ fn fingerprints_ignore_message_ids_and_times() {
     assert_eq!(world_fingerprint(&one), world_fingerprint(&other));
     assert_ne!(world_fingerprint(&one), world_fingerprint(&start));
     let arrived = |world: &World| {
-        let packet = world.in_flight().iter().min_by_key(|packet| (packet.from, packet.to)).expect("a message");
+        let packet =
+            world.in_flight().iter().min_by_key(|packet| (packet.from, packet.to)).expect("a message");
         world.step(&Event::Deliver(packet.id)).expect("the message is in flight").0
     };
     assert_eq!(world_fingerprint(&arrived(&one)), world_fingerprint(&arrived(&other)));

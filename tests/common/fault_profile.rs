@@ -143,7 +143,8 @@ fn progress(world: &World, fault_profile: &FaultProfile, rng: &mut Rng) -> Optio
     let acts = |rng: &mut Rng| {
         let nodes = world.setup().size();
         let first = rng.below(u64::try_from(nodes).expect("the value fits"));
-        let mut turns = (0..nodes).map(|turn| (usize::try_from(first).expect("the value fits") + turn) % nodes);
+        let mut turns =
+            (0..nodes).map(|turn| (usize::try_from(first).expect("the value fits") + turn) % nodes);
         turns.find_map(|index| {
             let node = NodeId(u8::try_from(index).expect("the value fits"));
             rng.pick(&world.acts(node)).map(|act| Event::Act(node, act))
@@ -160,9 +161,5 @@ fn progress(world: &World, fault_profile: &FaultProfile, rng: &mut Rng) -> Optio
             Some(_) => Event::Deliver(packet.id),
         })
     };
-    if rng.below(2) == 0 {
-        acts(rng).or_else(|| arrives(rng))
-    } else {
-        arrives(rng).or_else(|| acts(rng))
-    }
+    if rng.below(2) == 0 { acts(rng).or_else(|| arrives(rng)) } else { arrives(rng).or_else(|| acts(rng)) }
 }

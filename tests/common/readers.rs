@@ -42,7 +42,10 @@ fn check_type(text: &mut &str, values: &[&Value]) {
     } else if eat(text, "Bool") {
         assert!(values.iter().all(|value| value.is_boolean()), "{values:?}");
     } else if eat(text, "Seq(") {
-        check_type(text, &values.iter().flat_map(|value| value.as_array().expect("a list")).collect::<Vec<_>>());
+        check_type(
+            text,
+            &values.iter().flat_map(|value| value.as_array().expect("a list")).collect::<Vec<_>>(),
+        );
         expect(text, ")");
     } else if eat(text, "Set(") {
         check_type(text, &all_of("#set").into_iter().flatten().collect::<Vec<_>>());

@@ -8,7 +8,7 @@ use paxoscope::text::Terms;
 use std::rc::Rc;
 
 /// Returns at most `events` events of a schedule in the given cluster.
-pub fn line_in(setup: &Rc<Setup>, schedule: &Schedule, events: usize) -> Vec<Event> {
+pub fn scheduled_events(setup: &Rc<Setup>, schedule: &Schedule, events: usize) -> Vec<Event> {
     let mut history = History::new(Rc::clone(setup));
     while history.position() < events
         && let Some(event) = schedule.next(history.world())
@@ -18,13 +18,13 @@ pub fn line_in(setup: &Rc<Setup>, schedule: &Schedule, events: usize) -> Vec<Eve
     history.events().cloned().collect()
 }
 
-/// Like [`line_in`], for the sandbox's default cluster.
+/// Like [`scheduled_events`], for the sandbox's default cluster.
 pub fn line(schedule: &Schedule, events: usize) -> Vec<Event> {
-    line_in(&Rc::new(default_cluster()), schedule, events)
+    scheduled_events(&Rc::new(default_cluster()), schedule, events)
 }
 
 /// Builds a run without branches, with the cursor at its end.
-pub fn line_of(config: Config, terms: Terms, events: &[Event]) -> Run {
+pub fn linear_run(config: Config, terms: Terms, events: &[Event]) -> Run {
     config.validate().expect("a valid cluster");
     let end = MomentId(u32::try_from(events.len()).expect("the value fits"));
     let events = (0..).map(MomentId).zip(events.iter().cloned()).collect();

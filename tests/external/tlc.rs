@@ -109,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_tlc_prints_is_understood() {
+    fn tlc_output_is_parsed() {
         let holds = "Model checking completed. No error has been found.\n15,867 states generated, 3,921 distinct \
                      states found, 0 states left on queue.\nThe depth of the complete state graph search is 17.\n";
         assert_eq!(

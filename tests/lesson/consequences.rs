@@ -30,8 +30,11 @@ fn every_wrong_answer_in_built_in_lessons_has_a_consequence() {
             for (index, choice) in question.choices.iter().enumerate() {
                 let explanation = Inline::plain(&choice.consequence.text);
                 // A sentence or two, because an audience reads it while the lecturer talks.
-                let is_fine =
-                    if Some(index) == right { explanation.is_empty() } else { (20..=240).contains(&explanation.len()) };
+                let is_fine = if Some(index) == right {
+                    explanation.is_empty()
+                } else {
+                    (20..=240).contains(&explanation.len())
+                };
                 if !is_fine {
                     wrong.push(format!("{}:{}: answer {}", lesson.slug, question.place.line, index + 1));
                 }

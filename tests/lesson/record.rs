@@ -81,7 +81,9 @@ fn random_runs_can_be_recorded() {
                 let Some(event) = schedule.next(history.world()) else { break };
                 history.act(&event).expect("an enabled event");
             }
-            recorded += usize::from(record_and_replay(&history, Terms::usual(&setup), &format!("{key} {seed}")).is_some());
+            recorded += usize::from(
+                record_and_replay(&history, Terms::usual(&setup), &format!("{key} {seed}")).is_some(),
+            );
         }
     }
     let all = Setup::KEYS.len() * 12;

@@ -116,8 +116,7 @@ fn standstill_is_explained() {
     let mut state = at("leader-dies-before");
     let b = state.session().expect("a run").history.world().setup().node_named("B").expect("B");
     state.reduce(Action::Do(paxoscope::sim::Event::Crash(b)));
-    let standstill =
-        scene::safety(&state.session().expect("a run").view()).standstill.expect("a standstill");
+    let standstill = scene::safety(&state.session().expect("a run").view()).standstill.expect("a standstill");
     assert_eq!(standstill.short, "no proposer is up");
 }
 

@@ -200,7 +200,8 @@ fn diagram_is_clipped_to_the_selected_range() {
     let stretch = Stretch { from: 6, to: 10 };
     let drawing = figure(&diagram(&history, Terms::Standard, &Lanes::default(), stretch));
     let window = drawing.window.expect("a figure has a window");
-    let steps: Vec<&str> = drawing_texts(&drawing).into_iter().filter(|text| text.parse::<u32>().is_ok()).collect();
+    let steps: Vec<&str> =
+        drawing_texts(&drawing).into_iter().filter(|text| text.parse::<u32>().is_ok()).collect();
     assert!(steps.contains(&"6") && !steps.contains(&"12") && !steps.contains(&"0"), "{steps:?}");
     for part in &drawing.parts {
         if let Shape::Line(from, to) = &part.shape {

@@ -255,7 +255,8 @@ fn partial_diagram_matches_the_full_diagram() {
             });
             flight.sent <= last && end >= from
         };
-        let expected: Vec<_> = all.flights.iter().filter(is_in_range).map(|f| (f.id, f.sent, f.end)).collect();
+        let expected: Vec<_> =
+            all.flights.iter().filter(is_in_range).map(|f| (f.id, f.sent, f.end)).collect();
         let found: Vec<_> = part.flights.iter().map(|f| (f.id, f.sent, f.end)).collect();
         assert_eq!(found, expected, "steps {from} to {to}");
     }

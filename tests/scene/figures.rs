@@ -18,7 +18,9 @@ fn is_inside(figure: &Illustration, shape: &Shape) -> bool {
         Shape::Line(from, to) => contains_point(from.x, from.y) && contains_point(to.x, to.y),
         Shape::Polygon(points) => points.iter().all(|at| contains_point(at.x, at.y)),
         Shape::Bend(points) => points.iter().all(|at| contains_point(at.x, at.y)),
-        Shape::Rect(rect, _) => contains_point(rect.x, rect.y) && contains_point(rect.x + rect.width, rect.y + rect.height),
+        Shape::Rect(rect, _) => {
+            contains_point(rect.x, rect.y) && contains_point(rect.x + rect.width, rect.y + rect.height)
+        }
         Shape::Circle(at, radius) => {
             contains_point(at.x - radius, at.y - radius) && contains_point(at.x + radius, at.y + radius)
         }
@@ -70,7 +72,8 @@ fn roles_figure_uses_the_lessons_nodes_and_terms() {
             check(&roles(&Notation { setup: &lesson.setup, terms }));
         }
     }
-    let lesson = library().iter().find(|lesson| lesson.slug == "quorums").cloned().expect("a built-in lesson");
+    let lesson =
+        library().iter().find(|lesson| lesson.slug == "quorums").cloned().expect("a built-in lesson");
     let figure = roles(&Notation { setup: &lesson.setup, terms: lesson.terms });
     let spoken = "The proposers, A, B, send PREPARE to the acceptors, V, W, X, Y, Z, which reply with PROMISE. \
                   The proposers then send ACCEPT, and the acceptors reply with ACCEPTED. \

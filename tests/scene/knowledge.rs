@@ -36,9 +36,16 @@ fn steps(run: &Run, name: &str) -> Vec<usize> {
 fn node_knows_the_last_message_from_each_sender() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare"]);
-    assert_eq!((last_received(&run, "top"), last_received(&run, "A")), (vec!["A: prepare (1,A)".to_owned()], Vec::new()));
+    assert_eq!(
+        (last_received(&run, "top"), last_received(&run, "A")),
+        (vec!["A: prepare (1,A)".to_owned()], Vec::new())
+    );
     run.play(&["top>A promise", "B prepares 2", "B>top prepare", "A>mid prepare", "mid>A promise"]);
-    assert_eq!(last_received(&run, "A"), ["top: promise (1,A)", "mid: promise (1,A)"], "A has received nothing about B");
+    assert_eq!(
+        last_received(&run, "A"),
+        ["top: promise (1,A)", "mid: promise (1,A)"],
+        "A has received nothing about B"
+    );
     run.play(&["A accepts?", "A>top accept"]);
     assert_eq!(last_received(&run, "top"), ["A: accept (1,A) foo", "B: prepare (2,B)"]);
 }
@@ -103,14 +110,23 @@ fn slot_choice_is_known_only_after_a_quorum_or_a_decision() {
             Some(chosen_at)
         );
         for name in ["L0", "L1", "R1", "a1", "a2", "a3"] {
-            assert!(!knowledge_of(&run, name).knows_choice(chosen_at), "{name} can't know yet that {value} is chosen");
+            assert!(
+                !knowledge_of(&run, name).knows_choice(chosen_at),
+                "{name} can't know yet that {value} is chosen"
+            );
         }
         run.play(&["a1>L0 accepted"]);
-        assert!(!knowledge_of(&run, "L0").knows_choice(chosen_at), "{value}: only one of two acceptances has arrived");
+        assert!(
+            !knowledge_of(&run, "L0").knows_choice(chosen_at),
+            "{value}: only one of two acceptances has arrived"
+        );
         run.play(&["a2>L0 accepted"]);
         assert!(knowledge_of(&run, "L0").knows_choice(chosen_at), "{value}");
         run.play(&["L0>R2 success"]);
-        assert!(knowledge_of(&run, "R2").knows_choice(chosen_at), "{value}: the replica received the decision");
+        assert!(
+            knowledge_of(&run, "R2").knows_choice(chosen_at),
+            "{value}: the replica received the decision"
+        );
         assert!(!knowledge_of(&run, "R1").knows_choice(chosen_at), "{value}");
         run.play(&["L0>R1 success"]);
     }

@@ -60,7 +60,11 @@ fn answer_that_ignores_a_safety_rule_explains_the_violation() {
         }
         let warnings = warnings(option);
         tried += usize::from(!warnings.is_empty());
-        assert!(warnings.iter().all(|warns| *warns == experiment.breaks.is_some()), "{}: {warnings:?}", experiment.key);
+        assert!(
+            warnings.iter().all(|warns| *warns == experiment.breaks.is_some()),
+            "{}: {warnings:?}",
+            experiment.key
+        );
     }
     assert!(tried > 2, "{tried} rules were missed");
 }

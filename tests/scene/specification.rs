@@ -44,7 +44,10 @@ fn each_action_highlights_its_definition_and_evaluates_conjuncts() {
     assert_eq!(highlighted(&second)[0], "Phase1b(a) ==");
     let evaluated = notes(&second);
     assert_eq!(evaluated.len(), 2, "{evaluated:?}");
-    assert!(evaluated[0].0.contains("m.bal > maxBal[a]") && evaluated[0].1.ends_with("> -1"), "{evaluated:?}");
+    assert!(
+        evaluated[0].0.contains("m.bal > maxBal[a]") && evaluated[0].1.ends_with("> -1"),
+        "{evaluated:?}"
+    );
     assert_eq!(evaluated[1].1, "mbal = -1, mval = None");
     take(&mut history, "Phase1b(");
     // Delivering a promise is a stuttering step in the specification.
@@ -64,7 +67,9 @@ fn each_action_highlights_its_definition_and_evaluates_conjuncts() {
         "{evaluated:?}"
     );
     assert!(
-        evaluated.iter().any(|(line, note)| line.contains("Votes(Q, b) = {}") && *note == "no votes reported"),
+        evaluated
+            .iter()
+            .any(|(line, note)| line.contains("Votes(Q, b) = {}") && *note == "no votes reported"),
         "{evaluated:?}"
     );
     let voted = take(&mut history, "Phase2b(");
@@ -97,7 +102,8 @@ fn unavailable_actions_are_listed_with_a_reason() {
     };
     let before_promises = reasons(&sheet(&history));
     assert!(
-        before_promises.len() == 2 && before_promises.iter().all(|why| why.contains("has not yet received promises")),
+        before_promises.len() == 2
+            && before_promises.iter().all(|why| why.contains("has not yet received promises")),
         "{before_promises:?}"
     );
     while let Some(id) = history.world().in_flight().first().map(|packet| packet.id) {
@@ -196,8 +202,11 @@ fn consistency_verdict_matches_the_agreement_property() {
             history.act(event).expect("a recorded event replays");
         }
         let now = sheet(&history);
-        let consistency =
-            now.lines.iter().find(|line| line.text.starts_with("Consistency ==")).expect("the specification defines Consistency");
+        let consistency = now
+            .lines
+            .iter()
+            .find(|line| line.text.starts_with("Consistency =="))
+            .expect("the specification defines Consistency");
         let judged = paxoscope::check::judge(paxoscope::check::Property::Agreement, history.world());
         let holds = judged == paxoscope::check::Verdict::Holds;
         assert_eq!(consistency.note == "holds", holds, "{}", lesson.slug);

@@ -1,6 +1,6 @@
 //! Run files: round trips, compatibility with old files, and errors for invalid ones.
 
-use crate::common::runs::{line_of, tree};
+use crate::common::runs::{linear_run, tree};
 use paxoscope::protocol::synod::{Config, Switch};
 use paxoscope::protocol::{Act, ConfigError, NodeId, Setup, Timer, Value};
 use paxoscope::scene::timeline;
@@ -269,7 +269,7 @@ fn hostile_names_are_escaped_and_round_trip() {
     let names = ["</script><img src=x>", "\"", "\\"].map(str::to_owned);
     let mut config = Config { acceptors: names.to_vec(), ..usual };
     config.proposers[0].wants = Some(Value::new("\u{1d11e}\\u0000"));
-    let mut run = line_of(config, Terms::Standard, &[]);
+    let mut run = linear_run(config, Terms::Standard, &[]);
     run.names = vec![(MomentId(0), hostile.to_owned())];
     let text = write_file(&run);
     assert!(!text.contains("</script>") && !text.contains('\0'));

@@ -2,7 +2,7 @@
 //!
 //! A million inputs run with `cargo xtask test --full`.
 
-use crate::common::runs::{line_in, line_of, tree};
+use crate::common::runs::{linear_run, scheduled_events, tree};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use paxoscope::lesson;
@@ -72,8 +72,8 @@ fn corpus() -> &'static Corpus {
                 corpus.links.push(write_link(&run).expect("the run fits in a link"));
                 corpus.files.push(write_file(&run));
                 corpus.packed.push(write_packed(&run));
-                let line = line_in(&setup, &Schedule::Random(RandomSchedule::stormy(seed)), 6);
-                corpus.traces.push(write_itf(&line_of(config.clone(), Terms::Standard, &line)));
+                let line = scheduled_events(&setup, &Schedule::Random(RandomSchedule::stormy(seed)), 6);
+                corpus.traces.push(write_itf(&linear_run(config.clone(), Terms::Standard, &line)));
             }
         }
         corpus
@@ -215,8 +215,7 @@ fn read((kind, base, mutations, noise): &Input) -> bool {
         }
         9 => read_cluster(&text(&corpus.clusters)),
         10 => {
-            let packed =
-                |link: &[u8]| URL_SAFE_NO_PAD.decode(&link[OWN_LINK.len()..]).expect("valid Base64");
+            let packed = |link: &[u8]| URL_SAFE_NO_PAD.decode(&link[OWN_LINK.len()..]).expect("valid Base64");
             let mut bytes = packed(pick(&corpus.lessons, *base));
             mutate(&mut bytes, mutations, &packed(pick(&corpus.lessons, base.wrapping_add(1))), false);
             let mutated = text(&corpus.lessons);

@@ -1,7 +1,7 @@
 //! Run links: round trips, compatibility with old links, and errors for damaged ones.
 
 use crate::common::cluster;
-use crate::common::runs::{line, line_in, line_of, tree};
+use crate::common::runs::{line, linear_run, scheduled_events, tree};
 use paxoscope::protocol::synod::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
 use paxoscope::protocol::{Act, ConfigError, Link, NodeId, Numbering, Setup, Timer, Value};
 use paxoscope::share::{
@@ -64,7 +64,7 @@ fn everything_unusual() -> Run {
         ..cluster(&[], &["A1", "two", "A3", "A4"], &["me", "<b>"])
     };
     let random = RandomSchedule { seed: u64::MAX, latency_min: 3, ..RandomSchedule::stormy(0) };
-    let mut run = line_of(config, Terms::Standard, &[]);
+    let mut run = linear_run(config, Terms::Standard, &[]);
     run.schedule = Some(Schedule::Random(random));
     run
 }
@@ -75,7 +75,7 @@ fn lesson() -> Run {
         learning: Learning::ViaProposer,
         ..cluster(&[("A", "foo"), ("B", "bar")], &["left", "mid", "right"], &[])
     };
-    let mut run = line_of(config, Terms::Marshall, &line(&Schedule::InOrder, 14));
+    let mut run = linear_run(config, Terms::Marshall, &line(&Schedule::InOrder, 14));
     run.cursor = MomentId(5);
     run
 }
@@ -88,21 +88,24 @@ fn usual() -> Config {
 fn golden() -> Vec<(&'static str, Run)> {
     let stormy = Schedule::Random(RandomSchedule::stormy(2026));
     vec![
-        ("#/run/1Hmee6YOAAA", line_of(usual(), Terms::Standard, &[])),
+        ("#/run/1Hmee6YOAAA", linear_run(usual(), Terms::Standard, &[])),
         (
             "#/run/1PP7Z6YOoAG1ncsO2w59lcj9FJAASzoBwJAUA4QGJDFIuLDTQ8iL6EFEA",
-            line_of(usual(), Terms::Standard, &one_of_each_kind()),
+            linear_run(usual(), Terms::Standard, &one_of_each_kind()),
         ),
         (
             "#/run/1u_8W6YL-EZJKnJJUKVGSSpUqcklQpUZJKlSpySVCgA",
             Run {
                 schedule: Some(Schedule::Duel),
-                ..line_of(usual(), Terms::Standard, &line(&Schedule::Duel, 60))
+                ..linear_run(usual(), Terms::Standard, &line(&Schedule::Duel, 60))
             },
         ),
         (
             "#/run/1BacQ6YJRHVqJy6kUrq3bAi7K8KIKss1QtpLsBaBw",
-            Run { schedule: Some(stormy.clone()), ..line_of(usual(), Terms::Standard, &line(&stormy, 60)) },
+            Run {
+                schedule: Some(stormy.clone()),
+                ..linear_run(usual(), Terms::Standard, &line(&stormy, 60))
+            },
         ),
         ("#/run/1Ha4T6RkLIWd2IHJigx5uvLOqjJJUKSSg", lesson()),
         (
@@ -128,7 +131,7 @@ fn sixty_events_fit_in_a_hundred_characters() {
     let setup = Rc::new(default_cluster());
     for seed in 0..200 {
         for schedule in [RandomSchedule::stormy(seed), RandomSchedule::calm(seed)].map(Schedule::Random) {
-            let run = line_of(usual(), Terms::Standard, &line_in(&setup, &schedule, 60));
+            let run = linear_run(usual(), Terms::Standard, &scheduled_events(&setup, &schedule, 60));
             let link = write_link(&run).expect("the run fits in a link");
             assert!(link.len() <= 100, "{} characters", link.len());
         }
@@ -143,7 +146,8 @@ fn run_of_any_cluster_round_trips() {
         for seed in 0..100 {
             let history = tree(&setup, seed, 120);
             let run = Run::of_line(&history, Terms::Marshall, None);
-            let back = parse_link(&write_link(&run).expect("the run fits in a link")).expect("the output parses");
+            let back =
+                parse_link(&write_link(&run).expect("the run fits in a link")).expect("the output parses");
             assert_eq!(back, run);
             let again = back.history().expect("the run replays");
             assert_eq!(again.world(), history.world(), "the same state at the cursor, seed {seed}");
@@ -175,7 +179,7 @@ fn link_parses_as_a_route() {
 
 #[test]
 fn overlong_run_reports_its_link_length() {
-    let run = line_of(usual(), Terms::Standard, &line(&Schedule::Duel, 10_000));
+    let run = linear_run(usual(), Terms::Standard, &line(&Schedule::Duel, 10_000));
     let Err(LinkTooLong { length }) = write_link(&run) else { panic!("10,000 events must not fit") };
     assert!((LINK_MAX + 1..10_000).contains(&length), "{length}");
     // The route falls back to the cluster's address.
@@ -185,7 +189,7 @@ fn overlong_run_reports_its_link_length() {
 
 #[test]
 fn longest_link_can_be_read() {
-    let at_most = |events| write_link(&line_of(usual(), Terms::Standard, &line(&Schedule::Duel, events)));
+    let at_most = |events| write_link(&linear_run(usual(), Terms::Standard, &line(&Schedule::Duel, events)));
     // Binary search for the largest number of events that fits.
     let (mut fits, mut fails) = (60, 8000);
     while fits + 1 < fails {
@@ -239,7 +243,10 @@ fn invalid_links_get_specific_errors() {
 fn invalid_cluster_is_refused_despite_a_valid_checksum() {
     let forged = |config: Config| {
         let setup = Rc::new(Setup::Synod(config));
-        parse_link(&write_link(&Run { setup, ..line_of(usual(), Terms::Standard, &[]) }).expect("the run fits in a link"))
+        parse_link(
+            &write_link(&Run { setup, ..linear_run(usual(), Terms::Standard, &[]) })
+                .expect("the run fits in a link"),
+        )
     };
     let named = |names: [&str; 3]| Config { acceptors: names.map(str::to_owned).to_vec(), ..usual() };
     assert_eq!(forged(named(["a", "a", "b"])), Err(LinkError::Cluster(ConfigError::Names)));
@@ -254,7 +261,7 @@ fn impossible_run_is_refused() {
     let refused = |events: &[(u32, Event)]| {
         let run = Run {
             events: events.iter().map(|(parent, event)| (MomentId(*parent), event.clone())).collect(),
-            ..line_of(usual(), Terms::Standard, &[])
+            ..linear_run(usual(), Terms::Standard, &[])
         };
         run.history().map(|history| history.len()).expect_err("an impossible run")
     };
@@ -265,10 +272,10 @@ fn impossible_run_is_refused() {
         RunError::NotEnabled { moment: 2, why }
     );
     assert_eq!(refused(&[(1, prepare())]), RunError::Parent(1));
-    let elsewhere = Run { cursor: MomentId(1), ..line_of(usual(), Terms::Standard, &[]) };
+    let elsewhere = Run { cursor: MomentId(1), ..linear_run(usual(), Terms::Standard, &[]) };
     assert_eq!(elsewhere.history().err(), Some(RunError::Moment(1)));
     // A link keeps the events before the impossible one.
-    let run = line_of(usual(), Terms::Standard, &[prepare(), Event::Heal, prepare()]);
+    let run = linear_run(usual(), Terms::Standard, &[prepare(), Event::Heal, prepare()]);
     let link = write_link(&run).expect("the run fits in a link");
     assert_eq!(parse_link(&link).map(|run| run.events.len()), Ok(1));
 }
@@ -278,6 +285,6 @@ fn impossible_run_is_refused() {
 fn run_that_would_exhaust_memory_is_refused() {
     let mut events = vec![Event::Act(NodeId(0), Act::Prepare { round: 1 })];
     events.resize(20_000, Event::Duplicate(MsgId(0)));
-    let refused = line_of(usual(), Terms::Standard, &events).history().map(|history| history.len());
+    let refused = linear_run(usual(), Terms::Standard, &events).history().map(|history| history.len());
     assert!(matches!(refused, Err(RunError::TooLarge(_))), "{refused:?}");
 }

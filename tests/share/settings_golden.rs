@@ -113,7 +113,8 @@ fn sixty_events_of_every_protocol_and_lesson_fit_in_two_hundred_characters() {
     let lessons = lessons.iter().map(|lesson| (lesson.slug.clone(), Rc::clone(&lesson.setup)));
     for (name, setup) in protocols.into_iter().chain(lessons) {
         for seed in 0..20 {
-            let link = write_link(&run(&setup, &events(&setup, &stormy(seed), 60))).expect("the run fits in a link");
+            let link =
+                write_link(&run(&setup, &events(&setup, &stormy(seed), 60))).expect("the run fits in a link");
             assert!(link.len() <= 200, "{name} {seed}: {} characters", link.len());
         }
     }

@@ -1,6 +1,6 @@
 //! Exporting traces for other tools, and importing theirs.
 
-use crate::common::runs::{line, line_in, line_of, tree};
+use crate::common::runs::{line, linear_run, scheduled_events, tree};
 use paxoscope::protocol::synod::{Config, Learning};
 use paxoscope::protocol::{Act, NodeId, NodeSet, Setup, Value};
 use paxoscope::share::{
@@ -17,7 +17,7 @@ fn usual() -> Config {
 }
 
 fn storm(seed: u64, events: usize) -> Run {
-    line_of(usual(), Terms::Standard, &line(&Schedule::Random(RandomSchedule::stormy(seed)), events))
+    linear_run(usual(), Terms::Standard, &line(&Schedule::Random(RandomSchedule::stormy(seed)), events))
 }
 
 fn end(run: &Run) -> World {
@@ -57,7 +57,7 @@ fn events_are_inferred_from_states() {
             ]);
             let mut world = World::new(Rc::new(default_cluster()));
             events.retain(|event| world.apply(event).is_ok());
-            run = line_of(usual(), Terms::Standard, &events);
+            run = linear_run(usual(), Terms::Standard, &events);
         }
         let text = write_itf(&run).replace("\"events\":", "\"others\":");
         let back = parse_itf(&text).expect("every state follows from the one before");
@@ -148,8 +148,8 @@ fn shiviz_log_has_valid_vector_clocks() {
     let odd = Config { acceptors: ["a b", "a_b", "{c}"].map(str::to_owned).to_vec(), ..config };
     for config in [usual(), odd] {
         let setup = Rc::new(Setup::Synod(config.clone()));
-        let events = line_in(&setup, &Schedule::Random(RandomSchedule::stormy(9)), 80);
-        let log = write_shiviz(&line_of(config, Terms::Standard, &events));
+        let events = scheduled_events(&setup, &Schedule::Random(RandomSchedule::stormy(9)), 80);
+        let log = write_shiviz(&linear_run(config, Terms::Standard, &events));
         let lines: Vec<&str> = log.lines().collect();
         assert!(lines.len() > 60 && lines.len().is_multiple_of(2));
         let mut counts: BTreeMap<String, u64> = BTreeMap::new();
@@ -169,7 +169,7 @@ fn shiviz_log_has_valid_vector_clocks() {
 
 #[test]
 fn shiviz_log_has_readable_entries() {
-    let log = write_shiviz(&line_of(usual(), Terms::Standard, &line(&Schedule::InOrder, 3)));
+    let log = write_shiviz(&linear_run(usual(), Terms::Standard, &line(&Schedule::InOrder, 3)));
     assert!(log.starts_with("A {\"A\":1}\n"), "{log}");
     let lines: Vec<&str> = log.lines().collect();
     assert_eq!(lines[2], "A1 {\"A\":1,\"A1\":1}");
@@ -204,8 +204,8 @@ fn imported_trace_can_be_saved() {
     let run = parse_itf(&write_itf(&storm(2, 40))).expect("a valid trace");
     assert_eq!(parse_file(&write_file(&run)), Ok(run));
     let other = Config { learning: Learning::ViaProposer, learners: Vec::new(), ..usual() };
-    let events = line_in(&Rc::new(Setup::Synod(other.clone())), &Schedule::Duel, 30);
-    let run = line_of(other, Terms::Standard, &events);
+    let events = scheduled_events(&Rc::new(Setup::Synod(other.clone())), &Schedule::Duel, 30);
+    let run = linear_run(other, Terms::Standard, &events);
     assert_eq!(parse_itf(&write_itf(&run)), Ok(run));
 }
 
@@ -226,9 +226,16 @@ fn old_traces_stay_readable() {
         include_str!("early-traces/attempt-2.itf.json"),
     ] {
         let run = parse_itf(trace).expect("a released trace");
-        assert_eq!(run.events.len() + 1, trace.matches("\"index\":").count(), "one event between consecutive states");
+        assert_eq!(
+            run.events.len() + 1,
+            trace.matches("\"index\":").count(),
+            "one event between consecutive states"
+        );
         let now = write_itf(&run);
-        assert!(now.contains("varTypes") && !trace.contains("varTypes"), "only new traces declare their types");
+        assert!(
+            now.contains("varTypes") && !trace.contains("varTypes"),
+            "only new traces declare their types"
+        );
         assert_eq!(parse_itf(&now), Ok(run));
     }
 }
@@ -242,7 +249,11 @@ fn action_variable_disambiguates_events() {
     let timer = history.world().timers()[0].timer;
     history.act(&Event::Fire(a, timer)).expect("an enabled event");
     let line: Vec<Event> = history.events().cloned().collect();
-    let run = line_of(default_cluster().apart().expect("a cluster with separate roles").clone(), Terms::Standard, &line);
+    let run = linear_run(
+        default_cluster().apart().expect("a cluster with separate roles").clone(),
+        Terms::Standard,
+        &line,
+    );
     let trace: serde_json::Value = serde_json::from_str(&write_itf(&run)).expect("JSON");
     let mut trace = trace.as_object().expect("an object").clone();
     trace.remove("events").expect("an events member");

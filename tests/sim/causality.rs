@@ -1,6 +1,6 @@
 //! Checks vector clocks against a direct implementation of the happened-before relation.
 
-use crate::common::runs::line_in;
+use crate::common::runs::scheduled_events;
 use paxoscope::protocol::{Act, NodeId};
 use paxoscope::share::default_cluster;
 use paxoscope::sim::{Causality, Event, History, MsgId, Notice, RandomSchedule, Schedule, Step};
@@ -57,7 +57,7 @@ fn vector_clocks_match_happened_before() {
     let setup = Rc::new(default_cluster());
     for seed in 0..60 {
         let schedule = Schedule::Random(RandomSchedule::stormy(seed));
-        let history = play(&line_in(&setup, &schedule, 150));
+        let history = play(&scheduled_events(&setup, &schedule, 150));
         let steps = steps(&history);
         let causality = Causality::at(&history);
         let (places, past) = past(&steps);

@@ -87,7 +87,10 @@ fn round_robin_delivers_each_nodes_oldest_message_in_turn() {
         let between = (1..size).map(|offset| NodeId((last.0 + offset) % size)).take_while(|&it| it != node);
         if !matches!(step.event, Event::Fire(..)) {
             for passed in between {
-                assert!(world.in_flight().iter().all(|packet| packet.to != passed), "{passed:?} was skipped with a message waiting");
+                assert!(
+                    world.in_flight().iter().all(|packet| packet.to != passed),
+                    "{passed:?} was skipped with a message waiting"
+                );
             }
         }
         turns.push(node);

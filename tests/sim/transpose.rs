@@ -22,7 +22,9 @@ fn message(history: &mut History, from: &str, to: &str, is_lost: bool) {
     let (from, to) = (node(history, from), node(history, to));
     let mut packets = history.world().in_flight().iter();
     let id = packets.find(|packet| (packet.from, packet.to) == (from, to)).expect("a message").id;
-    history.act(&if is_lost { Event::Drop(id) } else { Event::Deliver(id) }).expect("the message is in flight");
+    history
+        .act(&if is_lost { Event::Drop(id) } else { Event::Deliver(id) })
+        .expect("the message is in flight");
 }
 
 /// Applies an action of the named node.
@@ -134,7 +136,9 @@ fn neighbouring_rung_keeps_client_settings() {
     setup.cluster_mut().set("requests", "7").expect("a setting");
     let above = neighbour_setup(&setup, true).expect("a rung above");
     let settings = above.cluster().settings();
-    assert!(settings.contains(&("clients", "4".to_owned())) && settings.contains(&("requests", "7".to_owned())));
+    assert!(
+        settings.contains(&("clients", "4".to_owned())) && settings.contains(&("requests", "7".to_owned()))
+    );
     assert_eq!(above.key(), "buffer");
 }
 

@@ -100,8 +100,7 @@ fn every_lesson_and_scenario_has_a_title_in_every_language() {
 #[test]
 fn every_line_of_pseudo_code_is_translated() {
     let listings = || code_lines().take_while(|line| !line.starts_with("[tla]"));
-    let lines: Vec<&str> =
-        listings().filter(|line| !line.is_empty() && !line.starts_with('[')).collect();
+    let lines: Vec<&str> = listings().filter(|line| !line.is_empty() && !line.starts_with('[')).collect();
     assert!(lines.len() > 400);
     for Language { tag, .. } in languages().skip(1) {
         assert!(speak(tag));
@@ -154,7 +153,9 @@ fn without_positions(description: &str) -> String {
 fn skeleton(lesson: &Lesson) -> Vec<String> {
     let item = |item: &Item| match item {
         Item::Prose(_) => "prose".to_owned(),
-        Item::Run(lines) => lines.iter().map(|line| without_positions(&format!("{:?}\n", line.order))).collect(),
+        Item::Run(lines) => {
+            lines.iter().map(|line| without_positions(&format!("{:?}\n", line.order))).collect()
+        }
         Item::Figure(figure) => figure.words(),
         Item::Ask(question) => {
             let consequence = |choice: &Choice| {
@@ -194,7 +195,10 @@ fn translated_lessons_match_the_originals() {
         for (ours, theirs) in ours.iter().zip(&theirs) {
             assert_eq!(ours, theirs, "{tag}/{slug}.md");
         }
-        assert_eq!(run(&lesson).expect("the lesson passes").stops, run(&english).expect("the lesson passes").stops);
+        assert_eq!(
+            run(&lesson).expect("the lesson passes").stops,
+            run(&english).expect("the lesson passes").stops
+        );
     }
 }
 
@@ -347,7 +351,8 @@ fn speaker_window_defaults_match_the_english_messages() {
             let (word, rest) = piece.split_once('"').expect("a closing delimiter");
             let expected = say(&format!("speaker-{word}"), &[]);
             let (_, text) = rest.split_once(end).expect("a closing delimiter");
-            let is_there = text.starts_with(&expected) || page.contains(&format!("aria-label=\"{expected}\""));
+            let is_there =
+                text.starts_with(&expected) || page.contains(&format!("aria-label=\"{expected}\""));
             assert!(is_there, "{word}: {expected}");
             found += 1;
         }

@@ -118,7 +118,8 @@ fn dotted_ballot_needs_a_known_server_and_pair_numbering() {
     let source = HELWER.replace("Prepare 5.4 P5", "Prepare 7.4 P5");
     let error = parse("t", &source).expect_err("there is no server 7");
     assert_eq!((error.line, error.column), (15, 17), "{error}");
-    let error = parse("t", &JAVED.replace("PREPARE 2 A", "PREPARE 1.2 A")).expect_err("ballots are plain numbers");
+    let error =
+        parse("t", &JAVED.replace("PREPARE 2 A", "PREPARE 1.2 A")).expect_err("ballots are plain numbers");
     assert_eq!(error.line, 16, "{error}");
 }
 

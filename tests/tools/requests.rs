@@ -1,6 +1,6 @@
 //! Worker requests round-trip, and their replies match the output of the library functions.
 
-use crate::common::runs::{line, line_of, tree};
+use crate::common::runs::{line, linear_run, tree};
 use paxoscope::check::spec::{Constants, TlcFile};
 use paxoscope::lesson::library;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
@@ -37,7 +37,8 @@ fn stormy_tree(seed: u64) -> Run {
 #[test]
 fn requests_and_replies_round_trip() {
     let wanted = |motif, form, theme| Wanted { motif, form, theme };
-    let mut requests = vec![WorkerRequest::Code("a\nb"), WorkerRequest::Open("{\n}"), WorkerRequest::Open("")];
+    let mut requests =
+        vec![WorkerRequest::Code("a\nb"), WorkerRequest::Open("{\n}"), WorkerRequest::Open("")];
     let writings = [Writing::File, Writing::Itf, Writing::ShiViz, Writing::Events];
     for writing in writings.into_iter().chain(TlcFile::ALL.map(Writing::Tlc)) {
         requests.push(WorkerRequest::Write(writing, "run"));
@@ -221,7 +222,7 @@ fn qr_code_matches_its_text_and_is_empty_if_the_text_is_too_long() {
 #[test]
 fn files_traces_and_links_open_as_runs() {
     let config = default_cluster().apart().expect("a cluster with separate roles").clone();
-    let run = line_of(config, Terms::Standard, &line(&Schedule::InOrder, 14));
+    let run = linear_run(config, Terms::Standard, &line(&Schedule::InOrder, 14));
     let link = write_link(&run).expect("the run fits in a link");
     for text in [write_file(&run), write_itf(&run), link.clone(), format!("  https://x.example/y{link}\n")] {
         let packed = ask(&WorkerRequest::Open(&text)).expect("a run");

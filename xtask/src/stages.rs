@@ -180,7 +180,7 @@ const CHROMIUM_ONLY: &[&str] = &["--skip=fault", "--skip=catalogue::every_chapte
 
 const FIREFOX_SMOKE: &[&str] = &[
     "errors_of_every_kind",
-    "requests_to_elsewhere",
+    "cross_origin_requests",
     "check::shortest",
     "presentation::whole_story",
     "lesson::",
@@ -197,9 +197,9 @@ const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=presentation::speaker",
     "--skip=presentation::both_windows",
     "--skip=single::single_file_has_a_speakers_window",
-    "--skip=single::single_file_takes_in_files",
+    "--skip=single::single_file_supports_import",
     "--skip=glossary::first_tap",
-    "--skip=touch::nothing_sticks_out",
+    "--skip=touch::small_window",
     "--skip=motion::nothing_moves",
     "--skip=offline::new_build",
     // Harness features it lacks: naming every key, emulation and reporting the browser's process.

@@ -32,7 +32,12 @@ pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
 }
 
 /// Appends the events to the run that the search started from, prints the result and writes the requested files.
-pub(super) fn print_and_save(report: &Report, mut history: History, events: &[Event], goal: &str) -> Result<()> {
+pub(super) fn print_and_save(
+    report: &Report,
+    mut history: History,
+    events: &[Event],
+    goal: &str,
+) -> Result<()> {
     let (options, terms) = (report.options, report.problem.terms);
     if events.is_empty() && history.world().steps() > 0 {
         report.line("The given run has already reached this at its current step");

@@ -97,6 +97,10 @@ fn preset_gives_a_verdict_and_options_override_it() {
         let output =
             crate::paxoscope(&["explore"].into_iter().chain(arguments.split(' ')).collect::<Vec<_>>());
         let text = String::from_utf8_lossy(&output.stdout);
-        assert_eq!((output.status.code(), text.contains(expected)), (Some(code), true), "{arguments}: {text}");
+        assert_eq!(
+            (output.status.code(), text.contains(expected)),
+            (Some(code), true),
+            "{arguments}: {text}"
+        );
     }
 }

@@ -233,7 +233,8 @@ mod tests {
     #[test]
     fn every_cluster_is_listed() {
         let home = home(&Progress::default(), "");
-        let clusters = home.starts.iter().find(|group| group.key == CLUSTER_GROUP).expect("the cluster group exists");
+        let clusters =
+            home.starts.iter().find(|group| group.key == CLUSTER_GROUP).expect("the cluster group exists");
         assert_eq!(clusters.starts.len(), CLUSTERS.len());
     }
 }

@@ -62,7 +62,7 @@ pub fn unsplit(bounds: &Bounds, setup: &Setup) -> Option<String> {
 /// Returns the reason why the livelock search does not apply to a cluster, or `None` if it applies.
 pub fn loopless(setup: &Setup) -> Option<String> {
     checks(setup).livelock.err().map(|reason| match reason {
-        NoLivelock::GivenOrder => say("check-no-livelock-bank", &[]),
+        NoLivelock::FixedOrder => say("check-no-livelock-bank", &[]),
         NoLivelock::OneCoordinator => say("check-no-livelock-commit", &[]),
         NoLivelock::DrivenByClocks => say("check-no-livelock-election", &[]),
         NoLivelock::NoQuorums => {

@@ -172,7 +172,7 @@ impl Checker {
     /// Stops the search and terminates the worker, which frees its memory immediately.
     fn stop(&mut self) {
         if self.search.take().is_some() {
-            self.worker.call_anew();
+            self.worker.restart();
         }
     }
 }

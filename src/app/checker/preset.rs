@@ -30,8 +30,9 @@ pub fn preset_words(preset: &Preset) -> String {
     let goal = goals(setup).into_iter().find(|(key, _)| *key == goal_key(preset));
 
     let mut sentences = vec![say("preset-cluster", &[("nodes", describe_cluster(setup).into())])];
-    sentences
-        .extend((!opening.is_empty()).then(|| say("preset-opening", &[("events", join_list(&opening).into())])));
+    sentences.extend(
+        (!opening.is_empty()).then(|| say("preset-opening", &[("events", join_list(&opening).into())])),
+    );
     sentences.push(if faults.is_empty() {
         say("preset-orders", &[])
     } else {

@@ -26,7 +26,9 @@ impl AppState {
                 let own = self.session().and_then(|session| session.history.own_part(*head));
                 match own {
                     None => self.problem = Some(Problem::FirstBranch),
-                    Some(own) if is_lesson_branch(own, &self.page) => self.problem = Some(Problem::LessonBranch),
+                    Some(own) if is_lesson_branch(own, &self.page) => {
+                        self.problem = Some(Problem::LessonBranch)
+                    }
                     Some(own) => self.move_cursor(|session| {
                         session.history.delete(own);
                     }),

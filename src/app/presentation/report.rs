@@ -76,7 +76,8 @@ impl Report {
             step: scene::spoken(&view),
             next,
             notes,
-            question: prediction_question(state).or_else(|| lesson_question(state, state.current_question()?)),
+            question: prediction_question(state)
+                .or_else(|| lesson_question(state, state.current_question()?)),
             is_blank: state.hall.is_blank,
         })
     }

@@ -243,8 +243,8 @@ mod tests {
 
     #[test]
     fn draft_preserves_non_default_settings() {
-        let odd =
-            parse_cluster("adoption=own&quorums=1,3&rejections=answered&proposers=:7").expect("a valid cluster");
+        let odd = parse_cluster("adoption=own&quorums=1,3&rejections=answered&proposers=:7")
+            .expect("a valid cluster");
         assert_eq!(Draft::of(&odd).build(), Ok(odd));
     }
 

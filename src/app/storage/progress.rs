@@ -256,7 +256,8 @@ mod tests {
         there.solved.insert("two-truths".to_owned(), 5);
         (there.theme, there.reads_tables) = (Theme::Light, true);
         let [old, here, there] = [old, here, there].map(|progress| progress.to_text());
-        let merged = Progress::from_text(&merge_progress(&here, &old, &there)).expect("merged progress is valid");
+        let merged =
+            Progress::from_text(&merge_progress(&here, &old, &there)).expect("merged progress is valid");
         let reached = |slug: &str| merged.lessons.get(slug).map(|reached| (reached.stop, reached.is_done));
         assert_eq!((reached("duel"), reached("agents")), (Some((20, false)), Some((12, true))));
         assert_eq!((merged.solved.get("underdog"), merged.solved.get("two-truths")), (Some(&8), Some(&5)));

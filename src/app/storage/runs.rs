@@ -158,8 +158,9 @@ impl AppState {
     fn merge_saved(&mut self, route: &Route, mut page: Option<Page>) -> Option<Page> {
         let (saved, address) = (Rc::clone(&self.saved.0), write_route(route));
         // Earlier versions may have written the same URL differently.
-        let (here, mut rest): (Vec<&str>, Vec<&str>) =
-            saved.split(RUN_SEPARATOR).partition(|run| is_same_place(page_address(run), page_address(&address)));
+        let (here, mut rest): (Vec<&str>, Vec<&str>) = saved
+            .split(RUN_SEPARATOR)
+            .partition(|run| is_same_place(page_address(run), page_address(&address)));
         for run in here {
             let is_merged = match (self.read_page(run), &mut page) {
                 (Some(read), Some(page)) => page.merge_branches(&read),
@@ -194,8 +195,13 @@ impl AppState {
     /// Restores the run that an earlier version stored, after conversion to the packed format, which replaces the old
     /// one.
     pub(crate) fn restore_packed(&mut self, run: &str) {
-        let packed =
-            self.saved.0.split(RUN_SEPARATOR).filter(|run| as_legacy_file(run).is_none()).collect::<Vec<_>>().join(RUN_SEPARATOR);
+        let packed = self
+            .saved
+            .0
+            .split(RUN_SEPARATOR)
+            .filter(|run| as_legacy_file(run).is_none())
+            .collect::<Vec<_>>()
+            .join(RUN_SEPARATOR);
         self.saved.0 = merge_runs(&packed, run).into();
         self.resume(run);
     }

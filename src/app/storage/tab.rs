@@ -66,8 +66,10 @@ impl AppState {
                 finding.setup == *session.history.world().setup()
                     && finding.end.is_some_and(|(end, _)| session.history.line().contains(&end))
             });
-        let challenge = self.active_challenge().filter(|_| !is_given_away).map(|it| it.challenge.key.to_owned());
-        serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge }).expect("the tab state is serializable")
+        let challenge =
+            self.active_challenge().filter(|_| !is_given_away).map(|it| it.challenge.key.to_owned());
+        serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge })
+            .expect("the tab state is serializable")
     }
 
     /// Restores counted hands and the challenge in progress. Call it after the address has been opened.

@@ -28,7 +28,9 @@ impl AppState {
         }
         let question = match (&self.guess, &self.page) {
             (Some(guess), _) => Some(guess.describe(&announcements[0].1)),
-            (None, Page::Lesson(page)) => self.current_question().and_then(|item| page.describe_question(item)),
+            (None, Page::Lesson(page)) => {
+                self.current_question().and_then(|item| page.describe_question(item))
+            }
             _ => None,
         };
         announcements.extend(question.map(|text| (None, text)));
@@ -94,7 +96,10 @@ impl Guess {
     fn describe(&self, step: &str) -> String {
         let prediction = &self.prediction;
         if !self.is_told {
-            return format_question(&prediction.question, prediction.answers.iter().map(|answer| answer.words.clone()));
+            return format_question(
+                &prediction.question,
+                prediction.answers.iter().map(|answer| answer.words.clone()),
+            );
         }
         let missed = self.given.map(|given| prediction.answers[given].missed.clone());
         let why = Some(prediction.why.clone()).filter(|why| !step.contains(&**why));

@@ -138,10 +138,11 @@ impl TimeView {
         let visible_steps = self.visible_steps();
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few hundred")]
         let behind = (Metrics::RIGHT / self.column()) as usize + 2;
-        let is_out =
-            now < self.first || now + visible_steps.div_ceil(8) + behind.min(visible_steps / 4) > self.first + visible_steps;
+        let is_out = now < self.first
+            || now + visible_steps.div_ceil(8) + behind.min(visible_steps / 4) > self.first + visible_steps;
         if self.follows && is_out {
-            self.first = if length < visible_steps * 3 / 4 { 0 } else { now.saturating_sub(visible_steps * 2 / 5) };
+            self.first =
+                if length < visible_steps * 3 / 4 { 0 } else { now.saturating_sub(visible_steps * 2 / 5) };
         }
     }
 

@@ -21,7 +21,7 @@ pub(super) struct Worker {
 
 impl Worker {
     /// Terminates the current worker. The next request starts a new one.
-    pub fn call_anew(&mut self) {
+    pub fn restart(&mut self) {
         self.calls += 1;
         self.is_large = false;
     }
@@ -34,20 +34,20 @@ impl Worker {
     /// Handles the end of a search, terminating the worker if it used too much memory.
     pub fn rest(&mut self) {
         if self.is_large && !self.is_missing {
-            self.call_anew();
+            self.restart();
         }
     }
 
     /// Records that no worker is available.
     pub fn lose(&mut self) {
         self.is_missing = true;
-        self.call_anew();
+        self.restart();
     }
 
     /// Clears an earlier failure, so that the next search tries to start a worker again.
     pub fn try_again(&mut self) {
         if std::mem::take(&mut self.is_missing) {
-            self.call_anew();
+            self.restart();
         }
     }
 }

@@ -52,7 +52,7 @@ pub(crate) enum NeededQuorum {
 
 /// The reason why a livelock search does not apply.
 pub(crate) enum NoLivelock {
-    GivenOrder,
+    FixedOrder,
     OneCoordinator,
     DrivenByClocks,
     NoQuorums,

@@ -4,7 +4,7 @@
 //! states, so an unusual node state gets as many walks as a common one.
 
 use super::path::Path;
-use crate::sim::{Chance, World};
+use crate::sim::{SeededRng, World};
 use std::collections::BTreeMap;
 
 const GROUP_SIZE: usize = 8;
@@ -55,7 +55,7 @@ impl Corpus {
     }
 
     /// Picks a random state from the least-picked group, so that a new group catches up immediately.
-    pub fn pick(&mut self, rng: &mut Chance) -> (World, Path) {
+    pub fn pick(&mut self, rng: &mut SeededRng) -> (World, Path) {
         let group = (0..self.picks.len()).min_by_key(|&group| self.picks[group]).unwrap_or(0);
         self.picks[group] += 1;
         let saved = rng.pick(&self.groups[group]).expect("no group is empty");

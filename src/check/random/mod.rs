@@ -14,7 +14,7 @@ pub(crate) mod workload;
 use super::properties::invariants::{Invariant, Monitor};
 use super::{Goal, checks};
 use crate::protocol::Setup;
-use crate::sim::{Chance, Event, World};
+use crate::sim::{Event, SeededRng, World};
 use corpus::Corpus;
 use path::{Move, Path};
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,7 @@ const WALK_STEPS: u32 = 30;
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
     targets: Vec<Target>,
-    rng: Chance,
+    rng: SeededRng,
     runs_max: u64,
     progress: RandomProgress,
     /// A violated invariant from which the search is trying to reach a violated property.
@@ -134,7 +134,7 @@ impl RandomSearch {
         RandomSearch {
             runs_max: if targets.is_empty() { 0 } else { runs },
             targets,
-            rng: Chance::for_search(seed),
+            rng: SeededRng::for_search(seed),
             progress: RandomProgress::default(),
             suspect: None,
             dead_ends: Vec::new(),
@@ -218,7 +218,8 @@ impl RandomSearch {
     }
 
     fn explore(&mut self) {
-        let index = usize::try_from(self.progress.runs % self.targets.len() as u64).expect("the index is below the number of targets");
+        let index = usize::try_from(self.progress.runs % self.targets.len() as u64)
+            .expect("the index is below the number of targets");
         let Target { goals, checks_invariants, corpora, .. } = &mut self.targets[index];
         // Most bugs show in the first slot, so the next one gets a quarter of the runs.
         let focus = usize::from(self.rng.up_to(3) == 0).min(corpora.len() - 1);
@@ -259,7 +260,7 @@ fn walk(
     corpus: &mut Corpus,
     goals: &[Goal],
     checks_invariants: bool,
-    rng: &mut Chance,
+    rng: &mut SeededRng,
     steps: &mut u64,
 ) -> Option<Failure> {
     let (mut world, mut path) = corpus.pick(rng);

@@ -3,7 +3,7 @@
 //! A duplicate may turn out to be useful only long after the original was delivered. A walk may therefore redeliver any
 //! earlier message, and the duplication is inserted when the path is turned into a run.
 
-use crate::sim::{Chance, Event, Packet, World};
+use crate::sim::{Event, Packet, SeededRng, World};
 use std::rc::Rc;
 
 /// The steps from the start of the search. Clones share their common prefix.
@@ -41,7 +41,7 @@ impl Path {
     }
 
     /// Picks a random step and returns its message if the step is a delivery.
-    pub fn pick_delivered(&self, rng: &mut Chance) -> Option<&Rc<Packet>> {
+    pub fn pick_delivered(&self, rng: &mut SeededRng) -> Option<&Rc<Packet>> {
         match self.latest_first().nth(rng.within(0..=self.len.checked_sub(1)?))? {
             Move::Event(Event::Deliver(_), packet) => packet.as_ref(),
             Move::Event(..) | Move::Redelivery(_) => None,

@@ -8,7 +8,7 @@ use super::path::{Move, Path};
 use super::workload::Workload;
 use crate::check::search::starts_proposal;
 use crate::protocol::{Act, MessageKind, NodeId, Value};
-use crate::sim::{Chance, Event, MsgId, Packet, Step, World};
+use crate::sim::{Event, MsgId, Packet, SeededRng, Step, World};
 
 /// The maximum number of crashed nodes. Crashing more rarely leads to new states.
 const DOWN_MAX: u32 = 3;
@@ -82,7 +82,7 @@ impl Disturbance {
 }
 
 impl<'a> Walk<'a> {
-    pub fn new(world: &World, workload: &'a dyn Workload, rng: &mut Chance) -> Self {
+    pub fn new(world: &World, workload: &'a dyn Workload, rng: &mut SeededRng) -> Self {
         let rates = Disturbance::ALL.map(|it| rng.pick(it.rates()).copied().unwrap_or(0));
         let mut walk = Walk { workload, rates, delays: Delays::draw(world, rng), prompt: Vec::new() };
         for packet in world.in_flight() {
@@ -95,7 +95,7 @@ impl<'a> Walk<'a> {
     }
 
     /// Returns the next move, or `None` if repeated attempts find no possible one.
-    pub fn next(&mut self, world: &World, path: &Path, rng: &mut Chance) -> Option<Move> {
+    pub fn next(&mut self, world: &World, path: &Path, rng: &mut SeededRng) -> Option<Move> {
         const ATTEMPTS: usize = 20;
         for _ in 0..ATTEMPTS {
             let mut roll = rng.up_to(999);
@@ -106,8 +106,7 @@ impl<'a> Walk<'a> {
             });
             let idle =
                 [Disturbance::Initiative, Disturbance::Request, Disturbance::Straggler, Disturbance::Restart];
-            let disturbance =
-                drawn.or_else(|| rng.pick(&idle).copied().filter(|_| self.prompt.is_empty()));
+            let disturbance = drawn.or_else(|| rng.pick(&idle).copied().filter(|_| self.prompt.is_empty()));
             let step = match disturbance {
                 Some(disturbance) => self.disturb(disturbance, world, path, rng),
                 None => {
@@ -164,14 +163,17 @@ impl<'a> Walk<'a> {
         disturbance: Disturbance,
         world: &World,
         path: &Path,
-        rng: &mut Chance,
+        rng: &mut SeededRng,
     ) -> Option<Move> {
         let nodes = || world.setup().nodes();
         let acts = |is_wanted: fn(Act) -> bool| {
             let acts_of = move |node| world.acts(node).into_iter().map(move |act| (node, act));
-            nodes().flat_map(acts_of).filter(move |it| is_wanted(it.1)).map(|(node, act)| Event::Act(node, act))
+            nodes()
+                .flat_map(acts_of)
+                .filter(move |it| is_wanted(it.1))
+                .map(|(node, act)| Event::Act(node, act))
         };
-        let message = |rng: &mut Chance| rng.pick(world.in_flight()).map(|packet| packet.id);
+        let message = |rng: &mut SeededRng| rng.pick(world.in_flight()).map(|packet| packet.id);
         let choices: Vec<Event> = match disturbance {
             Disturbance::Initiative => {
                 let timers = world.timers().iter().map(|it| Event::Fire(it.node, it.timer));
@@ -198,7 +200,7 @@ impl<'a> Walk<'a> {
 }
 
 impl Delays {
-    fn draw(world: &World, rng: &mut Chance) -> Self {
+    fn draw(world: &World, rng: &mut SeededRng) -> Self {
         let groupings = [Grouping::Nothing, Grouping::Link, Grouping::Receiver, Grouping::KindAndReceiver];
         let grouping = groupings[rng.within(0..=groupings.len() - 1)];
         // Each further draw halves the share of slow groups.
@@ -207,8 +209,7 @@ impl Delays {
         let slow = std::array::from_fn(|_| bits(draws));
         let slow_nodes = bits(4);
         let newest = world.in_flight().last().filter(|_| rng.up_to(1) == 0);
-        let stale_below =
-            newest.map_or(MsgId(0), |packet| MsgId(packet.id.0.saturating_sub(rng.up_to(8))));
+        let stale_below = newest.map_or(MsgId(0), |packet| MsgId(packet.id.0.saturating_sub(rng.up_to(8))));
         Delays { grouping, slow, stale_below, slow_nodes }
     }
 

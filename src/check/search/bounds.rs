@@ -199,7 +199,9 @@ impl Spent {
     /// Returns the budget spent after an event, or `None` if the event exceeds a bound.
     pub(super) fn after(mut self, event: &Event, bounds: &Bounds) -> Option<Spent> {
         let (count, limit) = match event {
-            Event::Act(node, act) if starts_proposal(*act) => (&mut self.proposals[node.index()], bounds.proposals),
+            Event::Act(node, act) if starts_proposal(*act) => {
+                (&mut self.proposals[node.index()], bounds.proposals)
+            }
             // A request counts as a proposal.
             Event::Request(node, _) => (&mut self.proposals[node.index()], bounds.proposals),
             Event::Crash(_) => (&mut self.crashes, bounds.crashes),

@@ -46,7 +46,12 @@ impl Coverage {
     }
 
     /// Records a state, given the nodes that were leader on the path to it.
-    pub(super) fn record<'a>(&mut self, settled: u32, nodes: impl Iterator<Item = &'a Node>, leaders: NodeSet) {
+    pub(super) fn record<'a>(
+        &mut self,
+        settled: u32,
+        nodes: impl Iterator<Item = &'a Node>,
+        leaders: NodeSet,
+    ) {
         let slots = match self.milestone {
             Some(Milestone::Execution) => {
                 nodes.filter_map(Node::executed).map(Sequence::len).max().unwrap_or(0)

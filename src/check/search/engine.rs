@@ -7,7 +7,7 @@ use super::bounds::{Bounds, Spent};
 use super::code::{EncodedState, Frontier};
 use super::coverage::Coverage;
 use super::goal::Goal;
-use super::interner::{Successor, Cause, Interner};
+use super::interner::{Cause, Interner, Successor};
 use super::livelock::LoopSearch;
 use super::stuck::StuckCheck;
 use super::visited::VisitedSet;
@@ -180,7 +180,8 @@ impl Search {
 
     fn expand(&mut self, index: u32, code: &EncodedState) {
         self.depth = self.frontier.depth();
-        let (mut causes, mut successors) = (std::mem::take(&mut self.causes), std::mem::take(&mut self.successors));
+        let (mut causes, mut successors) =
+            (std::mem::take(&mut self.causes), std::mem::take(&mut self.successors));
         self.interner.causes(code, &mut causes);
         successors.clear();
         for &cause in &causes {

@@ -200,7 +200,8 @@ impl Interner {
         const BYTES_PER_STATE: usize = 500;
         const BYTES_PER_LEDGER: usize = 1_000;
         const BYTES_PER_REACTION: usize = size_of::<Reaction>() + 40;
-        let memos = [&self.ids, &self.reaction_ids, &self.ledger_updates, &self.budget_updates, &self.verdicts];
+        let memos =
+            [&self.ids, &self.reaction_ids, &self.ledger_updates, &self.budget_updates, &self.verdicts];
         self.states.len() * BYTES_PER_STATE
             + self.ledgers.len() * BYTES_PER_LEDGER
             + (self.reactions.len() + self.messages.len() + self.events.len()) * BYTES_PER_REACTION

@@ -118,13 +118,17 @@ impl LoopSearch {
     pub(super) fn progress(&self) -> Progress {
         let depth = self.states.get(self.expanded.saturating_sub(1)).map_or(0, |state| state.depth);
         let lists = self.states.capacity() * size_of::<State>() + self.edges.capacity() * size_of::<Edge>();
-        let bytes = lists + self.indices.len() * BYTES_PER_ENTRY + self.frontier.len() * BYTES_PER_STATE + self.cycle_bytes;
+        let bytes = lists
+            + self.indices.len() * BYTES_PER_ENTRY
+            + self.frontier.len() * BYTES_PER_STATE
+            + self.cycle_bytes;
         Progress {
             states: self.states.len() as u64,
             generated: self.generated,
             depth,
             // A shorter cycle that may have been missed counts as unexplored.
-            frontier: (self.states.len() - self.expanded + usize::from(self.max_length() > self.complete_up_to)) as u64,
+            frontier: (self.states.len() - self.expanded
+                + usize::from(self.max_length() > self.complete_up_to)) as u64,
             bytes: bytes as u64,
         }
     }
@@ -346,7 +350,8 @@ fn retry_bit(node: NodeId) -> u32 {
 
 /// Returns the retry bit for a node that retries as soon as this reply arrives.
 fn reply_bit(world: &World, event: &Event) -> u32 {
-    let preparing_node = contention(world.setup()).and_then(|contention| contention.preparing_node(world, event));
+    let preparing_node =
+        contention(world.setup()).and_then(|contention| contention.preparing_node(world, event));
     preparing_node.filter(|_| matches!(event, Event::Deliver(_))).map_or(0, retry_bit)
 }
 

@@ -1,7 +1,7 @@
 //! Successor computation on interned states. A test checks the state counts against a search of plain simulator states.
 
 use super::code::EncodedState;
-use super::interner::{Successor, Cause, Interner, Kind, NEVER, Reaction};
+use super::interner::{Cause, Interner, Kind, NEVER, Reaction, Successor};
 use crate::protocol::{Link, NodeId, Observation};
 use crate::sim::{Event, MsgId, World, fingerprint_of, packet_fingerprint};
 
@@ -59,7 +59,13 @@ impl Interner {
     }
 
     #[inline]
-    fn react(&mut self, code: &EncodedState, cause: Cause, node: NodeId, same: Successor) -> Option<Successor> {
+    fn react(
+        &mut self,
+        code: &EncodedState,
+        cause: Cause,
+        node: NodeId,
+        same: Successor,
+    ) -> Option<Successor> {
         let state = code.nodes[node.index()];
         let key = pair(state, cause.0);
         let number = match self.reaction_ids.get(key) {
@@ -120,7 +126,14 @@ impl Interner {
             let [old, new] = [state, next].map(|state| self.states[state as usize].visible);
             let is_silent = sends.is_empty() && observations.is_empty() && old == new;
             let output = (!is_silent).then(|| fingerprint_of(&(&sends, observations, new)));
-            self.reactions.push(Reaction { id, state: next, sends, fingerprint_delta, updates_ledger, output });
+            self.reactions.push(Reaction {
+                id,
+                state: next,
+                sends,
+                fingerprint_delta,
+                updates_ledger,
+                output,
+            });
             self.reaction_ids.insert(pair(state, cause.0), number);
             number
         });
@@ -170,7 +183,12 @@ impl Interner {
     }
 
     /// Takes a transition, if it is possible within the bounds, and encodes the successor into `next`.
-    pub(super) fn take(&mut self, code: &EncodedState, cause: Cause, next: &mut EncodedState) -> Option<Successor> {
+    pub(super) fn take(
+        &mut self,
+        code: &EncodedState,
+        cause: Cause,
+        next: &mut EncodedState,
+    ) -> Option<Successor> {
         let spent = self.pay(code.spent, cause)?;
         let after = self.after(code, cause, spent)?;
         self.next(code, cause, &after, next);

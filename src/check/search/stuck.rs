@@ -12,7 +12,7 @@ use super::interner::{Cause, Interner, Kind};
 use super::visited::VisitedSet;
 use crate::check::{checks, lack};
 use crate::protocol::{Act, MessageKind, Node};
-use crate::sim::{Chance, Event, World};
+use crate::sim::{Event, SeededRng, World};
 
 const ATTEMPTS: u32 = 30;
 const ATTEMPT_STEPS: u32 = 120;
@@ -42,7 +42,7 @@ pub(super) fn is_stuck(world: &World) -> Result<bool, Limit> {
 pub(super) struct StuckCheck {
     /// The states from which some work is known to complete.
     live: VisitedSet<u64>,
-    rng: Chance,
+    rng: SeededRng,
 }
 
 /// The continuations of one state.
@@ -55,7 +55,7 @@ struct Continuation<'a> {
 
 impl StuckCheck {
     pub(super) fn new() -> Self {
-        StuckCheck { live: VisitedSet::default(), rng: Chance::for_search(0) }
+        StuckCheck { live: VisitedSet::default(), rng: SeededRng::for_search(0) }
     }
 
     pub(super) fn bytes(&self) -> usize {

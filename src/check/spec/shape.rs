@@ -58,7 +58,8 @@ impl Constants {
             return Err(ConstantsError::Nothing(name));
         }
         let limit = [Self::ACCEPTORS_MAX, Self::VALUES_MAX];
-        if let Some(((name, _), limit)) = all.into_iter().zip(limit).find(|((_, count), limit)| count > limit) {
+        if let Some(((name, _), limit)) = all.into_iter().zip(limit).find(|((_, count), limit)| count > limit)
+        {
             return Err(ConstantsError::Crowded(name, limit));
         }
         if self.bits() > 128 { Err(ConstantsError::TooLarge(self.bits())) } else { Ok(()) }

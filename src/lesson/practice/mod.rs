@@ -8,7 +8,7 @@ mod counterexample;
 mod questions;
 mod situation;
 
-use crate::sim::{Chance, History};
+use crate::sim::{History, SeededRng};
 use situation::Case;
 
 /// The node that the student plays.
@@ -87,13 +87,12 @@ pub enum Judgement {
 
 /// Generates the exercise for a role and a seed. The result is the same on every machine.
 pub fn exercise(role: PracticeRole, seed: u32) -> Exercise {
-    let mut rng = Chance::for_exercise(seed);
+    let mut rng = SeededRng::for_exercise(seed);
     let case = *rng.pick(role.cases()).expect("every role has cases");
     let acceptors = if rng.up_to(2) == 0 { 5 } else { 3 };
     loop {
         let situation = situation::draw(case, acceptors, &mut rng);
-        if let Some(exercise) = situation.and_then(|situation| questions::ask(case, &situation, &mut rng))
-        {
+        if let Some(exercise) = situation.and_then(|situation| questions::ask(case, &situation, &mut rng)) {
             return exercise;
         }
     }

@@ -6,13 +6,13 @@ use super::situation::{Case, Situation};
 use super::{Exercise, Judgement, PracticeAnswer};
 use crate::check::Goal;
 use crate::protocol::{Act, FieldValue, MessageKind, NodeId, NodeSet, Set, Value};
-use crate::sim::{Chance, Event, History};
+use crate::sim::{Event, History, SeededRng};
 use crate::text::{Notation, Terms, say};
 
 pub(super) fn ask(
     case: Case,
     Situation { history, subject }: &Situation,
-    rng: &mut Chance,
+    rng: &mut SeededRng,
 ) -> Option<Exercise> {
     let builder = ExerciseBuilder {
         history,
@@ -33,7 +33,7 @@ struct ExerciseBuilder<'a> {
 }
 
 impl ExerciseBuilder<'_> {
-    fn acceptor(&self, rng: &mut Chance) -> Option<Exercise> {
+    fn acceptor(&self, rng: &mut SeededRng) -> Option<Exercise> {
         let (world, notation) = (self.history.world(), &self.notation);
         let packet = rng.pick(world.in_flight())?;
         let (node, deliver) = (world.node(packet.to), [Event::Deliver(packet.id)]);

@@ -2,7 +2,7 @@
 
 use crate::protocol::synod::{Config, ProposerConfig};
 use crate::protocol::{Act, MessageKind, NodeId, Numbering, Setup, Value};
-use crate::sim::{Chance, Event, History, MsgId};
+use crate::sim::{Event, History, MsgId, SeededRng};
 
 /// The kind of situation that an exercise tests.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub(super) struct Situation {
     pub subject: NodeId,
 }
 
-pub(super) fn draw(case: Case, acceptors: usize, rng: &mut Chance) -> Option<Situation> {
+pub(super) fn draw(case: Case, acceptors: usize, rng: &mut SeededRng) -> Option<Situation> {
     let quorum = acceptors / 2 + 1;
     let is_overtaken = matches!(case, Case::LowPrepare | Case::LowAccept);
     let earlier = match case {
@@ -63,7 +63,7 @@ pub(super) fn draw(case: Case, acceptors: usize, rng: &mut Chance) -> Option<Sit
 }
 
 /// Returns a cluster whose proposers have ascending ballots. The last proposer's value differs from all others.
-fn cluster(proposers: usize, acceptors: usize, rng: &mut Chance) -> Config {
+fn cluster(proposers: usize, acceptors: usize, rng: &mut SeededRng) -> Config {
     let mut config = Config { numbering: Numbering::Plain, ..Config::apart(proposers, acceptors, 0) };
     let (stride, mut first, rotation) = (config.stride(), 0, rng.within(0..=2));
     for (number, proposer) in (1..).zip(&mut config.proposers) {
@@ -77,7 +77,7 @@ fn cluster(proposers: usize, acceptors: usize, rng: &mut Chance) -> Config {
 
 struct Builder<'a> {
     history: History,
-    rng: &'a mut Chance,
+    rng: &'a mut SeededRng,
 }
 
 impl Builder<'_> {

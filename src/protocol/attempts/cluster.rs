@@ -36,8 +36,10 @@ impl Config {
 
 impl Cluster for Config {
     fn key(&self) -> &'static str {
-        let (key, _) =
-            ATTEMPTS.into_iter().find(|(_, attempt)| *attempt == self.attempt).expect("every attempt has a key");
+        let (key, _) = ATTEMPTS
+            .into_iter()
+            .find(|(_, attempt)| *attempt == self.attempt)
+            .expect("every attempt has a key");
         key
     }
 

@@ -58,7 +58,9 @@ impl Terminating {
             _ if site.is_recovering || matches!(site.state, NodeState::Init | NodeState::Wait) => {
                 NodeSet::default()
             }
-            (_, Node::Coordinator(coordinator)) => config.others(me).filter(|&node| !coordinator.acks.contains(node)).collect(),
+            (_, Node::Coordinator(coordinator)) => {
+                config.others(me).filter(|&node| !coordinator.acks.contains(node)).collect()
+            }
             _ => [Config::COORDINATOR].into_iter().collect(),
         }
     }

@@ -143,7 +143,9 @@ impl Actor for Process {
         match timer {
             Timer::Heartbeat => self.tick(ctx, out),
             Timer::Retry => {
-                self.with_server(ctx, out, |server, context, effects| server.on_timer(context, timer, effects));
+                self.with_server(ctx, out, |server, context, effects| {
+                    server.on_timer(context, timer, effects)
+                });
             }
             Timer::Timeout | Timer::Retransmit | Timer::Detector => {}
         }

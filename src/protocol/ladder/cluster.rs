@@ -199,7 +199,8 @@ impl Cluster for Config {
             ("clients", self.clients.to_string()),
             ("requests", self.requests.to_string()),
         ];
-        let setting = |(key, options): (&'static str, &[&str])| (key, options[self.selected_index(key)].to_owned());
+        let setting =
+            |(key, options): (&'static str, &[&str])| (key, options[self.selected_index(key)].to_owned());
         settings.extend(OPTIONS.into_iter().map(setting));
         settings.extend(self.rules().into_iter().filter(|_| self.overwrites_executed));
         settings

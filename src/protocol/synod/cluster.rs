@@ -82,7 +82,8 @@ impl Config {
     fn all_rules(&self) -> Vec<(&'static str, String)> {
         let mut rules = vec![("adoption", Adoption::WORDS[self.adoption as usize].to_owned())];
         if self.layout == Layout::Together {
-            let quorum_text = |quorum: Option<u32>| quorum.map_or(MAJORITY.to_owned(), |need| need.to_string());
+            let quorum_text =
+                |quorum: Option<u32>| quorum.map_or(MAJORITY.to_owned(), |need| need.to_string());
             rules.push(("promise-quorum", quorum_text(self.promise_quorum)));
             rules.push(("accept-quorum", quorum_text(self.accept_quorum)));
         }

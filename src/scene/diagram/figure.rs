@@ -5,7 +5,7 @@ use super::sketch::{Pen, point};
 use super::{Diagram, Flight, Happening, Metrics};
 use crate::scene::Size;
 use crate::scene::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
-use crate::scene::stage::place::{ON_IT, OR_NEAR, Point, Rect, Wish, place};
+use crate::scene::stage::place::{LabelRequest, ON_LINE, OR_NEAR, Point, Rect, place};
 
 /// The distance between lanes, in CSS pixels.
 const PITCH: f32 = 54.0;
@@ -50,7 +50,8 @@ pub fn figure(diagram: &Diagram) -> Drawing {
     for (at, label, _) in event_labels(diagram, metrics, window) {
         pen.text(at, Anchor::Middle, label, Ink::Label);
     }
-    for (flight, at) in labels(diagram, &pen, metrics, window, Placement { most: usize::MAX, ..placement }).0 {
+    for (flight, at) in labels(diagram, &pen, metrics, window, Placement { most: usize::MAX, ..placement }).0
+    {
         pen.text(at, Anchor::Middle, &flight_label(flight), Ink::Label);
     }
     let left = window.x;
@@ -80,7 +81,7 @@ fn narrowest(diagram: &Diagram) -> (bool, Metrics, Placement) {
 /// Widens the steps until the labels fit. Returns whether labels still overlap, the metrics and the placement.
 fn laid_out(diagram: &Diagram, is_tightest_first: bool) -> (bool, Metrics, Placement) {
     let mut metrics = metrics(diagram);
-    let on_line = Placement { is_tightest_first, aside: ON_IT, most: SAMPLE };
+    let on_line = Placement { is_tightest_first, aside: ON_LINE, most: SAMPLE };
     while metrics.column < COLUMN.1 && crowding(diagram, metrics, on_line) > COVERED_MAX {
         metrics = widened(diagram, metrics, COLUMN.1);
     }
@@ -256,7 +257,7 @@ fn labels<'a>(
     window: Rect,
     placement: Placement,
 ) -> (Vec<(&'a Flight, Point)>, Vec<Rect>) {
-    let mut named: Vec<(&Flight, Wish)> = diagram
+    let mut named: Vec<(&Flight, LabelRequest)> = diagram
         .flights
         .iter()
         .filter(|flight| !flight.repeats || flight.is_copy)
@@ -266,7 +267,7 @@ fn labels<'a>(
     if placement.is_tightest_first {
         named.sort_by(|(_, one), (_, other)| one.room().total_cmp(&other.room()));
     }
-    let requests: Vec<Wish> = named.iter().map(|(_, label_request)| *label_request).collect();
+    let requests: Vec<LabelRequest> = named.iter().map(|(_, label_request)| *label_request).collect();
     let places = place(&requests, &obstacles(diagram, pen, metrics, window), placement.aside);
     let mut labels = Vec::new();
     let mut rects = Vec::new();
@@ -305,7 +306,7 @@ fn flight_label(flight: &Flight) -> String {
 }
 
 /// Returns the visible part of a message's line and the size of its label, or `None` if the line is outside the window.
-fn label_request(flight: &Flight, pen: &Pen<'_>, metrics: Metrics, window: Rect) -> Option<Wish> {
+fn label_request(flight: &Flight, pen: &Pen<'_>, metrics: Metrics, window: Rect) -> Option<LabelRequest> {
     let from = point(metrics.x(flight.sent), metrics.y(flight.from));
     let (tip, _) = pen.tip(flight, from, metrics.y(flight.to));
     let (left, right) = (window.x, window.x + window.width);
@@ -313,7 +314,7 @@ fn label_request(flight: &Flight, pen: &Pen<'_>, metrics: Metrics, window: Rect)
     let begin: Point = if from.x < left { at(left) } else { from };
     let end: Point = if tip.x > right { at(right) } else { tip };
     let width = text_width(flight_label(flight).chars().count(), CHAR_WIDTHS.0);
-    (begin.x < end.x).then_some(Wish { from: begin, to: end, width, height: LABEL_HEIGHT })
+    (begin.x < end.x).then_some(LabelRequest { from: begin, to: end, width, height: LABEL_HEIGHT })
 }
 
 /// Returns the centre closest to `x` at which a label of this width fits inside the window.

@@ -237,8 +237,11 @@ mod tests {
         let setup = setup(key, settings);
         let client = setup.nodes().last().expect("a client");
         let manual_request = |node| Event::Request(node, Value::new("m1"));
-        let requests =
-            if seed.is_multiple_of(3) { vec![manual_request(NodeId(0)), manual_request(client)] } else { Vec::new() };
+        let requests = if seed.is_multiple_of(3) {
+            vec![manual_request(NodeId(0)), manual_request(client)]
+        } else {
+            Vec::new()
+        };
         let patience = if seed.is_multiple_of(2) { 8 } else { 30 };
         let schedule = Schedule::Random(RandomSchedule { patience, ..RandomSchedule::stormy(seed) });
         applied(&setup, requests, &schedule, 200)
@@ -251,7 +254,8 @@ mod tests {
                 cited_rules(&setup(key, &[])).expect("the rung has pseudo-code").into_iter().collect();
             let mut happened = BTreeSet::new();
             for seed in 0..SEEDS_MAX {
-                happened.extend(SETTINGS.iter().flat_map(|settings| applied_under_faults(key, settings, seed)));
+                happened
+                    .extend(SETTINGS.iter().flat_map(|settings| applied_under_faults(key, settings, seed)));
                 if seed >= SEEDS_MIN && happened.is_superset(&cited) {
                     break;
                 }

@@ -227,7 +227,9 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
             say("broken-one-leader", &[("nodes", notation.nodes(leaders.iter()).into())])
         }
         Verdict::NoPrefix(a, b) => no_prefix_text(&notation, property, a, b),
-        Verdict::TwoValues(breach) | Verdict::Unsafe(breach) => ballot_violation_text(&notation, property, breach),
+        Verdict::TwoValues(breach) | Verdict::Unsafe(breach) => {
+            ballot_violation_text(&notation, property, breach)
+        }
         Verdict::SlotBroken(breach) => slot_violation_text(&notation, breach),
         Verdict::NoOrder(place) => no_order_text(view, *place),
         Verdict::Diverged(a, b, after) => {

@@ -26,7 +26,7 @@ use crate::sim::{Event, MsgId, Notice, Packet};
 use card::{Card, card};
 use fit::fitted;
 use frame::Frame;
-use place::{OR_BESIDE, Point, Rect, Wish, place};
+use place::{LabelRequest, OR_BESIDE, Point, Rect, place};
 use std::rc::Rc;
 
 /// The size of the stage in CSS pixels.
@@ -263,9 +263,9 @@ fn messages_to_draw<'a>(view: &View<'a>) -> Vec<&'a Rc<Packet>> {
 fn in_flight_pills(view: &View<'_>, frame: &Frame, size: Size, shown: &[&Rc<Packet>]) -> Vec<Pill> {
     let request = |packet: &&Rc<Packet>| {
         let (from, to) = frame.ends(packet.from, packet.to);
-        Wish { from, to, width: TOKEN * frame.unit, height: TOKEN * frame.unit }
+        LabelRequest { from, to, width: TOKEN * frame.unit, height: TOKEN * frame.unit }
     };
-    let requests: Vec<Wish> = shown.iter().map(request).collect();
+    let requests: Vec<LabelRequest> = shown.iter().map(request).collect();
     let obstacles: Vec<Rect> = view.shown().map(|node| frame.with_button(node)).chain(edges(size)).collect();
     let places = place(&requests, &obstacles, OR_BESIDE);
     let sent = view.step.map(|step| &step.sent[..]).unwrap_or_default();

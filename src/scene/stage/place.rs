@@ -56,7 +56,7 @@ impl Rect {
 
 /// A label to be placed along a line.
 #[derive(Clone, Copy, Debug)]
-pub struct Wish {
+pub struct LabelRequest {
     /// The start of the line.
     pub from: Point,
     /// The end of the line.
@@ -67,7 +67,7 @@ pub struct Wish {
     pub height: f32,
 }
 
-impl Wish {
+impl LabelRequest {
     /// Returns the line's length minus the label's width.
     pub fn room(&self) -> f32 {
         let (width, height) = (self.to.x - self.from.x, self.to.y - self.from.y);
@@ -81,7 +81,7 @@ const POSITIONS: [f32; 17] =
     [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.46, 0.54, 0.38, 0.62, 0.3, 0.7, 0.22, 0.78, 0.18, 0.82];
 
 /// Offsets, in label heights, that keep a label on its line.
-pub const ON_IT: &[f32] = &[0.0];
+pub const ON_LINE: &[f32] = &[0.0];
 /// Offsets that also allow a label just above or below a full line, close enough to still belong to it.
 pub const OR_BESIDE: &[f32] = &[0.0, 0.9, -0.9];
 
@@ -92,14 +92,15 @@ pub const OR_NEAR: &[f32] = &[0.0, 0.9, -0.9, 1.8, -1.8];
 ///
 /// Each label takes the position on its line with the least overlap, preferring the middle in a tie. It leaves the
 /// line, within the allowed offsets, only if no position is free.
-pub fn place(requests: &[Wish], obstacles: &[Rect], aside: &[f32]) -> Vec<Point> {
+pub fn place(requests: &[LabelRequest], obstacles: &[Rect], aside: &[f32]) -> Vec<Point> {
     let mut taken: Vec<Rect> = Vec::with_capacity(requests.len());
     let mut places = Vec::with_capacity(requests.len());
     for request in requests {
         let mut best = (f32::INFINITY, request.from);
         // Consider only nearby rectangles. In a long run, most are far away.
         let (from, to) = (request.from, request.to);
-        let (wide, high) = ((from.x - to.x).abs() + request.width, (from.y - to.y).abs() + 5.0 * request.height);
+        let (wide, high) =
+            ((from.x - to.x).abs() + request.width, (from.y - to.y).abs() + 5.0 * request.height);
         let reach = Rect::around(from.towards(to, 0.5), wide + 8.0, high + 8.0);
         let near =
             |all: &[Rect]| all.iter().filter(|other| reach.overlap(other) > 0.0).copied().collect::<Vec<_>>();
@@ -129,24 +130,24 @@ pub fn place(requests: &[Wish], obstacles: &[Rect], aside: &[f32]) -> Vec<Point>
 mod tests {
     use super::*;
 
-    fn line(y: f32) -> Wish {
-        Wish { from: Point { x: 0.0, y }, to: Point { x: 400.0, y }, width: 80.0, height: 20.0 }
+    fn line(y: f32) -> LabelRequest {
+        LabelRequest { from: Point { x: 0.0, y }, to: Point { x: 400.0, y }, width: 80.0, height: 20.0 }
     }
 
     #[test]
     fn single_label_is_centred_on_its_line() {
-        assert_eq!(place(&[line(0.0)], &[], ON_IT), [Point { x: 200.0, y: 0.0 }]);
+        assert_eq!(place(&[line(0.0)], &[], ON_LINE), [Point { x: 200.0, y: 0.0 }]);
     }
 
     #[test]
     fn labels_on_one_line_do_not_overlap() {
-        let places = place(&[line(0.0), line(0.0)], &[], ON_IT);
+        let places = place(&[line(0.0), line(0.0)], &[], ON_LINE);
         assert!((places[0].x - places[1].x).abs() >= 80.0, "{places:?}");
     }
 
     #[test]
     fn label_moves_off_a_crowded_link() {
-        let short = Wish { to: Point { x: 100.0, y: 0.0 }, ..line(0.0) };
+        let short = LabelRequest { to: Point { x: 100.0, y: 0.0 }, ..line(0.0) };
         let places = place(&[short, short], &[], OR_BESIDE);
         assert_eq!(places[0], Point { x: 50.0, y: 0.0 });
         assert!((14.0..22.0).contains(&places[1].y), "{places:?}");
@@ -154,8 +155,8 @@ mod tests {
 
     #[test]
     fn new_label_does_not_move_older_labels() {
-        let one = place(&[line(0.0), line(30.0)], &[], ON_IT);
-        let two = place(&[line(0.0), line(30.0), line(4.0)], &[], ON_IT);
+        let one = place(&[line(0.0), line(30.0)], &[], ON_LINE);
+        let two = place(&[line(0.0), line(30.0), line(4.0)], &[], ON_LINE);
         assert_eq!(one[..], two[..2]);
     }
 }

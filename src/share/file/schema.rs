@@ -4,7 +4,7 @@ use super::json::{as_list, as_number};
 use crate::protocol::synod::{Config, Layout, ProposerConfig, Setting, Switches};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::share::NAME_MAX;
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, named, index_and_name};
+use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, index_and_name, named};
 use crate::sim::{Event, Latency, MsgId, RandomSchedule, Schedule};
 use crate::text::Terms;
 use serde_json::{Value as Json, json};

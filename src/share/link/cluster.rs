@@ -5,7 +5,7 @@ use super::bits::{BitReader, BitWriter};
 use crate::protocol::synod::{Config, ProposerConfig, Setting, Switch};
 use crate::protocol::{Setup, Value};
 use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, index_and_name};
-use crate::share::route::cluster::{format_settings, parse_as_listed, default_synod};
+use crate::share::route::cluster::{default_synod, format_settings, parse_as_listed};
 use crate::share::{ClusterError, LinkError, NAME_MAX, Run};
 use crate::sim::{Latency, RandomSchedule, Schedule};
 use crate::text::Terms;

@@ -5,7 +5,7 @@
 use super::escape::{escaped, unescaped};
 use crate::protocol::synod::{Config, ProposerConfig};
 use crate::protocol::{ConfigError, SettingError, Setup, Value};
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, named, index_and_name};
+use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, index_and_name, named};
 
 /// An error from parsing or validating a cluster.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]

@@ -1,7 +1,7 @@
 //! The lesson editor. It parses and plays every edit and shows the first error.
 
 use super::words;
-use super::words::{button, leaf, localized_attr, localized};
+use super::words::{button, leaf, localized, localized_attr};
 use crate::app::{Action, Author, AuthorAction};
 use crate::text::say;
 use crate::ui::platform::browser;

@@ -1,7 +1,7 @@
 //! The page header: brand, current location and navigation.
 
 use super::icons::{icon, logo};
-use super::words::{flag, leaf, localized_attr, localized};
+use super::words::{flag, leaf, localized, localized_attr};
 use crate::app::{
     Action, CheckAction, DialogKind, LayoutChange, LocaleSource, PresentationAction, first_sandbox,
 };

@@ -1,7 +1,7 @@
 //! The model checker's panel: goals, bounds and results.
 
 use super::icons::icon;
-use super::words::{button, leaf, nothing, localized};
+use super::words::{button, leaf, localized, nothing};
 use crate::app::{
     Action, AppState, CheckAction, FindingView, Intent, Section, goals, loopless, preset_words, unsplit,
 };

@@ -8,7 +8,7 @@ use super::rules::rules_page;
 use super::runs::runs_panel;
 use super::specification::spec_page;
 use super::timeline::{Timeline, in_pieces};
-use super::words::{flag, nothing, localized_attr, unknown, localized};
+use super::words::{flag, localized, localized_attr, nothing, unknown};
 use crate::app::{Action, AppState, LaneChange, LayoutChange, Session, TimeChange, TimeTab, TimeView};
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};

@@ -27,7 +27,13 @@ pub fn use_modal() -> NodeRef {
 }
 
 /// Renders a dialog with a title and a close button.
-pub fn modal_dialog(dispatch: &Dispatch, dialog: &NodeRef, class: &'static str, title: &str, body: Html) -> Html {
+pub fn modal_dialog(
+    dispatch: &Dispatch,
+    dialog: &NodeRef,
+    class: &'static str,
+    title: &str,
+    body: Html,
+) -> Html {
     html! {
         <dialog class={classes!("sheet", class)} ref={dialog.clone()} aria-labelledby="sheet-title"
             onclose={send(dispatch, Action::Close)} oncancel={send(dispatch, Action::Close)}>

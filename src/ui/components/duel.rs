@@ -4,7 +4,7 @@ use super::replay::Replay;
 use crate::app::duel::{back_off, preempt, start};
 use crate::sim::History;
 use crate::text::say;
-use crate::ui::components::words::{button, localized_attr, localized};
+use crate::ui::components::words::{button, localized, localized_attr};
 use crate::ui::store::use_language;
 use std::rc::Rc;
 use yew::prelude::*;

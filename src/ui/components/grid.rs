@@ -2,7 +2,7 @@
 
 use super::card::{dots, value_pill};
 use super::icons::icon;
-use super::words::{flag, nothing, localized_attr, localized};
+use super::words::{flag, localized, localized_attr, nothing};
 use crate::app::Action;
 use crate::scene::{self, CellState, Emphasis, GridCell, GridKind, GridRow, GridWindow};
 use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};

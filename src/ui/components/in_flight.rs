@@ -1,7 +1,7 @@
 //! Lists local steps, messages in flight and timers, with their actions.
 
 use super::icons::icon;
-use super::words::{button, flag, leaf, localized_attr, unknown, localized};
+use super::words::{button, flag, leaf, localized, localized_attr, unknown};
 use crate::app::Action;
 use crate::scene::{InFlight, Knowledge, Marks, MessageRow, Target};
 use crate::sim::Event;

@@ -2,7 +2,7 @@
 
 use super::icons::icon;
 use super::links::{Links, link_list};
-use super::words::{flag, leaf, nothing, localized_attr, unknown, localized};
+use super::words::{flag, leaf, localized, localized_attr, nothing, unknown};
 use crate::app::Action;
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, NodeId, Role, Value};

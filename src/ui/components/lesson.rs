@@ -1,7 +1,7 @@
 //! The lesson panel: narration, the current question and the list of parts.
 
 use super::author::{author_bar, author_field};
-use super::words::{button, flag, leaf, localized_attr, lang_attr, localized};
+use super::words::{button, flag, lang_attr, leaf, localized, localized_attr};
 use super::{drawing, prose, quiz};
 use crate::app::{Action, AppState, Author, LayoutChange, LessonPage, Page};
 use crate::lesson::{Figure, Item, Part};

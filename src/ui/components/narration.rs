@@ -1,7 +1,7 @@
 //! The band below the pictures: the lesson's text, its question, and the reason for the last step.
 
 use super::author::author_bar;
-use super::words::{button, nothing, localized_attr, lang_attr, localized};
+use super::words::{button, lang_attr, localized, localized_attr, nothing};
 use super::{prose, quiz};
 use crate::app::{Action, AppState, Page, is_enabled};
 use crate::lesson::Item;

@@ -1,7 +1,7 @@
 //! The Ladder tab: two diagrams that compare one schedule on adjacent rungs.
 
-use super::paired::{framed, compact_metrics};
-use super::words::{button, flag, leaf, localized_attr, localized};
+use super::paired::{compact_metrics, framed};
+use super::words::{button, flag, leaf, localized, localized_attr};
 use crate::app::{Action, Session, TimeChange, TimeView};
 use crate::scene::{self, SCHEDULE_MAX};
 use crate::share::{Route, write_route};

@@ -4,7 +4,7 @@ use super::offers::menu;
 use super::rounds::RoundBar;
 use super::stage::{Scene, contents};
 use super::table::{table_region, table_switch};
-use super::words::{flag, nothing, localized_attr, unknown, localized};
+use super::words::{flag, localized, localized_attr, nothing, unknown};
 use crate::app::{Action, Page};
 use crate::picture::decimal;
 use crate::scene::{self, Knowledge, Safety, Target, Verb};

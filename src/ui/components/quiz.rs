@@ -2,7 +2,7 @@
 
 use super::icons::icon;
 use super::prose;
-use super::words::{icon_button, leaf, localized_attr, localized};
+use super::words::{icon_button, leaf, localized, localized_attr};
 use crate::app::{Action, Guess, LessonPage, feedback, introduce_supposition};
 use crate::lesson::{Exercise, Inline, Judgement, Question};
 use crate::picture::decimal;

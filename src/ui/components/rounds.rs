@@ -1,6 +1,6 @@
 //! The bar that delivers or drops a broadcast, or its replies, in one gesture.
 
-use super::words::{button, flag, localized_attr, localized};
+use super::words::{button, flag, localized, localized_attr};
 use crate::app::{Fate, Intent};
 use crate::scene::Round;
 use crate::sim::MsgId;

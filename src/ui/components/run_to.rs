@@ -1,7 +1,7 @@
 //! The menu of goals that playback can run to.
 
 use super::icons::icon;
-use super::words::{localized_attr, localized};
+use super::words::{localized, localized_attr};
 use crate::app::{Action, Goal};
 use crate::protocol::Setup;
 use crate::text::{Terms, say};

@@ -1,7 +1,7 @@
 //! The runs panel: branches and their actions, named moments, and the comparison of two runs.
 
 use super::icons::icon;
-use super::words::{flag, leaf, localized_attr, localized};
+use super::words::{flag, leaf, localized, localized_attr};
 use crate::app::{Action, RunsAction, Session};
 use crate::scene::{self, RunRow, SideBySide};
 use crate::sim::{MomentId, NAME_LENGTH_MAX};

@@ -1,7 +1,7 @@
 //! The safety panel: each property's verdict, the chosen values and the quorum intersections.
 
 use super::icons::icon;
-use super::words::{flag, leaf, nothing, localized_attr, localized};
+use super::words::{flag, leaf, localized, localized_attr, nothing};
 use crate::app::LayoutChange;
 use crate::scene::{self, Safety};
 use crate::text::{Met, say};
@@ -14,7 +14,8 @@ use yew::prelude::*;
 #[component]
 pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
     let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
-    let (safety, costs, shows_knowledge) = (&scene::safety(&view), &scene::costs(&view), session.knower.is_some());
+    let (safety, costs, shows_knowledge) =
+        (&scene::safety(&view), &scene::costs(&view), session.knower.is_some());
     let met = Met::default();
     html! {
         <section class="block" data-unknown={shows_knowledge.then_some("true")} aria-label={localized_attr("region-safety")}>

@@ -4,7 +4,7 @@ use super::check::check_panel;
 use super::cluster::ClusterForm;
 use super::prose;
 use super::schedule::ScheduleForm;
-use super::words::{button, leaf, nothing, localized_attr, lang_attr, localized};
+use super::words::{button, lang_attr, leaf, localized, localized_attr, nothing};
 use crate::app::{Action, AppState, Course, Page, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;

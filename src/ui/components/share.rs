@@ -2,7 +2,7 @@
 
 use super::dialog::{modal_dialog, use_modal};
 use super::problem::problem_html;
-use super::words::{button, flag, leaf, localized_attr, localized};
+use super::words::{button, flag, leaf, localized, localized_attr};
 use crate::app::{Action, AuthorAction, ExportFormat, Intent, Problem, Session, ToolsAction};
 use crate::picture::{Form, Motif, Theme, Wanted};
 use crate::scene::{GridKind, Stretch};

@@ -1,7 +1,7 @@
 //! The Specification tab: the TLA+ text with the last action highlighted, the values of its conjuncts, and the enabled
 //! actions.
 
-use super::words::{button, flag, leaf, localized_attr, localized};
+use super::words::{button, flag, leaf, localized, localized_attr};
 use crate::app::{Action, CheckAction, ExportFormat, ToolsAction};
 use crate::check::spec::TlcFile;
 use crate::scene::{SpecLine, SpecSheet};

@@ -2,7 +2,7 @@
 //! prefer text. Every element has an explicit ARIA role, because some browsers drop table semantics in the phone
 //! layout.
 
-use super::words::{flag, last_message_from, leaf, localized_attr, unknown, localized};
+use super::words::{flag, last_message_from, leaf, localized, localized_attr, unknown};
 use crate::app::Action;
 use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
 use crate::text::say;

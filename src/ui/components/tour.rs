@@ -1,6 +1,6 @@
 //! The tour's hint, and the outline around the control that it describes.
 
-use super::words::{button, localized_attr, localized};
+use super::words::{button, localized, localized_attr};
 use crate::app::{Action, TourStop};
 use crate::scene::Size;
 use crate::ui::platform::beside::{put_around, put_beside};

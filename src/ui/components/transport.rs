@@ -2,7 +2,7 @@
 
 use super::icons::icon;
 use super::run_to::run_to_menu;
-use super::words::{button, icon_button, nothing, localized_attr, localized};
+use super::words::{button, icon_button, localized, localized_attr, nothing};
 use crate::app::{Action, AppState, Goal, LayoutChange, Page, Session, is_enabled};
 use crate::picture::{decimal, number};
 use crate::scene::{self, Tick, Timeline};

@@ -88,7 +88,8 @@ fn first_address() -> String {
 pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
     *latest.borrow_mut() = Rc::new((**store).clone());
-    let subscribers = use_mut_ref(|| Subscribers { supplied: vec![first_address()], ..Subscribers::default() });
+    let subscribers =
+        use_mut_ref(|| Subscribers { supplied: vec![first_address()], ..Subscribers::default() });
     use_effect_with((), {
         let (subscribers, dispatch) = (Rc::clone(&subscribers), dispatch.clone());
         move |()| {
@@ -96,7 +97,9 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
             let on_message = |is_ours: bool| {
                 let (latest, subscribers, dispatch) =
                     (Rc::clone(&latest), Rc::clone(&subscribers), dispatch.clone());
-                move |event: &Event| handle_message(event.unchecked_ref(), is_ours, &latest, &subscribers, &dispatch)
+                move |event: &Event| {
+                    handle_message(event.unchecked_ref(), is_ours, &latest, &subscribers, &dispatch)
+                }
             };
             let mut listeners = vec![EventListener::new(&browser::window(), "message", on_message(false))];
             if let Some(channel) = &channel {

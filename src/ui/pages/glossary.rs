@@ -4,7 +4,7 @@
 use crate::lesson::{Deck, decks};
 use crate::share::{Route, write_route};
 use crate::text::{Met, Piece, Term, mentions, terms};
-use crate::ui::components::words::{flag, leaf, nothing, localized};
+use crate::ui::components::words::{flag, leaf, localized, nothing};
 use crate::ui::platform::beside::put_beside;
 use crate::ui::platform::browser;
 use crate::ui::store::use_language;

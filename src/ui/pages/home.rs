@@ -5,7 +5,7 @@ use crate::app::{Action, FIRST_LESSON, Home, Progress, Section, first_sandbox, h
 use crate::share::{OWN, Route, write_route};
 use crate::text::say;
 use crate::ui::components::duel::LiveDuel;
-use crate::ui::components::words::{localized_attr, localized};
+use crate::ui::components::words::{localized, localized_attr};
 use crate::ui::store::{Dispatch, StateProps, use_dispatch};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -106,8 +106,7 @@ fn search(dispatch: &Dispatch, home: &Home, query: &str) -> Html {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
         typing.dispatch(Action::Search(field.map(|field| field.value()).unwrap_or_default()));
     };
-    let first =
-        home.found.and_then(|_| home.ranked(query).first().copied()).map(|entry| entry.route.clone());
+    let first = home.found.and_then(|_| home.ranked(query).first().copied()).map(|entry| entry.route.clone());
     let opening = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();

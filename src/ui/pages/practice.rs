@@ -4,7 +4,7 @@ use crate::app::Section;
 use crate::lesson::{Judgement, PracticeRole, exercise};
 use crate::share::{Run, write_link};
 use crate::text::{Terms, spoken};
-use crate::ui::components::words::{localized_attr, localized};
+use crate::ui::components::words::{localized, localized_attr};
 use crate::ui::components::{quiz, replay::Replay};
 use crate::ui::store::use_language;
 use std::rc::Rc;

@@ -12,7 +12,7 @@ use crate::ui::components::lesson::figure;
 use crate::ui::components::narration::counters;
 use crate::ui::components::network::Network;
 use crate::ui::components::pointer::pointer_overlay;
-use crate::ui::components::words::{button, flag, icon_button, leaf, nothing, localized_attr, localized};
+use crate::ui::components::words::{button, flag, icon_button, leaf, localized, localized_attr, nothing};
 use crate::ui::components::{prose, quiz};
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::focus::skip_links;

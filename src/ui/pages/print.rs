@@ -9,7 +9,7 @@ use crate::ui::components::lesson::item_html;
 use crate::ui::components::paired::framed;
 use crate::ui::components::prose;
 use crate::ui::components::stage::{Scene, contents};
-use crate::ui::components::words::{flag, leaf, lang_attr};
+use crate::ui::components::words::{flag, lang_attr, leaf};
 use crate::ui::store::Dispatch;
 use yew::prelude::*;
 
@@ -91,7 +91,8 @@ const SNAPSHOT_SIZE: Size = Size { width: 720.0, height: 400.0 };
 /// Renders the stage after a step, with a description of the step.
 fn snapshot(run: &History, page: &LessonPage, at: usize) -> Html {
     let view = View::at(run, run.line()[at], page.session.terms);
-    let (stage, safety, mut history) = (&scene::stage(&view, SNAPSHOT_SIZE), &scene::safety(&view), run.clone());
+    let (stage, safety, mut history) =
+        (&scene::stage(&view, SNAPSHOT_SIZE), &scene::safety(&view), run.clone());
     history.seek(at);
     let scene = Scene {
         history: &history,

@@ -15,7 +15,7 @@ use crate::ui::components::quiz;
 use crate::ui::components::safety::{SafetyBadge, SafetyPanel};
 use crate::ui::components::sandbox::SandboxPanel;
 use crate::ui::components::transport::Transport;
-use crate::ui::components::words::{flag, icon_button, nothing, localized_attr};
+use crate::ui::components::words::{flag, icon_button, localized_attr, nothing};
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;

@@ -35,8 +35,8 @@ impl Session {
                .then(result => done(result.violations), error => done(String(error)));";
         if self.evaluate("window.axe === undefined").await? == Value::Bool(true) {
             let path = std::env::var_os("PAXOSCOPE_AXE");
-            let path = path
-                .context("PAXOSCOPE_AXE is not set; run the browser tests with `cargo xtask test`")?;
+            let path =
+                path.context("PAXOSCOPE_AXE is not set; run the browser tests with `cargo xtask test`")?;
             let source =
                 fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
             self.client.execute(&source, Vec::new()).await?;

@@ -147,7 +147,8 @@ pub async fn activity(
 
 /// Measures the frame rate and the longest frame during playback.
 pub async fn frames(session: &Session, server: &PageServer, start: Start, time: Duration) -> Result<Frames> {
-    const RECORD_FRAMES: &str = "const note = at => { paxoscopeFrames.push(at); requestAnimationFrame(note); };
+    const RECORD_FRAMES: &str =
+        "const note = at => { paxoscopeFrames.push(at); requestAnimationFrame(note); };
         window.paxoscopeFrames = [];
         requestAnimationFrame(note);";
     set_up(session, server, start).await?;

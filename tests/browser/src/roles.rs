@@ -80,7 +80,13 @@ impl Session {
 
     /// Whether an element, whose computed name is `found`, has this role and name. `WebKit` appends a field's value to
     /// its enclosing label, and reports different roles for some fields.
-    async fn has_role_and_name(&self, element: &Element, found: &str, role: &str, name: &str) -> Result<bool> {
+    async fn has_role_and_name(
+        &self,
+        element: &Element,
+        found: &str,
+        role: &str,
+        name: &str,
+    ) -> Result<bool> {
         // WebKit omits the space at which a line wraps.
         let is_wrapped = found.len() < name.len() && found.replace(' ', "") == name.replace(' ', "");
         let Some(rest) = found.strip_prefix(name).or(is_wrapped.then_some("")) else { return Ok(false) };

@@ -46,7 +46,10 @@ impl PageServer {
             bail!("PAXOSCOPE_DIST is not set; run the browser tests with `cargo xtask test`");
         };
         if !folder.join("index.html").is_file() {
-            bail!("{} contains no index.html; run `cargo xtask test`, which builds the page", folder.display());
+            bail!(
+                "{} contains no index.html; run `cargo xtask test`, which builds the page",
+                folder.display()
+            );
         }
         Self::serve(&folder).await
     }

@@ -127,8 +127,7 @@ async fn no_browser_outlives_a_test_that_panics() -> Result<()> {
         sender.send(session.browser_process()).ok();
         panic!("this panic is part of the test");
     });
-    let process =
-        receiver.await?.context("the driver does not report the browser's process")?.to_string();
+    let process = receiver.await?.context("the driver does not report the browser's process")?.to_string();
     assert!(test.await.is_err());
     let is_running = || {
         std::process::Command::new("kill").args(["-0", &process]).output().is_ok_and(|o| o.status.success())

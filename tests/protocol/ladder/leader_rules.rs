@@ -2,7 +2,7 @@
 //! terms. Slide numbers refer to "Paxos Explained from Scratch" (OPODIS 2013).
 
 use crate::common::Run;
-use crate::common::rungs::{accepted, executed, received, enabled_acts, server};
+use crate::common::rungs::{accepted, enabled_acts, executed, received, server};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::NodeState;
 
@@ -47,7 +47,11 @@ fn accept_from_an_old_round_is_ignored() {
         assert_eq!(run.rules("S1>S3 accept"), "ignore-old-leader", "{rung}");
         assert_eq!(accepted(&run, "S3", 1), "", "{rung}");
         run.play(&["S2 orders m2"]);
-        assert_eq!(run.rules("S2>S1 accept"), "accept-order", "{rung}: an accept from a newer round is accepted");
+        assert_eq!(
+            run.rules("S2>S1 accept"),
+            "accept-order",
+            "{rung}: an accept from a newer round is accepted"
+        );
         assert_eq!((round(&run, "S1"), leads(&run, "S1")), (2, false), "{rung}");
         assert_eq!(accepted(&run, "S1", 1), "m2@2", "{rung}: the higher round replaces the lower");
     }

@@ -2,7 +2,7 @@
 //! the deck calls stuck are stuck.
 
 use crate::common::fault_profile::{FaultProfile, play};
-use crate::common::rungs::{with_requests, cluster, lengths, nodes};
+use crate::common::rungs::{cluster, lengths, nodes, with_requests};
 use paxoscope::protocol::ladder::Rung;
 use paxoscope::protocol::{NodeId, Role, Timer, Value};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};
@@ -69,7 +69,11 @@ fn multi_paxos_serves_every_client_after_the_leader_has_crashed() {
                 // The old leader catches up after it restarts.
                 repair(&mut world);
                 assert!(advance(&mut world, &schedule, 2_000), "{context}");
-                assert!(lengths(&world).iter().all(|&length| length == 60), "{context}: {:?}", lengths(&world));
+                assert!(
+                    lengths(&world).iter().all(|&length| length == 60),
+                    "{context}: {:?}",
+                    lengths(&world)
+                );
             }
         }
     }
@@ -172,8 +176,18 @@ fn multi_paxos_recovers_after_random_faults() {
             let context = || format!("{rung} {settings} {seed}");
             advance(&mut world, &Schedule::Synchronous, 2_000);
             ask(&mut world, "late");
-            assert!(advance(&mut world, &Schedule::Synchronous, 1_000), "{}: {:?}", context(), lengths(&world));
-            assert!(lengths(&world).iter().all(|&length| length == 10), "{}: {:?}", context(), lengths(&world));
+            assert!(
+                advance(&mut world, &Schedule::Synchronous, 1_000),
+                "{}: {:?}",
+                context(),
+                lengths(&world)
+            );
+            assert!(
+                lengths(&world).iter().all(|&length| length == 10),
+                "{}: {:?}",
+                context(),
+                lengths(&world)
+            );
         }
     }
 }

@@ -2,7 +2,7 @@
 //! refer to "Paxos Explained from Scratch" (OPODIS 2013).
 
 use crate::common::Run;
-use crate::common::rungs::{accepted, executed, received, enabled_acts, sent};
+use crate::common::rungs::{accepted, enabled_acts, executed, received, sent};
 use paxoscope::sim::{Event, NotEnabled};
 
 // Slide 4.

@@ -2,7 +2,7 @@
 //! to tolerate. Each unsafe rung must yield a violation.
 
 use crate::common::fault_profile::{FaultProfile, play};
-use crate::common::rungs::{with_requests, cluster, lengths};
+use crate::common::rungs::{cluster, lengths, with_requests};
 use crate::common::seeds;
 use paxoscope::check::{Property, judge};
 use paxoscope::sim::World;
@@ -180,6 +180,9 @@ fn random_runs_find_a_violation_on_each_unsafe_rung() {
         ("multi-paxos", "promises=empty", &ALL_FAULTS, 60),
         ("all-to-all-learn", "execute=accept", &CRASH_STOP, 60),
     ] {
-        assert!(first_violation(&with_requests(rung, settings), fault_profile, steps).is_some(), "{rung} {settings}");
+        assert!(
+            first_violation(&with_requests(rung, settings), fault_profile, steps).is_some(),
+            "{rung} {settings}"
+        );
     }
 }

@@ -2,7 +2,7 @@
 //! and lagging replicas catch up.
 
 use crate::common::fault_profile::Rng;
-use crate::common::pmmc::{cluster, advance, holds, serve};
+use crate::common::pmmc::{advance, cluster, holds, serve};
 use crate::common::seeds;
 use paxoscope::check::Property;
 use paxoscope::protocol::{Act, NodeId, Role, Value};
@@ -109,10 +109,15 @@ fn recover(settings: &str, seeds: u64) {
             patience: 15,
             ..RandomSchedule::stormy(seed)
         };
-        advance(&mut world, &Schedule::Random(faulty), 80 + u32::try_from(rng.below(150)).expect("the value fits"));
+        advance(
+            &mut world,
+            &Schedule::Random(faulty),
+            80 + u32::try_from(rng.below(150)).expect("the value fits"),
+        );
         repair(&mut world);
         let schedules = fault_free(if settings.contains("office=at-once") { "at-once" } else { "" });
-        let schedule = schedules[usize::try_from(rng.below(schedules.len() as u64)).expect("the value fits")].clone();
+        let schedule =
+            schedules[usize::try_from(rng.below(schedules.len() as u64)).expect("the value fits")].clone();
         let context = format!("{settings}, seed {seed}, {schedule:?}");
         assert!(serve(&mut world, &schedule, 12_000), "{context}: {:?}", lengths(&world));
         // One more command lets lagging replicas detect that they are behind.

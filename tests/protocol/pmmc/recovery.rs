@@ -76,7 +76,11 @@ fn recover(common: &str, seeds: u64, to_crash: fn(&World, &mut Rng) -> Vec<NodeI
             patience: 15,
             ..RandomSchedule::stormy(seed)
         };
-        advance(&mut world, &Schedule::Random(faulty), 60 + u32::try_from(rng.below(150)).expect("the value fits"));
+        advance(
+            &mut world,
+            &Schedule::Random(faulty),
+            60 + u32::try_from(rng.below(150)).expect("the value fits"),
+        );
         repair(&mut world);
         for node in to_crash(&world, &mut rng) {
             world.apply(&Event::Crash(node)).expect("the node is up");

@@ -127,7 +127,8 @@ fn count_violations(settings: &str) -> usize {
     let is_violated = |seed: &u64| {
         let mut world = start.clone();
         // Delay old messages, so that they reach nodes that have just restarted.
-        let schedule = RandomSchedule { crash: 40, restart: 400, duplication: 250, loss: 0, ..faulty_schedule(*seed) };
+        let schedule =
+            RandomSchedule { crash: 40, restart: 400, duplication: 250, loss: 0, ..faulty_schedule(*seed) };
         (0..400).any(|step| {
             let event = if step % 25 == 24 { force_election(&world, seed + step) } else { None };
             if let Some(event) = event.or_else(|| schedule.next(&world)) {

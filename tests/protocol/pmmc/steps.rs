@@ -96,8 +96,14 @@ fn accept_guards_differ_on_unadopted_ballots() {
         (unadopted, own, acceptor(&run, "a1"))
     };
     assert_eq!(tries("equal"), ("refuse-unadopted".into(), "accept-pvalue".into(), (None, 0)));
-    assert_eq!(tries("at-least"), ("accept-pvalue".into(), "accept-pvalue".into(), (Some(named_ballot(0, "L1")), 1)));
-    assert_eq!(tries("any"), ("accept-pvalue".into(), "accept-pvalue".into(), (Some(named_ballot(0, "L1")), 1)));
+    assert_eq!(
+        tries("at-least"),
+        ("accept-pvalue".into(), "accept-pvalue".into(), (Some(named_ballot(0, "L1")), 1))
+    );
+    assert_eq!(
+        tries("any"),
+        ("accept-pvalue".into(), "accept-pvalue".into(), (Some(named_ballot(0, "L1")), 1))
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Regression tests in which Paxos Made Moderately Complex must make progress despite lost messages or state.
 
 use crate::common::Run;
-use crate::common::pmmc::{cluster, advance, holds};
+use crate::common::pmmc::{advance, cluster, holds};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Act, NodeId, Role, Value};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};

@@ -123,7 +123,10 @@ impl Monitor {
             match node {
                 SynodNode::Proposer(proposer) => {
                     let before = self.last.insert(id, proposer.last.unwrap_or(0));
-                    ensure(proposer.last >= before.filter(|&last| last > 0), "a proposer's last ballot decreased")?;
+                    ensure(
+                        proposer.last >= before.filter(|&last| last > 0),
+                        "a proposer's last ballot decreased",
+                    )?;
                 }
                 SynodNode::Acceptor(acceptor) => {
                     let accepted = acceptor.accepted.as_ref().map(|proposal| proposal.ballot);
@@ -147,7 +150,10 @@ impl Monitor {
             ensure(ledger.chosen_values().contains(&&proposal.value), "the ledger missed a choice")?;
             self.chosen.get_or_insert_with(|| proposal.value.clone());
         }
-        ensure(self.chosen.is_none() || self.chosen.as_ref() == ledger.chosen_value(), "the chosen value changed")?;
+        ensure(
+            self.chosen.is_none() || self.chosen.as_ref() == ledger.chosen_value(),
+            "the chosen value changed",
+        )?;
         // P2b: every proposal issued above a chosen ballot has the chosen value.
         let Some(first) = ledger.chosen.get(0) else {
             return Ok(());
@@ -223,8 +229,9 @@ fn drive_observed(
     let mut world = World::new(Rc::new(Setup::Synod(config.clone())));
     for at in 0..steps {
         let Some(event) = next(&world, at) else { break };
-        let step =
-            world.apply(&event).map_err(|error| format!("{event:?} was scheduled but rejected: {error:?}"))?;
+        let step = world
+            .apply(&event)
+            .map_err(|error| format!("{event:?} was scheduled but rejected: {error:?}"))?;
         // Every step of a node names a rule, even if it ignores a message. Network events and crashes have a notice
         // instead.
         ensure(!step.rules.is_empty() || step.notice.is_some(), "a step has neither a rule nor a notice")?;

@@ -117,7 +117,10 @@ fn every_unsafe_switch_has_a_counterexample_within_bounds() {
     }
     let shown = RUNS.iter().map(|(key, _)| *key);
     let unsafe_ones = EXPERIMENTS.iter().filter(|experiment| experiment.breaks.is_some());
-    assert!(shown.eq(unsafe_ones.map(|experiment| experiment.key)), "one run per unsafe experiment, in order");
+    assert!(
+        shown.eq(unsafe_ones.map(|experiment| experiment.key)),
+        "one run per unsafe experiment, in order"
+    );
 }
 
 /// Picks a random enabled event within the remaining budget, and deducts its cost.

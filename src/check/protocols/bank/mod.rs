@@ -15,7 +15,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         has_leader: false,
         has_value_goals: false,
         needed_quorum: NeededQuorum::None,
-        livelock: Err(NoLivelock::GivenOrder),
+        livelock: Err(NoLivelock::FixedOrder),
         reduction: None,
         obsolescence: None,
         milestone: Some(Milestone::Execution),

@@ -43,7 +43,8 @@ pub(crate) fn non_blocking(world: &World) -> Verdict {
         let connected = connected(world, node);
         seen = NodeSet(seen.0 | connected.0);
         let waiting = waiting(world, connected);
-        let unreachable: NodeSet = world.setup().nodes().filter(|&other| !connected.contains(other)).collect();
+        let unreachable: NodeSet =
+            world.setup().nodes().filter(|&other| !connected.contains(other)).collect();
         if !waiting.is_empty() {
             let are_down = unreachable.iter().all(|other| world.is_down(other));
             return if are_down {

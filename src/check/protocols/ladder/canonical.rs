@@ -17,7 +17,9 @@ impl Contention for Config {
     fn fingerprint(&self, world: &World) -> u64 {
         let canonical = canonical(world, self);
         let hash_node = |id: NodeId| match node(world, id)? {
-            Node::Server(server) => Some(hash_of(&(id, world.is_down(id), canonical.server(world, self, server)))),
+            Node::Server(server) => {
+                Some(hash_of(&(id, world.is_down(id), canonical.server(world, self, server))))
+            }
             Node::Client(client) => Some(hash_of(&(id, world.is_down(id), client.sent, &client.waits_for))),
         };
         let nodes = sum(&mut world.setup().nodes().filter_map(hash_node));
@@ -146,8 +148,9 @@ fn relevant_learns<'a>(world: &World, config: &Config, server: &'a Server) -> Ve
 
 impl CanonicalBallots {
     fn entries(&self, entries: &Slots<Accepted>) -> u64 {
-        let entry =
-            |(slot, entry): (u32, &Accepted)| hash_of(&(slot, self.ballot(entry.round), entry.by, &entry.request));
+        let entry = |(slot, entry): (u32, &Accepted)| {
+            hash_of(&(slot, self.ballot(entry.round), entry.by, &entry.request))
+        };
         sum(&mut entries.iter().map(entry))
     }
 

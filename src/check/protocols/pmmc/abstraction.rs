@@ -138,7 +138,9 @@ impl State<'_> {
             sum(votes.map(|(proposal, _)| hash_of(proposal)))
         });
         let messages = live.iter().filter_map(|packet| match message(packet)? {
-            Message::P1b(ballot, accepted, _) if packet.from == id => Some(hash_of(&(ballot, reports(accepted)))),
+            Message::P1b(ballot, accepted, _) if packet.from == id => {
+                Some(hash_of(&(ballot, reports(accepted))))
+            }
             other if packet.to == id => Some(hash_of(other)),
             _ => None,
         });
@@ -190,7 +192,12 @@ mod tests {
         config.clients = 0;
         config.set(key, value).expect("the setting is valid");
         let root = World::new(Setup::Pmmc(config.clone()).into());
-        is_sound(&config, &root, &Bounds::parse(bounds).expect("the bounds are valid"), &[Goal::Breaks(property)])
+        is_sound(
+            &config,
+            &root,
+            &Bounds::parse(bounds).expect("the bounds are valid"),
+            &[Goal::Breaks(property)],
+        )
     }
 
     #[test]

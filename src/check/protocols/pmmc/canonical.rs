@@ -35,7 +35,13 @@ impl Contention for Config {
                     acceptor.collected,
                     world.is_down(id),
                 );
-                Some(hash_of(&(configuration, own, messages, counted_by(world, id), voted(world, &canonical, id))))
+                Some(hash_of(&(
+                    configuration,
+                    own,
+                    messages,
+                    counted_by(world, id),
+                    voted(world, &canonical, id),
+                )))
             }
         };
         let nodes = sum(&mut world.setup().nodes().filter_map(hash_node));
@@ -95,7 +101,8 @@ impl Contention for Config {
     }
 
     fn must_retry(&self, world: &World) -> NodeSet {
-        let has_messages = |&leader: &NodeId| messages(world).any(|(packet, it)| involves(leader, packet, it));
+        let has_messages =
+            |&leader: &NodeId| messages(world).any(|(packet, it)| involves(leader, packet, it));
         world.setup().with_role(Role::Leader).filter(has_messages).collect()
     }
 }
@@ -218,8 +225,10 @@ fn voted(world: &World, canonical: &CanonicalBallots, acceptor: NodeId) -> u64 {
     let pages = (0..).zip(world.ledger().slots.pages());
     let votes =
         pages.flat_map(|(slot, page)| page.votes.iter().map(move |(proposal, by)| (slot, proposal, by)));
-    let own = votes.filter(|(slot, proposal, by)| by.contains(acceptor) && is_in_flight(*slot, proposal.ballot));
-    sum(&mut own.map(|(slot, proposal, _)| hash_of(&(slot, canonical.ballot(proposal.ballot), &proposal.value))))
+    let own =
+        votes.filter(|(slot, proposal, by)| by.contains(acceptor) && is_in_flight(*slot, proposal.ballot));
+    sum(&mut own
+        .map(|(slot, proposal, _)| hash_of(&(slot, canonical.ballot(proposal.ballot), &proposal.value))))
 }
 
 /// Returns the ballot renaming for a state. A leader advances from its ballot, or from the next if it is about to
@@ -297,7 +306,9 @@ impl CanonicalBallots {
                 hash_of(&(2, self.ballot(*ballot), self.highest(accepted, only), collected))
             }
             Message::P2a(ballot, slot, command) => hash_of(&(3, self.ballot(*ballot), slot, command)),
-            Message::P2b(ballot, slot, asked) => hash_of(&(4, self.ballot(*ballot), slot, self.ballot(*asked))),
+            Message::P2b(ballot, slot, asked) => {
+                hash_of(&(4, self.ballot(*ballot), slot, self.ballot(*asked)))
+            }
             other => hash_of(other),
         }
     }

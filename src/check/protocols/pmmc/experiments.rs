@@ -98,14 +98,34 @@ pub const LOG_EXPERIMENTS: [Experiment; 18] = [
         Trouble::proposals(2),
         Some(Damage { property: Property::LearnedIsChosen, steps: 16 })
     ),
-    pmmc_experiment!("accept-at-least", [("acceptors", "1"), ("accept", "at-least")], Trouble::proposals(2), None),
-    pmmc_experiment!("latest-pvalues", [("acceptors", "1"), ("pvalues", "latest")], Trouble::proposals(2), None),
-    pmmc_experiment!("log-read-all", [("promise-quorum", "3"), ("accept-quorum", "1")], Trouble::proposals(2), None),
+    pmmc_experiment!(
+        "accept-at-least",
+        [("acceptors", "1"), ("accept", "at-least")],
+        Trouble::proposals(2),
+        None
+    ),
+    pmmc_experiment!(
+        "latest-pvalues",
+        [("acceptors", "1"), ("pvalues", "latest")],
+        Trouble::proposals(2),
+        None
+    ),
+    pmmc_experiment!(
+        "log-read-all",
+        [("promise-quorum", "3"), ("accept-quorum", "1")],
+        Trouble::proposals(2),
+        None
+    ),
     pmmc_experiment!(
         "log-collect",
         [("acceptors", "1"), ("leaders", "1"), ("collect", "yes")],
         Trouble::proposals(2),
         None
     ),
-    pmmc_experiment!("every-slot", [("acceptors", "1"), ("phase-1", "every-slot")], Trouble::proposals(2), None),
+    pmmc_experiment!(
+        "every-slot",
+        [("acceptors", "1"), ("phase-1", "every-slot")],
+        Trouble::proposals(2),
+        None
+    ),
 ];

@@ -142,7 +142,8 @@ fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
         actions.push((end, process, Action::Response(outcome_of(call))));
     }
     // Within a step, responses come first, because a client can send its next request only in a later step.
-    let order = |(step, _, action): &(u32, usize, Action<CallOutcome>)| (*step, matches!(action, Action::Call(_)));
+    let order =
+        |(step, _, action): &(u32, usize, Action<CallOutcome>)| (*step, matches!(action, Action::Call(_)));
     actions.sort_by_key(order);
     let actions = actions.into_iter().map(|(_, process, action)| (process, action)).collect();
     WGLChecker::<Application>::is_linearizable(History::from_actions(actions))
@@ -171,7 +172,11 @@ mod tests {
     fn sequential_history_is_linearizable() {
         let calls = [call(0, "Put k v", 1, Some(("ok", 4))), call(1, "Get k", 5, Some(("v", 9)))];
         assert_eq!(verdicts(&calls, &["Put k v", "Get k"]), (true, true));
-        assert_eq!(verdicts(&calls, &["Get k", "Put k v"]), (true, false), "the full search finds a different order");
+        assert_eq!(
+            verdicts(&calls, &["Get k", "Put k v"]),
+            (true, false),
+            "the full search finds a different order"
+        );
     }
 
     #[test]
@@ -190,7 +195,11 @@ mod tests {
             assert!(verdicts(&calls, &[]).0, "{result}");
         }
         let calls = [asked, call(1, "Get k", 5, Some(("xx", 9)))];
-        assert_eq!(verdicts(&calls, &["Append k x", "Get k"]), (false, false), "a pending command takes effect at most once");
+        assert_eq!(
+            verdicts(&calls, &["Append k x", "Get k"]),
+            (false, false),
+            "a pending command takes effect at most once"
+        );
     }
 
     #[test]

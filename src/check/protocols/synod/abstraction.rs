@@ -141,9 +141,10 @@ impl Abstraction for State<'_> {
             let protocol::Message::Synod(message) = &packet.message else { continue };
             let (acceptor, fingerprint) = match message {
                 Message::Prepare(_) | Message::Accept(_) => (packet.to, hash_of(message)),
-                Message::Promise(n, accepted) => {
-                    (packet.from, hash_of(&(packet.to, n, self.report(accepted.as_ref()), self.is_sent_in_search(packet))))
-                }
+                Message::Promise(n, accepted) => (
+                    packet.from,
+                    hash_of(&(packet.to, n, self.report(accepted.as_ref()), self.is_sent_in_search(packet))),
+                ),
                 _ => (packet.from, hash_of(&(packet.to, message))),
             };
             if let Some(sum) = messages_of.get_mut(acceptor.index() - offset) {
@@ -207,7 +208,8 @@ impl State<'_> {
             Message::Promise(n, _) => self.is_counted(to, from, *n),
             Message::Reject(n, promised) => {
                 let next = |seen: u32| self.next_round(to, seen);
-                self.reacts_to_rejection(to, *n) && (self.may_reuse_ballot(to, *n) || next(promised.round) != next(0))
+                self.reacts_to_rejection(to, *n)
+                    && (self.may_reuse_ballot(to, *n) || next(promised.round) != next(0))
             }
             // Learning a chosen value never violates a property.
             Message::Accepted(proposal) => {
@@ -369,7 +371,8 @@ impl State<'_> {
     fn proposer(&self, id: NodeId) -> u64 {
         let Some(proposer) = proposer(self.world, id) else { return 0 };
         let (is_preparing, may_retry) = (proposer.phase == Phase::Preparing, self.may_retry(id));
-        let handles_rejections = self.config.rejections == Rejections::Answered && proposer.phase != Phase::Idle;
+        let handles_rejections =
+            self.config.rejections == Rejections::Answered && proposer.phase != Phase::Idle;
         let needs_last = is_preparing || handles_rejections || self.config.is_off(Switch::KeepNumber);
         let last = proposer.last.filter(|_| needs_last);
         let next = may_retry.then(|| self.next_round(id, 0));

@@ -116,7 +116,8 @@ impl Analysis<'_> {
         let ledger = self.world.ledger();
         let mut values: Vec<Value> = Vec::new();
         let configured = self.config.proposers.iter().filter_map(|proposer| proposer.wants.as_ref());
-        let wanted = configured.chain(self.config.proposer_ids().filter_map(|id| wanted_value(self.world, id)));
+        let wanted =
+            configured.chain(self.config.proposer_ids().filter_map(|id| wanted_value(self.world, id)));
         let accepted = ledger.acceptances.keys().map(|proposal| &proposal.value);
         let pending = self.candidates.iter().filter_map(|candidate| candidate.value.as_ref());
         for value in wanted.chain(&ledger.proposed).chain(accepted).chain(pending) {
@@ -162,11 +163,16 @@ impl Analysis<'_> {
             return Prospect::Chosen(choice.proposal.clone(), choice.quorum);
         }
         let find_prospect = |predicate: &dyn Fn(&Candidate) -> bool| {
-            self.candidates.iter().filter(|candidate| predicate(candidate)).find_map(|candidate| self.candidate_prospect(candidate, value))
+            self.candidates
+                .iter()
+                .filter(|candidate| predicate(candidate))
+                .find_map(|candidate| self.candidate_prospect(candidate, value))
         };
         // An unconstrained proposer sends its own value. Any other value must be requested first.
-        let wanted =
-            |candidate: &Candidate| candidate.value.as_ref().or_else(|| wanted_value(self.world, candidate.ballot.proposer)) == Some(value);
+        let wanted = |candidate: &Candidate| {
+            candidate.value.as_ref().or_else(|| wanted_value(self.world, candidate.ballot.proposer))
+                == Some(value)
+        };
         let open = self
             .accepted_prospect(value)
             .or_else(|| find_prospect(&wanted))
@@ -186,7 +192,8 @@ impl Analysis<'_> {
         let nodes = self.config.acceptor_ids().filter_map(|id| self.world.node(id).accepted());
         let accepted: Vec<&Proposal> = nodes.filter(|accepted| accepted.value == *value).collect();
         let pending = accepted.iter().find_map(|proposal| {
-            let mut candidates = self.candidates.iter().filter(|candidate| candidate.ballot == proposal.ballot);
+            let mut candidates =
+                self.candidates.iter().filter(|candidate| candidate.ballot == proposal.ballot);
             candidates.find_map(|candidate| self.pending(candidate, value))
         });
         pending.or_else(|| accepted.iter().find_map(|proposal| self.adoptable(proposal, None)))

@@ -91,7 +91,10 @@ fn sent(world: &World, config: &Config) -> Vec<Candidate> {
         if !may_accept(world, config, to, *ballot) {
             continue;
         }
-        match candidates.iter_mut().find(|candidate| candidate.ballot == *ballot && candidate.value.as_ref() == Some(value)) {
+        match candidates
+            .iter_mut()
+            .find(|candidate| candidate.ballot == *ballot && candidate.value.as_ref() == Some(value))
+        {
             Some(candidate) => _ = candidate.voters.insert(to),
             None => candidates.push(Candidate {
                 ballot: *ballot,
@@ -106,15 +109,24 @@ fn sent(world: &World, config: &Config) -> Vec<Candidate> {
 
 /// Returns the promises that uncounted acceptors may still deliver. One in flight has a fixed report; a future one
 /// reports the acceptor's current vote or any that it casts before then.
-fn possible_promises(world: &World, config: &Config, ballot: Ballot, proposer: &Proposer, candidates: &[Candidate]) -> Vec<PossiblePromise> {
+fn possible_promises(
+    world: &World,
+    config: &Config,
+    ballot: Ballot,
+    proposer: &Proposer,
+    candidates: &[Candidate],
+) -> Vec<PossiblePromise> {
     let known = |accepted: &Proposal| (accepted.ballot, Some(accepted.value.clone()));
     let mut possible_promises = Vec::new();
     let mut counted_acceptors = proposer.promises;
     for (from, to, message) in messages(world) {
         match message {
-            Message::Promise(n, accepted) if (to, *n) == (ballot.proposer, ballot) && counted_acceptors.insert(from) => {
+            Message::Promise(n, accepted)
+                if (to, *n) == (ballot.proposer, ballot) && counted_acceptors.insert(from) =>
+            {
                 let least = accepted.as_ref().map(|accepted| accepted.ballot);
-                possible_promises.push(PossiblePromise { least, reports: vec![accepted.as_ref().map(known)] });
+                possible_promises
+                    .push(PossiblePromise { least, reports: vec![accepted.as_ref().map(known)] });
             }
             Message::Prepare(n)
                 if (from, *n) == (ballot.proposer, ballot)
@@ -122,12 +134,13 @@ fn possible_promises(world: &World, config: &Config, ballot: Ballot, proposer: &
                     && counted_acceptors.insert(to) =>
             {
                 let accepted = world.node(to).accepted();
-                let later = candidates
-                    .iter()
-                    .filter(|candidate| candidate.voters.contains(to) && config.is_above(ballot, Some(candidate.ballot)));
+                let later = candidates.iter().filter(|candidate| {
+                    candidate.voters.contains(to) && config.is_above(ballot, Some(candidate.ballot))
+                });
                 let mut reports = vec![accepted.map(known)];
                 reports.extend(later.map(|candidate| Some((candidate.ballot, candidate.value.clone()))));
-                possible_promises.push(PossiblePromise { least: accepted.map(|accepted| accepted.ballot), reports });
+                possible_promises
+                    .push(PossiblePromise { least: accepted.map(|accepted| accepted.ballot), reports });
             }
             _ => {}
         }
@@ -136,7 +149,11 @@ fn possible_promises(world: &World, config: &Config, ballot: Ballot, proposer: &
 }
 
 /// Returns the values that a proposer in phase 1 may end up proposing. `None` stands for any value.
-fn outcomes(config: &Config, proposer: &Proposer, possible_promises: &[PossiblePromise]) -> Vec<Option<Value>> {
+fn outcomes(
+    config: &Config,
+    proposer: &Proposer,
+    possible_promises: &[PossiblePromise],
+) -> Vec<Option<Value>> {
     let counted = usize::try_from(proposer.promises.len()).unwrap_or(usize::MAX);
     let missing = usize::try_from(config.promise_quorum()).unwrap_or(0).saturating_sub(counted);
     if config.adoption == Adoption::Own {

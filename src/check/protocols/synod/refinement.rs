@@ -254,7 +254,8 @@ pub(crate) fn shown_safe(
             _ => None,
         })
         .collect();
-    let matching_votes = promises.iter().filter_map(|(_, vote)| vote.as_ref()).filter(|vote| vote.1 == *value);
+    let matching_votes =
+        promises.iter().filter_map(|(_, vote)| vote.as_ref()).filter(|vote| vote.1 == *value);
     let mut limits: Vec<Option<Vote>> = matching_votes.cloned().map(Some).collect();
     limits.sort_unstable();
     limits.insert(0, None);

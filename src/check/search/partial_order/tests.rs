@@ -88,7 +88,12 @@ fn reduction_preserves_distances_with_faults_and_mid_run() {
         let (mut root, schedule) = (preset(key).1, Schedule::Random(RandomSchedule::calm(seed)));
         for _ in 0..2 {
             for faults in FAULTS {
-                assert_same_distances(key, &root, Bounds::parse(faults).expect("the bounds are valid"), 2_000);
+                assert_same_distances(
+                    key,
+                    &root,
+                    Bounds::parse(faults).expect("the bounds are valid"),
+                    2_000,
+                );
             }
             for _ in 0..7 {
                 let Some(event) = schedule.next(&root) else { break };

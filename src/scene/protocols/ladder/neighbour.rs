@@ -37,7 +37,8 @@ pub fn neighbour_setup(setup: &Setup, is_above: bool) -> Option<Rc<Setup>> {
 /// the schedule is too long.
 pub fn neighbour(history: &History, terms: Terms, order: &Lanes, is_above: bool) -> Option<Neighbour> {
     let current = history.world().setup();
-    let adjacent = neighbour_setup(current, is_above).filter(|_| history.position() <= SCHEDULE_MAX as usize)?;
+    let adjacent =
+        neighbour_setup(current, is_above).filter(|_| history.position() <= SCHEDULE_MAX as usize)?;
     let other = transpose(history, &adjacent);
     let title = |setup: &Setup| say(&format!("protocol-{}", setup.key()), &[]);
     let describe = |place: &usize| {

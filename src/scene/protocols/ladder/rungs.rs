@@ -4,7 +4,7 @@
 
 use crate::protocol::ladder::Rung;
 use crate::protocol::{FieldKey, MessageKind, NodeId, Setup};
-use crate::scene::panels::rules::{changed_lines, base_protocol};
+use crate::scene::panels::rules::{base_protocol, changed_lines};
 use crate::text::{Terms, say};
 
 /// A row in the overview of the ladder.

@@ -19,7 +19,8 @@ pub struct ProspectRow {
 /// Explains why prospects are unavailable in this run of single-decree Paxos. Empty if they are available.
 pub fn no_prospects(view: &View<'_>) -> String {
     let rule = missing_rule(view.world.setup());
-    let explain = |rule| say("prospects-none", &[("rule", say(&format!("cluster-switch-{rule}"), &[]).into())]);
+    let explain =
+        |rule| say("prospects-none", &[("rule", say(&format!("cluster-switch-{rule}"), &[]).into())]);
     rule.map(explain).unwrap_or_default()
 }
 

@@ -1,6 +1,6 @@
 //! Imports a trace by searching for the events that connect its states.
 
-use super::{CONTENTS, to_itf, tagged, variable, variables};
+use super::{CONTENTS, tagged, to_itf, variable, variables};
 use crate::protocol::{Act, Link, NodeSet, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
 use crate::share::file::read_setup;

@@ -1,7 +1,7 @@
 //! Writes ITF traces. Every state lists whole logs, so a trace can grow with the square of the run's length.
 
 use super::types::Type;
-use super::{STATES_MAX, to_itf, state_json, variable, variables};
+use super::{STATES_MAX, state_json, to_itf, variable, variables};
 use crate::share::file::json::{Document, compact};
 use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
 use crate::share::{FILE_MAX, Run};

@@ -76,7 +76,8 @@ async fn page_survives_random_input() -> Result<()> {
             actions.push(random_action(page, &mut random).await?);
             let is_alive = page.holds("!document.querySelector('.panic')").await?;
             // Reading Firefox's console is slow, so check it only every 25 inputs.
-            let errors = if actions.len().is_multiple_of(25) { page.console_errors().await? } else { Vec::new() };
+            let errors =
+                if actions.len().is_multiple_of(25) { page.console_errors().await? } else { Vec::new() };
             let latest = &actions[actions.len().saturating_sub(40)..];
             ensure!(
                 is_alive && errors.is_empty(),

@@ -128,7 +128,10 @@ async fn typed_name_applies_to_the_step_where_typing_began() -> Result<()> {
         type_name("xyz").await?;
         page.goto_route("#/sandbox?protocol=pmmc").await?;
         page.card("replica R₁").await?;
-        ensure!(!page.holds("document.querySelector('.run-flag')").await?, "the new run should have no names");
+        ensure!(
+            !page.holds("document.querySelector('.run-flag')").await?,
+            "the new run should have no names"
+        );
         Ok(())
     })
     .await

@@ -143,7 +143,10 @@ async fn disabled_rule_applies_immediately_and_appears_in_the_verdict() -> Resul
         page.shows("Network", &format!("Switched off: {RULE}")).await?;
         page.key("Control+z").await?;
         page.hides("Network", "Switched off").await?;
-        ensure!(page.by_role("switch", &switch).await?.is_selected().await?, "undo should re-enable the rule");
+        ensure!(
+            page.by_role("switch", &switch).await?.is_selected().await?,
+            "undo should re-enable the rule"
+        );
         page.click("switch", &switch).await?;
         page.key("k").await?;
         page.click("button", "Check from the start").await?;

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use paxoscope::lesson::{Judgement, PracticeRole, exercise};
 
-use crate::overview::{LAPTOP, wait_for_text, press};
+use crate::overview::{LAPTOP, press, wait_for_text};
 use crate::support::{PHONE, first_visit};
 
 #[tokio::test]

@@ -32,14 +32,18 @@ async fn link_is_passed_to_the_native_share_sheet() -> Result<()> {
 #[tokio::test]
 async fn qr_code_can_be_enlarged() -> Result<()> {
     /// The QR code's height as a fraction of the window's, or 0 if the code is not fully visible.
-    const HEIGHT_FRACTION: &str = "(() => { const code = document.querySelector('.qr').getBoundingClientRect();
+    const HEIGHT_FRACTION: &str =
+        "(() => { const code = document.querySelector('.qr').getBoundingClientRect();
         return code.top >= 0 && code.bottom <= innerHeight ? code.height / innerHeight : 0 })()";
     visit("#/sandbox", async |page| {
         make_a_run(page).await?;
         page.key("l").await?;
         page.wait_for(".qr-dark").await?;
         let small = page.evaluate(HEIGHT_FRACTION).await?;
-        ensure!(small.as_f64().is_some_and(|fraction| (0.1..0.4).contains(&fraction)), "{small} of the height");
+        ensure!(
+            small.as_f64().is_some_and(|fraction| (0.1..0.4).contains(&fraction)),
+            "{small} of the height"
+        );
         page.click("button", "Enlarge").await?;
         let large = page.evaluate(HEIGHT_FRACTION).await?;
         ensure!(large.as_f64().is_some_and(|fraction| fraction > 0.7), "{large} of the height");

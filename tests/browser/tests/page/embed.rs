@@ -132,12 +132,16 @@ async fn drive_from_host(frame: &str) -> Result<Session> {
     let page = PageServer::start().await?;
     let folder = tempfile::tempdir()?;
     let course = folder.path().join("course.html");
-    fs::write(&course, HOST_PAGE.replace("FRAME", frame).replace("PAGE", &page.url("/?embed#/lesson/duel/0")))?;
+    fs::write(
+        &course,
+        HOST_PAGE.replace("FRAME", frame).replace("PAGE", &page.url("/?embed#/lesson/duel/0")),
+    )?;
     let session = Session::start().await?;
     // A local file, like a lecturer's slides, has no content security policy.
     session.client.goto(&format!("file://{}", course.display())).await?;
-    let wait_for_report =
-        async |condition: &str| session.wait_until(&format!("told.at(-1)?.{condition}")).await.context(condition.to_owned());
+    let wait_for_report = async |condition: &str| {
+        session.wait_until(&format!("told.at(-1)?.{condition}")).await.context(condition.to_owned())
+    };
     wait_for_report("at === 0").await?;
     for (message, condition) in [
         ("{ do: 'next' }", "at === 1"),

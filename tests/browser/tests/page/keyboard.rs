@@ -110,7 +110,10 @@ async fn skip_links_come_first_and_move_the_focus() -> Result<()> {
             );
             while page.eval_text(NAME).await? != link {
                 page.press("Tab").await?;
-                ensure!(page.holds("document.activeElement.matches('.skips *')").await?, "the skip links should come first");
+                ensure!(
+                    page.holds("document.activeElement.matches('.skips *')").await?,
+                    "the skip links should come first"
+                );
             }
             ensure!(
                 page.holds("getComputedStyle(document.querySelector('.skips')).clipPath === 'none'").await?

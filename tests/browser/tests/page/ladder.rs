@@ -23,8 +23,9 @@ async fn manual_reordering_gives_two_clients_conflicting_results() -> Result<()>
         // S1 receives C1's request first, and S2 receives C2's.
         for (message, server) in [("m1", "S₁"), ("m2", "S₂")] {
             let in_flight = page.messages().await?;
-            let name =
-                in_flight.iter().find(|name| name.contains(message) && name.contains(&format!("to {server}")));
+            let name = in_flight
+                .iter()
+                .find(|name| name.contains(message) && name.contains(&format!("to {server}")));
             let Some(name) = name else {
                 anyhow::bail!("{message} is not in flight to {server}: {in_flight:?}")
             };

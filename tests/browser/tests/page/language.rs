@@ -49,8 +49,14 @@ async fn language_switch_keeps_the_lesson_step() -> Result<()> {
 #[tokio::test]
 async fn language_persists_across_reloads_and_links() -> Result<()> {
     visit("#/", async |page| {
-        ensure!(page.holds("document.documentElement.lang === 'en'").await?, "expected the browser's language");
-        ensure!(page.holds("location.hash === '' || location.hash === '#/'").await?, "the URL should have no language yet");
+        ensure!(
+            page.holds("document.documentElement.lang === 'en'").await?,
+            "expected the browser's language"
+        );
+        ensure!(
+            page.holds("location.hash === '' || location.hash === '#/'").await?,
+            "the URL should have no language yet"
+        );
         select_language(page, "de").await?;
         page.wait_for_hash("#/?lang=de").await?;
         // Following an internal link keeps the language and adds one history entry.
@@ -66,7 +72,8 @@ async fn language_persists_across_reloads_and_links() -> Result<()> {
         wait_for_language(page, "de").await?;
         page.wait_for(".home h1").await?;
         ensure!(
-            page.eval_text("document.querySelector('h1').textContent").await? == "Paxos, Nachricht für Nachricht"
+            page.eval_text("document.querySelector('h1').textContent").await?
+                == "Paxos, Nachricht für Nachricht"
         );
         page.open(&page.server.url("/?again#/lesson/duel/3?lang=en")).await?;
         page.shows("Lesson", "A prepares ballot (8,A)").await

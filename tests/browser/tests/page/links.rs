@@ -39,7 +39,10 @@ async fn link_cut_on_the_stage_loses_messages() -> Result<()> {
         let (x, y) = point[0].as_f64().zip(point[1].as_f64()).context("the link is completely covered")?;
         page.press_at(Pointer::Mouse, x, y).await?;
         page.choose("Cut link").await?;
-        page.wait_for_status("The link between A and A₁ is cut: messages sent across it from now on are lost.").await?;
+        page.wait_for_status(
+            "The link between A and A₁ is cut: messages sent across it from now on are lost.",
+        )
+        .await?;
         page.key("1").await?;
         page.wait_for_status("One message was sent across a cut link and is lost.").await?;
         page.shows("In flight", "In flight · 2").await?;

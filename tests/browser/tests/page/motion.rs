@@ -115,7 +115,8 @@ async fn stage_and_diagram_animations_progress_equally() -> Result<()> {
                 ensure!(moved.iter().any(|moved| moved.starts_with(state)), "nothing is {state}: {moved:?}");
             }
             let now = moved.iter().find(|moved| moved.starts_with("now")).map(|now| fractions(now));
-            let is_in_sync = |moved: &String| now.as_ref().is_some_and(|now| are_near(now, &fractions(moved)));
+            let is_in_sync =
+                |moved: &String| now.as_ref().is_some_and(|now| are_near(now, &fractions(moved)));
             ensure!(moved.iter().all(is_in_sync), "{moved:?}");
         }
         Ok(())

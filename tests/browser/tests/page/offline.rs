@@ -180,7 +180,10 @@ async fn new_build_waits_for_confirmation_and_keeps_the_run() -> Result<()> {
     session.client.close_window().await?;
     session.client.switch_to_window(first).await?;
     wait_for_build(&session, old).await?;
-    ensure!(!fetch_text(&session, "speaker.css").await?.contains(&new), "updating the second window changed the first");
+    ensure!(
+        !fetch_text(&session, "speaker.css").await?.contains(&new),
+        "updating the second window changed the first"
+    );
 
     session.click("button", "Update").await?;
     wait_for_build(&session, &new).await?;

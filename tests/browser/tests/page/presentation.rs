@@ -19,15 +19,24 @@ async fn remote_steps_through_a_presentation() -> Result<()> {
         page.key("f").await?;
         page.wait_for(".hall").await?;
         page.wait_until("document.fullscreenElement").await?;
-        ensure!(page.holds("!document.querySelector('.banner, .side, .panel')").await?, "only the picture should be shown");
+        ensure!(
+            page.holds("!document.querySelector('.banner, .side, .panel')").await?,
+            "only the picture should be shown"
+        );
         let is_slim = "document.querySelector('.hall-bar').getBoundingClientRect().height <= innerHeight / 6";
         ensure!(page.holds(is_slim).await?, "the story bar is too tall");
         page.keys(&["PageDown", "PageDown", "PageDown", "PageUp"]).await?;
         ensure!(position(page).await? == "2 / 63", "{}", position(page).await?);
         page.key(".").await?;
-        ensure!(page.holds("document.querySelector('.hall-blank')").await?, "the full stop key should blank the screen");
+        ensure!(
+            page.holds("document.querySelector('.hall-blank')").await?,
+            "the full stop key should blank the screen"
+        );
         page.key("PageDown").await?;
-        ensure!(page.holds("!document.querySelector('.hall-blank')").await?, "the step key should restore the screen");
+        ensure!(
+            page.holds("!document.querySelector('.hall-blank')").await?,
+            "the step key should restore the screen"
+        );
         ensure!(position(page).await? == "2 / 63", "restoring the screen should not take a step");
         page.key("v").await?;
         ensure!(

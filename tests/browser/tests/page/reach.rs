@@ -2,7 +2,7 @@
 
 use anyhow::{Result, ensure};
 
-use crate::overview::{wait_for_text, press};
+use crate::overview::{press, wait_for_text};
 use crate::support::first_visit;
 
 #[tokio::test]

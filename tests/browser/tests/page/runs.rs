@@ -106,7 +106,8 @@ async fn branch_comparison_marks_the_first_difference() -> Result<()> {
         page.click_in("Runs", "button", "Compare: Initial state").await?;
         page.shows("Runs", "The first step is the same.").await?;
         page.shows("Runs", "The runs never converge.").await?;
-        let differing = page.eval_text("document.querySelector('.pair [data-first=true]').textContent").await?;
+        let differing =
+            page.eval_text("document.querySelector('.pair [data-first=true]').textContent").await?;
         ensure!(differing.contains("2 first difference"), "{differing}");
         ensure!(differing.contains("drop prepare (1,A) → A₁deliver prepare (1,A) → A₁"), "{differing}");
         let diagrams = "[...document.querySelectorAll('.pair-diagrams .paired')]";

@@ -43,7 +43,10 @@ async fn search_runs_in_a_worker_that_cancel_terminates() -> Result<()> {
         // The page stays responsive during the search.
         page.key("ArrowRight").await?;
         page.wait_for_status("A prepares").await?;
-        ensure!(page.holds("workers.length === 1 && !workers[0].isEnded").await?, "expected one running worker");
+        ensure!(
+            page.holds("workers.length === 1 && !workers[0].isEnded").await?,
+            "expected one running worker"
+        );
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
         page.wait_until("workers[0].isEnded").await?;

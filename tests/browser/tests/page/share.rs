@@ -102,8 +102,11 @@ fn read_code(runs: &[String]) -> Result<String> {
         if is_dark(x, y) { 0 } else { 255 }
     });
     let grids = image.detect_grids();
-    let (_, text) =
-        grids.first().context("no QR code was detected")?.decode().map_err(|error| anyhow::anyhow!("{error}"))?;
+    let (_, text) = grids
+        .first()
+        .context("no QR code was detected")?
+        .decode()
+        .map_err(|error| anyhow::anyhow!("{error}"))?;
     Ok(text)
 }
 
@@ -177,7 +180,10 @@ async fn run_too_long_for_a_link_opens_and_saves_as_a_file() -> Result<()> {
         page.wait_until("document.querySelector('.scrubber input').value === '4000'").await?;
         page.key("l").await?;
         page.shows("Link", &too_long).await?;
-        ensure!(!page.holds("document.querySelector('#share-link, .qr')").await?, "the dialog should offer no link");
+        ensure!(
+            !page.holds("document.querySelector('#share-link, .qr')").await?,
+            "the dialog should offer no link"
+        );
         page.click("button", "Save the run").await?;
         assert_eq!(saved(page, 1).await?.1, write_file(&run));
         Ok(())

@@ -46,7 +46,8 @@ async fn single_file_opens_lessons_sharing_and_the_checker() -> Result<()> {
     session.wait_until("location.hash === '#/lesson/duel/3'").await?;
     session.press("l").await?;
     session.wait_until("document.querySelector('.share-body svg path')").await?;
-    let has_warning = "document.querySelector('.share-body').textContent.includes('works only on this computer')";
+    let has_warning =
+        "document.querySelector('.share-body').textContent.includes('works only on this computer')";
     ensure!(session.evaluate(has_warning).await? == true, "the dialog should warn that the link is local");
     page.open("#/sandbox?protocol=attempt-2").await?;
     session.press("k").await?;

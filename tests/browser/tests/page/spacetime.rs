@@ -180,7 +180,8 @@ async fn diagram_supports_lane_changes_zoom_and_collapsing() -> Result<()> {
 }
 
 const LEFT: &str = "document.querySelector('.time-window').scrollLeft";
-const IS_NOW_VISIBLE: &str = "(() => { const now = document.querySelector('.now').getBoundingClientRect().left;
+const IS_NOW_VISIBLE: &str =
+    "(() => { const now = document.querySelector('.now').getBoundingClientRect().left;
     const window = document.querySelector('.time-window').getBoundingClientRect();
     return now > window.left + 64 && now < window.right })()";
 
@@ -207,7 +208,10 @@ async fn diagram_follows_a_long_run_until_the_user_scrolls() -> Result<()> {
         page.wait_until("document.querySelector('.time-tools [aria-pressed]').ariaPressed === 'false'")
             .await?;
         page.key("ArrowRight").await?;
-        ensure!(page.holds(&format!("Math.abs({LEFT} - 300) < 2")).await?, "the diagram should stay where the user scrolled it");
+        ensure!(
+            page.holds(&format!("Math.abs({LEFT} - 300) < 2")).await?,
+            "the diagram should stay where the user scrolled it"
+        );
         page.click_in("Space–time", "button", "Follow").await?;
         page.wait_until(IS_NOW_VISIBLE).await
     })

@@ -9,7 +9,8 @@ use crate::support::{Visit, visit};
 /// button.
 async fn check_scenario(page: &Visit, slug: &str, last: &str, before: &str) -> Result<()> {
     let link = format!(".what-if a[href='#/start/{slug}']");
-    let title = page.eval_text(&format!("document.querySelector(\"{link} .lesson-title\").textContent")).await?;
+    let title =
+        page.eval_text(&format!("document.querySelector(\"{link} .lesson-title\").textContent")).await?;
     page.client.find(Locator::Css(&link)).await?.click().await?;
     page.wait_for_hash(&format!("#/start/{slug}")).await?;
     page.by_role("heading", &title).await?;

@@ -13,7 +13,10 @@ async fn table_offers_the_stage_actions_and_keeps_focus() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.key("1").await?;
         page.key("a").await?;
-        ensure!(page.holds("!document.querySelector('.canvas')").await?, "the table should replace the stage");
+        ensure!(
+            page.holds("!document.querySelector('.canvas')").await?,
+            "the table should replace the stage"
+        );
         assert_eq!(
             page.list(LINES).await?,
             ["prepare (1,A) A A₁", "prepare (1,A) A A₂", "prepare (1,A) A A₃"]
@@ -23,7 +26,11 @@ async fn table_offers_the_stage_actions_and_keeps_focus() -> Result<()> {
         page.client.execute("arguments[0].focus()", vec![serde_json::to_value(&second)?]).await?;
         page.key("Enter").await?;
         page.wait_for_status("prepare (1,A) from A to A₂ is lost.").await?;
-        assert_eq!(page.focus().await?, "Drop: prepare (1,A), A to A₃", "the focus moves to the same button in the next row");
+        assert_eq!(
+            page.focus().await?,
+            "Drop: prepare (1,A), A to A₃",
+            "the focus moves to the same button in the next row"
+        );
         page.key("Enter").await?;
         assert_eq!(page.focus().await?, "Drop: prepare (1,A), A to A₁");
         let deliver = page.by_role_in(&network, "button", "Deliver: prepare (1,A), A to A₁").await?;
@@ -58,7 +65,11 @@ async fn table_keeps_its_roles_on_a_phone() -> Result<()> {
             (".messages tbody th", "rowheader"),
         ] {
             let element = page.wait_for(selector).await?;
-            assert_eq!(element.attr("role").await?.as_deref(), Some(role), "the role is explicit, so it holds in every browser");
+            assert_eq!(
+                element.attr("role").await?.as_deref(),
+                Some(role),
+                "the role is explicit, so it holds in every browser"
+            );
             assert_eq!(page.role_of(&element).await?, role);
         }
         page.resize(DESKTOP).await

@@ -22,7 +22,10 @@ async fn tap_in(page: &Visit, region: &str, name: &str) -> Result<()> {
 
 async fn check_no_overflow(page: &Visit, width: u64, label: &str) -> Result<()> {
     let found = page.evaluate("document.documentElement.scrollWidth").await?;
-    ensure!(found.as_u64().is_some_and(|found| found <= width), "{label} is {found} px wide in a window of {width} px");
+    ensure!(
+        found.as_u64().is_some_and(|found| found <= width),
+        "{label} is {found} px wide in a window of {width} px"
+    );
     Ok(())
 }
 

@@ -116,7 +116,10 @@ async fn tour_can_be_skipped_and_restarted_from_help() -> Result<()> {
 async fn tour_is_inserted_after_the_status_element() -> Result<()> {
     visit("#/lesson/first-minute/0", async |page| {
         page.wait_for(".hint").await?;
-        ensure!(page.holds("document.querySelector('body > p[role=status] ~ .tour')").await?, "the tour should follow the status element");
+        ensure!(
+            page.holds("document.querySelector('body > p[role=status] ~ .tour')").await?,
+            "the tour should follow the status element"
+        );
         page.key("Escape").await?;
         check_tour_ended(page).await
     })

@@ -3,7 +3,7 @@
 use super::search::{Target, plan};
 use super::{Impossibility, LastVote, VoteTable};
 use crate::protocol::{Set, Value};
-use crate::sim::Chance;
+use crate::sim::SeededRng;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -15,7 +15,7 @@ enum Kind {
 
 /// Generates eight tables: one of each kind of problem with three acceptors, in random order, then likewise with five.
 pub fn problem_sheet(seed: u32) -> Vec<VoteTable> {
-    let mut rng = Chance::for_exercise(seed);
+    let mut rng = SeededRng::for_exercise(seed);
     let mut tables = Vec::new();
     for acceptors in [3, 5] {
         let mut kinds =
@@ -31,7 +31,7 @@ pub fn problem_sheet(seed: u32) -> Vec<VoteTable> {
     tables
 }
 
-fn random_table(acceptors: usize, rng: &mut Chance) -> VoteTable {
+fn random_table(acceptors: usize, rng: &mut SeededRng) -> VoteTable {
     let values: Vec<_> = (0..7).map(|_| Value::new(["x", "y", "z"][rng.within(0..=4) / 2])).collect();
     let vote = |_| {
         Some(rng.up_to(6))

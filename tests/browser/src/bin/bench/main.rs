@@ -56,7 +56,8 @@ const PLAYING_FAST: [Step; 8] = {
 
 /// Makes every client send a request, then plays. The first two actions offered are elections, and the third is always
 /// the next client that has not sent one.
-const ALL_CLIENTS_REQUEST: [Step; 4] = [Step::Press("3"), Step::Press("3"), Step::Press("3"), Step::Press(" ")];
+const ALL_CLIENTS_REQUEST: [Step; 4] =
+    [Step::Press("3"), Step::Press("3"), Step::Press("3"), Step::Press(" ")];
 
 /// A duel never ends, so every press of the step key adds a step to the history.
 const DUEL: &str = "#/sandbox?proposers=foo:1,bar:2&acceptors=5&learners=1";
