@@ -19,7 +19,7 @@ jobs:
       - run: rustup toolchain install
       - run: cargo xtask lessons
       - run: cargo xtask dist --single-file
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -34,4 +34,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

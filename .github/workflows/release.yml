@@ -1,0 +1,70 @@
+# Publishes a release for a tag such as v0.1.0: the page, the single-file page and the command for three systems.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  page:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+      - name: Check that the tag matches Cargo.toml
+        run: grep --line-regexp --fixed-strings "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+      - run: rustup toolchain install
+      - run: cargo xtask dist
+      - uses: actions/upload-artifact@v6
+        with:
+          name: page
+          path: dist
+
+  # Every command embeds the same page.
+  command:
+    needs: page
+    strategy:
+      matrix:
+        # The older Ubuntu links against an older glibc, so its binary runs on more systems.
+        os: [ubuntu-22.04, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v7
+        with:
+          name: page
+          path: dist
+      - run: rustup toolchain install
+      - run: cargo xtask release --page dist
+      - name: Keep one copy of the page's archives
+        if: runner.os != 'Linux'
+        run: rm target/release-page/paxoscope-[0-9]*
+      - uses: actions/upload-artifact@v6
+        with:
+          name: release-${{ matrix.os }}
+          path: target/release-page/paxoscope-*
+
+  publish:
+    needs: [test, command]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: release-*
+          merge-multiple: true
+      - run: sha256sum paxoscope-* > SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" paxoscope-* SHA256SUMS --verify-tag --generate-notes
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
