@@ -121,7 +121,7 @@ pub fn groups(list: &str) -> Result<Vec<(&str, &str)>, String> {
         match line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
             Some(key) => group = Some(key),
             None => {
-                scenarios.push((group.ok_or_else(|| format!("starts.txt: {line} is in no group"))?, line))
+                scenarios.push((group.ok_or_else(|| format!("starts.txt: {line} is in no group"))?, line));
             }
         }
     }

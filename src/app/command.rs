@@ -1,8 +1,8 @@
 //! The command table. The toolbar, shortcuts, help dialog and presentation remote share it, so they stay consistent.
 
 use super::{
-    Action, AppState, CheckAction, DialogKind, Fate, Goal, Intent, LayoutChange, Page, Pointer,
-    PresentationAction, TimeChange,
+    AppState, CheckAction, DialogKind, Fate, Goal, Jump, LayoutChange, Location, Navigation, Page, Playback,
+    Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange,
 };
 use crate::scene::{Target, Verb};
 use crate::share::Route;
@@ -19,8 +19,8 @@ pub struct Command {
     pub shown: &'static str,
     /// Whether the command is available in a given state.
     enabled: fn(&AppState) -> bool,
-    /// Builds the intent for the focused target.
-    action: fn(Option<Target>, &KeyPress) -> Intent,
+    /// Builds the request for the focused target.
+    request: fn(Option<Target>, &KeyPress) -> Request,
 }
 
 /// A key press with its modifiers.
@@ -53,74 +53,76 @@ const fn command(
     keys: &'static [&'static str],
     shown: &'static str,
     enabled: fn(&AppState) -> bool,
-    action: fn(Option<Target>, &KeyPress) -> Intent,
+    request: fn(Option<Target>, &KeyPress) -> Request,
 ) -> Command {
-    Command { id, keys, shown, enabled, action }
+    Command { id, keys, shown, enabled, request }
 }
 
 const DIGITS: &[&str] = &["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// All commands, in help dialog order.
 static COMMANDS: &[Command] = &[
-    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", has_run, |_, _| Action::Step.into()),
-    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", has_run, |_, _| Action::Back.into()),
-    command("first", &["Home"], "Home", has_run, |_, _| Action::First.into()),
-    command("last", &["End"], "End", has_run, |_, _| Action::Last.into()),
-    command("play", &[" "], "Space", has_run, |_, _| Action::Play.into()),
+    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", has_run, |_, _| Playback::Step.into()),
+    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", has_run, |_, _| Jump::Back.into()),
+    command("first", &["Home"], "Home", has_run, |_, _| Jump::First.into()),
+    command("last", &["End"], "End", has_run, |_, _| Jump::Last.into()),
+    command("play", &[" "], "Space", has_run, |_, _| Playback::Play.into()),
     command("decide", &["Shift+ArrowRight"], "Shift →", has_run, |_, _| {
-        Action::RunTo(Goal::Decision).into()
+        Playback::RunTo(Goal::Decision).into()
     }),
-    command("previous-part", &["["], "[", is_lesson, |_, _| Action::PreviousPart.into()),
-    command("next-part", &["]"], "]", is_lesson, |_, _| Action::NextPart.into()),
-    command("faster", &["+", "="], "+", has_run, |_, _| Action::Faster.into()),
-    command("slower", &["-"], "−", has_run, |_, _| Action::Slower.into()),
+    command("previous-part", &["["], "[", is_lesson, |_, _| Jump::PreviousPart.into()),
+    command("next-part", &["]"], "]", is_lesson, |_, _| Jump::NextPart.into()),
+    command("faster", &["+", "="], "+", has_run, |_, _| Playback::Faster.into()),
+    command("slower", &["-"], "−", has_run, |_, _| Playback::Slower.into()),
     command("choose", DIGITS, "1 – 9", has_run, |_, press| {
-        Action::Choose(press.key.parse().unwrap_or(0)).into()
+        Simulation::Choose(press.key.parse().unwrap_or(0)).into()
     }),
     command("deliver-round", &["Shift+d"], "Shift D", has_run, |target, _| {
-        Intent::Round(Fate::Deliver, target)
+        Simulation::Round(Fate::Deliver, target).into()
     }),
-    command("drop-round", &["Shift+x"], "Shift X", has_run, |target, _| Intent::Round(Fate::Drop, target)),
+    command("drop-round", &["Shift+x"], "Shift X", has_run, |target, _| {
+        Simulation::Round(Fate::Drop, target).into()
+    }),
     command("step-size", &["m"], "M", has_run, |_, _| LayoutChange::ToggleStepSize.into()),
-    command("deliver", &["d"], "D", has_run, |target, _| Action::Act(Verb::Deliver, target).into()),
-    command("drop", &["x"], "X", has_run, |target, _| Action::Act(Verb::Drop, target).into()),
-    command("duplicate", &["u"], "U", has_run, |target, _| Action::Act(Verb::Duplicate, target).into()),
-    command("hold", &["h"], "H", has_run, |target, _| Action::Act(Verb::Hold, target).into()),
-    command("crash", &["c"], "C", has_run, |target, _| Action::Act(Verb::Crash, target).into()),
-    command("fire", &["t"], "T", has_run, |target, _| Action::Act(Verb::Fire, target).into()),
-    command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Action::Undo.into()),
-    command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Action::Redo.into()),
-    command("explore", &["e"], "E", is_lesson, |_, _| Action::Explore.into()),
-    command("return", &["r"], "R", can_return, |_, _| Action::Return.into()),
-    command("lessons", &["o"], "O", always, |_, _| Action::Go(Route::Home).into()),
-    command("search", &["/"], "/", is_home, |_, _| Action::AskToSearch.into()),
-    command("time", &["g"], "G", has_run, |_, _| Action::Time(TimeChange::Toggle).into()),
+    command("deliver", &["d"], "D", has_run, |target, _| Simulation::Act(Verb::Deliver, target).into()),
+    command("drop", &["x"], "X", has_run, |target, _| Simulation::Act(Verb::Drop, target).into()),
+    command("duplicate", &["u"], "U", has_run, |target, _| Simulation::Act(Verb::Duplicate, target).into()),
+    command("hold", &["h"], "H", has_run, |target, _| Simulation::Act(Verb::Hold, target).into()),
+    command("crash", &["c"], "C", has_run, |target, _| Simulation::Act(Verb::Crash, target).into()),
+    command("fire", &["t"], "T", has_run, |target, _| Simulation::Act(Verb::Fire, target).into()),
+    command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Playback::Undo.into()),
+    command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Playback::Redo.into()),
+    command("explore", &["e"], "E", is_lesson, |_, _| Navigation::Explore.into()),
+    command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),
+    command("lessons", &["o"], "O", always, |_, _| Navigation::Go(Location::Route(Route::Home)).into()),
+    command("search", &["/"], "/", is_home, |_, _| ViewChange::FocusSearch.into()),
+    command("time", &["g"], "G", has_run, |_, _| Request::Time(TimeChange::Toggle)),
     command("grid", &["j"], "J", has_run, |_, _| LayoutChange::ToggleGrid.into()),
     command("details", &["z"], "Z", has_run, |_, _| LayoutChange::ToggleDetails.into()),
-    command("table", &["a"], "A", has_run, |_, _| Action::Table.into()),
-    command("check", &["k"], "K", always, |_, _| Action::Check(CheckAction::Open).into()),
-    command("share", &["l"], "L", has_run, |_, _| Action::Toggle(DialogKind::Share).into()),
-    command("guess", &["q"], "Q", has_run, |_, _| Action::Guess.into()),
-    command("present", &["f"], "F", has_run, |_, _| Action::Hall(PresentationAction::Present).into()),
-    command("speaker", &["s"], "S", has_run, |_, _| Action::Hall(PresentationAction::Speaker).into()),
+    command("table", &["a"], "A", has_run, |_, _| ViewChange::ToggleTable.into()),
+    command("check", &["k"], "K", always, |_, _| Request::Check(CheckAction::Open)),
+    command("share", &["l"], "L", has_run, |_, _| ViewChange::ToggleDialog(DialogKind::Share).into()),
+    command("guess", &["q"], "Q", has_run, |_, _| Quiz::TogglePrediction.into()),
+    command("present", &["f"], "F", has_run, |_, _| Request::Presentation(PresentationAction::Present)),
+    command("speaker", &["s"], "S", has_run, |_, _| Request::Presentation(PresentationAction::Speaker)),
     command("view", &["v"], "V", shows_presentation, |_, _| {
-        Action::Hall(PresentationAction::NextView).into()
+        Request::Presentation(PresentationAction::NextView)
     }),
     command("blank", &["b", "."], "B  .", shows_presentation, |_, _| {
-        Action::Hall(PresentationAction::Blank).into()
+        Request::Presentation(PresentationAction::Blank)
     }),
     command("spotlight", &["w"], "W", shows_presentation, |_, _| {
-        Action::Hall(PresentationAction::Point(Pointer::Spotlight)).into()
+        Request::Presentation(PresentationAction::Point(Pointer::Spotlight))
     }),
     command("pen", &["i"], "I", shows_presentation, |_, _| {
-        Action::Hall(PresentationAction::Point(Pointer::Pen)).into()
+        Request::Presentation(PresentationAction::Point(Pointer::Pen))
     }),
     // A remote's "start slide show" button sends F5, which would reload the page during the presentation.
     command("stay", &["F5", "Shift+F5"], "F5", is_presented, |_, _| {
-        Action::Hall(PresentationAction::Stay).into()
+        Request::Presentation(PresentationAction::Stay)
     }),
-    command("help", &["?"], "?", always, |_, _| Action::Toggle(DialogKind::Help).into()),
-    command("close", &["Escape"], "Esc", always, |_, _| Action::Close.into()),
+    command("help", &["?"], "?", always, |_, _| ViewChange::ToggleDialog(DialogKind::Help).into()),
+    command("close", &["Escape"], "Esc", always, |_, _| ViewChange::Close.into()),
 ];
 
 fn always(_: &AppState) -> bool {
@@ -175,16 +177,8 @@ pub fn is_enabled(state: &AppState, id: &str) -> bool {
     COMMANDS.iter().any(|command| command.id == id && (command.enabled)(state))
 }
 
-/// Returns the action that a key press triggers for the focused target, if any.
-pub fn command_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Action> {
-    match intent_for(state, press, focused)? {
-        Intent::Action(action) => Some(action),
-        _ => None,
-    }
-}
-
-/// Like [`command_for`], including the commands that are not actions.
-pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Intent> {
+/// Returns the request that a key press triggers for the focused target, if any.
+pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Request> {
     if state.progress.lacks_letters && press.types_character() {
         return None;
     }
@@ -197,7 +191,7 @@ pub fn intent_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -
         return None;
     }
     let command = COMMANDS.iter().find(|command| command.keys.iter().any(|key| matches_key(key, press)))?;
-    (command.enabled)(state).then(|| (command.action)(focused, press))
+    (command.enabled)(state).then(|| (command.request)(focused, press))
 }
 
 fn matches_key(pattern: &str, press: &KeyPress) -> bool {

@@ -1,40 +1,40 @@
 //! The application logic: state, actions, the reducer and the command table. It depends on neither Yew nor the browser.
 //!
-//! Components send an [`Intent`] to a single reducer, which updates the [`AppState`]. The toolbar, shortcuts, help
+//! Components send a [`Request`] to a single reducer, which updates the [`AppState`]. The toolbar, shortcuts, help
 //! dialog and presentation remote share one command table.
 
-mod action;
 mod catalogue;
 mod checker;
 mod command;
-mod intent;
 mod lesson;
+mod location;
+mod navigation;
 mod playback;
 mod presentation;
 mod problem;
 mod reduce;
+mod request;
 mod sandbox;
 mod state;
 mod storage;
 mod view;
 mod worker;
 
-pub use action::Action;
 pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
 pub use catalogue::path::{PathLesson, learning_path};
 pub use catalogue::section::Section;
 #[cfg(feature = "ui")]
-pub(crate) use catalogue::{duel, home::SERVERS, section::redirect};
+pub(crate) use catalogue::{duel, home::SERVERS};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
-pub use command::{Command, KeyPress, command_for, commands, intent_for, is_enabled};
-pub use intent::{Fate, Intent};
+pub use command::{Command, KeyPress, commands, is_enabled, request_for};
 pub use lesson::cache::LessonCache;
 pub use lesson::course::Course;
 pub use lesson::editor::{Author, AuthorAction, merge_drafts};
 pub use lesson::page::LessonPage;
 pub use lesson::tour::TourStop;
+pub use location::Location;
 pub use playback::branches::RunsAction;
 pub use playback::goal::Goal;
 pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
@@ -42,6 +42,9 @@ pub use playback::session::Session;
 pub use presentation::report::{AudienceQuestion, Report};
 pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
 pub use problem::{Problem, warnings_of};
+pub use request::{
+    Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,
+};
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
 pub use sandbox::prediction::Guess;
 pub use state::{AppState, Kept, Page, Sandbox, first_sandbox};
@@ -68,3 +71,6 @@ pub use crate::compat::renamed::{
 };
 pub use checker::preset::preset_words;
 pub use checker::random::{random_failure_words, random_pass_words, random_search_words};
+
+pub use crate::compat::action::Action;
+pub use crate::compat::intent::{Intent, command_for, intent_for};

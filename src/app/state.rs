@@ -4,8 +4,8 @@
 //! sandbox run keeps the previous one for undo.
 
 use super::{
-    Author, Checker, Course, DialogKind, Guess, LessonCache, LessonPage, Locale, PresentationState, Problem,
-    Progress, RequestQueue, Saved, Session, TimeView,
+    Author, Checker, Course, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PresentationState,
+    Problem, Progress, RequestQueue, Saved, Section, Session, TimeView,
 };
 use crate::scene::{Marks, Size, Target, View};
 use crate::share::{Route, Run, default_cluster};
@@ -67,6 +67,16 @@ pub struct AppState {
     pub is_touring: bool,
     /// The preferred language.
     pub speech: Locale,
+}
+
+/// The fields that [`AppState`] cannot take, because released programs match it in full. Add new state here.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Extension {
+    /// The section that [`Page::Home`] shows.
+    pub section: Section,
+    pub layout: Layout,
+    /// The line of the error in the lesson editor, from 1.
+    pub draft_error_line: Option<usize>,
 }
 
 /// A page of the application.
@@ -179,8 +189,8 @@ impl Page {
 #[derive(Clone, Debug, Default)]
 pub struct Kept {
     pages: Vec<Page>,
-    /// The section that [`Page::Home`] shows.
-    pub(super) section: super::Section,
+    /// Reached through [`AppState::extension`].
+    extension: Extension,
 }
 
 impl Kept {
@@ -276,6 +286,14 @@ impl AppState {
         }
     }
 
+    pub(super) fn extension(&self) -> &Extension {
+        &self.kept.extension
+    }
+
+    pub(super) fn extension_mut(&mut self) -> &mut Extension {
+        &mut self.kept.extension
+    }
+
     /// The open run, if any.
     pub fn session(&self) -> Option<&Session> {
         self.page.session()
@@ -312,7 +330,7 @@ impl AppState {
         Marks { selected: self.session().and_then(|session| session.selection), lit: self.highlight }
     }
 
-    /// The current page's route.
+    /// The current page's route. Every section is [`Route::Home`]; [`AppState::location`] tells them apart.
     pub fn route(&self) -> Route {
         self.page.route()
     }

@@ -2,8 +2,8 @@
 //! change is harmless. `tests/protocol/synod/switches.rs` plays a failing run for each unsafe change and many passing
 //! runs for the others.
 
-use super::protocols::{checks, ladder, synod};
-use super::{Bounds, EXPERIMENTS, Goal, LOG_EXPERIMENTS, Property};
+use super::protocols::checks;
+use super::{Bounds, Goal, Property};
 use crate::protocol::{SettingError, Setup};
 use crate::sim::History;
 use std::rc::Rc;
@@ -46,6 +46,24 @@ pub struct Trouble {
     pub duplicates: u32,
 }
 
+/// A protocol's experiments.
+pub(crate) struct Experiments {
+    pub list: &'static [Experiment],
+    pub openings: &'static [Opening],
+    /// Returns the cluster that an experiment's settings change, if it is not the protocol's default.
+    pub cluster: fn(&Experiment) -> Option<Setup>,
+    /// Returns the property that a harmless change is checked against, or `None` for all properties.
+    pub property: fn(&Experiment) -> Option<Property>,
+}
+
+impl Experiments {
+    pub const NONE: Self = Experiments { list: &[], openings: &[], cluster: |_| None, property: |_| None };
+
+    fn of(protocol: &str) -> &'static Self {
+        Setup::usual(protocol).map_or(&Self::NONE, |setup| checks(&setup).experiments)
+    }
+}
+
 /// The prepared first steps of an experiment whose violation lies too deep to be searched from the start.
 pub(crate) struct Opening {
     /// The experiment's key.
@@ -66,13 +84,11 @@ impl Trouble {
 }
 
 impl Experiment {
-    /// Returns all experiments.
+    /// Returns all experiments, grouped by protocol.
     pub fn all() -> impl Iterator<Item = &'static Experiment> {
-        synod::experiments::MISCOUNTS
-            .iter()
-            .chain(&EXPERIMENTS)
-            .chain(&LOG_EXPERIMENTS)
-            .chain(&ladder::experiments::EXPERIMENTS)
+        let of =
+            |key: &'static str| Experiments::of(key).list.iter().filter(move |it| it.construction == key);
+        Setup::KEYS.into_iter().flat_map(of)
     }
 
     /// The catalogue key of the name.
@@ -93,11 +109,7 @@ impl Experiment {
     /// The search goal: the expected violation or, for a harmless change, a violation of agreement. `None` means all
     /// properties, which is affordable with one acceptor.
     pub fn goal(&self) -> Option<Goal> {
-        let choice = match self.construction {
-            "synod" => Some(Property::Agreement),
-            _ if self.settings.contains(&("acceptors", "1")) => None,
-            _ => Some(Property::SlotAgreement),
-        };
+        let choice = (Experiments::of(self.construction).property)(self);
         self.breaks.map(|damage| damage.property).or(choice).map(Goal::Breaks)
     }
 
@@ -133,7 +145,7 @@ impl Experiment {
     }
 
     fn opening(&self) -> Option<&'static Opening> {
-        ladder::experiments::OPENINGS.iter().find(|opening| opening.experiment == self.key)
+        Experiments::of(self.construction).openings.iter().find(|opening| opening.experiment == self.key)
     }
 
     /// Returns the experiment with this key.
@@ -144,10 +156,8 @@ impl Experiment {
     /// The cluster with the rule switched off. For single-decree Paxos it is minimal: two proposers, three acceptors
     /// and a learner only if needed.
     pub fn setup(&self) -> Result<Setup, SettingError> {
-        let mut setup = match self.construction {
-            "synod" => synod::experiments::cluster(self),
-            key => Setup::usual(key).ok_or(SettingError::Unknown)?,
-        };
+        let cluster = (Experiments::of(self.construction).cluster)(self);
+        let mut setup = cluster.or_else(|| Setup::usual(self.construction)).ok_or(SettingError::Unknown)?;
         for (key, value) in self.settings {
             setup.cluster_mut().set(key, value)?;
         }
@@ -170,13 +180,8 @@ impl Bounds {
         for (key, value) in setup.all_settings().into_iter().filter(|setting| !usual.contains(setting)) {
             // An experiment's last setting is the rule that it tests.
             let tests_rule = |experiment: &&Experiment| experiment.settings.last() == Some(&(key, &value));
-            let experiment = checks(setup)
-                .experiments
-                .iter()
-                .copied()
-                .flatten()
-                .filter(|it| it.breaks.is_some())
-                .find(tests_rule);
+            let experiment =
+                checks(setup).experiments.list.iter().filter(|it| it.breaks.is_some()).find(tests_rule);
             let storage = key.starts_with("keep-").then_some(Trouble::crashing(1));
             if let Some(trouble) = experiment.map(|experiment| experiment.trouble).or(storage) {
                 raise(&mut self.proposals, trouble.proposals.div_ceil(proposers));

@@ -21,7 +21,7 @@ pub use properties::standstill::{Lack, lack};
 pub use properties::{Property, Verdict, judge, properties};
 pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
 pub use protocols::synod::choosable::{Choosable, Prospect, choosable, missing_rule};
-pub use protocols::synod::experiments::EXPERIMENTS;
+pub(crate) use protocols::synod::experiments::LIST as SYNOD_EXPERIMENTS;
 pub use protocols::synod::idle::{Idle, idle_actions};
 pub use protocols::synod::reach::{
     Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, problem_sheet, reach,
@@ -46,3 +46,6 @@ pub use standard::StandardCheck;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::renamed::{BriefSearch, renumbered_print};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::EXPERIMENTS;

@@ -117,3 +117,11 @@ impl LessonCache {
 pub fn address_of_contents() -> String {
     "text/contents.txt".to_owned()
 }
+
+impl crate::app::Author {
+    /// The line of the error, from 1.
+    #[deprecated(note = "use `AppState::draft_error_line`")]
+    pub fn error_line(&self) -> Option<usize> {
+        self.mistake.split(':').next()?.parse().ok()
+    }
+}

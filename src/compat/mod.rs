@@ -1,7 +1,9 @@
 //! Deprecated aliases and thin wrappers for released names. Each is re-exported where it was released.
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 
+pub mod action;
 pub mod app;
+pub mod intent;
 pub mod lesson;
 pub mod quiz;
 pub mod renamed;
@@ -17,3 +19,8 @@ pub fn sort_by<T>(items: &mut Vec<T>, compare: impl Fn(&T, &T) -> std::cmp::Orde
 /// A request that the worker ignores.
 #[deprecated(note = "drop the `Job` to stop a search")]
 pub const STOP: &str = "stop";
+
+/// The single-decree experiments, except the first three.
+#[deprecated(note = "use `Experiment::all`")]
+pub const EXPERIMENTS: [crate::check::Experiment; 21] =
+    *crate::check::SYNOD_EXPERIMENTS.split_at(3).1.first_chunk().expect("experiments are only appended");

@@ -1,6 +1,8 @@
 //! Formats lesson results and deck coverage for the command line.
 
-use super::{Item, Lesson, LessonError, Order, Part, SceneKind, examine, library, parse, scenes};
+use super::library;
+use super::parse;
+use super::{Item, Lesson, LessonError, Order, Part, SceneKind, examine, scenes};
 use crate::text::{Arg, say};
 
 /// A report for the command line.

@@ -6,7 +6,8 @@ use super::{Numbering, Setup, synod};
 use strum::VariantArray;
 
 /// An incorrect rule from a released version.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub(crate) enum Erratum {
     /// The ladder: an accept or a resend replaces the command of an executed slot.
     OverwrittenSlots,
@@ -23,13 +24,7 @@ pub(crate) enum Erratum {
 impl Erratum {
     /// The key of the erratum's description in the text catalogue, without the `erratum-` prefix.
     pub fn key(self) -> &'static str {
-        match self {
-            Erratum::OverwrittenSlots => "overwritten-slots",
-            Erratum::StaleReports => "stale-reports",
-            Erratum::MergedCommands => "merged-commands",
-            Erratum::SharedBallots => "shared-ballots",
-            Erratum::ListedRanks => "listed-ranks",
-        }
+        self.into()
     }
 
     /// The key and value of the setting that enables the erratum.

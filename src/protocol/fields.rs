@@ -14,7 +14,8 @@ pub struct Field {
 }
 
 /// The name of a field. A lesson displays it in its deck's terminology.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum FieldKey {
     /// The value that a proposer wants to have chosen.
     Wants,
@@ -160,53 +161,7 @@ impl FieldKey {
 
     /// The field's key in the text catalogue.
     pub fn key(self) -> &'static str {
-        match self {
-            FieldKey::Wants => "wants",
-            FieldKey::Number => "number",
-            FieldKey::Phase => "phase",
-            FieldKey::Promises => "promises",
-            FieldKey::Reported => "reported",
-            FieldKey::Proposing => "proposing",
-            FieldKey::Acceptances => "acceptances",
-            FieldKey::Promised => "promised",
-            FieldKey::Accepted => "accepted",
-            FieldKey::Votes => "votes",
-            FieldKey::Learned => "learned",
-            FieldKey::Answers => "answers",
-            FieldKey::Found => "found",
-            FieldKey::State => "state",
-            FieldKey::Log => "log",
-            FieldKey::Vote => "vote",
-            FieldKey::YesVotes => "yes-votes",
-            FieldKey::Acks => "acks",
-            FieldKey::Undecided => "undecided",
-            FieldKey::Leads => "leads",
-            FieldKey::Silence => "silence",
-            FieldKey::Balance => "balance",
-            FieldKey::Executed => "executed",
-            FieldKey::Round => "round",
-            FieldKey::Sigma => "sigma",
-            FieldKey::Pending => "pending",
-            FieldKey::Queue => "queue",
-            FieldKey::Slots => "slots",
-            FieldKey::Learns => "learns",
-            FieldKey::Commits => "commits",
-            FieldKey::Resend => "resend",
-            FieldKey::WaitsFor => "waits-for",
-            FieldKey::Seen => "seen",
-            FieldKey::Pvalues => "pvalues",
-            FieldKey::Proposals => "proposals",
-            FieldKey::Scout => "scout",
-            FieldKey::Commanders => "commanders",
-            FieldKey::SlotIn => "slot-in",
-            FieldKey::SlotOut => "slot-out",
-            FieldKey::Requests => "requests",
-            FieldKey::Decisions => "decisions",
-            FieldKey::Store => "store",
-            FieldKey::Configuration => "configuration",
-            FieldKey::Collected => "collected",
-            FieldKey::Results => "results",
-        }
+        self.into()
     }
 }
 

@@ -17,7 +17,8 @@ impl NodeId {
 }
 
 /// A node's role. A protocol may give one node several of these duties; the role names the main one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Role {
     /// Sends prepare and accept (Paxos Made Simple §2.2).
     Proposer,
@@ -55,17 +56,7 @@ impl Role {
 
     /// The role's key in style sheets and, after `role-`, in the text catalogue.
     pub fn key(self) -> &'static str {
-        match self {
-            Role::Proposer => "proposer",
-            Role::Acceptor => "acceptor",
-            Role::Learner => "learner",
-            Role::Server => "server",
-            Role::Coordinator => "coordinator",
-            Role::Participant => "participant",
-            Role::Replica => "replica",
-            Role::Leader => "leader",
-            Role::Client => "client",
-        }
+        self.into()
     }
 
     /// The plural of the role's key, used as a variable name in traces.

@@ -1,7 +1,8 @@
 //! Named node states and transaction outcomes.
 
 /// A named node state: a state of atomic commitment (Gray; Skeen), or a ladder server's role (Meling).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum NodeState {
     /// The initial state.
     Init,
@@ -10,6 +11,7 @@ pub enum NodeState {
     /// A participant has voted yes and may not decide alone.
     Ready,
     /// The node knows that all participants voted yes, but others may not know yet (three-phase commit).
+    #[strum(serialize = "precommit")]
     PreCommit,
     /// The transaction has committed.
     Commit,
@@ -39,17 +41,7 @@ impl NodeState {
 
     /// The state's key in the text catalogue, without the `state-` prefix.
     pub fn key(self) -> &'static str {
-        match self {
-            NodeState::Init => "init",
-            NodeState::Wait => "wait",
-            NodeState::Ready => "ready",
-            NodeState::PreCommit => "precommit",
-            NodeState::Commit => "commit",
-            NodeState::Abort => "abort",
-            NodeState::Follower => "follower",
-            NodeState::Leader => "leader",
-            NodeState::Alone => "alone",
-        }
+        self.into()
     }
 
     /// The outcome, if this is a final state.

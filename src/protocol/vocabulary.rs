@@ -3,7 +3,8 @@
 use super::{Ballot, NodeId, NodeState, Proposal, Sequence, Value};
 
 /// The kind of a message. The interface uses only kinds, never a protocol's own message type.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum MessageKind {
     /// Phase 1a: asks for a promise.
     Prepare,
@@ -83,31 +84,7 @@ impl MessageKind {
 
     /// The kind's key in the text catalogue, in styles and in lessons.
     pub fn key(self) -> &'static str {
-        match self {
-            MessageKind::Prepare => "prepare",
-            MessageKind::Promise => "promise",
-            MessageKind::Accept => "accept",
-            MessageKind::Accepted => "accepted",
-            MessageKind::Success => "success",
-            MessageKind::Reject => "reject",
-            MessageKind::Check => "check",
-            MessageKind::Found => "found",
-            MessageKind::CanCommit => "can-commit",
-            MessageKind::Vote => "vote",
-            MessageKind::PreCommit => "pre-commit",
-            MessageKind::Ack => "ack",
-            MessageKind::Commit => "commit",
-            MessageKind::Abort => "abort",
-            MessageKind::Inquire => "inquire",
-            MessageKind::State => "state",
-            MessageKind::Heartbeat => "heartbeat",
-            MessageKind::Forward => "forward",
-            MessageKind::Learn => "learn",
-            MessageKind::Request => "request",
-            MessageKind::Reply => "reply",
-            MessageKind::Propose => "propose",
-            MessageKind::Collect => "collect",
-        }
+        self.into()
     }
 
     /// Whether the message is a reply, and so concerns its receiver's request.
@@ -170,7 +147,8 @@ pub enum Act {
 }
 
 /// A timer that a node may have running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Timer {
     /// A proposer times out and prepares a higher ballot.
     Retry,
@@ -196,18 +174,13 @@ impl Timer {
 
     /// The timer's key in the text catalogue and in lessons.
     pub fn key(self) -> &'static str {
-        match self {
-            Timer::Retry => "retry",
-            Timer::Timeout => "timeout",
-            Timer::Heartbeat => "heartbeat",
-            Timer::Retransmit => "retransmit",
-            Timer::Detector => "detector",
-        }
+        self.into()
     }
 }
 
 /// The phase of a proposer's current proposal.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Phase {
     /// No proposal is in progress.
     #[default]
@@ -223,12 +196,7 @@ pub enum Phase {
 impl Phase {
     /// The phase's key in the text catalogue.
     pub fn key(self) -> &'static str {
-        match self {
-            Phase::Idle => "idle",
-            Phase::Preparing => "preparing",
-            Phase::Accepting => "accepting",
-            Phase::Chosen => "chosen",
-        }
+        self.into()
     }
 }
 

@@ -180,7 +180,8 @@ pub(super) fn distance(from: Point, to: Point) -> f32 {
 }
 
 /// The delivery state that a message's line shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Course {
     /// Delivered.
     Done,
@@ -197,18 +198,13 @@ pub enum Course {
 impl Course {
     /// The name used in style sheets.
     pub fn key(self) -> &'static str {
-        match self {
-            Course::Done => "done",
-            Course::Pending => "pending",
-            Course::Held => "held",
-            Course::Lost => "lost",
-            Course::Tip => "tip",
-        }
+        self.into()
     }
 }
 
 /// The kind of a local event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Sign {
     /// The node crashed.
     Crash,
@@ -225,12 +221,6 @@ pub enum Sign {
 impl Sign {
     /// The name used in style sheets.
     pub fn key(self) -> &'static str {
-        match self {
-            Sign::Crash => "crash",
-            Sign::Restart => "restart",
-            Sign::Timer => "timer",
-            Sign::Act => "act",
-            Sign::Learned => "learned",
-        }
+        self.into()
     }
 }

@@ -1,9 +1,10 @@
 //! Lesson figures that are independent of a run: quorum intersection, fault tolerance and message flow.
 
 use super::drawing::{Anchor, Course, Drawing, Ink, Part, Shape};
+use super::protocols::depiction;
 use super::stage::place::{Point, Rect};
 use super::{Size, node_slot};
-use crate::protocol::{MessageKind, NodeId, Role, synod::Learning};
+use crate::protocol::{MessageKind, NodeId, Role};
 use crate::text::{Arg, Notation, say};
 
 /// A figure with a short text description.
@@ -161,11 +162,8 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
         ],
     );
     let mut height = 154.0_f32;
-    if let Some(config) = setup.apart().filter(|config| !config.learners.is_empty()) {
-        let (kind, from, y) = match config.learning {
-            Learning::Direct => (MessageKind::Accepted, acceptors, 95.0),
-            Learning::ViaProposer => (MessageKind::Success, proposers, 170.0),
-        };
+    if let Some(kind) = depiction(setup).style().learner_message {
+        let (from, y) = if kind == MessageKind::Accepted { (acceptors, 95.0) } else { (proposers, 170.0) };
         pen.arrow(kind, name(kind), from, learners, y);
         height = height.max(y + 10.0);
         let args = [("learners", names(Role::Learner)), ("told", name(kind).into())];

@@ -82,7 +82,8 @@ impl Event {
 }
 
 /// The reason why an event is not enabled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum NotEnabled {
     /// The cluster has no such node.
     #[error("no such node")]
@@ -137,23 +138,6 @@ pub enum NotEnabled {
 impl NotEnabled {
     /// The reason's key in the text catalogue.
     pub fn key(self) -> &'static str {
-        match self {
-            NotEnabled::NoSuchNode => "no-such-node",
-            NotEnabled::NoSuchMessage => "no-such-message",
-            NotEnabled::NodeIsDown => "node-is-down",
-            NotEnabled::NodeIsUp => "node-is-up",
-            NotEnabled::ActNotAllowed => "act-not-allowed",
-            NotEnabled::TakesNoRequests => "takes-no-requests",
-            NotEnabled::BadValue => "bad-value",
-            NotEnabled::NoVote => "no-vote",
-            NotEnabled::TimerNotSet => "timer-not-set",
-            NotEnabled::NoSuchLink => "no-such-link",
-            NotEnabled::LinkIsCut => "link-is-cut",
-            NotEnabled::LinkIsWhole => "link-is-whole",
-            NotEnabled::NothingIsCut => "nothing-is-cut",
-            NotEnabled::IsHeld => "is-held",
-            NotEnabled::IsNotHeld => "is-not-held",
-            NotEnabled::BadGroups => "bad-groups",
-        }
+        self.into()
     }
 }

@@ -26,11 +26,6 @@ pub enum Begun {
 
 /// Handles a request, either by answering it at once or by starting a job.
 pub fn begin(request: &str) -> Begun {
-    begin_with(request, answer)
-}
-
-/// Starts a search, and passes any other request to `answer`.
-pub(crate) fn begin_with(request: &str, answer: fn(&str) -> Option<String>) -> Begun {
     if apply_locale(request) {
         return Begun::Answered(None);
     }

@@ -2,15 +2,15 @@
 
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
-use crate::app::{Action, AppState, DialogKind, LayoutChange, LocaleSource, Page};
+use crate::app::{AppState, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange};
 use crate::text::spoken;
-use crate::ui::components::announcement::LiveRegion;
-use crate::ui::components::banner::Banner;
-use crate::ui::components::help::HelpDialog;
-use crate::ui::components::offline::update_note;
-use crate::ui::components::problem::problem_bar;
-use crate::ui::components::share::ShareDialog;
-use crate::ui::components::tour::TourHint;
+use crate::ui::components::shell::announcement::LiveRegion;
+use crate::ui::components::shell::banner::Banner;
+use crate::ui::components::shell::help::HelpDialog;
+use crate::ui::components::shell::offline::update_note;
+use crate::ui::components::shell::problem::problem_bar;
+use crate::ui::components::shell::share::ShareDialog;
+use crate::ui::components::shell::tour::TourHint;
 use crate::ui::hooks::address::{open_current_url, use_address};
 use crate::ui::hooks::deferred::use_deferred;
 use crate::ui::hooks::focus::{use_focus_rescue, use_heading_focus};
@@ -25,7 +25,7 @@ use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::print::printable_lesson;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
-use crate::ui::platform::{browser, storage};
+use crate::ui::platform::{document, dom, saved, storage, url};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -48,28 +48,28 @@ pub fn App() -> Html {
     use_focus_rescue(&store.0);
     use_heading_focus(Some(page_identity(&store.0)), store.0.tour().is_some());
     let is_rapid = use_rapid_steps(store.0.session().map(|session| session.history.cursor()));
-    use_effect_with(is_rapid, |is_rapid| browser::set_root_attr("data-rush", is_rapid.then_some("true")));
+    use_effect_with(is_rapid, |is_rapid| document::set_root_attr("data-rush", is_rapid.then_some("true")));
     use_effect_with(store.0.asked_to_search, |asked| {
         if *asked > 0 {
-            browser::focus_first(".search input");
-            browser::select_field(".search input");
+            dom::focus_first(".search input");
+            dom::select_field(".search input");
         }
     });
     let state = &store.0;
     let theme = state.progress.theme;
     use_effect_with((theme, title(state), spoken()), |(theme, title, _)| {
-        browser::update_document(*theme, title)
+        document::update_document(*theme, title);
     });
     use_effect_with(state.speech, |speech| {
         if speech.by == LocaleSource::Person {
-            browser::save_language(speech.wanted);
+            saved::save_language(speech.wanted);
         }
     });
-    use_effect_with(state.progress.clone(), browser::save_progress);
+    use_effect_with(state.progress.clone(), saved::save_progress);
     let draft_warning = use_drafts(state, &dispatch);
     use_effect_with(state.tab_state(), |tab| save_tab(tab));
     use_effect_with(state.progress.lacks_letters, |lacks| {
-        browser::set_root_attr("data-letters", lacks.then_some("off"));
+        document::set_root_attr("data-letters", lacks.then_some("off"));
     });
     use_effect_with(state.layout().preferences, |preferences| {
         storage::save(LAYOUT_KEY, &serde_json::json!(preferences).to_string(), |here, _, _| here.to_owned());
@@ -108,25 +108,25 @@ pub fn App() -> Html {
 }
 
 fn initial_state() -> Store {
-    let mut state = AppState::new(browser::load_progress());
-    state.author.kept = Rc::from(browser::load_drafts());
-    if let Some(saved) = browser::load_runs() {
+    let mut state = AppState::new(saved::load_progress());
+    state.author.kept = Rc::from(saved::load_drafts());
+    if let Some(saved) = saved::load_runs() {
         state.take_up(&saved);
     }
-    match browser::load_language() {
-        Some(tag) => state.reduce(Action::Speak(tag, LocaleSource::Person)),
+    match saved::load_language() {
+        Some(tag) => state.handle(PreferenceChange::Language(tag, LocaleSource::Person)),
         // Apply the most preferred language last, so that it wins.
         None => {
-            for tag in browser::languages().into_iter().rev() {
-                state.reduce(Action::Speak(tag, LocaleSource::Browser));
+            for tag in document::languages().into_iter().rev() {
+                state.handle(PreferenceChange::Language(tag, LocaleSource::Browser));
             }
         }
     }
-    state.apply(LayoutChange::Restore(serde_json::from_str(&storage::load(LAYOUT_KEY)).unwrap_or_default()));
+    state.handle(LayoutChange::Restore(serde_json::from_str(&storage::load(LAYOUT_KEY)).unwrap_or_default()));
     if let Some(action) = initial_mode() {
-        state.reduce(action);
+        state.handle(action);
     }
-    open_current_url(|action| state.reduce(action));
+    open_current_url(|action| state.handle(action));
     state.restore_tab(&load_tab());
     Store(Rc::new(state))
 }
@@ -162,7 +162,7 @@ fn dialog_html(state: &Store) -> Html {
                 && !address.starts_with("#/lesson/own/");
             let link =
                 if is_lesson { Ok(address) } else { session.link().map(|hash| state.in_language(hash)) }
-                    .map(|hash| [browser::address_without_hash(), hash].concat());
+                    .map(|hash| [url::address_without_hash(), hash].concat());
             let code = link.as_ref().ok().and_then(|link| state.errands.code(link).cloned());
             let (preparing, problem) = (state.errands.words(), state.problem.clone());
             html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }

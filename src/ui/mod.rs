@@ -14,6 +14,6 @@ mod titles;
 
 /// Mounts the page.
 pub fn start() {
-    components::problem::install_panic_card();
+    components::shell::problem::install_panic_card();
     yew::Renderer::<app::App>::new().render();
 }

@@ -1,6 +1,6 @@
 //! Holds the application state in Yew and lets components dispatch to the reducer.
 
-use crate::app::{AppState, Intent};
+use crate::app::{AppState, Request};
 use crate::scene::Target;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -25,11 +25,11 @@ impl Deref for Store {
 }
 
 impl Reducible for Store {
-    type Action = Intent;
+    type Action = Request;
 
-    fn reduce(self: Rc<Self>, intent: Intent) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, request: Request) -> Rc<Self> {
         let mut next = AppState::clone(&self.0);
-        next.apply(intent);
+        next.handle(request);
         Rc::new(Self(Rc::new(next)))
     }
 }
@@ -45,8 +45,8 @@ pub struct StateProps {
 pub struct Dispatch(pub UseReducerDispatcher<Store>);
 
 impl Dispatch {
-    pub fn dispatch(&self, intent: impl Into<Intent>) {
-        self.0.dispatch(intent.into());
+    pub fn dispatch(&self, request: impl Into<Request>) {
+        self.0.dispatch(request.into());
     }
 }
 
@@ -65,10 +65,10 @@ pub fn use_language() {
     use_context::<Language>();
 }
 
-/// Returns a callback that dispatches this intent.
-pub fn send<E>(dispatch: &Dispatch, intent: impl Into<Intent>) -> Callback<E> {
-    let (dispatch, intent) = (dispatch.clone(), intent.into());
-    Callback::from(move |_| dispatch.dispatch(intent.clone()))
+/// Returns a callback that dispatches this request.
+pub fn send<E>(dispatch: &Dispatch, request: impl Into<Request>) -> Callback<E> {
+    let (dispatch, request) = (dispatch.clone(), request.into());
+    Callback::from(move |_| dispatch.dispatch(request.clone()))
 }
 
 /// Formats a target as an attribute value, such as `m12`, `n3` or `l0-4`.

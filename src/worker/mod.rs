@@ -1,8 +1,8 @@
 //! Runs the requests of [`crate::tools`] in a Web Worker, or on the page's thread if no worker can start.
 //!
-//! `static/worker.js` instantiates the search module (`main.rs`) for a search, and otherwise the page's own module.
+//! `static/worker.js` instantiates the page's own module in the worker.
 
-use crate::tools::{BUILD, Begun, Job, Reply, answer, begin_with, write_reply};
+use crate::tools::{BUILD, Begun, Job, Reply, begin, write_reply};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
@@ -10,24 +10,18 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
+/// Equivalent to [`start`].
+#[deprecated(note = "use `start`")]
+pub fn start_search() {
+    start();
+}
+
 /// Starts answering the page. Call this in a worker.
 pub fn start() {
-    listen(answer);
-}
-
-/// Like [`start`], but only for searches, so that the linker can leave out the rest.
-pub fn start_search() {
-    listen(|_| None);
-}
-
-/// Handles a request that is not a search.
-type Answer = fn(&str) -> Option<String>;
-
-fn listen(answer: Answer) {
     console_error_panic_hook::set_once();
     let scope = || js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>();
     let send = move |reply: &str| scope().post_message(&reply.into()).expect("a string can be posted");
-    let runner = Runner::new(100.0, answer, send);
+    let runner = Runner::new(100.0, send);
     EventListener::new(&scope(), "message", move |event| {
         runner.handle(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
     })
@@ -38,17 +32,16 @@ fn listen(answer: Answer) {
 /// Answers requests. A search runs in time slices, and ends when the runner is dropped.
 pub(crate) struct Runner {
     slice_ms: f64,
-    answer: Answer,
     send: Box<dyn Fn(&str)>,
 }
 
 impl Runner {
-    pub fn new(slice_ms: f64, answer: Answer, send: impl Fn(&str) + 'static) -> Rc<Self> {
-        Rc::new(Runner { slice_ms, answer, send: Box::new(send) })
+    pub fn new(slice_ms: f64, send: impl Fn(&str) + 'static) -> Rc<Self> {
+        Rc::new(Runner { slice_ms, send: Box::new(send) })
     }
 
     pub fn handle(self: &Rc<Self>, request: &str) {
-        match begin_with(request, self.answer) {
+        match begin(request) {
             Begun::Answered(Some(reply)) => (self.send)(&reply),
             Begun::Answered(None) => {}
             Begun::Job(job) => self.run_slice(job, Date::now()),

@@ -1,7 +1,7 @@
 //! The model checker in the page: its requests to the worker, the reports, and their effect on the run.
 
 use paxoscope::app::{Action, AppState, CheckAction, Page, Problem, Progress};
-use paxoscope::check::{EXPERIMENTS, LOG_EXPERIMENTS};
+use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::share::{Route, default_cluster, parse_packed, write_packed};
@@ -287,7 +287,7 @@ fn counterexample_for_a_closed_run_opens_as_a_new_run() {
 /// A search request carries a packed run, which must preserve the disabled rules.
 #[test]
 fn disabled_rule_is_disabled_in_the_search() {
-    for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
+    for experiment in Experiment::all() {
         let mut state = AppState::new(Progress::default());
         act(&mut state, CheckAction::Try(experiment.key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
@@ -321,7 +321,7 @@ fn experiment_verdict_follows_from_its_disabled_rule() {
 
 #[test]
 fn experiment_sets_its_cluster_bounds_and_goal() {
-    for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
+    for experiment in Experiment::all() {
         let mut state = AppState::new(Progress::default());
         state.reduce(Action::Check(CheckAction::Try(experiment.key)));
         assert_eq!(state.problem, None, "{}", experiment.key);

@@ -16,5 +16,7 @@ mod tour;
 mod tab;
 mod verdicts;
 mod layout;
+mod location;
+mod monkey;
 mod rounds;
 mod long_runs;

@@ -4,7 +4,7 @@ use super::checking::{act, serve};
 use super::presentation::opened;
 use crate::common::Run;
 use paxoscope::app::{Action, AppState, CheckAction, goals};
-use paxoscope::check::{Bounds, EXPERIMENTS, Goal, LOG_EXPERIMENTS, Property, properties};
+use paxoscope::check::{Bounds, Experiment, Goal, Property, properties};
 use paxoscope::protocol::{Act, NodeId, Setup};
 use paxoscope::scene::changed_rules;
 use paxoscope::share::default_cluster;
@@ -56,7 +56,7 @@ fn search_continues_from_p2c_to_two_chosen_values() {
 
 #[test]
 fn every_harmful_change_of_rules_is_named() {
-    for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS).filter(|it| it.breaks.is_some()) {
+    for experiment in Experiment::all().filter(|it| it.breaks.is_some()) {
         let named = changed_rules(&experiment.setup().expect("a cluster"));
         assert!(!named.is_empty() && !named.contains('['), "{:?}: {named}", experiment.settings);
     }

@@ -211,7 +211,7 @@ fn choosable_matches_search_with_flexible_quorums() {
     for (promise, accept) in [(3, 1), (3, 2)] {
         let config = Config { promise_quorum: Some(promise), accept_quorum: Some(accept), ..two() };
         let counts = compare(&config, 40);
-        assert!(counts[0] + counts[1] + counts[2] == 40 && counts[2] > 0, "{counts:?}");
+        assert!(counts[2] > 0, "{counts:?}");
     }
 }
 

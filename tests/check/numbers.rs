@@ -2,9 +2,8 @@
 
 use crate::common::pmmc::cluster;
 use crate::common::rungs::with_requests;
-use paxoscope::check::{
-    Bounds, EXPERIMENTS, Experiment, Goal, Limit, Outcome, Property, Search, judge, properties,
-};
+use crate::common::search::synod_experiments;
+use paxoscope::check::{Bounds, Experiment, Goal, Limit, Outcome, Property, Search, judge, properties};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::sim::{RandomSchedule, World};
@@ -68,11 +67,11 @@ fn unexplained(world: &World, seeds: u64) -> (u32, u32) {
     (violations, unexplained)
 }
 
-/// The two properties imply agreement, whichever rule is disabled. `sim/issued.rs` has the proof.
+/// The two properties imply agreement, whichever rule is disabled. `sim/ledger/issued.rs` has the proof.
 #[test]
 fn ballot_properties_imply_agreement() {
     let mut violations = 0;
-    for experiment in &EXPERIMENTS {
+    for experiment in synod_experiments() {
         let (count, unexplained) = unexplained(&start(experiment), 400);
         assert_eq!(unexplained, 0, "{}", experiment.key);
         violations += count;

@@ -185,3 +185,8 @@ pub fn first_seed(
         is_found(&world)
     })
 }
+
+/// Returns the experiments of single-decree Paxos.
+pub fn synod_experiments() -> impl Iterator<Item = &'static paxoscope::check::Experiment> {
+    paxoscope::check::Experiment::all().filter(|experiment| experiment.construction == "synod")
+}

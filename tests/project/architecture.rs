@@ -1,6 +1,7 @@
 //! Enforces the import rules and the pure core that ARCHITECTURE.md describes.
 
 use crate::common::source::{File, code, code_and_literals, files, has_word};
+use std::collections::BTreeMap;
 
 /// The layers in order, each with the layers it may import.
 const LAYERS: [(&str, &[&str]); 13] = [
@@ -82,8 +83,8 @@ fn violations(file: &File) -> Vec<String> {
         for word in IMPURE.iter().filter(|word| has_word(line, word)) {
             report(&format!("{word} is not allowed in the core"));
         }
-        if has_word(line, "rand_chacha") && inside != "sim/random.rs" {
-            report("randomness must come from sim/random.rs");
+        if has_word(line, "rand_chacha") && inside != "sim/schedule/random.rs" {
+            report("randomness must come from sim/schedule/random.rs");
         }
     }
     violations
@@ -138,11 +139,49 @@ fn browser_layers_have_no_native_tests() {
 }
 
 #[test]
-fn every_layer_comes_after_its_imports() {
+fn architecture_document_lists_the_enforced_imports() {
+    let document = include_str!("../../ARCHITECTURE.md");
     for (at, (layer, allowed)) in LAYERS.iter().enumerate() {
-        let before: Vec<&str> = LAYERS[..at].iter().map(|(name, _)| *name).collect();
-        assert!(allowed.iter().all(|name| before.contains(name)), "{layer}");
+        let row = document.lines().find(|line| line.starts_with(&format!("| `{layer}` |"))).expect(layer);
+        let cell = row.split('|').nth(3).expect("a third column").trim();
+        let named: Vec<&str> = cell.split('`').skip(1).step_by(2).collect();
+        let earlier = LAYERS[..at].iter().map(|(name, _)| *name);
+        let documented: Vec<&str> =
+            earlier.filter(|name| named.contains(name) != cell.starts_with("all above")).collect();
+        assert_eq!(documented, *allowed, "{layer}");
     }
+}
+
+/// Returns the modules in a folder that are part of an import cycle or depend on one.
+fn cyclic_modules(folder: &str, files: &[File]) -> Vec<String> {
+    let module = |file: &File| file.path[folder.len() + 1..].split(['/', '.']).next().unwrap().to_owned();
+    let mut imports = BTreeMap::<String, String>::new();
+    for file in files.iter().filter(|file| module(file) != "mod") {
+        let code = code(&file.text);
+        let uses = code.split(';').filter(|item| item.trim_start().starts_with("use "));
+        imports.entry(module(file)).or_default().extend(uses.map(|item| format!("{item};")));
+    }
+    loop {
+        let is_leaf = |(name, uses): &(&String, &String)| {
+            !imports.keys().any(|other| other != *name && has_word(uses, other))
+        };
+        let Some((leaf, _)) = imports.iter().find(is_leaf) else { return imports.into_keys().collect() };
+        imports.remove(&leaf.clone());
+    }
+}
+
+#[test]
+fn scripts_and_searches_have_no_import_cycles() {
+    for folder in ["src/lesson/script", "src/check/search"] {
+        assert_eq!(cyclic_modules(folder, &files(&[folder], &[".rs"])), [""; 0], "{folder}");
+    }
+}
+
+#[test]
+fn import_cycle_is_detected() {
+    let files = [("a", "use super::b::B;"), ("b", "use super::{a, c};"), ("c", "use std::fmt;")]
+        .map(|(name, text)| File { path: format!("src/{name}.rs"), text: text.to_owned() });
+    assert_eq!(cyclic_modules("src", &files), ["a", "b"]);
 }
 
 #[test]
@@ -207,8 +246,8 @@ fn scanner_detects_violations() {
         ("src/app/state.rs", "use yew::prelude::*;"),
         ("src/scene/mod.rs", "let window = web_sys::window();"),
         ("src/share/mod.rs", "gloo_timers::callback();"),
-        ("src/sim/random.rs", "use std::time::Duration;"),
-        ("src/sim/random.rs", "let now = Instant::now();"),
+        ("src/sim/schedule/random.rs", "use std::time::Duration;"),
+        ("src/sim/schedule/random.rs", "let now = Instant::now();"),
         ("src/lesson/run.rs", "println!(\"{x}\");"),
         ("src/lesson/run.rs", "log::info!(\"\");"),
         ("src/app/mod.rs", "std::thread::sleep(d);"),
@@ -236,7 +275,7 @@ fn scanner_accepts_allowed_code() {
         ("src/main.rs", "wasm_bindgen::f();"),
         ("src/app/state.rs", "let catalogue = 1; let yewish = 2; let dialog = 3;"),
         ("src/text/catalogue.rs", "thread_local! { static A: u8 = 0; }"),
-        ("src/sim/random.rs", "use rand_chacha::ChaCha8Rng;"),
+        ("src/sim/schedule/random.rs", "use rand_chacha::ChaCha8Rng;"),
     ] {
         assert_eq!(check(path, text), 0, "{path}: {text}");
     }

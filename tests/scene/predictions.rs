@@ -1,7 +1,7 @@
 //! Tests the generated questions about the next step: the correct answer matches the simulator, and the others do not.
 
+use crate::common::search::synod_experiments;
 use paxoscope::app::{Action, AppState, Problem, Progress};
-use paxoscope::check::EXPERIMENTS;
 use paxoscope::lesson::{library, run};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
@@ -52,7 +52,7 @@ fn answer_that_ignores_a_safety_rule_explains_the_violation() {
         found
     };
     let mut tried = 0;
-    for experiment in EXPERIMENTS.iter().filter(|experiment| !experiment.shares_numbers) {
+    for experiment in synod_experiments().filter(|experiment| !experiment.shares_numbers) {
         let [(rule, option)] = experiment.settings else { continue };
         // A forgotten ballot violates safety only if an old message is duplicated.
         if Config::rule_options(rule).is_empty() || experiment.key == "forgotten-unrepeated" {

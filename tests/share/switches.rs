@@ -1,6 +1,6 @@
 //! A disabled rule stays disabled in addresses, links, files and browser storage.
 
-use paxoscope::check::{EXPERIMENTS, LOG_EXPERIMENTS};
+use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::{Config, Switch};
 use paxoscope::share::{
@@ -65,7 +65,7 @@ fn all_switches_round_trip_together() {
 
 #[test]
 fn every_experiment_round_trips() {
-    for experiment in EXPERIMENTS.iter().chain(&LOG_EXPERIMENTS) {
+    for experiment in Experiment::all() {
         assert_round_trips(&experiment.setup().expect("valid settings"));
     }
 }

@@ -225,7 +225,7 @@ fn messages_arrive_even_if_always_duplicated() {
     }
 }
 
-/// The latency distributions are tested in `sim/random.rs`.
+/// The latency distributions are tested in `sim/schedule/random.rs`.
 #[test]
 fn fixed_latency_preserves_send_order() {
     let fixed = RandomSchedule { latency: Latency::Fixed, latency_max: 9, ..RandomSchedule::calm(1) };

@@ -171,14 +171,8 @@ fn history_up_to_the_cursor_keeps_its_names() {
 #[test]
 fn undoing_everything_restores_the_tree() {
     let mut history = history();
-    let mut trees = Vec::new();
-    let tree = |history: &History| {
-        let ids = (0..u32::try_from(history.len()).expect("the value fits")).map(MomentId);
-        let of = |id: MomentId| (history.moment(id).children.clone(), history.glance(id));
-        (history.cursor(), ids.map(of).collect::<Vec<_>>())
-    };
+    let mut undoable = 0;
     for turn in 0..400_usize {
-        let before = tree(&history);
         if turn % 29 == 28 {
             let id = MomentId(u32::try_from(turn * 13 % history.len()).expect("the value fits"));
             if !history.delete(id) {
@@ -192,7 +186,7 @@ fn undoing_everything_restores_the_tree() {
             act(&mut history, &enabled[turn * 7919 % enabled.len()]);
             continue;
         }
-        trees.push(before.0);
+        undoable += 1;
     }
     let full = history.len();
     while history.can_undo() {
@@ -205,7 +199,7 @@ fn undoing_everything_restores_the_tree() {
         assert!(!history.glance(id).is_hidden);
         assert!(history.moment(parent).children.is_sorted(), "children are in creation order");
     }
-    assert!(trees.len() > 40);
+    assert!(undoable > 40, "too few deletions and jumps");
     let leaves = history.branches().count();
     assert!(leaves > 10, "{leaves}");
     assert!(history.branches().all(|branch| history.moment(branch.leaf).children.is_empty()));

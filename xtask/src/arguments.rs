@@ -15,7 +15,7 @@ pub struct Arguments {
 
 #[derive(Subcommand)]
 pub enum Task {
-    /// Build and serve the page, and rebuild it when a source file changes
+    /// Build and serve the page, and reload it when a source file changes
     Serve(Serve),
     /// Build the page into dist/
     Dist(Dist),
@@ -65,8 +65,12 @@ impl Build {
 pub struct Serve {
     #[command(flatten)]
     pub server: paxoscope_site::serve::Options,
-    #[command(flatten)]
-    pub build: Build,
+    /// Compile the optimized page that `dist` publishes; each rebuild takes minutes
+    #[arg(long, conflicts_with = "quick")]
+    pub release: bool,
+    /// The default
+    #[arg(long, hide = true)]
+    quick: bool,
 }
 
 #[derive(Args)]

@@ -11,7 +11,7 @@ use anyhow::Result;
 use clap::ValueEnum;
 
 use crate::arguments::Bench;
-use crate::browsers;
+use crate::browsers::Browser;
 use crate::page;
 use crate::process;
 use crate::workspace::Workspace;
@@ -60,7 +60,7 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
 
 fn page_size(page: &Path) -> Result<()> {
     let site = paxoscope_site::Site::read(page)?;
-    println!("{} bytes gzipped, {} with the search module", site.first_visit_size(), site.gzipped_size());
+    println!("{} bytes gzipped", site.gzipped_size());
     Ok(())
 }
 
@@ -97,5 +97,5 @@ fn example(workspace: &Workspace, name: &str) -> Command {
 fn page_in_chromium(workspace: &Workspace, page: &Path, row: Option<&str>) -> Result<()> {
     let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", "bench", "--"]);
     command.args(row);
-    process::run(command.envs(browsers::chromium(workspace)?).env("PAXOSCOPE_DIST", page))
+    process::run(command.envs(Browser::Chromium.environment(workspace)?).env("PAXOSCOPE_DIST", page))
 }

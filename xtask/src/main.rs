@@ -1,17 +1,16 @@
 //! Commands for contributors; see `cargo xtask help`. This package does not depend on the core, so it compiles quickly.
 
-mod apt;
 mod arguments;
 mod bench;
 mod browsers;
 mod conda;
-mod install;
+mod missing;
 mod page;
 mod process;
 mod release;
 mod serve;
-mod stages;
 mod suite;
+mod system;
 mod tlc;
 mod tools;
 mod versions;

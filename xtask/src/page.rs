@@ -1,9 +1,10 @@
 //! Builds the page and takes screenshots of it.
 
 use crate::arguments::{Dist, Shots};
+use crate::browsers::Browser;
 use crate::process::run;
+use crate::tools;
 use crate::workspace::Workspace;
-use crate::{browsers, tools};
 use anyhow::{Result, bail};
 use paxoscope_site::Site;
 use paxoscope_site::build::{self, Profile};
@@ -19,7 +20,7 @@ pub fn dist(workspace: &Workspace, options: &Dist) -> Result<()> {
     if options.single_file {
         site.write_single_file(&folder)?;
     }
-    println!("The page is in {} ({} KB gzipped).", folder.display(), site.first_visit_size() / 1000);
+    println!("The page is in {} ({} KB gzipped).", folder.display(), site.gzipped_size() / 1000);
     Ok(())
 }
 
@@ -37,7 +38,7 @@ pub fn build_for_browsers(workspace: &Workspace, profile: Profile) -> Result<Pat
     Ok(folder)
 }
 
-/// Where [`build_for_browsers`] puts the page.
+/// The output folder of [`build_for_browsers`].
 pub fn browsers_folder(workspace: &Workspace) -> PathBuf {
     workspace.target.join("page")
 }
@@ -45,7 +46,7 @@ pub fn browsers_folder(workspace: &Workspace) -> PathBuf {
 /// `cargo xtask shots`.
 pub fn shots(workspace: &Workspace, options: &Shots) -> Result<()> {
     let page = given_or_built(workspace, options.page.as_deref())?;
-    let browsers = browsers::chromium(workspace)?;
+    let browsers = Browser::Chromium.environment(workspace)?;
     let out = std::path::absolute(&options.out)?;
     let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", "shots", "--"]);
     run(command
@@ -56,7 +57,7 @@ pub fn shots(workspace: &Workspace, options: &Shots) -> Result<()> {
         .env("PAXOSCOPE_DIST", page))
 }
 
-/// The folder of a page that exists already, or else of one built now.
+/// Returns the given page folder, or else builds the page and returns its folder.
 pub fn given_or_built(workspace: &Workspace, given: Option<&Path>) -> Result<PathBuf> {
     match given {
         None => build_for_browsers(workspace, Profile::Web),

@@ -1,4 +1,4 @@
-//! Running other programs.
+//! Runs other programs.
 
 use std::env;
 use std::ffi::OsStr;
@@ -16,7 +16,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 }
 
 /// Like [`run`], but also passes each line of output to a callback.
-pub fn run_and_hear(command: &mut Command, mut hear: impl FnMut(&str)) -> Result<()> {
+pub fn run_with_lines(command: &mut Command, mut on_line: impl FnMut(&str)) -> Result<()> {
     let shown = shown(command);
     let program = command.stdout(Stdio::piped()).spawn();
     let mut program = program.with_context(|| format!("cannot start `{shown}`"))?;
@@ -24,7 +24,7 @@ pub fn run_and_hear(command: &mut Command, mut hear: impl FnMut(&str)) -> Result
     for line in output.map_while(Result::ok) {
         let line = String::from_utf8_lossy(&line);
         println!("{line}");
-        hear(line.trim_end());
+        on_line(line.trim_end());
     }
     let status = program.wait()?;
     succeeded(&shown, status)
@@ -47,15 +47,15 @@ pub fn succeeds(command: &mut Command) -> bool {
         .is_ok_and(|s| s.success())
 }
 
-/// What a command prints, if it can be run and succeeds.
+/// Returns a command's standard output, if it runs and succeeds.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Where a program is on PATH.
+/// Finds a program on `PATH`. An absolute path is returned if it exists.
 pub fn on_path(name: &str) -> Option<PathBuf> {
-    let file = executable(name);
+    let file = if Path::new(name).extension().is_some() { name.to_owned() } else { executable(name) };
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|path| path.is_file())
 }
 

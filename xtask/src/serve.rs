@@ -1,11 +1,11 @@
-//! `cargo xtask serve`: serves the page and rebuilds it when a source file changes.
+//! `cargo xtask serve`: serves the page and rebuilds and reloads it when a source file changes.
 
 use crate::arguments::Serve;
 use crate::page;
 use crate::workspace::Workspace;
 use anyhow::Result;
 use notify::{Event, RecursiveMode, Watcher};
-use paxoscope_site::build::SOURCES;
+use paxoscope_site::build::{Profile, SOURCES};
 use paxoscope_site::serve::Server;
 use std::path::Path;
 use std::sync::mpsc::{self, Sender};
@@ -17,7 +17,8 @@ pub fn run(workspace: &Workspace, options: &Serve) -> Result<()> {
     let (sender, changes) = mpsc::channel();
     let watcher = watch(&workspace.root, sender)
         .inspect_err(|error| eprintln!("warning: not watching for changes: {error}"));
-    let build = || server.show(page::build(workspace, options.build.profile())?);
+    let profile = if options.release { Profile::Web } else { Profile::Quick };
+    let build = || server.show(page::build(workspace, profile)?.with_live_reload()?);
     build()?;
     thread::scope(|scope| {
         scope.spawn(move || {
@@ -25,7 +26,7 @@ pub fn run(workspace: &Workspace, options: &Serve) -> Result<()> {
                 // Saving a file causes a burst of events.
                 while changes.recv_timeout(Duration::from_millis(200)).is_ok() {}
                 match build() {
-                    Ok(()) => println!("Rebuilt. Reload the page."),
+                    Ok(()) => println!("Rebuilt."),
                     Err(error) => eprintln!("error: {error:#}; still serving the previous build"),
                 }
             }

@@ -1,4 +1,4 @@
-//! Where things are: the repository, its build folder and the cache of tools.
+//! The locations of the repository, its build folder and the tool cache.
 
 use std::env;
 use std::ffi::OsString;
@@ -7,7 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-/// The folders this command line works in.
+/// The folders that the tasks use.
 #[derive(Clone)]
 pub struct Workspace {
     /// The repository.
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn tools_lie_where_the_system_keeps_caches() {
+    fn tools_default_to_the_system_cache_folder() {
         check("linux", &[("HOME", "/h")], Some("/h/.cache/paxoscope/tools"));
         check("linux", &[("HOME", "/h"), ("XDG_CACHE_HOME", "/c")], Some("/c/paxoscope/tools"));
         check(
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn tools_can_be_put_elsewhere() {
+    fn variable_overrides_the_tools_folder() {
         check("linux", &[("HOME", "/h"), ("PAXOSCOPE_TOOLS", "/t")], Some("/t"));
     }
 }

@@ -1,11 +1,10 @@
 //! Builds the page: `cargo build`, wasm-bindgen, and the assets that `index.html` lists for Trunk.
 
-use super::{INDEX, SEARCH, Site, attribute, digest};
+use super::{CONTENT_SECURITY_POLICY, INDEX, Site, attribute, digest};
 use anyhow::{Context, Result, bail, ensure};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::thread;
 use std::{env, fs};
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -14,9 +13,6 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The files and folders that the page is built from.
 pub const SOURCES: [&str; 7] = ["src", "static", "build", "build.rs", INDEX, "Cargo.toml", "Cargo.lock"];
-
-/// The manual is the one place that states the content security policy.
-const DEPLOY: &str = include_str!("../../../docs/deploy.md");
 
 /// How the page is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,15 +24,6 @@ pub enum Profile {
     Quick,
 }
 
-#[derive(Clone, Copy)]
-enum Module {
-    Page(Profile),
-    Search,
-}
-
-/// The start of the names of the page's generated files.
-const STEM: &str = "paxoscope";
-
 /// Builds the page of the repository at `root`, with `target` as Cargo's target directory.
 pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
     let toolchain =
@@ -45,22 +32,10 @@ pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
         has_target(root)?,
         "the WebAssembly target is missing; add it with: rustup target add {TARGET}{toolchain}"
     );
-    // Each build spends most of its time on one core.
-    let (page, search) = thread::scope(|scope| {
-        let search = (profile == Profile::Web).then(|| scope.spawn(|| compile(root, target, Module::Search)));
-        (
-            compile(root, target, Module::Page(profile)),
-            search.map(|it| it.join().expect("the build does not panic")),
-        )
-    });
     let mut site = Site::default();
-    let [bindings, module] = site.insert_module(STEM, &page?, profile)?;
-    let search = search.map(|path| site.insert_module(SEARCH, &path?, profile)).transpose()?;
-    let search = search
-        .map(|files| format!(r#"<meta name="{SEARCH}" content="{}" />"#, files.join(" ")))
-        .unwrap_or_default();
+    let [bindings, module] = site.insert_module(&compile(root, target, profile)?, profile)?;
     let main = format!("import init from './{bindings}';\nawait init({{ module_or_path: './{module}' }});\n");
-    let main = site.insert_hashed(STEM, "js", main.as_bytes());
+    let main = site.insert_hashed("js", main.as_bytes());
 
     let (mut index, mut styles) = (String::new(), String::new());
     let read =
@@ -75,15 +50,12 @@ pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
             Some(other) => bail!("{INDEX}: unsupported asset type `{other}`"),
         }
     }
-    let styles = site.insert_hashed(STEM, "css", styles.as_bytes());
-    let policy = DEPLOY.lines().find_map(|line| line.strip_prefix("Content-Security-Policy: "));
-    let policy = policy.context("docs/deploy.md states no policy")?;
+    let styles = site.insert_hashed("css", styles.as_bytes());
     let head = format!(
-        r#"<meta http-equiv="Content-Security-Policy" content="{policy}" />
+        r#"<meta http-equiv="Content-Security-Policy" content="{CONTENT_SECURITY_POLICY}" />
     <link rel="stylesheet" href="{styles}" />
     <link rel="modulepreload" href="{bindings}" />
     <link rel="preload" href="{module}" as="fetch" crossorigin />
-    {search}
     <script type="module" src="{main}"></script>
     <title>"#
     );
@@ -96,11 +68,11 @@ pub fn has_target(root: &Path) -> Result<bool> {
     Ok(sysroot(root)?.join("lib/rustlib").join(TARGET).is_dir())
 }
 
-fn compile(root: &Path, target: &Path, module: Module) -> Result<PathBuf> {
-    let (binary, features, profile) = match module {
-        Module::Page(Profile::Web) => ("paxoscope-page", "ui,full", "web"),
-        Module::Page(Profile::Quick) => ("paxoscope-page", "ui,full", "quick"),
-        Module::Search => (SEARCH, "worker,full", "search"),
+fn compile(root: &Path, target: &Path, profile: Profile) -> Result<PathBuf> {
+    const BINARY: &str = "paxoscope-page";
+    let profile = match profile {
+        Profile::Web => "web",
+        Profile::Quick => "quick",
     };
     // Panic messages contain source paths, which must not reveal the builder's folders.
     let cargo_home =
@@ -110,14 +82,14 @@ fn compile(root: &Path, target: &Path, module: Module) -> Result<PathBuf> {
         folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
     let status = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
         .current_dir(root)
-        .args(["build", "--bin", binary, "--no-default-features", "--features", features])
+        .args(["build", "--bin", BINARY, "--features=full"])
         .args(["--target", TARGET, "--profile", profile, "--target-dir"])
         .arg(target)
         .env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"))
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "the page does not compile");
-    Ok(target.join(TARGET).join(profile).join(binary).with_extension("wasm"))
+    Ok(target.join(TARGET).join(profile).join(BINARY).with_extension("wasm"))
 }
 
 fn sysroot(root: &Path) -> Result<PathBuf> {
@@ -128,21 +100,21 @@ fn sysroot(root: &Path) -> Result<PathBuf> {
 
 impl Site {
     /// Runs wasm-bindgen, and returns the names of the bindings and the binary.
-    fn insert_module(&mut self, stem: &str, path: &Path, profile: Profile) -> Result<[String; 2]> {
+    fn insert_module(&mut self, path: &Path, profile: Profile) -> Result<[String; 2]> {
         let mut output = Bindgen::new()
             .input_path(path)
             .remove_name_section(profile == Profile::Web)
             .web(true)?
             .generate_output()?;
         Ok([
-            self.insert_hashed(stem, "js", output.js().as_bytes()),
-            self.insert_hashed(stem, "wasm", &output.wasm_mut().emit_wasm()),
+            self.insert_hashed("js", output.js().as_bytes()),
+            self.insert_hashed("wasm", &output.wasm_mut().emit_wasm()),
         ])
     }
 
     /// Adds a file under a name that changes with its contents, and returns that name.
-    fn insert_hashed(&mut self, stem: &str, extension: &str, contents: &[u8]) -> String {
-        let name = format!("{stem}-{}.{extension}", digest(contents));
+    fn insert_hashed(&mut self, extension: &str, contents: &[u8]) -> String {
+        let name = format!("paxoscope-{}.{extension}", digest(contents));
         self.insert(&name, contents);
         name
     }

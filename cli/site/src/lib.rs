@@ -2,6 +2,7 @@
 
 #[cfg(feature = "build")]
 pub mod build;
+mod live_reload;
 mod offline;
 #[cfg(feature = "serve")]
 pub mod serve;
@@ -20,8 +21,10 @@ pub const SINGLE_FILE: &str = "paxoscope.html";
 
 const INDEX: &str = "index.html";
 
-/// The name of the search module's binary, of its files and of the `meta` tag that lists them.
-const SEARCH: &str = "paxoscope-search";
+/// The policy that `index.html` declares and that docs/deploy.md recommends as a header.
+pub const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
+    style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; object-src 'none'; base-uri 'none'; \
+    form-action 'none'";
 
 /// A built page: file contents by relative URL.
 #[derive(Clone, Default)]
@@ -71,9 +74,10 @@ impl Site {
         self.0.values().map(|bytes| gzip(bytes).len()).sum()
     }
 
-    /// The same without the search module, which is downloaded when the first check starts.
+    /// The gzipped size of all files.
+    #[deprecated(note = "use `gzipped_size`")]
     pub fn first_visit_size(&self) -> usize {
-        self.files().filter(|(name, _)| !name.starts_with(SEARCH)).map(|(_, bytes)| gzip(bytes).len()).sum()
+        self.gzipped_size()
     }
 
     /// Adds a file, or all files in a folder, named relative to `base`.
@@ -93,6 +97,11 @@ impl Site {
 
     fn insert(&mut self, name: &str, contents: impl Into<Vec<u8>>) {
         self.0.insert(name.to_owned(), contents.into());
+    }
+
+    /// The digest of each file, by name.
+    fn digests(&self) -> serde_json::Value {
+        self.files().map(|(name, bytes)| (name, digest(bytes))).collect()
     }
 
     fn bytes(&self, name: &str) -> Result<&[u8]> {
@@ -176,6 +185,12 @@ mod tests {
         let names: Vec<String> = Site::read(folder.path())?.0.into_keys().collect();
         assert_eq!(names, [INDEX, "new.wasm", "notes.txt", "offline.js"]);
         Ok(())
+    }
+
+    #[test]
+    fn manual_states_the_policy_that_the_page_declares() {
+        let header = format!("\nContent-Security-Policy: {CONTENT_SECURITY_POLICY}\n");
+        assert!(include_str!("../../../docs/deploy.md").contains(&header));
     }
 
     #[test]

@@ -31,10 +31,6 @@ impl Site {
         self.insert(WORKER, WORKER_SOURCE);
         Ok(self)
     }
-
-    fn digests(&self) -> Value {
-        self.files().map(|(name, bytes)| (name, digest(bytes))).collect()
-    }
 }
 
 /// The files of the build in a folder, according to its manifest.

@@ -1,6 +1,6 @@
 //! The page as one HTML file that opens from `file://`. `static/single-file.js` unpacks it in the browser.
 
-use super::{INDEX, SEARCH, SINGLE_FILE, Site, attribute, gzip, write};
+use super::{INDEX, SINGLE_FILE, Site, attribute, gzip, write};
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
@@ -29,7 +29,7 @@ impl Site {
                 }
                 Some("modulepreload") => packed.push(("bindings.js", file)),
                 Some("preload") => packed.push(("module.wasm", file)),
-                _ if ["<link", "<script", "http-equiv", SEARCH, "name=\"build\""]
+                _ if ["<link", "<script", "http-equiv", "name=\"build\""]
                     .iter()
                     .any(|tag| line.contains(tag)) => {}
                 _ => writeln!(page, "{line}")?,

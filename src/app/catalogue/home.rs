@@ -3,7 +3,8 @@
 use super::search::Search;
 use crate::app::Progress;
 use crate::app::storage::progress::Reached;
-use crate::lesson::{Deck, Entry, decks, index, starts};
+use crate::lesson::index;
+use crate::lesson::{Deck, Entry, decks, starts};
 use crate::share::{Route, parse_route};
 use crate::text::{say, spoken};
 

@@ -1,7 +1,6 @@
 //! The pages under the home page, and their addresses. All of them are [`Page::Home`].
 
-use crate::app::{AppState, CHALLENGES, CheckAction, Page};
-use crate::check::Experiment;
+use crate::app::{AppState, Page};
 use crate::lesson::{Deck, PracticeRole, decks};
 use crate::share::{Route, escaped, repaired, unescaped};
 use crate::text::say;
@@ -36,7 +35,7 @@ pub enum Section {
 /// The maximum number of cells parsed, which is enough to report that a table is too large.
 const CELLS_MAX: usize = 20;
 
-fn segments(hash: &str) -> Vec<&str> {
+pub(in crate::app) fn segments(hash: &str) -> Vec<&str> {
     hash.split('?').next().unwrap_or_default().trim_matches(['#', '/']).split('/').collect()
 }
 
@@ -103,24 +102,15 @@ impl Section {
     }
 }
 
-/// Returns the action for the URL of a single challenge or experiment. Such a URL redirects to the sandbox.
-pub(crate) fn redirect(hash: &str) -> Option<CheckAction> {
-    match segments(&repaired(hash))[..] {
-        ["challenges", key] => Some(CheckAction::TakeUp(CHALLENGES.iter().find(|it| it.key == key)?.key)),
-        ["experiments", key] => Some(CheckAction::Try(Experiment::named(key)?.key)),
-        _ => None,
-    }
-}
-
 impl AppState {
     /// The current section, if the page is [`Page::Home`].
     pub fn section(&self) -> Option<&Section> {
-        matches!(self.page, Page::Home).then_some(&self.kept.section)
+        matches!(self.page, Page::Home).then_some(&self.extension().section)
     }
 
     pub(crate) fn open_section(&mut self, section: Section) {
         self.go(&Route::Home);
         self.problem.take_if(|problem| problem.is_about_address());
-        self.kept.section = section;
+        self.extension_mut().section = section;
     }
 }

@@ -5,7 +5,8 @@
 //! state.
 
 use crate::app::{AppState, Course, LessonPage, Problem};
-use crate::lesson::{Entry, index, starts};
+use crate::lesson::index;
+use crate::lesson::{Entry, starts};
 use crate::share::Route;
 use crate::text::in_english;
 use std::rc::Rc;

@@ -4,7 +4,7 @@
 //! rule both to edits and to drafts saved by other tabs.
 
 use crate::app::{AppState, Course, ExportFormat, Finished, LessonPage, Page, Problem};
-use crate::lesson::warnings;
+use crate::lesson::{LessonError, warnings};
 use crate::share::{OWN, OwnPlace, Route};
 use crate::tools::drafts;
 use std::rc::Rc;
@@ -38,15 +38,17 @@ pub fn merge_drafts(here: &str, last: &str, kept: &str) -> String {
 }
 
 impl Author {
-    /// The line of the error, from 1.
-    pub fn error_line(&self) -> Option<usize> {
-        self.mistake.split(':').next()?.parse().ok()
-    }
-
     /// Returns the title and source of every local draft, newest first.
     pub fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
         self.kept.split(SEPARATOR).filter(|draft| !draft.is_empty()).map(|draft| (title(draft), draft))
     }
+}
+
+/// Formats an error with the lesson's warnings, because a misspelt key is often its cause.
+fn describe(error: &LessonError, source: &str) -> String {
+    warnings(source)
+        .iter()
+        .fold(drafts::describe(error, source), |text, warning| format!("{text}\n{warning}"))
 }
 
 fn title(draft: &str) -> &str {
@@ -119,11 +121,18 @@ impl AppState {
         self.play_draft(stop);
     }
 
+    /// The line of the draft's error, from 1.
+    pub fn draft_error_line(&self) -> Option<usize> {
+        self.extension().draft_error_line.filter(|_| !self.author.mistake.is_empty())
+    }
+
     /// Plays the current draft. If an address asks for a `stop`, a draft with errors opens without its faulty lines.
     pub(crate) fn play_draft(&mut self, stop: Option<usize>) {
         let source = Rc::clone(&self.author.source);
         self.author.mistake = Rc::default();
         let Err(error) = self.show_custom_lesson(&source, stop) else { return };
+        self.extension_mut().draft_error_line = Some(error.line);
+        let error = describe(&error, &source);
         self.author.mistake = error.as_str().into();
         let is_shown = match stop {
             Some(_) => self.show_custom_lesson(&drafts::without_errors(&source), stop).is_ok(),
@@ -141,7 +150,7 @@ impl AppState {
                 self.author.source = source.into();
                 (self.author.mistake, self.author.link) = (Rc::default(), None);
             }
-            Err(error) => self.report_error(error),
+            Err(error) => self.report_error(describe(&error, source)),
         }
     }
 
@@ -187,13 +196,8 @@ impl AppState {
     }
 
     /// Shows a lesson at `stop`, or else at the current stop.
-    fn show_custom_lesson(&mut self, source: &str, stop: Option<usize>) -> Result<(), String> {
-        let (course, warning) = Course::play(OWN, source).map_err(|error| {
-            // A misspelt key is often the cause.
-            warnings(source)
-                .iter()
-                .fold(drafts::describe(&error, source), |text, warning| format!("{text}\n{warning}"))
-        })?;
+    fn show_custom_lesson(&mut self, source: &str, stop: Option<usize>) -> Result<(), LessonError> {
+        let (course, warning) = Course::play(OWN, source)?;
         let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
         let warnings: Vec<_> = warning
             .iter()

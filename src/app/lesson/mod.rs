@@ -1,5 +1,6 @@
 //! Opening, following and editing lessons.
 
+mod answer;
 pub(crate) mod cache;
 pub(crate) mod course;
 pub(crate) mod editor;

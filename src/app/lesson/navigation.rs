@@ -2,7 +2,8 @@
 
 use crate::app::catalogue::path::PATH;
 use crate::app::{AppState, Page, Section};
-use crate::lesson::{Entry, index};
+use crate::lesson::Entry;
+use crate::lesson::index;
 use crate::share::Route;
 
 impl AppState {

@@ -9,7 +9,8 @@ use crate::share::Route;
 use crate::sim::{Event, MsgId, Step};
 
 /// The control that a tour hint points at.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum TourStop {
     /// The step button, which makes the first proposer send its request.
     Begin,
@@ -28,14 +29,7 @@ pub enum TourStop {
 impl TourStop {
     /// The catalogue key, without the `tour-` prefix.
     pub fn key(self) -> &'static str {
-        match self {
-            TourStop::Begin => "begin",
-            TourStop::Message(_) => "message",
-            TourStop::Deliver => "deliver",
-            TourStop::Doomed(_) => "doomed",
-            TourStop::Drop => "drop",
-            TourStop::GoOn => "go-on",
-        }
+        self.into()
     }
 
     /// The message that the hint points at, if any.

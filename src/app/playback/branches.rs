@@ -27,7 +27,7 @@ impl AppState {
                 match own {
                     None => self.problem = Some(Problem::FirstBranch),
                     Some(own) if is_lesson_branch(own, &self.page) => {
-                        self.problem = Some(Problem::LessonBranch)
+                        self.problem = Some(Problem::LessonBranch);
                     }
                     Some(own) => self.move_cursor(|session| {
                         session.history.delete(own);

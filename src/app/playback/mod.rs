@@ -5,4 +5,5 @@ pub(crate) mod goal;
 pub(crate) mod rounds;
 pub(crate) mod run_to;
 pub(crate) mod session;
+mod transport;
 pub(crate) mod undo;

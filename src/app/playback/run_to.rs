@@ -1,6 +1,6 @@
 //! Plays until a goal is reached. The first step back then undoes the whole jump.
 
-use crate::app::{Action, AppState, Goal, Page, Problem};
+use crate::app::{AppState, Goal, Page, Problem};
 use crate::lesson::Predicate;
 use crate::sim::{History, MomentId};
 
@@ -55,10 +55,10 @@ impl AppState {
         }
     }
 
-    /// Undoes a "run to" jump if the action steps back from its end. Returns whether it did.
-    pub(crate) fn undo_run_to(&mut self, action: &Action) -> bool {
+    /// Undoes a "run to" jump if the cursor is at its end. Returns whether it did.
+    pub(crate) fn undo_run_to(&mut self) -> bool {
         let place = self.place();
-        let Some(session) = self.session_mut().filter(|_| matches!(action, Action::Back)) else {
+        let Some(session) = self.session_mut() else {
             return false;
         };
         let Some(leap) = session.leap.take_if(|leap| place == Some(leap.to)) else { return false };

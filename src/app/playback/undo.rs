@@ -1,24 +1,13 @@
 //! Undoing user actions, including single steps.
 
-use crate::app::{Action, AppState, Page, Sandbox};
+use crate::app::{AppState, Page, Sandbox};
 use std::rc::Rc;
 
 impl AppState {
-    /// Moves the cursor or changes the selection, recording steps and jumps for undo. The scrubber is excluded, because
-    /// dragging it passes through many moments.
-    pub(crate) fn move_with_undo(&mut self, action: Action) {
-        let is_undoable = matches!(
-            action,
-            Action::Step
-                | Action::Back
-                | Action::First
-                | Action::Last
-                | Action::Part(_)
-                | Action::NextPart
-                | Action::PreviousPart
-        );
-        let from = self.session().filter(|_| is_undoable).map(|session| session.history.cursor());
-        self.move_or_select(action);
+    /// Runs a cursor move and records it for undo.
+    pub(super) fn with_undo(&mut self, move_cursor: impl FnOnce(&mut Self)) {
+        let from = self.session().map(|session| session.history.cursor());
+        move_cursor(self);
         if let Some((from, session)) = from.zip(self.session_mut()) {
             session.history.came_from(from);
         }

@@ -5,7 +5,7 @@
 
 pub(crate) mod report;
 
-use super::{Action, AppState, LessonPage, Page, TimeTab, TimeView};
+use super::{AppState, Jump, LessonPage, Page, Playback, Request, TimeTab, TimeView, ViewChange};
 use crate::lesson::{Block, Item};
 
 /// The state of presentation mode.
@@ -31,7 +31,8 @@ pub struct PresentationState {
 }
 
 /// The view that a presentation enlarges.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum PresentationView {
     /// The stage.
     #[default]
@@ -45,11 +46,7 @@ pub enum PresentationView {
 impl PresentationView {
     /// The name used in style sheets and tab storage.
     pub fn key(self) -> &'static str {
-        match self {
-            PresentationView::Stage => "stage",
-            PresentationView::Diagram => "diagram",
-            PresentationView::Both => "both",
-        }
+        self.into()
     }
 
     /// Parses a name, defaulting to the stage.
@@ -162,11 +159,13 @@ impl AppState {
     }
 
     /// On a blank screen, a step only restores the screen, so that the audience misses nothing. Returns whether the
-    /// action was consumed.
-    pub(super) fn unblank_screen(&mut self, action: &Action) -> bool {
+    /// request was consumed.
+    pub(super) fn unblank_screen(&mut self, request: &Request) -> bool {
         let moves = matches!(
-            action,
-            Action::Step | Action::Back | Action::Play | Action::First | Action::Last | Action::Close
+            request,
+            Request::Playback(Playback::Step | Playback::Play)
+                | Request::Jump(Jump::Back | Jump::First | Jump::Last)
+                | Request::View(ViewChange::Close)
         );
         let was_blank = self.hall.is_blank && moves;
         if was_blank {

@@ -3,7 +3,10 @@
 //! After its first request, a listener receives a report on every step. Only the application's own windows may send key
 //! presses. See `docs/embedding.md`.
 
-use crate::app::{Action, AppState, KeyPress, LessonPage, Page, PresentationAction, command_for, is_enabled};
+use crate::app::{
+    AppState, Jump, KeyPress, LessonPage, Page, Playback, PresentationAction, Request, is_enabled,
+    request_for,
+};
 use crate::lesson::{Block, Inline, Item};
 use crate::scene;
 use crate::text::say;
@@ -165,18 +168,20 @@ impl AppState {
         event.as_ref().map_or_else(nothing, event_words)
     }
 
-    /// Returns the action for an external command: `next`, `prev`, `first`, `last`, `blank`, or `goto` with a step.
+    /// Returns the request for an external command: `next`, `prev`, `first`, `last`, `blank`, or `goto` with a step.
     /// Only the application's own speaker window may send `key` with a key. Unknown commands return `None`.
-    pub fn asked_for(&self, command: &str, at: Option<f64>, key: Option<&str>) -> Option<Action> {
+    pub fn remote_request(&self, command: &str, at: Option<f64>, key: Option<&str>) -> Option<Request> {
         match command {
-            "next" => Some(Action::Step),
-            "prev" => Some(Action::Back),
-            "first" => Some(Action::First),
-            "last" => Some(Action::Last),
+            "next" => Some(Playback::Step.into()),
+            "prev" => Some(Jump::Back.into()),
+            "first" => Some(Jump::First.into()),
+            "last" => Some(Jump::Last.into()),
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number")]
-            "goto" => at.filter(|at| *at >= 0.0 && at.fract() == 0.0).map(|at| Action::Seek(at as usize)),
-            "blank" => is_enabled(self, "blank").then_some(Action::Hall(PresentationAction::Blank)),
-            "key" => command_for(self, &KeyPress { key: key?.to_owned(), ..KeyPress::default() }, None),
+            "goto" => {
+                at.filter(|at| *at >= 0.0 && at.fract() == 0.0).map(|at| Jump::Seek(at as usize).into())
+            }
+            "blank" => is_enabled(self, "blank").then_some(Request::Presentation(PresentationAction::Blank)),
+            "key" => request_for(self, &KeyPress { key: key?.to_owned(), ..KeyPress::default() }, None),
             _ => None,
         }
     }

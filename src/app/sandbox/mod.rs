@@ -1,5 +1,6 @@
-//! Features of the sandbox: the cluster form, predictions and moving between rungs.
+//! Features of the sandbox: events, the cluster form, predictions and moving between rungs.
 
 pub(crate) mod draft;
+mod events;
 pub(crate) mod ladder;
 pub(crate) mod prediction;

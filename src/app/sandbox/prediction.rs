@@ -3,7 +3,7 @@
 //! The question is about the selected message, falling back to the next step and then to any message in flight.
 //! `scene/controls/prediction.rs` generates it from the protocol's rules.
 
-use crate::app::{Action, AppState, Problem};
+use crate::app::{AppState, Problem};
 use crate::scene::{Prediction, Target, consequence, prediction};
 use crate::share::{Run, write_link};
 use crate::sim::{Event, MomentId};
@@ -95,11 +95,6 @@ impl AppState {
             _ if is_here => {}
             _ => self.guess = None,
         }
-    }
-
-    /// Whether an action is a step forward.
-    pub(crate) fn is_step(action: &Action) -> bool {
-        matches!(action, Action::Step | Action::Tick)
     }
 
     /// Adds `by` to the count of raised hands for an answer to the prediction question.

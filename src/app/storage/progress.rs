@@ -38,7 +38,8 @@ pub struct Reached {
 }
 
 /// The colour theme.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Theme {
     /// Follows the system setting.
     #[default]
@@ -127,13 +128,7 @@ pub fn merge_progress(here: &str, last: &str, kept: &str) -> String {
 }
 
 fn write_number(bytes: &mut Vec<u8>, number: usize) {
-    let low = u8::try_from(number & 127).unwrap_or_default();
-    if number < 128 {
-        bytes.push(low);
-    } else {
-        bytes.push(128 | low);
-        write_number(bytes, number >> 7);
-    }
+    leb128::write::unsigned(bytes, number as u64).expect("writing to memory cannot fail");
 }
 
 fn write_text(bytes: &mut Vec<u8>, text: &str) {
@@ -146,16 +141,7 @@ struct Reader<'a>(&'a [u8]);
 
 impl Reader<'_> {
     fn number(&mut self) -> Option<usize> {
-        let mut number = 0;
-        for at in 0..u64::BITS / 7 {
-            let (&byte, rest) = self.0.split_first()?;
-            self.0 = rest;
-            number |= u64::from(byte & 127) << (7 * at);
-            if byte < 128 {
-                return usize::try_from(number).ok();
-            }
-        }
-        None
+        leb128::read::unsigned(&mut self.0).ok()?.try_into().ok()
     }
 
     fn flag(&mut self) -> Option<bool> {
@@ -183,11 +169,7 @@ impl Theme {
 
     /// The theme's key in the catalogue and in styles.
     pub fn key(self) -> &'static str {
-        match self {
-            Theme::System => "system",
-            Theme::Light => "light",
-            Theme::Dark => "dark",
-        }
+        self.into()
     }
 }
 
@@ -229,10 +211,9 @@ mod tests {
 
     #[test]
     fn invalid_text_is_rejected() {
-        for text in ["", "!", "AAAA====", "{\"theme\":\"dark\"}", "/////////w"] {
-            let _ = Progress::from_text(text);
+        for text in ["", "!", "AAAA====", "{\"theme\":\"dark\"}", "/////////w", "not base64!"] {
+            assert_eq!(Progress::from_text(text), None, "{text}");
         }
-        assert_eq!(Progress::from_text("not base64!"), None);
     }
 
     /// Every later version must be able to read stored progress.

@@ -1,6 +1,6 @@
 //! Screen reader announcements.
 //!
-//! This module describes the current moment in full, and a single live region (`ui/components/announcement.rs`)
+//! This module describes the current moment in full, and a single live region (`ui/components/shell/announcement.rs`)
 //! announces the parts that changed. Anything that a step or key press reveals belongs here rather than in a view's own
 //! live region.
 

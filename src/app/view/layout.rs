@@ -59,7 +59,7 @@ pub enum LayoutChange {
 impl AppState {
     /// The current layout.
     pub fn layout(&self) -> Layout {
-        self.time.layout
+        self.extension().layout
     }
 
     /// The kind of grid for the open run, if it has one.
@@ -78,14 +78,14 @@ impl AppState {
     }
 
     pub(crate) fn apply_terms(&mut self) {
+        let is_standard = self.layout().preferences.standard_terms;
         if let Page::Lesson(page) = &mut self.page {
-            let is_standard = self.time.layout.preferences.standard_terms;
             page.session.terms = if is_standard { Terms::Standard } else { page.course.lesson.terms };
         }
     }
 
     pub(crate) fn change_layout(&mut self, change: LayoutChange) {
-        let (shows_grid, layout) = (self.shows_grid(), &mut self.time.layout);
+        let mut layout = self.layout();
         match change {
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
@@ -95,25 +95,26 @@ impl AppState {
             }
             LayoutChange::ToggleSafety => layout.is_safety_open ^= true,
             LayoutChange::ToggleGrid | LayoutChange::ShowGrid => {
-                layout.wants_grid = Some(change == LayoutChange::ShowGrid || !shows_grid);
+                layout.wants_grid = Some(change == LayoutChange::ShowGrid || !self.shows_grid());
                 (self.hall.view, self.time.is_open) = (PresentationView::Stage, true);
             }
             LayoutChange::Restore(preferences) => layout.preferences = preferences,
         }
+        self.extension_mut().layout = layout;
     }
 
     /// Opens the companion view that the lesson requests, or reverts the previous lesson's request.
     pub(crate) fn open_companion(&mut self, left: &Page) {
         // The panel contains the scenario's notes.
-        self.time.layout.is_setup_open =
+        self.extension_mut().layout.is_setup_open =
             matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
         let wanted = |page: &Page| page.lesson()?.course.lesson.beside.as_deref().map(TimeTab::named);
         if let Some(tab) = wanted(&self.page) {
             self.time.is_open = true;
             self.time.tab = tab.unwrap_or_default();
-            self.time.layout.wants_grid = Some(tab.is_none());
+            self.extension_mut().layout.wants_grid = Some(tab.is_none());
         } else if let Some(tab) = wanted(left) {
-            self.time.layout.wants_grid = None;
+            self.extension_mut().layout.wants_grid = None;
             if tab == Some(self.time.tab) {
                 self.time.tab = TimeTab::Diagram;
             }
@@ -122,10 +123,11 @@ impl AppState {
 
     /// Closes the first open panel among the safety list, the checker and the settings.
     pub(crate) fn close_panel(&mut self) {
-        let layout = &mut self.time.layout;
+        let mut layout = self.layout();
         let panels = [&mut layout.is_safety_open, &mut self.checker.is_open, &mut layout.is_setup_open];
         if let Some(is_open) = panels.into_iter().find(|is_open| **is_open) {
             *is_open = false;
         }
+        self.extension_mut().layout = layout;
     }
 }

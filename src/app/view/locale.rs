@@ -4,7 +4,7 @@
 //! not. Switching language regenerates any text stored in the state and replaces the lesson's text, but keeps the run.
 
 use crate::app::{AppState, Page, Problem, Sandbox};
-use crate::share::{with_language, write_route};
+use crate::share::with_language;
 use crate::text::{ENGLISH, languages, speak, spoken};
 use std::rc::Rc;
 
@@ -37,10 +37,7 @@ impl Default for Locale {
 impl AppState {
     /// The current page's URL fragment, including any explicitly requested language.
     pub fn address(&self) -> String {
-        self.in_language(match self.section() {
-            Some(section) => section.address(),
-            None => write_route(&self.custom_lesson_route().unwrap_or_else(|| self.route())),
-        })
+        self.in_language(self.location().to_string())
     }
 
     /// Adds the language to a URL fragment if it was explicitly requested.

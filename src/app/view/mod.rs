@@ -1,6 +1,7 @@
 //! Display state: layout, dialogs, locale and screen reader announcements.
 
 pub(crate) mod announcement;
+mod change;
 pub(crate) mod dialog;
 pub(crate) mod layout;
 pub(crate) mod locale;

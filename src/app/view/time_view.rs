@@ -1,6 +1,6 @@
 //! The settings of the space–time panel: its tab, zoom level and visible range of steps.
 
-use crate::app::{AppState, Layout};
+use crate::app::AppState;
 use crate::protocol::{NodeId, Role};
 use crate::scene::{Metrics, Size, Stretch};
 use std::rc::Rc;
@@ -27,11 +27,11 @@ pub struct TimeView {
     pub is_large: bool,
     /// Whether the Ladder tab replays the schedule on the rung above rather than below.
     pub looks_up: bool,
-    pub(crate) layout: Layout,
 }
 
 /// A tab of the space–time panel.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum TimeTab {
     /// The space–time diagram.
     #[default]
@@ -60,14 +60,7 @@ impl TimeTab {
 
     /// The tab's key in the catalogue.
     pub fn key(self) -> &'static str {
-        match self {
-            TimeTab::Diagram => "diagram",
-            TimeTab::Log => "log",
-            TimeTab::Runs => "runs",
-            TimeTab::Rules => "rules",
-            TimeTab::Spec => "spec",
-            TimeTab::Ladder => "ladder",
-        }
+        self.into()
     }
 }
 
@@ -84,7 +77,6 @@ impl Default for TimeView {
             has_menu: false,
             is_large: false,
             looks_up: true,
-            layout: Layout::default(),
         }
     }
 }
@@ -200,7 +192,10 @@ impl AppState {
     pub(crate) fn change_time_view(&mut self, change: TimeChange) {
         match change {
             TimeChange::Toggle => self.time.is_open = !self.time.is_open,
-            TimeChange::Show(tab) => (self.time.tab, self.time.layout.wants_grid) = (tab, Some(false)),
+            TimeChange::Show(tab) => {
+                self.time.tab = tab;
+                self.extension_mut().layout.wants_grid = Some(false);
+            }
             TimeChange::LookUp(looks_up) => self.time.looks_up = looks_up,
             TimeChange::Zoom { is_in } => self.time.zoom(is_in),
             TimeChange::Follow => self.time.follows = !self.time.follows,

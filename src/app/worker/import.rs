@@ -25,7 +25,7 @@ impl Import {
 }
 
 impl AppState {
-    /// The number of events replayed so far, while an import waits for [`crate::app::Intent::ContinueImport`].
+    /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
     pub fn import_progress(&self) -> Option<usize> {
         self.errands.import.as_ref().map(|import| import.unpacker.borrow().progress().0)
     }

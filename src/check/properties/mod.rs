@@ -16,7 +16,8 @@ use crate::protocol::{
 use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBreach, World};
 
 /// A property that is checked live on the current run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Property {
     /// Only a single value is chosen.
     Agreement,
@@ -29,7 +30,7 @@ pub enum Property {
     /// No two values are proposed or accepted in the same ballot.
     OneValue,
     /// Every proposal is safe at its ballot (P2c): no other value is or will be chosen in a lower one. See
-    /// `sim/issued.rs`.
+    /// `sim/ledger/issued.rs`.
     SafeProposals,
     /// Helwer's first requirement: only one value can be chosen.
     Consistency,
@@ -125,28 +126,7 @@ impl Property {
 
     /// The property's key in the text catalogue and in lessons.
     pub fn key(self) -> &'static str {
-        match self {
-            Property::Agreement => "agreement",
-            Property::Validity => "validity",
-            Property::LearnedIsChosen => "learned-is-chosen",
-            Property::PromisesKept => "promises-kept",
-            Property::OneValue => "one-value",
-            Property::SafeProposals => "safe-proposals",
-            Property::Consistency => "consistency",
-            Property::Immutability => "immutability",
-            Property::Durability => "durability",
-            Property::SameDecision => "same-decision",
-            Property::UnanimousCommit => "unanimous-commit",
-            Property::NonBlocking => "non-blocking",
-            Property::OneLeader => "one-leader",
-            Property::SameState => "same-state",
-            Property::ClientsAgree => "clients-agree",
-            Property::ServersAgree => "servers-agree",
-            Property::SlotAgreement => "slot-agreement",
-            Property::LogsAgree => "logs-agree",
-            Property::Linearizable => "linearizable",
-            Property::ExecutedIsChosen => "executed-is-chosen",
-        }
+        self.into()
     }
 }
 

@@ -8,6 +8,8 @@ pub(crate) mod ladder;
 pub(crate) mod pmmc;
 pub(crate) mod synod;
 
+use super::Property;
+use super::experiments::Experiments;
 use super::preset::HasPreset;
 use super::random::workload::Workload;
 use super::search::abstraction::Reducible;
@@ -15,7 +17,6 @@ use super::search::canonical::Contention;
 use super::search::coverage::Milestone;
 use super::search::partial_order::Obsolescence;
 use super::search::stuck::Backlog;
-use super::{Experiment, Property};
 use crate::protocol::{Node, Setup};
 use crate::sim::World;
 
@@ -39,7 +40,7 @@ pub(crate) struct Checks<'a> {
     pub preset: &'a dyn HasPreset,
     pub workload: &'a dyn Workload,
     pub backlog: &'a dyn Backlog,
-    pub experiments: &'static [&'static [Experiment]],
+    pub experiments: &'static Experiments,
 }
 
 /// The quorum that must be reachable for a new proposal to be chosen.

@@ -4,10 +4,12 @@
 use super::abstraction::reduction;
 use super::bounds::{Bounds, Spent};
 use super::coverage::Coverage;
-use super::engine::{Limit, Outcome, Progress, Search};
+use super::engine::Search;
 use super::goal::Goal;
+use super::outcome::{Limit, Outcome, Progress};
 use super::partial_order::PartialOrderSearch;
 use super::reduced::AbstractSearch;
+use super::strategy::Strategy;
 use crate::sim::World;
 
 /// Runs the reduced search where it is sound, and the full search otherwise.
@@ -101,18 +103,6 @@ pub struct ReducedSearch {
     strategy: Box<dyn Strategy>,
     bytes_max: u64,
     outcome: Option<Outcome>,
-}
-
-pub(super) trait Strategy {
-    /// Expands one state. Returns the outcome if that ends the search.
-    fn step(&mut self) -> Option<Outcome>;
-    fn progress(&self) -> Progress;
-    fn coverage(&self) -> Coverage;
-}
-
-/// Returns the outcome when the frontier is empty.
-pub(super) fn exhausted(is_cut: bool) -> Outcome {
-    if is_cut { Outcome::Stopped(Limit::Depth) } else { Outcome::Complete }
 }
 
 impl ReducedSearch {

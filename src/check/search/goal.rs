@@ -1,7 +1,6 @@
 //! Search goals.
 
 use super::canonical::contention;
-use super::stuck::is_stuck;
 use crate::check::{Property, judge};
 use crate::protocol::{Node, Setup, Value};
 use crate::sim::{World, fingerprint_of};
@@ -104,15 +103,13 @@ impl Goal {
         }
     }
 
-    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states, and for a state
-    /// with too many continuations to decide whether it is stuck.
-    pub fn is_reached(&self, world: &World) -> bool {
+    /// Like [`Self::is_reached`], but always false for the goals that need a search of their own.
+    pub(super) fn holds_in(&self, world: &World) -> bool {
         match self {
             Goal::Breaks(property) => !judge(*property, world).holds(),
             Goal::Chosen(None) => world.ledger().all_chosen().next().is_some(),
             Goal::Chosen(Some(value)) => world.ledger().all_chosen().any(|proposal| proposal.value == *value),
-            Goal::Stuck => is_stuck(world) == Ok(true),
-            Goal::Livelock(_) => false,
+            Goal::Stuck | Goal::Livelock(_) => false,
         }
     }
 }

@@ -258,7 +258,7 @@ impl Interner {
         let fingerprint = ledger_fingerprint(ledger);
         let (number, is_new) = self.intern(fingerprint, self.ledgers.len());
         if is_new {
-            let reached = self.goals.iter().position(|goal| goal.is_ledger_only() && goal.is_reached(world));
+            let reached = self.goals.iter().position(|goal| goal.is_ledger_only() && goal.holds_in(world));
             self.ledgers.push(InternedLedger {
                 ledger: Rc::clone(ledger),
                 fingerprint,
@@ -342,7 +342,7 @@ impl Interner {
             if goal.is_ledger_only() {
                 record.reached == Some(*index as usize)
             } else {
-                goal.is_reached(&world)
+                goal.holds_in(&world)
             }
         };
         let found = (0..).zip(&self.goals).find(is_reached);

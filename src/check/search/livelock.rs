@@ -11,8 +11,8 @@
 
 use super::bounds::{Bounds, moves};
 use super::canonical::{self, contention};
-use super::engine::{Limit, Outcome, Progress};
 use super::goal::Goal;
+use super::outcome::{Limit, Outcome, Progress};
 use super::visited::VisitedSet;
 use crate::protocol::{Act, NodeId, Role};
 use crate::sim::{Event, World};

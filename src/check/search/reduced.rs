@@ -3,9 +3,9 @@
 use super::abstraction::Reduction;
 use super::bounds::{Bounds, Spent, moves};
 use super::coverage::{self, Coverage};
-use super::engine::{Outcome, Progress};
-use super::finder::{Strategy, exhausted};
 use super::goal::Goal;
+use super::outcome::{Outcome, Progress};
+use super::strategy::{Strategy, exhausted};
 use super::visited::VisitedSet;
 use crate::protocol::NodeSet;
 use crate::sim::{Event, World};

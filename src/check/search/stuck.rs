@@ -7,8 +7,9 @@
 
 use super::bounds::{Bounds, Spent, starts_proposal};
 use super::code::{EncodedState, Frontier};
-use super::engine::Limit;
+use super::goal::Goal;
 use super::interner::{Cause, Interner, Kind};
+use super::outcome::Limit;
 use super::visited::VisitedSet;
 use crate::check::{checks, lack};
 use crate::protocol::{Act, MessageKind, Node};
@@ -31,6 +32,14 @@ pub(crate) trait Backlog {
 pub(crate) fn has_laggard(world: &World) -> bool {
     let running = world.setup().nodes().filter(|&id| !world.is_down(id));
     running.filter_map(|id| world.node(id).executed()).any(|executed| executed.len() < world.served())
+}
+
+impl Goal {
+    /// Whether this state satisfies the goal. Always false for a livelock, which spans several states, and for a state
+    /// with too many continuations to decide whether it is stuck.
+    pub fn is_reached(&self, world: &World) -> bool {
+        if *self == Goal::Stuck { is_stuck(world) == Ok(true) } else { self.holds_in(world) }
+    }
 }
 
 /// Returns whether this state is stuck, or the limit that stopped the search for a continuation.

@@ -2,7 +2,8 @@
 
 use crate::check::{Bounds, Finder, Goal, Outcome, Property, Spent};
 use crate::protocol::Setup;
-use crate::sim::{Event, History, transpose};
+use crate::sim::transpose;
+use crate::sim::{Event, History};
 use std::rc::Rc;
 
 pub(super) const DISAGREEMENT: Goal = Goal::Breaks(Property::Agreement);

@@ -144,7 +144,7 @@ impl Actor for Process {
             Timer::Heartbeat => self.tick(ctx, out),
             Timer::Retry => {
                 self.with_server(ctx, out, |server, context, effects| {
-                    server.on_timer(context, timer, effects)
+                    server.on_timer(context, timer, effects);
                 });
             }
             Timer::Timeout | Timer::Retransmit | Timer::Detector => {}

@@ -3,10 +3,11 @@
 //! The simulator supplies the correct answer. Each wrong answer models one misconception: it is the outcome with one
 //! rule or setting changed (`World::under`), or with the node in an earlier state (`World::with_node_of`).
 
-use crate::protocol::synod::Config;
 use crate::protocol::{NodeId, Setup};
 use crate::scene::narration::describe_setting;
-use crate::sim::{Event, History, Packet, Step, World, transpose};
+use crate::scene::protocols::depiction;
+use crate::sim::transpose;
+use crate::sim::{Event, History, Packet, Step, World};
 use crate::text::{Arg, Notation, Terms, say};
 use std::rc::Rc;
 
@@ -44,9 +45,6 @@ const WRONG_MAX: usize = 3;
 const PAST_MAX: usize = 60;
 /// The catalogue keys that explain an answer based on an enabled rule, a disabled rule or another setting.
 const MISSED: [&str; 3] = ["predict-missed-rule-kept", "predict-missed-rule", "predict-missed-setting"];
-/// Rule variants of single-decree Paxos that are safe when proposers share no ballots, according to the searches in
-/// `check/experiments.rs`.
-const HARMLESS: [&str; 2] = ["keeps-highest", "promised"];
 
 /// Generates a question about the next event. Returns `None` if there is no plausible wrong answer, or if the event
 /// does not make a node apply a rule.
@@ -151,8 +149,7 @@ fn cluster_variants(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
             let mut other = setup.clone();
             if other.cluster_mut().set(key, option).is_ok() && other.cluster().validate().is_ok() {
                 let mut missed = describe_setting(MISSED, setup, key, option);
-                let is_kept = Config::rule_options(key).first().is_some_and(|kept| *kept == now);
-                if setup.apart().is_some() && is_kept && !HARMLESS.contains(option) {
+                if depiction(setup).style().breaks_agreement.is_some_and(|breaks| breaks(key, &now, option)) {
                     missed += &say("predict-breaks", &[]);
                 }
                 others.push((missed, Rc::new(other)));

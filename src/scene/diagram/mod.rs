@@ -23,7 +23,8 @@ pub use spans::{Band, Happening, Span, SpanKind};
 
 use super::Knowledge;
 use crate::protocol::NodeId;
-use crate::sim::{History, MomentId, compare};
+use crate::sim::compare;
+use crate::sim::{History, MomentId};
 use crate::text::{Notation, Terms};
 
 /// The content of a range of steps. Times are positions on the current branch, from 0.

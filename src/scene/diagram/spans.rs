@@ -214,10 +214,10 @@ impl Scope<'_> {
                 lost.push(self.notation().field(before));
             }
         }
-        let list = |fields: Vec<String>| {
+        let describe = |fields: Vec<String>| {
             Arg::from(if fields.is_empty() { self.terms.nothing() } else { fields.join(", ") })
         };
-        say("diagram-crash", &[("kept", list(kept)), ("lost", list(lost))])
+        say("diagram-crash", &[("kept", describe(kept)), ("lost", describe(lost))])
     }
 
     /// Appends the values that were chosen or learned at a step.

@@ -205,11 +205,8 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
             say("broken-same-decision", &args)
         }
         Verdict::CommitWithoutYes(decision, missing) => {
-            let args = [
-                ("node", Arg::from(notation.node(decision.node))),
-                ("missing", notation.node(*missing).into()),
-            ];
-            say("broken-unanimous-commit", &args)
+            let [node, missing] = [decision.node, *missing].map(|node| Arg::from(notation.node(node)));
+            say("broken-unanimous-commit", &[("node", node), ("missing", missing)])
         }
         Verdict::WaitForDown(waiting, away) if away.is_empty() => {
             say("blocked-with-all-up", &[("nodes", notation.nodes(waiting.iter()).into())])

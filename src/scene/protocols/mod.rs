@@ -10,7 +10,7 @@ pub(crate) mod synod;
 
 use super::stage::card::{CardBuilder, Line};
 use super::stage::refusals::Refusal;
-use crate::protocol::{Role, Rule, Setup};
+use crate::protocol::{MessageKind, Role, Rule, Setup};
 
 /// The display of a protocol. No method has a default, so a new protocol must implement them all.
 pub(crate) trait Depiction {
@@ -49,6 +49,10 @@ pub(crate) struct Style {
     pub has_acceptor_legend: bool,
     /// The catalogue key for the number of requests served, if costs are shown.
     pub served_key: Option<&'static str>,
+    /// The message that informs the learners, if they are separate nodes.
+    pub learner_message: Option<MessageKind>,
+    /// Whether changing a setting from one option to another is known to allow two chosen values.
+    pub breaks_agreement: Option<fn(key: &str, from: &str, to: &str) -> bool>,
 }
 
 /// The result that a run works towards.

@@ -2,7 +2,8 @@
 
 use crate::check::{judge, properties};
 use crate::scene::{event_words, value_slot};
-use crate::sim::{Branch, History, MomentId, compare};
+use crate::sim::compare;
+use crate::sim::{Branch, History, MomentId};
 use crate::text::{Arg, Terms, say};
 
 /// The tree of runs.

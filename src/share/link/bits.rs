@@ -203,17 +203,8 @@ fn width(bound: usize) -> u32 {
 /// Computes the 24-bit CRC of `OpenPGP` (RFC 4880 §6.1). It detects every burst error of up to 24 bits, and misses one
 /// in sixteen million other errors.
 pub fn crc24(bytes: &[u8]) -> u32 {
-    let mut crc = 0x00b7_04ce;
-    for &byte in bytes {
-        crc ^= u32::from(byte) << 16;
-        for _ in 0..8 {
-            crc <<= 1;
-            if crc & 0x0100_0000 != 0 {
-                crc ^= 0x0186_4cfb;
-            }
-        }
-    }
-    crc & 0x00ff_ffff
+    static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_24_OPENPGP);
+    CRC.checksum(bytes)
 }
 
 #[cfg(test)]

@@ -2,8 +2,8 @@
 
 use super::{Packet, PendingTimer, World};
 use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
-use crate::sim::costs::Costs;
-use crate::sim::turn::Turn;
+use crate::sim::analysis::costs::Costs;
+use crate::sim::schedule::turn::Turn;
 use crate::sim::{Event, Ledger, MsgId, Step};
 use std::rc::Rc;
 

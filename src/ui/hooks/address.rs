@@ -1,9 +1,9 @@
 //! Keeps the URL and the application state synchronized.
 
 use super::focus::leave_field;
-use crate::app::{Action, AppState, LocaleSource, Problem, redirect};
+use crate::app::{AppState, LocaleSource, Location, Navigation, PreferenceChange, Problem, Request};
 use crate::share::{language_of, repaired};
-use crate::ui::platform::browser;
+use crate::ui::platform::{url, window};
 use crate::ui::store::Dispatch;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -16,13 +16,13 @@ use yew::prelude::*;
 /// stale URL.
 const ADDRESS_AFTER_MS: u32 = 400;
 
-/// Dispatches the actions that open the current URL, on page load and whenever the URL changes.
-pub fn open_current_url(mut act: impl FnMut(Action)) {
-    let hash = browser::hash();
+/// Dispatches the requests that open the current URL, on page load and whenever the URL changes.
+pub fn open_current_url(mut act: impl FnMut(Request)) {
+    let hash = url::hash();
     if let Some(tag) = language_of(&repaired(&hash)) {
-        act(Action::Speak(tag.to_owned(), LocaleSource::Link));
+        act(PreferenceChange::Language(tag.to_owned(), LocaleSource::Link).into());
     }
-    act(Action::Arrive(hash));
+    act(Navigation::Arrive(hash).into());
 }
 
 /// Navigates when the URL changes, and updates the URL when the state changes. Each new page gets its own entry in the
@@ -30,12 +30,12 @@ pub fn open_current_url(mut act: impl FnMut(Action)) {
 #[hook]
 pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Dispatch) {
     // The last URL fragment that the page has seen.
-    let known = use_mut_ref(browser::hash);
+    let known = use_mut_ref(url::hash);
     let (dispatch, latest) = (dispatch.clone(), Rc::clone(&known));
     use_effect_with((), move |()| {
-        let listener = EventListener::new(&browser::window(), "hashchange", move |_| {
+        let listener = EventListener::new(&window(), "hashchange", move |_| {
             leave_field();
-            latest.replace(browser::hash());
+            latest.replace(url::hash());
             open_current_url(|action| dispatch.dispatch(action));
         });
         move || drop(listener)
@@ -66,9 +66,9 @@ pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Di
 /// Updates the URL to match the state, unless the user has navigated in the meantime. On a busy machine, the
 /// `hashchange` event for a link or the Back button may not have arrived yet.
 fn update_url(known: &RefCell<String>, hash: &str, is_new_page: bool) {
-    if *known.borrow() == browser::hash() {
+    if *known.borrow() == url::hash() {
         // A redirect replaces its history entry, because the Back button would otherwise lead forward again.
-        browser::show_hash(hash, is_new_page && redirect(&browser::hash()).is_none());
-        known.replace(browser::hash());
+        url::show_hash(hash, is_new_page && !url::hash().parse().is_ok_and(|it: Location| it.is_redirect()));
+        known.replace(url::hash());
     }
 }

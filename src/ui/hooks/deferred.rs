@@ -4,7 +4,7 @@
 use super::focus::rescue;
 use crate::app::AppState;
 use crate::ui::components::companion::reveal_step;
-use crate::ui::platform::browser;
+use crate::ui::platform::window;
 use crate::ui::store::Store;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub fn use_deferred(state: &Store) -> Store {
         let after_frame = Closure::once_into_js(move || {
             Timeout::new(0, move || painted.set(state)).forget();
         });
-        let _ = browser::window().request_animation_frame(after_frame.unchecked_ref());
+        let _ = window().request_animation_frame(after_frame.unchecked_ref());
     });
     use_effect_with((shown.session().map(|session| session.history.cursor()), shown.time.tab), |(_, tab)| {
         rescue();

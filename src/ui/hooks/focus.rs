@@ -2,8 +2,8 @@
 
 use crate::app::{AppState, Page};
 use crate::text::say;
-use crate::ui::components::words::button;
-use crate::ui::platform::browser;
+use crate::ui::components::common::words::button;
+use crate::ui::platform::{dom, window};
 use gloo_events::EventListener;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
@@ -36,7 +36,7 @@ const STEP: &str = ".next-step, .hall-tools button + button";
 #[hook]
 pub fn use_focus_rescue(state: &AppState) {
     use_effect_with((), move |()| {
-        let listener = EventListener::new(&browser::window(), "focusin", |event| {
+        let listener = EventListener::new(&window(), "focusin", |event| {
             HELD.set(held_by(event));
         });
         move || drop(listener)
@@ -49,17 +49,17 @@ pub fn use_focus_rescue(state: &AppState) {
 
 /// Moves the focus to the next element if the focused one has been removed.
 pub fn rescue() {
-    if !browser::is_focus_lost() {
+    if !dom::is_focus_lost() {
         return;
     }
     // Take the value first, because moving the focus updates it immediately.
     let next = match HELD.replace(Held::Nothing) {
         Held::Nothing => return,
-        Held::Same(same, index) if browser::focus_nth(&same, index) => return,
+        Held::Same(same, index) if dom::focus_nth(&same, index) => return,
         Held::Same(..) => NEXT,
         Held::Before(next) => next,
     };
-    browser::focus_first(next);
+    dom::focus_first(next);
 }
 
 /// Focuses the heading of a new page, or the requested glossary term, so that screen readers announce it. This is
@@ -74,8 +74,8 @@ pub fn use_heading_focus(place: Option<String>, is_touring: bool) {
         if is_touring || before.is_none_or(|before| before == *place) {
             return;
         }
-        let term = browser::all(".glossary [data-lit=true] th").into_iter().next();
-        let heading = term.or_else(|| browser::all("main h1").into_iter().next());
+        let term = dom::all(".glossary [data-lit=true] th").into_iter().next();
+        let heading = term.or_else(|| dom::all("main h1").into_iter().next());
         if let Some(heading) = heading.and_then(|heading| heading.dyn_into::<HtmlElement>().ok()) {
             heading.set_tab_index(-1);
             let options = FocusOptions::new();
@@ -87,7 +87,7 @@ pub fn use_heading_focus(place: Option<String>, is_touring: bool) {
 
 /// Commits the focused field before navigation, so that its text applies to the page being left.
 pub fn leave_field() {
-    let focused = browser::window().document().and_then(|document| document.active_element());
+    let focused = window().document().and_then(|document| document.active_element());
     if let Some(field) = focused.and_then(|focused| focused.dyn_into::<HtmlInputElement>().ok()) {
         let _ = field.blur();
     }
@@ -97,7 +97,7 @@ pub fn leave_field() {
 pub fn skip_links() -> Html {
     let skip = |region: &str, place: &'static str| {
         let label = say("skip-to", &[("region", say(region, &[]).into())]);
-        button("solid", label, Callback::from(move |_| browser::focus_first(place)))
+        button("solid", label, Callback::from(move |_| dom::focus_first(place)))
     };
     html! {
         <p class="skips">
@@ -110,19 +110,19 @@ pub fn skip_links() -> Html {
 fn held_by(event: &Event) -> Held {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(element) = element else { return Held::Nothing };
-    if browser::is_within(event, ".panel, .narration, .guess, .hall-question") {
+    if dom::is_within(event, ".panel, .narration, .guess, .hall-question") {
         return Held::Before(STEP);
     }
-    if browser::is_within(event, ".rounds") {
+    if dom::is_within(event, ".rounds") {
         return Held::Before(".round button, .network:not(:has(.round)) .card-action, .next-step");
     }
-    if !browser::is_within(event, ".network, .side, .grid") {
+    if !dom::is_within(event, ".network, .side, .grid") {
         return Held::Nothing;
     }
-    let verb = element.get_attribute("data-verb").filter(|_| browser::is_within(event, ".messages"));
+    let verb = element.get_attribute("data-verb").filter(|_| dom::is_within(event, ".messages"));
     let same = verb.map(|verb| format!(".messages [data-verb={verb}]"));
-    let switch = || browser::is_within(event, ".table-switch").then(|| ".table-switch".to_owned());
+    let switch = || dom::is_within(event, ".table-switch").then(|| ".table-switch".to_owned());
     let Some(same) = same.or_else(switch) else { return Held::Before(NEXT) };
-    let index = browser::all(&same).iter().position(|other| *other == element).unwrap_or(0);
+    let index = dom::all(&same).iter().position(|other| *other == element).unwrap_or(0);
     Held::Same(same, index)
 }

@@ -1,10 +1,10 @@
 //! Handles keyboard input. All keys go through the command table, except those that scroll a diagram.
 
-use crate::app::{Action, Intent, KeyPress, PresentationAction, intent_for};
+use crate::app::{Jump, KeyPress, Playback, PresentationAction, Request, ViewChange, request_for};
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
-use crate::ui::components::problem::use_last_good;
-use crate::ui::platform::browser;
+use crate::ui::components::shell::problem::use_last_good;
+use crate::ui::platform::{dom, system, window};
 use crate::ui::store::{Dispatch, Store, parse_target};
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
@@ -14,9 +14,9 @@ use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
 /// Listens for key presses until the listener is dropped.
-pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) -> EventListener {
+pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&browser::window(), "keydown", options, move |event| {
+    EventListener::new_with_options(&window(), "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         // On many keyboards `[` and `]` are typed with AltGr, which some systems report as Ctrl and Alt together.
         let is_typed = event.get_modifier_state("AltGraph") || (event.alt_key() && is_symbol(&event.key()));
@@ -33,26 +33,26 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Intent) + 'static) ->
             return;
         }
         let store = Rc::clone(&latest.borrow());
-        if let Some(intent) = intent_for(&store.0, &press, focused_target()) {
+        if let Some(request) = request_for(&store.0, &press, focused_target()) {
             event.prevent_default();
-            let Intent::Action(action) = intent else { return act(intent) };
             // Holding a key down stops at the edge of the lesson instead of opening the adjacent one.
-            let is_ahead = matches!(action, Action::Step);
+            let is_ahead = request == Playback::Step.into();
             if event.repeat()
-                && (is_ahead || matches!(action, Action::Back))
+                && (is_ahead || request == Jump::Back.into())
                 && (store.0.neighbour(is_ahead).is_some() || is_ahead && store.0.ends_course())
             {
                 return;
             }
             // A presentation opened by a link goes full screen now, because browsers require a user gesture.
             // The same gesture cannot also open the speaker window.
-            let is_other = matches!(action, Action::Close | Action::Hall(PresentationAction::Speaker));
-            let enters_fullscreen = store.0.hall.is_on && !is_other && browser::can_enter_fullscreen();
+            let is_other =
+                request == ViewChange::Close.into() || request == PresentationAction::Speaker.into();
+            let enters_fullscreen = store.0.hall.is_on && !is_other && system::can_enter_fullscreen();
             if enters_fullscreen {
-                browser::set_fullscreen(true);
+                system::set_fullscreen(true);
             }
-            if !enters_fullscreen || !matches!(action, Action::Hall(PresentationAction::Present)) {
-                act(action.into());
+            if !enters_fullscreen || request != PresentationAction::Present.into() {
+                act(request);
             }
         }
     })
@@ -106,23 +106,26 @@ fn scrolls_diagram(event: &KeyboardEvent, press: &KeyPress) -> bool {
 }
 
 /// Highlights the hovered or focused target in every view, until the listeners are dropped.
-pub fn listen_to_marks(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Action) + 'static) -> [EventListener; 2] {
+pub fn listen_to_marks(
+    latest: Rc<RefCell<Rc<Store>>>,
+    act: impl Fn(ViewChange) + 'static,
+) -> [EventListener; 2] {
     let highlight_target = Rc::new(move |event: &web_sys::Event| {
         let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let at = element.and_then(|element| target_of(&element));
         if latest.borrow().0.highlight != at {
-            act(Action::Highlight(at));
+            act(ViewChange::Highlight(at));
         }
     });
     ["mouseover", "focusin"].map(|kind| {
         let highlight_target = Rc::clone(&highlight_target);
-        EventListener::new(&browser::window(), kind, move |event| highlight_target(event))
+        EventListener::new(&window(), kind, move |event| highlight_target(event))
     })
 }
 
 /// Returns the target that has the focus, on the stage or in a list.
 fn focused_target() -> Option<Target> {
-    target_of(&browser::focused()?.into())
+    target_of(&dom::focused()?.into())
 }
 
 /// Returns the node, message or link that an element shows or belongs to.

@@ -1,6 +1,6 @@
 //! The clock that plays a run.
 
-use crate::app::{Action, AppState, Page};
+use crate::app::{AppState, Page, Playback};
 use crate::ui::store::Dispatch;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
     let cursor = session.map(|session| session.history.cursor());
     let dispatch = dispatch.clone();
     use_effect_with((is_playing, cursor, place, state.step_ms()), move |(is_playing, _, _, step_ms)| {
-        let timeout = is_playing.then(|| Timeout::new(*step_ms, move || dispatch.dispatch(Action::Tick)));
+        let timeout = is_playing.then(|| Timeout::new(*step_ms, move || dispatch.dispatch(Playback::Tick)));
         move || drop(timeout)
     });
 }

@@ -3,12 +3,10 @@
 //! Both receive a report after every step and send the same commands (`docs/embedding.md`). The speaker's window must
 //! subscribe first. Only Paxoscope's own windows may send key presses.
 
-use crate::app::{
-    Action, AppState, KeyPress, Page, PresentationAction, PresentationView, Report, intent_for,
-};
+use crate::app::{AppState, Page, PresentationAction, PresentationView, Report, Request};
 use crate::share::OWN;
 use crate::text::{direction, say, spoken};
-use crate::ui::platform::browser;
+use crate::ui::platform::{document, dom, saved, system, url, window, windows};
 use crate::ui::store::{Dispatch, Store};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -56,31 +54,31 @@ impl Subscribers {
 /// The key under which a tab stores its presentation view.
 const PRESENTATION_KEY: &str = "paxoscope.hall";
 
-/// Returns the action for the initial display mode: the one in the URL, or presentation mode if it was on before a
+/// Returns the request for the initial display mode: the one in the URL, or presentation mode if it was on before a
 /// reload.
-pub fn initial_mode() -> Option<Action> {
-    let kept = browser::load_for_tab(PRESENTATION_KEY);
-    let action = if browser::is_framed() {
+pub fn initial_mode() -> Option<Request> {
+    let kept = saved::load_for_tab(PRESENTATION_KEY);
+    let action = if url::is_framed() {
         PresentationAction::Frame
-    } else if browser::has_parameter("present") || !kept.is_empty() {
+    } else if url::has_parameter("present") || !kept.is_empty() {
         PresentationAction::Begin(PresentationView::of_key(&kept))
     } else {
         return None;
     };
-    Some(Action::Hall(action))
+    Some(Request::Presentation(action))
 }
 
 /// Returns the address that this window was opened with. After a reload, the current one may contain the visitor's own
 /// lesson.
 fn first_address() -> String {
     const KEY: &str = "paxoscope.first-address";
-    if browser::parent_window().is_some() {
-        return browser::hash();
+    if windows::parent_window().is_some() {
+        return url::hash();
     }
-    if browser::load_for_tab(KEY).is_empty() {
-        browser::save_for_tab(KEY, &format!("/{}", browser::hash()));
+    if saved::load_for_tab(KEY).is_empty() {
+        saved::save_for_tab(KEY, &format!("/{}", url::hash()));
     }
-    browser::load_for_tab(KEY)
+    saved::load_for_tab(KEY)
 }
 
 /// Sends subscribers a report on the current moment, and handles their commands.
@@ -93,26 +91,26 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     use_effect_with((), {
         let (subscribers, dispatch) = (Rc::clone(&subscribers), dispatch.clone());
         move |()| {
-            let channel = BroadcastChannel::new(&browser::channel_name()).ok();
+            let channel = BroadcastChannel::new(&windows::channel_name()).ok();
             let on_message = |is_ours: bool| {
                 let (latest, subscribers, dispatch) =
                     (Rc::clone(&latest), Rc::clone(&subscribers), dispatch.clone());
                 move |event: &Event| {
-                    handle_message(event.unchecked_ref(), is_ours, &latest, &subscribers, &dispatch)
+                    handle_message(event.unchecked_ref(), is_ours, &latest, &subscribers, &dispatch);
                 }
             };
-            let mut listeners = vec![EventListener::new(&browser::window(), "message", on_message(false))];
+            let mut listeners = vec![EventListener::new(&window(), "message", on_message(false))];
             if let Some(channel) = &channel {
                 listeners.push(EventListener::new(channel, "message", on_message(true)));
             }
             subscribers.borrow_mut().channel = channel;
-            if let Some(parent) = browser::parent_window() {
+            if let Some(parent) = windows::parent_window() {
                 subscribers.borrow_mut().windows.push(parent);
                 listeners.push(EventListener::new_with_options(
-                    &browser::window(),
+                    &window(),
                     "hashchange",
                     EventListenerOptions::run_in_capture_phase(),
-                    move |_| subscribers.borrow_mut().supplied.push(browser::hash()),
+                    move |_| subscribers.borrow_mut().supplied.push(url::hash()),
                 ));
             }
             move || drop(listeners)
@@ -133,23 +131,23 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let opens = Rc::clone(&has_opened);
     use_effect_with(presentation.speakers, move |asked| {
         if *asked > 0 {
-            opens.replace(browser::is_fullscreen());
+            opens.replace(system::is_fullscreen());
             open_speaker();
         }
     });
     let shown = if presentation.is_on { presentation.view.key() } else { "" };
     use_effect_with(shown, |shown| {
         // A frame shares session storage with the embedding page, which may also be Paxoscope.
-        if !browser::is_framed() {
-            browser::save_for_tab(PRESENTATION_KEY, shown);
+        if !url::is_framed() {
+            saved::save_for_tab(PRESENTATION_KEY, shown);
         }
     });
     let leave = dispatch.clone();
-    use_effect_with(presentation.is_on, move |is_on| browser::set_fullscreen(*is_on));
+    use_effect_with(presentation.is_on, move |is_on| system::set_fullscreen(*is_on));
     use_effect_with((), move |()| {
-        let listener = EventListener::new(&browser::window(), "fullscreenchange", move |_| {
-            if !browser::is_fullscreen() && !has_opened.take() {
-                leave.dispatch(Action::Hall(PresentationAction::Leave));
+        let listener = EventListener::new(&window(), "fullscreenchange", move |_| {
+            if !system::is_fullscreen() && !has_opened.take() {
+                leave.dispatch(Request::Presentation(PresentationAction::Leave));
             }
         });
         move || drop(listener)
@@ -165,7 +163,7 @@ pub fn use_printing(dispatch: &Dispatch) {
         let by_key = {
             let dispatch = dispatch.clone();
             let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&browser::window(), "keydown", options, move |event| {
+            EventListener::new_with_options(&window(), "keydown", options, move |event| {
                 if event.dyn_ref::<KeyboardEvent>().is_some_and(is_print_shortcut) {
                     event.prevent_default();
                     print_lesson(&dispatch);
@@ -174,8 +172,8 @@ pub fn use_printing(dispatch: &Dispatch) {
         };
         let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_printing)| {
             let dispatch = dispatch.clone();
-            EventListener::new(&browser::window(), event, move |_| {
-                dispatch.dispatch(Action::Hall(PresentationAction::Print(is_printing)));
+            EventListener::new(&window(), event, move |_| {
+                dispatch.dispatch(Request::Presentation(PresentationAction::Print(is_printing)));
             })
         });
         move || drop((by_key, listeners))
@@ -184,7 +182,7 @@ pub fn use_printing(dispatch: &Dispatch) {
 
 /// Renders the whole lesson, then prints it.
 pub fn print_lesson(dispatch: &Dispatch) {
-    dispatch.dispatch(Action::Hall(PresentationAction::Print(true)));
+    dispatch.dispatch(Request::Presentation(PresentationAction::Print(true)));
     print_soon(dispatch.clone(), 100);
 }
 
@@ -192,11 +190,11 @@ pub fn print_lesson(dispatch: &Dispatch) {
 /// this retries up to `tries` times.
 fn print_soon(dispatch: Dispatch, tries: u32) {
     let print = move || {
-        let is_awaited = browser::find(".lesson .steps").is_some() && browser::find(".paper").is_none();
+        let is_awaited = dom::find(".lesson .steps").is_some() && dom::find(".paper").is_none();
         if tries > 0 && is_awaited {
             print_soon(dispatch, tries - 1);
-        } else if browser::window().print().is_err() {
-            dispatch.dispatch(Action::Hall(PresentationAction::Print(false)));
+        } else if window().print().is_err() {
+            dispatch.dispatch(Request::Presentation(PresentationAction::Print(false)));
         }
     };
     Timeout::new(0, print).forget();
@@ -234,14 +232,10 @@ fn handle_message(
         return;
     }
     let at = Reflect::get(&data, &"at".into()).ok().and_then(|at| at.as_f64());
-    let is_ours = is_ours || browser::is_same_origin(event);
+    let is_ours = is_ours || windows::is_same_origin(event);
     let key = text_of(&data, "key").filter(|_| is_ours);
-    if let Some(action) = state.0.asked_for(&command, at, key.as_deref()) {
-        dispatch.dispatch(action);
-    } else if let Some(key) = key.filter(|_| command == "key")
-        && let Some(intent) = intent_for(&state.0, &KeyPress { key, ..KeyPress::default() }, None)
-    {
-        dispatch.dispatch(intent);
+    if let Some(request) = state.0.remote_request(&command, at, key.as_deref()) {
+        dispatch.dispatch(request);
     }
 }
 
@@ -256,7 +250,7 @@ fn send_report(subscribers: &mut Subscribers, report: &Report, page: &Page) {
         let _ = channel.post_message(report);
     }
     // "/" means our own origin. A local file has no origin, but only another local file can open it.
-    let audience = if subscribers.is_public(page) || browser::is_file() { "*" } else { "/" };
+    let audience = if subscribers.is_public(page) || url::is_file() { "*" } else { "/" };
     for window in &subscribers.windows {
         let _ = window.post_message(report, audience);
     }
@@ -325,13 +319,13 @@ fn list(texts: &[String]) -> JsValue {
 /// Opens the speaker window. Its URL contains the channel name, the language and the text to show until it connects.
 fn open_speaker() {
     let address =
-        ["speaker.html#", &browser::channel_name(), "&", spoken(), "&", &say("speaker-waiting", &[])];
-    browser::open_window(&address.concat(), "paxoscope-speaker");
+        ["speaker.html#", &windows::channel_name(), "&", spoken(), "&", &say("speaker-waiting", &[])];
+    windows::open_window(&address.concat(), "paxoscope-speaker");
 }
 
 /// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.
 pub fn apply_presentation_styles(state: &AppState) {
     let is_seen = state.hall.is_seen() && state.session().is_some();
     let mode = if state.hall.is_framed { "framed" } else { "on" };
-    browser::set_root_attr("data-hall", is_seen.then_some(mode));
+    document::set_root_attr("data-hall", is_seen.then_some(mode));
 }

@@ -1,9 +1,9 @@
 //! Saves runs and imports files that are dropped on the page.
 
-use crate::app::{Action, AppState, AuthorAction, Problem};
-use crate::ui::components::words::{button, localized};
-use crate::ui::platform::browser;
+use crate::app::{AppState, AuthorAction, Problem, Request, ViewChange};
+use crate::ui::components::common::words::{button, localized};
 use crate::ui::platform::files::read_file;
+use crate::ui::platform::{saved, url, window};
 use crate::ui::store::{Dispatch, Store, send};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -22,23 +22,23 @@ pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
     *latest.borrow_mut() = Rc::new((**store).clone());
     // The runs that were stored when the page opened have already been loaded.
-    let last = use_mut_ref(|| browser::load_runs().unwrap_or_default());
+    let last = use_mut_ref(|| saved::load_runs().unwrap_or_default());
     let has_refused = use_mut_ref(|| false);
     let save = {
         let (latest, dispatch) = (latest.clone(), dispatch.clone());
         move || {
-            if browser::is_framed() {
+            if url::is_framed() {
                 return;
             }
             let store = Rc::clone(&latest.borrow());
             let Some(runs) = store.0.to_save() else { return };
             // Firefox dispatches other events while it writes to storage, so this closure may be re-entered.
             let before = last.borrow().clone();
-            let is_saved = browser::save_runs(&runs, &before);
+            let is_saved = saved::save_runs(&runs, &before);
             if is_saved {
                 last.replace(runs);
             } else if !has_refused.replace(true) {
-                dispatch.dispatch(Action::Fail(Problem::NotKept));
+                dispatch.dispatch(ViewChange::ShowError(Problem::NotKept));
             }
         }
     };
@@ -57,7 +57,7 @@ pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     use_effect_with((), move |()| {
         let listeners = ["pagehide", "visibilitychange"].map(|kind| {
             let save = save.clone();
-            EventListener::new(&browser::window(), kind, move |_| save())
+            EventListener::new(&window(), kind, move |_| save())
         });
         move || drop(listeners)
     });
@@ -71,7 +71,7 @@ pub fn use_drop(dispatch: &Dispatch) {
         let listeners = ["dragover", "drop"].map(|kind| {
             let dispatch = dispatch.clone();
             let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&browser::window(), kind, options, move |event| {
+            EventListener::new_with_options(&window(), kind, options, move |event| {
                 let files =
                     event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| {
                         // Ignore text that is dragged within the page.
@@ -96,14 +96,14 @@ pub fn use_drafts(state: &AppState, dispatch: &Dispatch) -> Html {
     let is_refused = use_state_eq(|| false);
     let set_refused = is_refused.setter();
     use_effect_with(Rc::clone(&state.author.kept), move |drafts| {
-        set_refused.set(!browser::save_drafts(drafts) && !drafts.is_empty());
+        set_refused.set(!saved::save_drafts(drafts) && !drafts.is_empty());
     });
     html! {
         if *is_refused {
             <div class="update unsaved" role="alert">
                 <div>
                     <p>{ localized("draft-not-stored") }</p>
-                    { button("solid small", localized("draft-download"), send(dispatch, Action::Author(AuthorAction::Save))) }
+                    { button("solid small", localized("draft-download"), send(dispatch, Request::Author(AuthorAction::Save))) }
                 </div>
             </div>
         }
@@ -114,11 +114,11 @@ const TAB_KEY: &str = "paxoscope.tab.1";
 
 /// Loads the state that this tab saved before a reload. Frames share the tab's storage, so they do not use it.
 pub fn load_tab() -> String {
-    if browser::is_framed() { String::new() } else { browser::load_for_tab(TAB_KEY) }
+    if url::is_framed() { String::new() } else { saved::load_for_tab(TAB_KEY) }
 }
 
 pub fn save_tab(text: &str) {
-    if !browser::is_framed() {
-        browser::save_for_tab(TAB_KEY, text);
+    if !url::is_framed() {
+        saved::save_for_tab(TAB_KEY, text);
     }
 }

@@ -1,9 +1,9 @@
 //! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
-use crate::app::{Action, AppState, CheckAction, ExportFormat, Intent, ToolsAction};
+use crate::app::{AppState, CheckAction, ExportFormat, Request, ToolsAction, Transfer};
 use crate::text::say;
 use crate::tools::Reply;
-use crate::ui::components::words::localized;
+use crate::ui::components::common::words::localized;
 use crate::ui::platform::files::{download, download_png};
 use crate::ui::platform::worker::{Requests, WorkerEvent, use_worker};
 use crate::ui::store::Dispatch;
@@ -17,15 +17,10 @@ use yew::prelude::*;
 pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     let queue = &state.errands;
     let waiting = queue.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
-    let requests = Requests {
-        pending: waiting.collect(),
-        generation: queue.calls(),
-        on_main_thread: false,
-        is_search: false,
-    };
+    let requests = Requests { pending: waiting.collect(), generation: queue.calls(), on_main_thread: false };
     let to_files = dispatch.clone();
     use_worker(requests, move |event| {
-        to_files.dispatch(Action::Tools(match event {
+        to_files.dispatch(Request::Tools(match event {
             WorkerEvent::Reply(Reply::Done(id, text)) => ToolsAction::Reply(id, Ok(text.into())),
             WorkerEvent::Reply(Reply::Failed(id, message)) => ToolsAction::Reply(id, Err(message.into())),
             WorkerEvent::Crashed(_) => ToolsAction::Lost,
@@ -35,7 +30,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     use_effect_with(state.import_progress(), {
         let dispatch = dispatch.clone();
         move |progress| {
-            let next = progress.map(|_| Timeout::new(0, move || dispatch.dispatch(Intent::ContinueImport)));
+            let next = progress.map(|_| Timeout::new(0, move || dispatch.dispatch(Transfer::ContinueImport)));
             move || drop(next)
         }
     });
@@ -44,11 +39,10 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         pending: checker.waiting().into_iter().collect(),
         generation: checker.calls(),
         on_main_thread: checker.is_here(),
-        is_search: true,
     };
     let to_checker = dispatch.clone();
     use_worker(requests, move |event| {
-        to_checker.dispatch(Action::Check(match event {
+        to_checker.dispatch(Request::Check(match event {
             WorkerEvent::Reply(Reply::Done(id, report) | Reply::Progress(id, report)) => {
                 CheckAction::Report(id, report.into())
             }
@@ -68,7 +62,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
                 }
             }
             if let Some(last) = *last {
-                dispatch.dispatch(Action::Tools(ToolsAction::Offered(last)));
+                dispatch.dispatch(Request::Tools(ToolsAction::Offered(last)));
             }
         }
     });
@@ -76,10 +70,10 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
 
 /// Renders a button that restarts the worker.
 pub fn retry_button(dispatch: &Dispatch) -> Html {
-    crate::ui::components::words::button(
+    crate::ui::components::common::words::button(
         "line",
         localized("tools-again"),
-        crate::ui::store::send(dispatch, Action::Tools(ToolsAction::Again)),
+        crate::ui::store::send(dispatch, Request::Tools(ToolsAction::Again)),
     )
 }
 

@@ -4,7 +4,7 @@ use crate::app::{Chapter, DeckView, HomeEntry, Progress, Reading, Section, Start
 use crate::lesson::Deck;
 use crate::share::{Route, write_route};
 use crate::text::{ENGLISH, say};
-use crate::ui::components::words::{lang_attr, leaf, localized, localized_attr};
+use crate::ui::components::common::words::{lang_attr, leaf, localized, localized_attr};
 use yew::prelude::*;
 
 pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {

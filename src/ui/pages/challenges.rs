@@ -1,9 +1,9 @@
 //! The lists of challenges and experiments.
 
-use crate::app::AppState;
+use crate::app::{AppState, Location};
 use crate::check::Experiment;
 use crate::text::say;
-use crate::ui::components::words::localized;
+use crate::ui::components::common::words::localized;
 use yew::prelude::*;
 
 pub fn challenges(state: &AppState) -> Html {
@@ -12,7 +12,7 @@ pub fn challenges(state: &AppState) -> Html {
             <p class="lead">{ localized("challenges-lead") }</p>
             <div class="tiles wide">
                 for challenge in state.challenges() {
-                    <a class="tile" href={format!("#/challenges/{}", challenge.key)}>
+                    <a class="tile" href={Location::Challenge(challenge.key).to_string()}>
                         <b>{ challenge.title }</b>
                         <p>{ challenge.lead }{ " " }{ challenge.allowed }</p>
                         <span>{ challenge.par }</span>
@@ -25,23 +25,25 @@ pub fn challenges(state: &AppState) -> Html {
 }
 
 pub fn experiments() -> Html {
+    let all: Vec<_> = Experiment::all().collect();
     html! {
         <>
             <p class="lead">{ localized("experiments-lead") }</p>
-            { group("synod") }
-            { group("multi-paxos") }
-            { group("pmmc") }
+            for experiments in all.chunk_by(|a, b| a.construction == b.construction) {
+                { group(experiments) }
+            }
         </>
     }
 }
 
-fn group(protocol: &str) -> Html {
+fn group(experiments: &[&Experiment]) -> Html {
+    let protocol = experiments[0].construction;
     html! {
         <section>
             <h2>{ localized(&format!("protocol-{protocol}")) }</h2>
             <div class="tiles wide">
-                for experiment in Experiment::all().filter(|it| it.construction == protocol) {
-                    <a class="tile" href={format!("#/experiments/{}", experiment.key)}>
+                for experiment in experiments {
+                    <a class="tile" href={Location::Experiment(experiment.key).to_string()}>
                         <b>{ localized(&experiment.name_key()) }</b>
                         <span>{ outcome(experiment) }</span>
                     </a>

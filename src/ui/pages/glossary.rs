@@ -4,9 +4,9 @@
 use crate::lesson::{Deck, decks};
 use crate::share::{Route, write_route};
 use crate::text::{Met, Piece, Term, mentions, terms};
-use crate::ui::components::words::{flag, leaf, localized, nothing};
+use crate::ui::components::common::words::{flag, leaf, localized, nothing};
 use crate::ui::platform::beside::put_beside;
-use crate::ui::platform::browser;
+use crate::ui::platform::{dom, window};
 use crate::ui::store::use_language;
 use gloo_events::{EventListener, EventListenerOptions};
 use std::rc::Rc;
@@ -41,7 +41,7 @@ pub fn GlossaryPage(GlossaryProps { at }: &GlossaryProps) -> Html {
     let at = at.as_str();
     use_effect_with(at.to_owned(), |at| {
         if !at.is_empty() {
-            browser::reveal_in_middle("[data-lit=true]");
+            dom::reveal_in_middle("[data-lit=true]");
         }
     });
     html! {
@@ -155,7 +155,7 @@ fn listen(show: &Show) -> Vec<EventListener> {
         }
     };
     let tap = move |event: &Event| {
-        if is_touch.get() && browser::is_within(event, ".term") {
+        if is_touch.get() && dom::is_within(event, ".term") {
             event.prevent_default();
         }
     };
@@ -168,7 +168,7 @@ fn listen(show: &Show) -> Vec<EventListener> {
             }
         }
     };
-    let window = browser::window();
+    let window = window();
     let options = EventListenerOptions { phase: gloo_events::EventListenerPhase::Capture, passive: false };
     let on = |kind: &'static str, act: Listener| {
         EventListener::new_with_options(&window, kind, options, move |event| act(event))

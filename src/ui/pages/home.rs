@@ -1,11 +1,11 @@
 //! The home page: a live duel, search, and links to the other pages.
 
 use super::{catalogue, learn};
-use crate::app::{Action, FIRST_LESSON, Home, Progress, Section, first_sandbox, home};
+use crate::app::{FIRST_LESSON, Home, Navigation, Progress, Section, ViewChange, first_sandbox, home};
 use crate::share::{OWN, Route, write_route};
 use crate::text::say;
-use crate::ui::components::duel::LiveDuel;
-use crate::ui::components::words::{localized, localized_attr};
+use crate::ui::components::common::words::{localized, localized_attr};
+use crate::ui::components::stage::duel::LiveDuel;
 use crate::ui::store::{Dispatch, StateProps, use_dispatch};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -104,14 +104,14 @@ fn search(dispatch: &Dispatch, home: &Home, query: &str) -> Html {
     let typing = dispatch.clone();
     let oninput = move |event: InputEvent| {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
-        typing.dispatch(Action::Search(field.map(|field| field.value()).unwrap_or_default()));
+        typing.dispatch(ViewChange::Search(field.map(|field| field.value()).unwrap_or_default()));
     };
     let first = home.found.and_then(|_| home.ranked(query).first().copied()).map(|entry| entry.route.clone());
     let opening = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(route) = &first {
-            opening.dispatch(Action::Go(route.clone()));
+            opening.dispatch(Navigation::Go(route.clone().into()));
         }
     };
     let found = home.found.map(|(lessons, starts)| match (lessons, starts) {

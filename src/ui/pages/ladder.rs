@@ -1,12 +1,13 @@
 //! The ladder overview: each rung's change, the problem it fixes and the failure that remains.
 
 use super::glossary::marked;
-use crate::lesson::{Entry, index};
+use crate::lesson::Entry;
+use crate::lesson::index;
 use crate::protocol::Setup;
 use crate::scene::{RungRow, rungs};
 use crate::share::{Route, write_route};
 use crate::text::{Met, say};
-use crate::ui::components::words::{flag, leaf, localized};
+use crate::ui::components::common::words::{flag, leaf, localized};
 use crate::ui::store::use_language;
 use yew::prelude::*;
 

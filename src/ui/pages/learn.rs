@@ -5,7 +5,7 @@ use crate::app::{PathLesson, Progress, Reading, Section, learning_path};
 use crate::lesson::PracticeRole;
 use crate::share::write_route;
 use crate::text::say;
-use crate::ui::components::words::localized;
+use crate::ui::components::common::words::localized;
 use yew::prelude::*;
 
 pub const PRACTICE: Section = Section::Practice(PracticeRole::Acceptor, 1);

@@ -2,21 +2,25 @@
 //! long narration beside it.
 
 use crate::app::{
-    Action, AppState, LayoutChange, Page, Pointer, PresentationAction, PresentationState, Report, is_enabled,
+    AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresentationState,
+    Quiz, Report, Request, is_enabled,
 };
 use crate::lesson::Item;
 use crate::text::Met;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::prose;
+use crate::ui::components::common::words::{
+    button, flag, icon_button, leaf, localized, localized_attr, nothing,
+};
 use crate::ui::components::companion::Companion;
-use crate::ui::components::icons::icon;
 use crate::ui::components::lesson::figure;
-use crate::ui::components::narration::counters;
-use crate::ui::components::network::Network;
-use crate::ui::components::pointer::pointer_overlay;
-use crate::ui::components::words::{button, flag, icon_button, leaf, localized, localized_attr, nothing};
-use crate::ui::components::{prose, quiz};
+use crate::ui::components::lesson::narration::counters;
+use crate::ui::components::lesson::quiz;
+use crate::ui::components::stage::network::Network;
+use crate::ui::components::stage::pointer::pointer_overlay;
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::focus::skip_links;
-use crate::ui::platform::browser;
+use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send, use_dispatch};
 use yew::prelude::*;
 
@@ -56,7 +60,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
             </main>
             { bar(dispatch, state, &report) }
             if presentation.is_blank {
-                <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, Action::Hall(PresentationAction::Blank))}></button>
+                <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, Request::Presentation(PresentationAction::Blank))}></button>
             }
         </>
     }
@@ -71,7 +75,7 @@ fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
                 onclick={send(dispatch, change)}>{ icon(name) }</button>
         }
     };
-    let step = |label: &str, name: &str, action: Action| {
+    let step = |label: &str, name: &str, action: Request| {
         icon_button(localized_attr(label), icon(name), false, send(dispatch, action))
     };
     html! {
@@ -81,10 +85,10 @@ fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
                 { progress(state, report) }
                 <div class="hall-tools">
                     if is_enabled(state, "return") {
-                        { button("line small", localized("command-return"), send(dispatch, Action::Return)) }
+                        { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
                     }
-                    { step("command-back", "back", Action::Back) }
-                    { step("command-step", "step", Action::Step) }
+                    { step("command-back", "back", Jump::Back.into()) }
+                    { step("command-step", "step", Playback::Step.into()) }
                     { toggle("command-step-size", "decide", state.layout().preferences.by_round, LayoutChange::ToggleStepSize) }
                     if state.grid_kind().is_some() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
@@ -143,7 +147,7 @@ fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) ->
         let label = localized_attr(label);
         html! {
             <button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={is_on.map(flag)}
-                onclick={send(dispatch, Action::Hall(action))}>{ icon(name) }</button>
+                onclick={send(dispatch, Request::Presentation(action))}>{ icon(name) }</button>
         }
     };
     let at = |pointer: Pointer| Some(presentation.pointer == pointer);
@@ -151,14 +155,14 @@ fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) ->
         <>
             { tool("command-view", "view", None, PresentationAction::NextView) }
             if presentation.is_on {
-                { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Action::Guess)) }
+                { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
                 { tool("command-speaker", "speaker", None, PresentationAction::Speaker) }
                 { tool("command-spotlight", "spotlight", at(Pointer::Spotlight), PresentationAction::Point(Pointer::Spotlight)) }
                 { tool("command-pen", "pen", at(Pointer::Pen), PresentationAction::Point(Pointer::Pen)) }
                 { tool("command-blank", "blank", Some(presentation.is_blank), PresentationAction::Blank) }
                 { tool("command-present", "close", None, PresentationAction::Present) }
             } else {
-                <a class="icon button" target="_blank" rel="noopener" href={[&*browser::address_without_hash(), address].concat()} aria-label={localized_attr("hall-open")}
+                <a class="icon button" target="_blank" rel="noopener" href={[&*url::address_without_hash(), address].concat()} aria-label={localized_attr("hall-open")}
                     title={localized_attr("hall-open")}>{ icon("out") }</a>
             }
         </>

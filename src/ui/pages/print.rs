@@ -5,11 +5,11 @@ use crate::lesson::Item;
 use crate::scene::{self, Marks, Metrics, Size, Stretch, View};
 use crate::sim::History;
 use crate::text::Met;
+use crate::ui::components::common::prose;
+use crate::ui::components::common::words::{flag, lang_attr, leaf};
+use crate::ui::components::companion::paired::framed;
 use crate::ui::components::lesson::item_html;
-use crate::ui::components::paired::framed;
-use crate::ui::components::prose;
 use crate::ui::components::stage::{Scene, contents};
-use crate::ui::components::words::{flag, lang_attr, leaf};
 use crate::ui::store::Dispatch;
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use crate::app::Section;
 use crate::check::{VoteTable, problem_sheet};
 use crate::scene::reach_view;
 use crate::text::{node_label, say};
-use crate::ui::components::words::{button, localized};
-use crate::ui::platform::browser;
+use crate::ui::components::common::words::{button, localized};
+use crate::ui::platform::{url, window};
 use crate::ui::store::use_language;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
         <div class="problems">
             <p class="lead">{ say("problems-lead", &[("seed", seed.to_string().into())]) }</p>
             <p class="actions">
-                { button("solid", localized("problems-print"), Callback::from(|_| drop(browser::window().print()))) }
+                { button("solid", localized("problems-print"), Callback::from(|_| drop(window().print()))) }
                 <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ localized("problems-next") }</a>
             </p>
             <ol>{ for tables.iter().map(problem) }</ol>
@@ -51,7 +51,7 @@ fn problem(table: &VoteTable) -> Html {
 
 fn answer(table: &VoteTable) -> Html {
     let view = reach_view(&table.to_string()).expect("every table on a sheet is decidable");
-    let address = browser::address_without_hash() + &Section::Reach(cells(table)).address();
+    let address = url::address_without_hash() + &Section::Reach(cells(table)).address();
     html! {
         <li>
             <b>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ ". " }</b>{ view.explanation.join(" ") }

@@ -1,13 +1,13 @@
 //! "Can this state happen?": a form for the acceptors' last votes, and the answer.
 
 use super::section::link;
-use crate::app::{Intent, Section};
+use crate::app::{Location, Navigation, Section};
 use crate::protocol::synod::Config;
 use crate::scene::{ReachView, reach_view};
 use crate::share::{Run, write_link};
 use crate::text::{Terms, node_label, spoken};
-use crate::ui::components::replay::Replay;
-use crate::ui::components::words::localized;
+use crate::ui::components::common::words::localized;
+use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{use_dispatch, use_language};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -88,7 +88,7 @@ fn VoteForm(ReachProps { cells }: &ReachProps) -> Html {
     let asked = Section::Reach(draft.iter().map(|typed| cell(typed)).collect());
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        dispatch.dispatch(Intent::Open(asked.clone()));
+        dispatch.dispatch(Navigation::Go(Location::Section(asked.clone())));
     };
     html! {
         <form {onsubmit}>

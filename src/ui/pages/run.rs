@@ -1,21 +1,21 @@
 //! The page of a lesson or the sandbox. It shows the stage, one companion view and the narration, or the full workbench.
 
-use crate::app::{Action, Page};
+use crate::app::{Page, ViewChange};
 use crate::scene::{self, Target};
 use crate::share::OWN;
 use crate::text::Met;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{flag, icon_button, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
-use crate::ui::components::icons::icon;
-use crate::ui::components::in_flight::in_flight_region;
-use crate::ui::components::inspector::Inspector;
+use crate::ui::components::lesson::narration::Narration;
+use crate::ui::components::lesson::quiz;
 use crate::ui::components::lesson::{LessonPanel, figure};
-use crate::ui::components::narration::Narration;
-use crate::ui::components::network::Network;
-use crate::ui::components::quiz;
-use crate::ui::components::safety::{SafetyBadge, SafetyPanel};
+use crate::ui::components::panels::in_flight::in_flight_region;
+use crate::ui::components::panels::inspector::Inspector;
+use crate::ui::components::panels::safety::{SafetyBadge, SafetyPanel};
 use crate::ui::components::sandbox::SandboxPanel;
+use crate::ui::components::stage::network::Network;
 use crate::ui::components::transport::Transport;
-use crate::ui::components::words::{flag, icon_button, localized_attr, nothing};
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
@@ -60,7 +60,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     let has_details = layout.preferences.details;
     match &state.page {
         Page::Lesson(page) if has_details || page.course.lesson.slug == OWN && state.author.is_open => {
-            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())} /> }
+            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())} error_line={state.draft_error_line()} /> }
         }
         Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {
             html! { <SandboxPanel state={state.clone()} /> }
@@ -78,7 +78,7 @@ fn Beside(StateProps { state }: &StateProps) -> Html {
             <SafetyBadge state={state.clone()} />
             if let Some(Target::Node(_)) = state.marks().selected {
                 <div class="inspector">
-                    { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, Action::Select(None))) }
+                    { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, ViewChange::Select(None))) }
                     <Inspector state={state.clone()} />
                 </div>
             } else if let Some(figure) = figure(state) {

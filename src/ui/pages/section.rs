@@ -6,8 +6,8 @@ use super::{
 };
 use crate::app::Section;
 use crate::text::ENGLISH;
-use crate::ui::components::words::lang_attr;
-use crate::ui::platform::browser;
+use crate::ui::components::common::words::lang_attr;
+use crate::ui::platform::dom;
 use crate::ui::store::StateProps;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
     let section = state.section().cloned().unwrap_or_default();
     use_effect_with(section.clone(), |_| {
-        for scroller in browser::all("html, main") {
+        for scroller in dom::all("html, main") {
             scroller.set_scroll_top(0);
         }
     });

@@ -1,7 +1,7 @@
 //! Downloads and reads files.
 
-use super::browser;
-use crate::app::{Action, Problem};
+use super::window;
+use crate::app::{Problem, Transfer, ViewChange};
 use crate::share::{FILE_MAX, decode_text};
 use crate::ui::store::Dispatch;
 use js_sys::{Array, Function, Uint8Array};
@@ -26,7 +26,7 @@ fn blob_of(text: &str, kind: &str) -> Option<Blob> {
 }
 
 fn download_blob(name: &str, blob: &Blob) {
-    let Some(document) = browser::window().document() else { return };
+    let Some(document) = window().document() else { return };
     let Ok(address) = Url::create_object_url_with_blob(blob) else { return };
     let link = document.create_element("a").ok().and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok());
     if let Some(link) = link {
@@ -65,7 +65,7 @@ fn save_png(dispatch: Dispatch, name: String, image: HtmlImageElement, scale: u3
     let save = Closure::once_into_js(move |blob: JsValue| match blob.dyn_into::<Blob>() {
         Ok(blob) => download_blob(&name, &blob),
         Err(_) if scale > 1 => save_png(dispatch, name, image, scale - 1),
-        Err(_) => dispatch.dispatch(Action::Fail(Problem::NoPng)),
+        Err(_) => dispatch.dispatch(ViewChange::ShowError(Problem::NoPng)),
     });
     let save: &Function = save.unchecked_ref();
     if draw(&drawn, scale, save).is_none() {
@@ -76,7 +76,7 @@ fn save_png(dispatch: Dispatch, name: String, image: HtmlImageElement, scale: u3
 
 /// Draws an image on a canvas and passes the PNG to `save`. Returns `None` if the canvas is too large.
 fn draw(image: &HtmlImageElement, scale: u32, save: &Function) -> Option<()> {
-    let canvas = browser::window().document()?.create_element("canvas").ok()?;
+    let canvas = window().document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
     let (width, height) = (image.natural_width() * scale, image.natural_height() * scale);
     canvas.set_width(width);
@@ -94,16 +94,17 @@ pub fn read_file(file: &File, dispatch: &Dispatch) {
     let size = file.size() as usize;
     if size > FILE_MAX {
         // Reject a large file, such as a video, without reading it into memory.
-        dispatch.dispatch(Action::Fail(Problem::TooLarge(size)));
+        dispatch.dispatch(ViewChange::ShowError(Problem::TooLarge(size)));
         return;
     }
     let dispatch = dispatch.clone();
-    let read = Closure::once_into_js(move |buffer: JsValue| {
-        dispatch.dispatch(match decode_text(&Uint8Array::new(&buffer).to_vec()) {
-            Ok(text) => Action::OpenText(text.into()),
-            Err(error) => Action::Fail(Problem::Refused(error.to_string().into())),
+    let read =
+        Closure::once_into_js(move |buffer: JsValue| match decode_text(&Uint8Array::new(&buffer).to_vec()) {
+            Ok(text) => dispatch.dispatch(Transfer::Import(text.into())),
+            Err(error) => {
+                dispatch.dispatch(ViewChange::ShowError(Problem::Refused(error.to_string().into())));
+            }
         });
-    });
     let _ = file.array_buffer().then_with_function(&read);
 }
 

@@ -1,7 +1,18 @@
-//! Thin wrappers around browser APIs.
+//! Thin wrappers around browser APIs. If the browser denies one, such as storage in a private window, only that
+//! feature is lost.
 
 pub mod beside;
-pub mod browser;
+pub mod document;
+pub mod dom;
 pub mod files;
+pub mod geometry;
+pub mod saved;
 pub mod storage;
+pub mod system;
+pub mod url;
+pub mod windows;
 pub mod worker;
+
+pub fn window() -> web_sys::Window {
+    web_sys::window().expect("a page has a window")
+}

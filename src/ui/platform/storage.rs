@@ -1,7 +1,8 @@
 //! Browser storage, shared by all tabs. An embedded page neither reads nor writes it, so its initial state depends only
 //! on its URL.
 
-use super::browser::{is_framed, window};
+use super::url::is_framed;
+use super::window;
 use crate::protocol::Map;
 use std::cell::RefCell;
 use web_sys::Storage;

@@ -4,7 +4,7 @@
 //! A search has its own worker, so that cancelling it, or finishing a large one, frees its memory. If a worker crashes,
 //! the page reports it and keeps the run.
 
-use crate::tools::{Reply, answer, parse_reply, write_locale};
+use crate::tools::{Reply, parse_reply, write_locale};
 use crate::worker::Runner;
 use gloo_events::EventListener;
 use std::cell::RefCell;
@@ -27,8 +27,6 @@ pub struct Requests {
     pub generation: u32,
     /// Whether to run the requests on the page's thread.
     pub on_main_thread: bool,
-    /// Whether the requests are searches, which have a faster module.
-    pub is_search: bool,
 }
 
 /// An event from a worker.
@@ -93,21 +91,16 @@ impl Handle {
             return;
         }
         if state.backend.is_none() {
-            state.backend = if requests.on_main_thread {
-                Some(self.main_thread())
-            } else {
-                self.spawn(requests.is_search)
-            };
+            state.backend = if requests.on_main_thread { Some(self.main_thread()) } else { self.spawn() };
         }
         let has_backend = state.backend.is_some();
         drop(state);
         if has_backend { self.flush() } else { self.fail() }
     }
 
-    fn spawn(self: &Rc<Self>, is_search: bool) -> Option<Backend> {
+    fn spawn(self: &Rc<Self>) -> Option<Backend> {
         let worker = Worker::new("worker.js").ok()?;
-        let search = JsValue::from(search_files().filter(|_| is_search));
-        let start = BINDINGS_URL.with(|url| js_sys::Array::of3(url, &wasm_bindgen::module(), &search));
+        let start = BINDINGS_URL.with(|url| js_sys::Array::of2(url, &wasm_bindgen::module()));
         worker.post_message(&start).ok()?;
         let on_message = self.callback(|handle, event: &Event| {
             handle.receive(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
@@ -122,11 +115,7 @@ impl Handle {
 
     fn main_thread(self: &Rc<Self>) -> Backend {
         const SLICE_MS: f64 = 8.0;
-        Backend::MainThread(Runner::new(
-            SLICE_MS,
-            answer,
-            self.callback(|handle, reply| handle.receive(reply)),
-        ))
+        Backend::MainThread(Runner::new(SLICE_MS, self.callback(|handle, reply| handle.receive(reply))))
     }
 
     /// Returns a callback that does not keep the handle alive.
@@ -171,13 +160,4 @@ impl Handle {
             self.flush();
         }
     }
-}
-
-/// Returns the URLs of the search module's bindings and binary. Development builds and the single file have none.
-fn search_files() -> Option<String> {
-    web_sys::window()?
-        .document()?
-        .query_selector("meta[name=paxoscope-search]")
-        .ok()??
-        .get_attribute("content")
 }

@@ -50,6 +50,10 @@ impl Session {
     /// Checks that the page has no accessibility violations. Waits for animations first, because contrast cannot be
     /// measured while colours fade.
     pub async fn check_accessibility(&self, label: &str) -> Result<()> {
+        // `cargo xtask test` sets this if npm is missing, and reports the checks as skipped.
+        if std::env::var_os("PAXOSCOPE_AXE").is_some_and(|path| path == "none") {
+            return Ok(());
+        }
         self.wait_until("document.getAnimations().every(animation => animation.playState !== 'running')")
             .await?;
         let violations: Vec<String> = self.axe().await?.iter().map(ToString::to_string).collect();

@@ -151,7 +151,7 @@ fn conflicting_accept_is_rejected_or_replaces_the_first() {
         assert_eq!(run.rules("suspect S3"), "start-leading");
         run.play(&["S3 orders m2"]);
         let found = run.rules("S3>S2 accept");
-        assert!(rule.starts_with(&found), "{conflict}: {found}");
+        assert!(!found.is_empty() && rule.starts_with(&found), "{conflict}: {found}");
         assert_eq!(accepted(&run, "S2", 1), expected, "{conflict}");
     }
     let mut run = received("wait-for-learn-3", "conflict=last");

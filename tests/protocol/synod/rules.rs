@@ -126,11 +126,10 @@ fn value_is_chosen_exactly_at_a_majority() {
 // §2.2: any two majorities have at least one acceptor in common.
 #[test]
 fn any_two_majorities_intersect() {
-    for count in 1..=u32::try_from(Config::ACCEPTORS_MAX).expect("the value fits") {
-        let majorities: Vec<u32> = (0..1 << count).filter(|set: &u32| set.count_ones() > count / 2).collect();
-        for a in &majorities {
-            assert!(majorities.iter().all(|b| a & b != 0));
-        }
+    for count in 1..=Config::ACCEPTORS_MAX {
+        let config = Config::apart(1, count, 0);
+        let sizes = (config.promise_quorum() + config.accept_quorum()) as usize;
+        assert!(sizes > count, "quorums of {count} acceptors can be disjoint");
     }
 }
 

@@ -3,7 +3,8 @@
 
 use crate::common::Run;
 use crate::common::fault_profile::Rng;
-use paxoscope::check::{EXPERIMENTS, Experiment, Property, Trouble, Verdict, judge};
+use crate::common::search::synod_experiments;
+use paxoscope::check::{Experiment, Property, Trouble, Verdict, judge};
 use paxoscope::protocol::{Act, NodeId};
 use paxoscope::sim::{Event, World};
 use paxoscope::text::has;
@@ -98,6 +99,11 @@ fn run(key: &str, script: &str) -> Run {
     run
 }
 
+/// Leaves out the bugs in counting and learning, whose runs come from `tests/check/experiments.rs`.
+fn switch_experiments() -> impl Iterator<Item = &'static Experiment> {
+    synod_experiments().filter(|it| it.settings.iter().all(|(key, _)| !["counting", "learns"].contains(key)))
+}
+
 #[test]
 fn every_unsafe_switch_has_a_counterexample_within_bounds() {
     for (key, script) in RUNS {
@@ -116,7 +122,7 @@ fn every_unsafe_switch_has_a_counterexample_within_bounds() {
         assert_eq!(needs, experiment.trouble, "{key}");
     }
     let shown = RUNS.iter().map(|(key, _)| *key);
-    let unsafe_ones = EXPERIMENTS.iter().filter(|experiment| experiment.breaks.is_some());
+    let unsafe_ones = switch_experiments().filter(|experiment| experiment.breaks.is_some());
     assert!(
         shown.eq(unsafe_ones.map(|experiment| experiment.key)),
         "one run per unsafe experiment, in order"
@@ -164,7 +170,7 @@ fn count(experiment: &Experiment, property: Property, seeds: u64) -> u32 {
 
 #[test]
 fn random_runs_find_shallow_bugs_and_pass_harmless_switches() {
-    for experiment in &EXPERIMENTS {
+    for experiment in switch_experiments() {
         // Random runs rarely find bugs that need three proposals or a well-timed crash. `experiments.rs` searches for
         // those.
         let is_rare = experiment.trouble.proposals > 2 || experiment.trouble.crashes > 0;
@@ -190,7 +196,7 @@ fn random_runs_find_no_violation_with_all_rules() {
 
 #[test]
 fn every_experiment_is_explained_and_changes_its_cluster() {
-    for experiment in &EXPERIMENTS {
+    for experiment in synod_experiments() {
         for key in [experiment.name_key(), experiment.why_key(), experiment.source_key()] {
             assert!(has(&key), "{key}");
         }

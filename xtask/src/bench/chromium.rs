@@ -7,10 +7,9 @@ use std::process::Command;
 
 use anyhow::{Context as _, Result};
 
-use crate::browsers;
 use crate::process::{is_root, output, run};
-use crate::tools;
 use crate::workspace::Workspace;
+use crate::{system, tools};
 
 /// Calls the module repeatedly, because browsers optimise hot code. After a panic,
 /// the page reports no time.
@@ -49,7 +48,7 @@ impl Module {
         write!(page, "]);\n{SCRIPT}</script>")?;
         let file = folder.join("in_browser.html");
         fs::write(&file, page).with_context(|| format!("cannot write {}", file.display()))?;
-        Ok(Module { page: file, browser: browsers::chromium_itself()? })
+        Ok(Module { page: file, browser: system::CHROMIUM.require()? })
     }
 
     /// Repeats the search for five seconds and returns its shortest time, in seconds.

@@ -7,6 +7,7 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 
 use super::chromium::Module;
+use crate::missing::Missing;
 use crate::process::{output, run};
 use crate::tlc;
 use crate::workspace::Workspace;
@@ -98,9 +99,9 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
     add(in_chromium(workspace, "release", title, "at least 0.6 of native")?);
     let title = "The same, optimized for size";
     add(in_chromium(workspace, "web", title, "")?);
-    match compare_with_tlc(workspace)? {
-        Some(row) => add(row),
-        None => println!("TLC is not available, so the table omits it."),
+    match compare_with_tlc(workspace) {
+        Err(error) if error.is::<Missing>() => println!("The table omits TLC: {error}"),
+        row => add(row?),
     }
     add(memory(workspace)?);
     write_report(workspace, &table)
@@ -183,15 +184,16 @@ fn in_chromium(workspace: &Workspace, profile: &str, title: &str, target: &str) 
     ))
 }
 
-fn compare_with_tlc(workspace: &Workspace) -> Result<Option<String>> {
-    let Some(seconds) = tlc::time(workspace)? else { return Ok(None) };
+fn compare_with_tlc(workspace: &Workspace) -> Result<String> {
+    let seconds = tlc::time(workspace)?;
     let ours = search(workspace, &format!("ours {}", SPECIFICATION.arguments))?;
     let rate = ours.distinct / seconds;
-    Ok(Some(format!(
-        "| Specification, compared with TLC | at least 100 times | **{:.0} times**: TLC checks {} states/s |",
+    Ok(format!(
+        "| Specification, compared with TLC | at least 100 times | **{:.0} times**: {} vs {} states/s |",
         ours.rate() / rate,
+        rounded(ours.rate()),
         rounded(rate),
-    )))
+    ))
 }
 
 /// Compares the search's rate with the limit that memory access sets, assuming one table lookup per generated state.

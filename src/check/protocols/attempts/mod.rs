@@ -3,6 +3,7 @@
 pub(crate) mod canonical;
 
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};
+use crate::check::experiments::Experiments;
 use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Bounds, Preset, Property};
 use crate::protocol::attempts::{Attempt, Config};
@@ -27,7 +28,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[],
+        experiments: &Experiments::NONE,
     }
 }
 

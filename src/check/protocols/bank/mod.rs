@@ -1,6 +1,7 @@
 //! Checker support for the replicated bank account.
 
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use crate::check::experiments::Experiments;
 use crate::check::random::workload::Workload;
 use crate::check::search::stuck::has_laggard;
 use crate::check::{Preset, Property};
@@ -23,7 +24,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[],
+        experiments: &Experiments::NONE,
     }
 }
 

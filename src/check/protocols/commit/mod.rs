@@ -4,6 +4,7 @@ pub(crate) mod properties;
 mod workload;
 
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
+use crate::check::experiments::Experiments;
 use crate::check::{Bounds, Goal, Preset, Property};
 use crate::protocol::commit::{Config, Phases};
 use crate::protocol::{Member, Node, Setup};
@@ -27,7 +28,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[],
+        experiments: &Experiments::NONE,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Checker support for leader election.
 
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
+use crate::check::experiments::Experiments;
 use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Bounds, Preset, Property};
 use crate::protocol::election::{Config, Drives, Process};
@@ -38,7 +39,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[],
+        experiments: &Experiments::NONE,
     }
 }
 

@@ -1,13 +1,20 @@
 //! Multi-Paxos with one rule changed.
 
-use crate::check::experiments::Opening;
+use crate::check::experiments::{Experiments, Opening};
 use crate::check::{Damage, Experiment, Property, Trouble};
 use crate::protocol::{Act, MessageKind, NodeId, Timer, Value};
 use crate::sim::{Event, History};
 
 const OVERWRITTEN_SLOT: &str = "overwritten-slot";
 
-pub(crate) const EXPERIMENTS: [Experiment; 1] = [Experiment {
+pub(crate) const EXPERIMENTS: Experiments = Experiments {
+    list: &LIST,
+    openings: &OPENINGS,
+    property: |_| Some(Property::SlotAgreement),
+    ..Experiments::NONE
+};
+
+const LIST: [Experiment; 1] = [Experiment {
     key: OVERWRITTEN_SLOT,
     construction: "multi-paxos",
     settings: &[("servers", "5"), ("clients", "0"), ("executed", "overwritten")],
@@ -16,8 +23,7 @@ pub(crate) const EXPERIMENTS: [Experiment; 1] = [Experiment {
     breaks: Some(Damage { property: Property::SafeProposals, steps: 9 }),
 }];
 
-pub(crate) const OPENINGS: [Opening; 1] =
-    [Opening { experiment: OVERWRITTEN_SLOT, timers: 1, play: execute_y }];
+const OPENINGS: [Opening; 1] = [Opening { experiment: OVERWRITTEN_SLOT, timers: 1, play: execute_y }];
 
 /// Plays the opening: S1 proposes x, then S2 takes over and gets y chosen. S2, S3 and S4 execute y, although S3 has
 /// received nothing from S2. The only message left in flight is S1's accept to S3.

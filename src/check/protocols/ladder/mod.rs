@@ -45,7 +45,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[&experiments::EXPERIMENTS],
+        experiments: &experiments::EXPERIMENTS,
     }
 }
 

@@ -1,6 +1,14 @@
 //! Paxos Made Moderately Complex with one rule changed.
 
+use crate::check::experiments::Experiments;
 use crate::check::{Damage, Experiment, Property, Trouble};
+
+pub(crate) const EXPERIMENTS: Experiments = Experiments {
+    list: &LOG_EXPERIMENTS,
+    // With one acceptor, checking all properties is affordable.
+    property: |it| (!it.settings.contains(&("acceptors", "1"))).then_some(Property::SlotAgreement),
+    ..Experiments::NONE
+};
 
 /// Builds an experiment with two replicas competing for a slot and no clients. Each uses the fewest acceptors and
 /// leaders that expose the violation.

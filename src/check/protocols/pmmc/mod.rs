@@ -48,7 +48,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[&experiments::LOG_EXPERIMENTS],
+        experiments: &experiments::EXPERIMENTS,
     }
 }
 

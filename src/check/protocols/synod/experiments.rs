@@ -1,8 +1,16 @@
 //! Single-decree Paxos with one rule changed.
 
+use crate::check::experiments::Experiments;
 use crate::check::{Damage, Experiment, Property, Trouble};
 use crate::protocol::synod::Config;
 use crate::protocol::{Numbering, Setup};
+
+pub(crate) const EXPERIMENTS: Experiments = Experiments {
+    list: &LIST,
+    cluster: |it| Some(cluster(it)),
+    property: |_| Some(Property::Agreement),
+    ..Experiments::NONE
+};
 
 const fn synod(
     key: &'static str,
@@ -19,7 +27,20 @@ const fn two_chosen(steps: u32) -> Damage {
 }
 
 /// The single-decree experiments: unsafe changes first, then harmless ones.
-pub const EXPERIMENTS: [Experiment; 21] = [
+pub(crate) const LIST: [Experiment; 24] = [
+    synod("stale-promise", &[("counting", "stale")], Trouble::proposals(3), Some(two_chosen(17))),
+    synod(
+        "duplicate-counted",
+        &[("counting", "messages")],
+        Trouble { proposals: 2, crashes: 0, duplicates: 1 },
+        Some(two_chosen(16)),
+    ),
+    synod(
+        "first-vote",
+        &[("learns", "first-vote")],
+        Trouble::proposals(1),
+        Some(Damage { property: Property::LearnedIsChosen, steps: 8 }),
+    ),
     synod("without-promises", &[("promises", "none")], Trouble::proposals(2), Some(two_chosen(16))),
     synod(
         "accept-below-promise",
@@ -87,7 +108,7 @@ pub const EXPERIMENTS: [Experiment; 21] = [
 ];
 
 /// Returns a cluster of two proposers and three acceptors, with a learner only if the experiment concerns learning.
-pub(crate) fn cluster(experiment: &Experiment) -> Setup {
+fn cluster(experiment: &Experiment) -> Setup {
     let has_learner = experiment.breaks.is_some_and(|damage| damage.property == Property::LearnedIsChosen);
     let mut config = Config::apart(2, 3, has_learner.into());
     if experiment.shares_numbers {
@@ -96,20 +117,3 @@ pub(crate) fn cluster(experiment: &Experiment) -> Setup {
     }
     Setup::Synod(config)
 }
-
-/// Bugs in counting replies.
-pub(crate) const MISCOUNTS: [Experiment; 3] = [
-    synod("stale-promise", &[("counting", "stale")], Trouble::proposals(3), Some(two_chosen(17))),
-    synod(
-        "duplicate-counted",
-        &[("counting", "messages")],
-        Trouble { proposals: 2, crashes: 0, duplicates: 1 },
-        Some(two_chosen(16)),
-    ),
-    synod(
-        "first-vote",
-        &[("learns", "first-vote")],
-        Trouble::proposals(1),
-        Some(Damage { property: Property::LearnedIsChosen, steps: 8 }),
-    ),
-];

@@ -58,7 +58,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         preset: config,
         workload: config,
         backlog: config,
-        experiments: &[&experiments::MISCOUNTS, &experiments::EXPERIMENTS],
+        experiments: &experiments::EXPERIMENTS,
     }
 }
 

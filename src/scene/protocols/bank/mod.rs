@@ -13,6 +13,8 @@ impl Depiction for Config {
             has_self_messages: true,
             has_acceptor_legend: false,
             served_key: None,
+            learner_message: None,
+            breaks_agreement: None,
         }
     }
 

@@ -17,6 +17,8 @@ impl Depiction for Config {
             has_self_messages: false,
             has_acceptor_legend: false,
             served_key: Some("costs-served"),
+            learner_message: None,
+            breaks_agreement: None,
         }
     }
 

@@ -3,7 +3,8 @@
 use crate::protocol::Setup;
 use crate::scene::diagram::{Diagram, Lanes, Stretch, diagram};
 use crate::scene::event_words;
-use crate::sim::{History, transpose};
+use crate::sim::History;
+use crate::sim::transpose;
 use crate::text::{Terms, say};
 use std::rc::Rc;
 

@@ -17,6 +17,8 @@ impl Depiction for Config {
             has_self_messages: true,
             has_acceptor_legend: false,
             served_key: Some("costs-commands"),
+            learner_message: None,
+            breaks_agreement: None,
         }
     }
 

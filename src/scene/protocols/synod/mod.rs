@@ -6,18 +6,24 @@ pub(crate) mod reach;
 pub(crate) mod specification;
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
-use crate::protocol::synod::{Config, Rule};
-use crate::protocol::{self, Cluster, Role};
+use crate::protocol::synod::{Config, Layout, Learning, Rule};
+use crate::protocol::{self, Cluster, MessageKind, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 
 impl Depiction for Config {
     fn style(&self) -> Style {
+        let is_apart = self.layout == Layout::Apart;
         Style {
             summary: Summary::Value,
             entries: None,
             has_self_messages: true,
             has_acceptor_legend: true,
             served_key: None,
+            learner_message: (is_apart && !self.learners.is_empty()).then_some(match self.learning {
+                Learning::Direct => MessageKind::Accepted,
+                Learning::ViaProposer => MessageKind::Success,
+            }),
+            breaks_agreement: is_apart.then_some(breaks_agreement),
         }
     }
 
@@ -59,4 +65,11 @@ impl Depiction for Config {
             _ => None,
         }
     }
+}
+
+fn breaks_agreement(key: &str, from: &str, to: &str) -> bool {
+    // Rule variants of single-decree Paxos that are safe when proposers share no ballots, according to the searches in
+    // `check/experiments.rs`.
+    const HARMLESS: [&str; 2] = ["keeps-highest", "promised"];
+    Config::rule_options(key).first() == Some(&from) && !HARMLESS.contains(&to)
 }

@@ -101,8 +101,9 @@ pub struct GridCell {
 }
 
 /// The state of a cell, which determines its style.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[non_exhaustive]
+#[strum(serialize_all = "kebab-case")]
 pub enum CellState {
     /// No entry.
     #[default]
@@ -128,17 +129,7 @@ pub enum CellState {
 impl CellState {
     /// The name used in style sheets.
     pub fn key(self) -> &'static str {
-        match self {
-            CellState::Empty => "empty",
-            CellState::Gap => "gap",
-            CellState::Proposed => "proposed",
-            CellState::Promised => "promised",
-            CellState::Closed => "closed",
-            CellState::Accepted => "accepted",
-            CellState::Learned => "learned",
-            CellState::Executed => "executed",
-            CellState::Chosen => "chosen",
-        }
+        self.into()
     }
 
     fn label(self) -> String {

@@ -37,6 +37,13 @@ impl Deref for Visit {
     }
 }
 
+/// Returns every item with `cargo xtask test --full`, and otherwise every fourth, from `offset`. Tests with different
+/// offsets cover different items.
+pub fn sweep<T>(items: impl IntoIterator<Item = T>, offset: usize) -> impl Iterator<Item = T> {
+    let (offset, stride) = if std::env::var_os("PAXOSCOPE_SWEEP").is_some() { (0, 1) } else { (offset, 4) };
+    items.into_iter().skip(offset).step_by(stride)
+}
+
 /// Like [`first_visit`], with the full workbench open.
 pub async fn visit(route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
     let (server, session) = (PageServer::start().await?, Session::start().await?);

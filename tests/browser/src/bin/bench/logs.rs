@@ -27,21 +27,16 @@ async fn result(session: &Session) -> Result<String> {
     Ok(session.evaluate("window.result").await?.as_str().unwrap_or_default().to_owned())
 }
 
-/// Times the standard check from click to verdict, with the search module and with the page's module.
+/// Times the standard check from click to verdict.
 pub async fn presets(server: &PageServer, title: &str, protocols: &[&str]) -> Result<()> {
     for protocol in protocols.repeat(3) {
-        for (module, script) in
-            [("search", "0"), ("page", "document.querySelector('meta[name=paxoscope-search]').remove()")]
-        {
-            let session = Session::start_in(Browser::Chromium).await?;
-            session.open(&server.url(&format!("/#/sandbox?protocol={protocol}"))).await?;
-            session.wait_for(".card").await?;
-            session.evaluate(script).await?;
-            session.press("k").await?;
-            watch(&session, "document.querySelector('.verdict-title:not([data-tone=searching])')").await?;
-            session.evaluate("document.querySelector('.preset button').click()").await?;
-            println!("{title}, {protocol}, {module} module: {}", result(&session).await?);
-        }
+        let session = Session::start_in(Browser::Chromium).await?;
+        session.open(&server.url(&format!("/#/sandbox?protocol={protocol}"))).await?;
+        session.wait_for(".card").await?;
+        session.press("k").await?;
+        watch(&session, "document.querySelector('.verdict-title:not([data-tone=searching])')").await?;
+        session.evaluate("document.querySelector('.preset button').click()").await?;
+        println!("{title}, {protocol}: {}", result(&session).await?);
     }
     Ok(())
 }

@@ -1,0 +1,60 @@
+//! Hints for challenges, and certificates for the impossible ones.
+
+use super::Ongoing;
+use crate::app::{AppState, Challenge};
+use crate::scene::{Target, event_words};
+use crate::share::parse_packed;
+use crate::sim::Event;
+use crate::text::say;
+use crate::tools::SearchState;
+
+impl AppState {
+    /// Searches for the challenge's goal within the remaining budget. A run that exceeds the bounds gets no hint.
+    pub(super) fn search_for_hint(&mut self) {
+        if self.challenge_excess().is_some() {
+            self.set_hint(Some(say("hint-nothing", &[])));
+        } else if self.active_challenge().is_some() {
+            self.begin_check(true, true);
+        }
+    }
+
+    /// Shows the first step of the found run as the hint, and selects its node or message.
+    pub(super) fn handle_hint_report(&mut self, search: &Ongoing, state: &SearchState, run: &str) {
+        let Some(session) = self.session_mut() else { return };
+        let moment = session.history.moment(search.from);
+        let start_step = moment.world.steps() as usize;
+        let run = parse_packed(run).ok();
+        let events = run.as_ref().and_then(|run| run.line().ok()).unwrap_or_default();
+        let hint = match (state, events.get(start_step)) {
+            (SearchState::Found(_), Some(event)) => {
+                let description = event_words(&moment.world, session.terms, event);
+                let left = u32::try_from(events.len() - start_step - 1).unwrap_or(u32::MAX);
+                session.selection = target_of(event);
+                say("hint-next", &[("event", description.as_str().into()), ("left", left.into())])
+            }
+            (SearchState::Found(_), None) => say("hint-there", &[]),
+            (SearchState::Stopped(_), _) => say("verdict-stopped-memory", &[]),
+            _ => say("hint-nothing", &[]),
+        };
+        self.set_hint(Some(hint));
+    }
+
+    pub(super) fn set_hint(&mut self, hint: Option<String>) {
+        if let Some(active) = &mut self.checker.challenge {
+            active.hint = hint;
+        }
+    }
+
+    /// Completes a challenge whose goal was shown to be unreachable.
+    pub(super) fn record_certificate(&mut self, challenge: &'static Challenge) {
+        self.record_solution(challenge, 0);
+        if self.checker.challenge.as_ref().is_some_and(|active| active.challenge == challenge) {
+            self.set_hint(Some(say("challenge-certificate", &[])));
+        }
+    }
+}
+
+/// Returns the node or message on the stage that an event refers to.
+fn target_of(event: &Event) -> Option<Target> {
+    event.node().map(Target::Node).or_else(|| event.message().map(Target::Message))
+}

@@ -1,0 +1,23 @@
+//! Records the answer to a lesson's question.
+
+use crate::app::{AppState, Page};
+use crate::lesson::Item;
+
+impl AppState {
+    pub(in crate::app) fn answer(&mut self, item: usize, choice: usize) {
+        let Page::Lesson(page) = &mut self.page else { return };
+        let Some(Item::Ask(question)) = page.visible().get(item) else { return };
+        let is_open = page.answer(item).is_none() && !page.is_settled(item);
+        if choice >= question.choices.len() || !is_open {
+            return;
+        }
+        let part = page.at().part;
+        page.answers.get_or_insert((part, item), choice);
+        // The run decides whether the answer is correct, so play until it does.
+        if page.is_undecided(item) && page.is_on_path() {
+            page.session.history.remember();
+            page.step();
+            page.session.is_playing = page.is_undecided(item);
+        }
+    }
+}

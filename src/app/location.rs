@@ -1,0 +1,71 @@
+//! Parses and prints every address of the page.
+
+use super::catalogue::section::segments;
+use super::{AppState, CHALLENGES, Section};
+use crate::check::Experiment;
+use crate::share::{Route, RouteError, parse_route, repaired, write_route};
+use std::fmt;
+use std::str::FromStr;
+
+/// The meaning of a URL fragment. [`FromStr`] parses it and [`fmt::Display`] prints it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Location {
+    /// The home page or a page under it.
+    Section(Section),
+    /// Any other page. [`Location::from`] turns [`Route::Home`] into a section.
+    Route(Route),
+    /// The challenge with this key, which opens in the sandbox.
+    Challenge(&'static str),
+    /// The experiment with this key, which opens in the sandbox.
+    Experiment(&'static str),
+}
+
+impl Location {
+    /// Whether opening this location leads to another address.
+    pub fn is_redirect(&self) -> bool {
+        matches!(self, Location::Challenge(_) | Location::Experiment(_))
+    }
+}
+
+impl From<Route> for Location {
+    fn from(route: Route) -> Self {
+        if route == Route::Home { Location::Section(Section::Front) } else { Location::Route(route) }
+    }
+}
+
+impl FromStr for Location {
+    type Err = RouteError;
+
+    fn from_str(hash: &str) -> Result<Self, RouteError> {
+        let location = match segments(&repaired(hash))[..] {
+            ["challenges", key] => {
+                CHALLENGES.iter().find(|it| it.key == key).map(|it| Self::Challenge(it.key))
+            }
+            ["experiments", key] => Experiment::named(key).map(|it| Self::Experiment(it.key)),
+            _ => Section::parse(hash).map(Self::Section),
+        };
+        location.map_or_else(|| parse_route(hash).map(Self::from), Ok)
+    }
+}
+
+impl fmt::Display for Location {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Location::Section(section) => f.write_str(&section.address()),
+            Location::Route(route) => f.write_str(&write_route(route)),
+            Location::Challenge(key) => write!(f, "#/challenges/{key}"),
+            Location::Experiment(key) => write!(f, "#/experiments/{key}"),
+        }
+    }
+}
+
+impl AppState {
+    /// The location of the current page.
+    pub fn location(&self) -> Location {
+        match self.section() {
+            Some(section) => Location::Section(section.clone()),
+            None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
+        }
+    }
+}

@@ -1,0 +1,267 @@
+//! The requests that components, the playback clock and the address bar send to the reducer.
+
+use super::{
+    AuthorAction, CheckAction, DialogKind, ExportFormat, Goal, LayoutChange, LocaleSource, Location,
+    PresentationAction, Problem, Progress, RunsAction, TimeChange, ToolsAction,
+};
+use crate::protocol::{NodeId, Setup};
+use crate::scene::{Size, Target, Verb};
+use crate::sim::{Event, MomentId, MsgId, Schedule};
+use std::rc::Rc;
+
+/// A request to change the application state. Each variant belongs to one feature.
+#[derive(Clone, Debug, PartialEq, derive_more::From)]
+#[non_exhaustive]
+pub enum Request {
+    /// Open another page.
+    Navigation(Navigation),
+    /// Step, play or undo.
+    Playback(Playback),
+    /// Move along the current branch or lesson.
+    Jump(Jump),
+    /// Change the run.
+    Simulation(Simulation),
+    /// Act on the tree of runs.
+    Runs(RunsAction),
+    /// Ask or answer a question.
+    Quiz(Quiz),
+    /// Change what is shown.
+    View(ViewChange),
+    /// Change the layout.
+    Layout(LayoutChange),
+    /// Change the settings of the space–time panel.
+    Time(TimeChange),
+    /// Change a preference.
+    Preference(PreferenceChange),
+    /// Import or export a run.
+    Transfer(Transfer),
+    /// Send a worker request or handle a worker event.
+    Tools(ToolsAction),
+    /// Control the model checker or handle its reply.
+    Check(CheckAction),
+    /// Run the standard check of the current protocol.
+    StandardCheck,
+    /// Act on the lesson editor.
+    Author(AuthorAction),
+    /// Control presentation mode.
+    Presentation(PresentationAction),
+}
+
+/// A request to open another page.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Navigation {
+    /// Open a location.
+    Go(Location),
+    /// Parse a URL fragment and open its location.
+    Arrive(String),
+    /// Continue from this state in the sandbox.
+    Explore,
+    /// Return to the lesson from the sandbox or a side branch.
+    Return,
+}
+
+/// A request to step, play or undo.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Playback {
+    /// Step forward.
+    Step,
+    /// Advance playback by one step.
+    Tick,
+    /// Toggle playback.
+    Play,
+    /// Play faster.
+    Faster,
+    /// Play slower.
+    Slower,
+    /// Run until a goal is reached.
+    RunTo(Goal),
+    /// Run until the typed condition on a node's state holds.
+    RunToTyped(String),
+    /// Go to any moment in the history.
+    Travel(MomentId),
+    /// Go to a position on the current branch.
+    TravelTo(usize),
+    /// Undo the last action.
+    Undo,
+    /// Redo the last undone action.
+    Redo,
+    /// Set the scheduler.
+    SetSchedule(Schedule),
+    /// Make the two proposers keep preempting each other.
+    KeepDuelling,
+}
+
+/// A move along the current branch or lesson. It pauses playback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Jump {
+    /// Step back.
+    Back,
+    /// Go to the initial state.
+    First,
+    /// Go to the last step played.
+    Last,
+    /// Go to a position on the scrubber.
+    Seek(usize),
+    /// Go to a part of the lesson.
+    Part(usize),
+    /// Go to the next part of the lesson.
+    NextPart,
+    /// Go to the start of this part of the lesson, or to the previous part.
+    PreviousPart,
+}
+
+/// A request to change the run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Simulation {
+    /// Apply an event.
+    Do(Event),
+    /// Apply the n-th enabled event, or give the n-th answer, counting from 1.
+    Choose(usize),
+    /// Apply a verb to this target, or else to the selection.
+    Act(Verb, Option<Target>),
+    /// Deliver or drop these messages as a single undo step.
+    Messages(Fate, Vec<MsgId>),
+    /// Deliver or drop the round of this message, defaulting to the selected or newest message.
+    Round(Fate, Option<Target>),
+    /// Start a new run with this cluster.
+    Rebuild(Setup),
+    /// Replay the schedule on an adjacent rung.
+    Climb {
+        /// Whether to move up rather than down.
+        is_above: bool,
+    },
+}
+
+/// The outcome to apply to messages in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fate {
+    /// Deliver the messages.
+    Deliver,
+    /// Drop the messages.
+    Drop,
+}
+
+impl Fate {
+    pub(super) fn event(self, id: MsgId) -> Event {
+        match self {
+            Fate::Deliver => Event::Deliver(id),
+            Fate::Drop => Event::Drop(id),
+        }
+    }
+}
+
+/// A request about a lesson's question or a prediction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Quiz {
+    /// Answer a question in the current part of the lesson.
+    Answer {
+        /// The question's index among the part's items.
+        item: usize,
+        /// The answer's index, from 0.
+        choice: usize,
+    },
+    /// Adjust the count of raised hands for an answer.
+    Hands {
+        /// The question's index among the part's items, or `None` for a prediction question.
+        item: Option<usize>,
+        /// The answer's index, from 0.
+        choice: usize,
+        /// The amount to add, which may be negative.
+        by: i16,
+    },
+    /// Toggle the prediction question about the next step.
+    TogglePrediction,
+}
+
+/// A change to what is shown. It leaves the run unchanged.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum ViewChange {
+    /// Set or clear the hovered or focused target.
+    Highlight(Option<Target>),
+    /// Set or clear the selection.
+    Select(Option<Target>),
+    /// Select a target in the space–time diagram and show its menu there.
+    SelectInDiagram(Target),
+    /// Show what a node knows, or leave that view with `None`.
+    ShowKnowledge(Option<NodeId>),
+    /// Switch the stage between its picture and table views.
+    ToggleTable,
+    /// Open or close a dialog.
+    ToggleDialog(DialogKind),
+    /// Start or end the tour.
+    Tour(bool),
+    /// Show an error and stay on the current page.
+    ShowError(Problem),
+    /// Close the open dialog, error message or menu.
+    Close,
+    /// Focus the catalogue's search field.
+    FocusSearch,
+    /// Set the catalogue's search query.
+    Search(String),
+    /// Record the stage's new size.
+    Resize(Size),
+}
+
+/// A change to the settings that persist between visits.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum PreferenceChange {
+    /// Cycle through the system, light and dark themes.
+    NextTheme,
+    /// Toggle single-key shortcuts.
+    ToggleShortcuts,
+    /// Switch to the language with this tag, recording the source of the preference.
+    Language(String, LocaleSource),
+    /// Restore the progress saved by earlier visits.
+    Restore(Progress),
+}
+
+/// A request to import or export a run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Transfer {
+    /// Import a run or a lesson from text.
+    Import(Rc<str>),
+    /// Replay the next slice of a long run that is being imported.
+    ContinueImport,
+    /// Download the log grid or ballot table in this picture format, under this title.
+    ExportGrid(ExportFormat, Rc<str>),
+}
+
+impl Request {
+    /// Whether this request means that the user has moved on, so the last error can be dismissed.
+    pub(super) fn dismisses_error(&self) -> bool {
+        match self {
+            Request::Navigation(_)
+            | Request::Jump(_)
+            | Request::Simulation(_)
+            | Request::Runs(_)
+            | Request::Quiz(_)
+            | Request::StandardCheck
+            | Request::Author(_) => true,
+            Request::Playback(playback) => *playback != Playback::Tick,
+            Request::Transfer(transfer) => *transfer != Transfer::ContinueImport,
+            Request::View(change) => !matches!(
+                change,
+                ViewChange::ShowError(_)
+                    | ViewChange::Close
+                    | ViewChange::ToggleDialog(_)
+                    | ViewChange::Highlight(_)
+                    | ViewChange::Resize(_)
+            ),
+            Request::Layout(_)
+            | Request::Time(_)
+            | Request::Preference(_)
+            | Request::Tools(_)
+            | Request::Check(_)
+            | Request::Presentation(_) => false,
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Applies the user's events to the open run, and starts new runs.
+
+use crate::app::{AppState, Page, Problem, Sandbox, Session, Simulation};
+use crate::protocol::Setup;
+use crate::scene::{Target, Verb, offers};
+use crate::sim::Event;
+use crate::text::Terms;
+use std::rc::Rc;
+
+impl AppState {
+    pub(in crate::app) fn simulate(&mut self, simulation: Simulation) {
+        match simulation {
+            Simulation::Do(event) => self.act(&event),
+            Simulation::Choose(number) => self.choose(number),
+            Simulation::Act(verb, target) => self.act_on(verb, target),
+            Simulation::Messages(fate, messages) => self.apply_fate(fate, &messages),
+            Simulation::Round(fate, target) => {
+                self.apply_fate(fate, &self.round_at(target).unwrap_or_default());
+            }
+            Simulation::Rebuild(setup) => self.rebuild(setup),
+            Simulation::Climb { is_above } => self.climb(is_above),
+        }
+    }
+
+    pub(in crate::app) fn act(&mut self, event: &Event) {
+        self.pause();
+        let check = self.session().map_or(Ok(()), |session| session.history.world().check(event));
+        if let Err(reason) = check {
+            self.problem = Some(Problem::NotEnabled(reason));
+            return;
+        }
+        self.with_session(|session| session.history.remember());
+        let result = match &mut self.page {
+            Page::Lesson(page) => page.act(event),
+            page => page.session_mut().map_or(Ok(()), |session| session.act(event)),
+        };
+        self.extension_mut().layout.is_menu_closed = matches!(event, Event::Act(..) | Event::Fire(..));
+        self.problem = result.err().map(Problem::NotEnabled);
+    }
+
+    fn act_on(&mut self, verb: Verb, target: Option<Target>) {
+        let Some(session) = self.session() else { return };
+        let Some(target) = target.or(session.selection).filter(|target| session.has(*target)) else { return };
+        if let Some(offer) = offers(&session.view(), target).into_iter().find(|offer| offer.verb == verb) {
+            self.act(&offer.event);
+        }
+    }
+
+    fn choose(&mut self, number: usize) {
+        let Some(index) = number.checked_sub(1) else { return };
+        if self.answer_prediction(index) {
+            return;
+        }
+        if let Page::Lesson(page) = &self.page
+            && let Some((item, _)) = page.open_question()
+        {
+            return self.answer(item, index);
+        }
+        // An extra digit press must leave the answered question on screen, including in a presentation.
+        if self.current_question().is_some() {
+            return;
+        }
+        let event = self.session().and_then(|session| {
+            let world = session.history.world();
+            world.progress().into_iter().nth(index).map(|event| world.with_unused_ballot(event))
+        });
+        if let Some(event) = event {
+            self.act(&event);
+        }
+    }
+
+    fn rebuild(&mut self, setup: Setup) {
+        self.save_open_run();
+        if let Page::Sandbox(sandbox) = &mut self.page {
+            sandbox.session.is_playing = false;
+            let previous = Some(Rc::new(sandbox.clone()));
+            let player = sandbox.session.player.clone();
+            let terms = Terms::usual(&setup);
+            let session = Session { player, ..Session::new(Rc::new(setup), terms) };
+            *sandbox = Sandbox { previous, ..Sandbox::new(session, None) };
+        }
+    }
+}

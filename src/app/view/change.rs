@@ -1,0 +1,46 @@
+//! Handles selection, dialogs and the other changes to what is shown.
+
+use crate::app::{AppState, ViewChange};
+use crate::scene::Target;
+
+impl AppState {
+    pub(in crate::app) fn change_view(&mut self, change: ViewChange) {
+        match change {
+            ViewChange::Highlight(target) => self.highlight = target,
+            ViewChange::Select(target) => self.select(target, false),
+            ViewChange::SelectInDiagram(target) => self.select(Some(target), true),
+            ViewChange::ShowKnowledge(node) => self.with_session(|session| session.ask(node)),
+            ViewChange::ToggleTable => self.toggle_table_view(),
+            ViewChange::ToggleDialog(dialog) => self.sheet = (self.sheet != Some(dialog)).then_some(dialog),
+            ViewChange::Tour(is_wanted) => self.set_tour(is_wanted),
+            ViewChange::ShowError(problem) => self.problem = Some(problem),
+            ViewChange::Close => self.close(),
+            ViewChange::FocusSearch => self.asked_to_search += 1,
+            ViewChange::Search(text) => self.wanted = text,
+            ViewChange::Resize(size) => self.stage_size = size,
+        }
+    }
+
+    fn select(&mut self, target: Option<Target>, is_in_diagram: bool) {
+        self.time.has_menu = is_in_diagram;
+        self.extension_mut().layout.is_menu_closed = false;
+        self.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
+    }
+
+    fn close(&mut self) {
+        if self.sheet.is_some() {
+            self.sheet = None;
+        } else if self.tour().is_some() {
+            self.set_tour(false);
+        } else if self.problem.is_some() {
+            self.problem = None;
+        } else if self.guess.is_some() {
+            self.guess = None;
+        } else if self.session().is_some_and(|session| session.selection.is_some()) {
+            self.with_session(|session| session.selection = None);
+        } else if !self.close_in_presentation() {
+            self.wanted.clear();
+            self.close_panel();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Parses a lesson's source text.
+
+use super::markdown::{Fence, Piece};
+use super::{ask, front, markdown};
+use crate::lesson::script::line;
+use crate::lesson::source::Span;
+use crate::lesson::{Deck, Item, Lesson, LessonError, Part, figure, run_stored};
+use crate::protocol::Setup;
+use crate::text::{Notation, say};
+use std::rc::Rc;
+
+/// The maximum size of a lesson, in bytes. Lecture notes are about a tenth of this, so a larger file was probably
+/// opened by mistake.
+const LENGTH_MAX: usize = 100_000;
+
+/// Parses a lesson. Any input yields either a lesson or an error with its position.
+///
+/// A lesson that holds only under a rule that has since been corrected gets that rule as a deliberate bug, and a
+/// [warning](warnings).
+pub fn parse(slug: &str, source: &str) -> Result<Lesson, LessonError> {
+    read_stored(slug, source, &mut Vec::new())
+}
+
+/// Like [`parse`], but always under the current rules.
+pub(crate) fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonError> {
+    read(slug, source, Setup::ranked, &mut Vec::new())
+}
+
+/// Returns warnings about the parts of a lesson that are ignored or ambiguous, such as unknown keys.
+pub fn warnings(source: &str) -> Vec<LessonError> {
+    const WARNINGS_MAX: usize = 20;
+    let mut warnings = Vec::new();
+    drop(read_stored("", source, &mut warnings));
+    warnings.sort_by_key(|warning| warning.line);
+    warnings.truncate(WARNINGS_MAX);
+    warnings
+}
+
+/// Whether a file is meant to be a lesson, rather than a run or a trace.
+pub fn is_lesson(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}').trim_start();
+    text.starts_with("---") || !text.starts_with('{') && text.contains("\n```")
+}
+
+fn read_stored(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Lesson, LessonError> {
+    let mut released = None;
+    let cluster = |listed: Setup| {
+        released = listed.as_released();
+        listed.ranked()
+    };
+    let current = read(slug, source, cluster, warnings);
+    let holds = |lesson: &Lesson| run_stored(lesson).is_ok();
+    let released = released.filter(|_| !current.as_ref().is_ok_and(holds));
+    let released = released.and_then(|setup| read(slug, source, |_| setup, &mut Vec::new()).ok());
+    let Some(lesson) = released.filter(holds) else { return current };
+    for erratum in lesson.setup.errata() {
+        let ((key, option), bug) = (erratum.setting(), say(&format!("erratum-{}", erratum.key()), &[]));
+        let args = [("bug", bug.into()), ("setting", format!("{key}: {option}").into())];
+        warnings.push(Span::within(source, 0..0).error("lesson-erratum", &args));
+    }
+    Ok(lesson)
+}
+
+/// Parses a lesson. `cluster` turns the cluster that the front matter lists into the one to play on.
+fn read(
+    slug: &str,
+    source: &str,
+    cluster: impl FnOnce(Setup) -> Setup,
+    warnings: &mut Vec<LessonError>,
+) -> Result<Lesson, LessonError> {
+    if source.len() > LENGTH_MAX {
+        return Err(Span::within(source, 0..0).error("lesson-too-long", &[]));
+    }
+    let source = &source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let front = front::parse(source, warnings)?;
+    let setup = Rc::new(cluster(front.setup));
+    let notation = Notation { setup: &setup, terms: front.terms };
+    let untitled =
+        || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
+    let (mut intro, mut parts) = (Vec::new(), Vec::new());
+    for piece in markdown::parse(Span::within(source, front.end..source.len()), warnings)? {
+        match piece {
+            Piece::Heading(place, text) => {
+                parts.push(heading(untitled(), place, &text, front.deck, warnings));
+            }
+            Piece::Prose(block) => match parts.last_mut() {
+                Some(part) => part.items.push(Item::Prose(block)),
+                None => intro.push(block),
+            },
+            Piece::Fence(content, fence) => {
+                let mut part = parts.pop().unwrap_or_else(untitled);
+                match fence {
+                    Fence::Run => part.items.push(Item::Run(line::parse(&notation, content)?)),
+                    Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content)?)),
+                    Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),
+                    Fence::Notes => part.notes.extend([content.text.trim(), "\n"]),
+                }
+                parts.push(part);
+            }
+        }
+    }
+    if parts.is_empty() {
+        parts.push(untitled());
+    }
+    let front::Front { title, deck, chapter, summary, terms, beside, .. } = front;
+    Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })
+}
+
+/// Gives a section its title. Braces at the end hold scenes of the deck or an anchor; otherwise they are text.
+fn heading(
+    mut part: Part,
+    place: Span<'_>,
+    mut text: &str,
+    deck: Option<&Deck>,
+    warnings: &mut Vec<LessonError>,
+) -> Part {
+    if let Some((title, braced)) = text.strip_suffix('}').and_then(|text| text.rsplit_once('{')) {
+        let ids = braced.split(',').map(str::trim);
+        match deck.map(|deck| ids.clone().find(|id| deck.scenes().all(|scene| scene != *id))) {
+            _ if braced.starts_with(['#', '.']) => text = title,
+            Some(None) => (text, part.scenes) = (title, ids.map(str::to_owned).collect()),
+            Some(Some(stray)) => {
+                warnings.push(place.error("lesson-unknown-scene", &[("text", stray.into())]));
+            }
+            None => {}
+        }
+    }
+    if !text.trim().is_empty() {
+        text.trim().clone_into(&mut part.title);
+    }
+    part
+}

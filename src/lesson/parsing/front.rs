@@ -1,0 +1,409 @@
+//! Parses a lesson's front matter: its title, other metadata and cluster settings.
+
+use super::yaml;
+use crate::lesson::source::Span;
+use crate::lesson::{Deck, LessonError, decks};
+use crate::protocol::synod::{
+    Adoption, BallotNotation, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, Switches,
+};
+use crate::protocol::{ConfigError, Map, Member, Numbering, Setup, Value, is_letter, is_name};
+use crate::text::Terms;
+
+/// A lesson's parsed front matter.
+pub(in crate::lesson) struct Front {
+    pub title: String,
+    pub deck: Option<&'static Deck>,
+    pub chapter: Option<String>,
+    pub summary: String,
+    /// The cluster, with its nodes in the order in which they are listed.
+    pub setup: Setup,
+    pub terms: Terms,
+    pub beside: Option<String>,
+    /// The byte offset at which the front matter ends and the body begins.
+    pub end: usize,
+}
+
+/// The keys that are valid for every protocol.
+const COMMON: [&str; 7] = ["title", "deck", "chapter", "summary", "protocol", "terms", "beside"];
+
+/// The keys that configure single-decree Paxos with separate roles.
+const SYNOD_KEYS: [&str; 9] = [
+    "proposers",
+    "acceptors",
+    "learners",
+    "numbers",
+    "rejections",
+    "learning",
+    "adoption",
+    "quorums",
+    "eager",
+];
+
+/// The values of `beside`, each with the key of the Space–time tab that it opens.
+const BESIDE: [(&str, Option<&str>); 8] = [
+    ("auto", None),
+    ("costs", Some("costs")),
+    ("diagram", Some("diagram")),
+    ("ballots", Some("grid")),
+    ("grid", Some("grid")),
+    ("log", Some("log")),
+    ("rules", Some("rules")),
+    ("specification", Some("spec")),
+];
+
+/// The values of `adoption`, which selects the value that a proposer proposes.
+const ADOPTION: [(&str, Adoption); 4] = [
+    ("highest", Adoption::Highest),
+    ("own", Adoption::Own),
+    ("first", Adoption::First),
+    ("most-frequent", Adoption::MostFrequent),
+];
+
+/// Parses the front matter: `key: value` lines between two `---` lines.
+pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
+    let (pairs, end) = yaml::read(source)?;
+    let mut entries = Entries::new(Span::within(source, 0..0), &pairs)?;
+    let default_setup = entries.protocol()?;
+    entries.drop_unknown(default_setup.as_ref(), warnings);
+    entries.check_separators(warnings);
+    entries.check_names(warnings);
+    let title = entries.require("title")?.text.to_owned();
+    let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
+    let setup = match default_setup {
+        None => Setup::Synod(entries.config()?),
+        Some(usual) => entries.apply_settings(usual)?,
+    };
+    Ok(Front {
+        title,
+        deck: entries.deck()?,
+        chapter: entries.get("chapter").map(|chapter| chapter.text.to_owned()),
+        summary,
+        setup,
+        terms: entries.choose("terms", Terms::ALL)?,
+        beside: entries.choose("beside", BESIDE)?.map(str::to_owned),
+        end,
+    })
+}
+
+struct Entries<'a> {
+    start: Span<'a>,
+    /// The key and value of each entry with their positions, by key.
+    values: Map<&'a str, (Span<'a>, Span<'a>)>,
+}
+
+impl<'a> Entries<'a> {
+    fn new(start: Span<'a>, pairs: &'a [yaml::Pair]) -> Result<Self, LessonError> {
+        let mut values = Map::default();
+        for pair in pairs {
+            let (key, value) = (
+                Span { text: &pair.key, place: pair.key_place },
+                Span { text: &pair.value, place: pair.value_place },
+            );
+            if values.insert(key.text, (key, value)).is_some() {
+                return Err(key.quoting_error("lesson-key-twice"));
+            }
+        }
+        Ok(Entries { start, values })
+    }
+
+    fn get(&self, key: &str) -> Option<Span<'a>> {
+        self.values.get(key).map(|(_, value)| *value)
+    }
+
+    fn require(&self, key: &str) -> Result<Span<'a>, LessonError> {
+        self.get(key).ok_or_else(|| self.start.error("lesson-key-missing", &[("key", key.into())]))
+    }
+
+    /// Parses a value that must be one of `options`. The first option is the default.
+    fn choose<T, const N: usize>(&self, key: &str, options: [(&str, T); N]) -> Result<T, LessonError> {
+        let allowed = options.each_ref().map(|(word, _)| *word).join(", ");
+        let mut options = options.into_iter();
+        let Some(value) = self.get(key) else {
+            return Ok(options.next().expect("there is at least one option").1);
+        };
+        let chosen = options.find(|(word, _)| matches_option(value, word));
+        chosen.map(|(_, option)| option).ok_or_else(|| {
+            value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", allowed.into())])
+        })
+    }
+
+    fn deck(&self) -> Result<Option<&'static Deck>, LessonError> {
+        let Some(key) = self.get("deck").filter(|key| !key.is("none")) else {
+            return Ok(None);
+        };
+        let deck = decks().iter().find(|deck| key.is(deck.key));
+        deck.map(Some).ok_or_else(|| {
+            let keys: Vec<&str> = decks().iter().map(|deck| deck.key).collect();
+            let args = [("text", key.text.into()), ("words", keys.join(", ").into())];
+            key.error("lesson-bad-choice", &args)
+        })
+    }
+
+    /// Returns the protocol's default cluster, or `None` for `synod`, whose nodes are listed by role.
+    fn protocol(&self) -> Result<Option<Setup>, LessonError> {
+        let key = self.choose("protocol", Setup::KEYS.map(|key| (key, key)))?;
+        Ok(Setup::usual(key).filter(|setup| setup.apart().is_none()))
+    }
+
+    /// Applies the key–value settings to a cluster and validates it.
+    fn apply_settings(&self, mut setup: Setup) -> Result<Setup, LessonError> {
+        for (key, (_, value)) in self.values.iter().filter(|(key, _)| !COMMON.contains(key)) {
+            let allowed = setup.cluster().options(key).join(", ");
+            let word = option(*value, setup.cluster().options(key));
+            setup.cluster_mut().set(key, word).map_err(|_| {
+                if allowed.is_empty() {
+                    value.quoting_error("lesson-bad-setting")
+                } else {
+                    let args = [("text", value.text.into()), ("words", allowed.as_str().into())];
+                    value.error("lesson-bad-choice", &args)
+                }
+            })?;
+        }
+        match setup.cluster().validate() {
+            Ok(_) => Ok(setup),
+            Err(error) => Err(self.config_error(error)),
+        }
+    }
+
+    fn drop_unknown(&mut self, setup: Option<&Setup>, warnings: &mut Vec<LessonError>) {
+        let mut known = COMMON.to_vec();
+        match setup {
+            Some(setup) => {
+                known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()));
+            }
+            None => known.extend(SYNOD_KEYS.into_iter().chain(Setting::all().map(Setting::key))),
+        }
+        let unknown: Vec<_> =
+            self.values.values().map(|(key, _)| *key).filter(|key| !known.contains(&key.text)).collect();
+        for key in unknown {
+            let distances = known.iter().map(|other| (strsim::osa_distance(key.text, other), *other));
+            warnings.push(
+                match distances.min().filter(|(distance, _)| *distance <= key.text.len().div_ceil(3)) {
+                    Some((_, nearest)) => key.error(
+                        "lesson-misspelt-key",
+                        &[("text", key.text.into()), ("nearest", nearest.into())],
+                    ),
+                    None => key.quoting_error("lesson-unknown-key"),
+                },
+            );
+            self.values.remove(key.text);
+        }
+    }
+
+    /// Warns about commas used as separators. Values may contain commas, so `A wants x, B wants y` is one node, which
+    /// is rarely intended.
+    fn check_separators(&self, warnings: &mut Vec<LessonError>) {
+        let is_numbered_name =
+            |it: &Span<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
+        let entries = ["proposers", "servers", "participants"]
+            .into_iter()
+            .filter_map(|key| self.get(key))
+            .flat_map(|list| list.split(';'));
+        warnings.extend(
+            entries
+                .filter(|it| {
+                    it.text.matches(" wants ").count() > 1
+                        || it.split(',').iter().skip(1).any(is_numbered_name)
+                })
+                .map(|it| it.quoting_error("lesson-separator")),
+        );
+    }
+
+    /// Warns about valid node names that were probably meant as something else, such as `and` or `A1-A5`.
+    fn check_names(&self, warnings: &mut Vec<LessonError>) {
+        let is_numbered = |text: &str| text.ends_with(|c: char| c.is_ascii_digit());
+        let is_suspect = |name: &Span<'_>| {
+            let is_range = name
+                .text
+                .split_once('-')
+                .is_some_and(|(first, last)| is_numbered(first) && is_numbered(last));
+            is_range || (name.text != "none" && ["and", "none", "wants"].iter().any(|word| name.is(word)))
+        };
+        let listed =
+            ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Span::items);
+        let proposers =
+            self.get("proposers").into_iter().flat_map(|list| list.split(';')).map(|entry| entry.word().0);
+        warnings.extend(
+            listed.chain(proposers).filter(is_suspect).map(|name| name.quoting_error("lesson-suspect-name")),
+        );
+    }
+
+    /// If the proposers are among the acceptors, all nodes are servers that play both roles.
+    fn combine_roles(&self, config: &mut Config) -> Result<(), LessonError> {
+        let proposer_named = |name: &String| config.proposers.iter().find(|proposer| proposer.name == *name);
+        let shared = config.acceptors.iter().filter_map(proposer_named).count();
+        if shared == 0 {
+            return Ok(());
+        }
+        let proposers = self.require("proposers")?;
+        let has_first =
+            config.proposers.iter().zip(1..).any(|(it, position)| ![1, position].contains(&it.first));
+        if shared != config.proposers.len() || !config.learners.is_empty() || has_first {
+            return Err(proposers.error("lesson-both-roles", &[]));
+        }
+        if let Some(learning) = self.get("learning").filter(|_| config.learning != Learning::ViaProposer) {
+            return Err(learning.error(
+                "lesson-bad-choice",
+                &[("text", learning.text.into()), ("words", "proposer".into())],
+            ));
+        }
+        let members = config.acceptors.iter().map(|name| Member {
+            name: name.clone(),
+            wants: proposer_named(name).and_then(|it| it.wants.clone()),
+        });
+        config.set_servers(&members.collect::<Vec<_>>());
+        (config.layout, config.learning) = (Layout::Together, Learning::ViaProposer);
+        if self.get("notation").is_none() && self.get("terms").is_none() {
+            config.switches.notation = BallotNotation::RoundServer;
+        }
+        Ok(())
+    }
+
+    fn config(&self) -> Result<Config, LessonError> {
+        let (promise_quorum, accept_quorum) = self.quorums()?.unzip();
+        let is_first_vote = self.get("learning").is_some_and(|value| value.is("first-vote"));
+        let mut config = Config {
+            layout: Layout::Apart,
+            proposers: self.proposers()?,
+            acceptors: names_or_none(self.require("acceptors")?)?,
+            learners: self.get("learners").map_or(Ok(Vec::new()), names_or_none)?,
+            numbering: self.choose("numbers", [("pairs", Numbering::Pairs), ("plain", Numbering::Plain)])?,
+            rejections: self
+                .choose("rejections", [("silent", Rejections::Silent), ("answered", Rejections::Answered)])?,
+            learning: self.choose(
+                "learning",
+                [
+                    ("proposer", Learning::ViaProposer),
+                    ("direct", Learning::Direct),
+                    ("first-vote", Learning::Direct),
+                ],
+            )?,
+            adoption: self.choose("adoption", ADOPTION)?,
+            switches: self.switches()?,
+            promise_quorum,
+            accept_quorum,
+            eager: self.choose("eager", [("no", false), ("yes", true)])?,
+        };
+        if is_first_vote {
+            config.switches.learns = Learns::FirstVote;
+        }
+        self.combine_roles(&mut config)?;
+        match config.validate() {
+            Ok(_) => Ok(config),
+            Err(error) => Err(self.config_error(error)),
+        }
+    }
+
+    /// Parses the settings that disable or change protocol rules.
+    fn switches(&self) -> Result<Switches, LessonError> {
+        let mut switches = Switches::default();
+        for switch in Setting::all() {
+            let Some(value) = self.get(switch.key()) else { continue };
+            switches.set(switch, option(value, switch.options())).map_err(|_| {
+                let allowed = switch.options().join(", ");
+                value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", allowed.into())])
+            })?;
+        }
+        Ok(switches)
+    }
+
+    fn proposers(&self) -> Result<Vec<ProposerConfig>, LessonError> {
+        let entries =
+            self.require("proposers")?.split(';').into_iter().filter(|entry| !entry.text.is_empty());
+        entries.zip(1..).map(|(entry, position)| proposer(entry, position)).collect()
+    }
+
+    /// Parses `quorums`: either `majority`, or the required numbers of promises and acceptances.
+    fn quorums(&self) -> Result<Option<(u32, u32)>, LessonError> {
+        let Some(value) = self.get("quorums").filter(|value| !value.is("majority")) else {
+            return Ok(None);
+        };
+        let (promises, acceptances) =
+            value.split_once(";").or_else(|| value.split_once(",")).unwrap_or_else(|| value.word());
+        Ok(Some((promises.number()?, acceptances.number()?)))
+    }
+
+    /// Returns the key of the list that contains the first duplicate node name.
+    fn duplicate_name_key(&self) -> &'static str {
+        let text = |key: &str| self.get(key).map_or("", |value| value.text);
+        let proposers = text("proposers").split(';').filter_map(|entry| entry.split_whitespace().next());
+        let named = |key: &'static str| {
+            self.get(key).into_iter().flat_map(Span::items).map(move |name| (key, name.text))
+        };
+        let others = ["acceptors", "learners"].into_iter().flat_map(named);
+        let all: Vec<(&str, &str)> = proposers.map(|name| ("proposers", name)).chain(others).collect();
+        let is_taken = |index: &usize| all[..*index].iter().any(|(_, other)| *other == all[*index].1);
+        (0..all.len()).find(is_taken).map_or("proposers", |index| all[index].0)
+    }
+
+    /// Converts a configuration error into an error at the line that caused it.
+    fn config_error(&self, error: ConfigError) -> LessonError {
+        let (key, message) = match error {
+            ConfigError::Proposers(_) => ("proposers", "lesson-proposers"),
+            ConfigError::Acceptors(_) => ("acceptors", "lesson-acceptors"),
+            ConfigError::Learners(_) => ("learners", "lesson-learners"),
+            ConfigError::Members(_) if self.get("participants").is_some() => {
+                ("participants", "lesson-members")
+            }
+            ConfigError::Members(_) => ("servers", "lesson-members"),
+            ConfigError::Quorum(_) => ("quorums", "lesson-quorum"),
+            ConfigError::Names => (self.duplicate_name_key(), "lesson-names"),
+            ConfigError::FirstNumber => ("proposers", "lesson-first-number"),
+            ConfigError::Value => ("proposers", "lesson-value"),
+            ConfigError::Switches(key) => (key, "lesson-switches"),
+        };
+        let maximum = match error {
+            ConfigError::Proposers(_) => Config::PROPOSERS_MAX,
+            ConfigError::Acceptors(_) | ConfigError::Members(_) => Config::ACCEPTORS_MAX,
+            ConfigError::Learners(_) => Config::LEARNERS_MAX,
+            _ => Value::LENGTH_MAX,
+        };
+        let maximum = u32::try_from(maximum).expect("the limits are small");
+        // One of these settings lists the protocol's nodes.
+        let nodes = || ["servers", "replicas"].into_iter().find_map(|key| self.get(key));
+        self.get(key).or_else(nodes).unwrap_or(self.start).error(message, &[("max", maximum.into())])
+    }
+}
+
+/// Parses `A`, `A wants foo`, `A from 8` or `A wants foo from 8`. The first ballot defaults to the proposer's position,
+/// which keeps the proposers' ballots disjoint.
+fn proposer(entry: Span<'_>, position: u32) -> Result<ProposerConfig, LessonError> {
+    let (name, rest) = entry.word();
+    if name.text.ends_with(',') {
+        return Err(entry.quoting_error("lesson-separator"));
+    }
+    let (request, first) = match rest.rsplit_at_word("from") {
+        // In `wants pizza from Rome`, `from Rome` is part of the value.
+        Some((request, number)) if request.text.is_empty() || !number.text.starts_with(is_letter) => {
+            (request, number.number()?)
+        }
+        _ => (rest, position),
+    };
+    let request = Some(request).filter(|request| !request.text.is_empty());
+    let value = |request: Span<'_>| {
+        let value = request.strip_prefix("wants ");
+        value.map_or_else(|| Err(request.quoting_error("lesson-bad-proposer")), |v| Ok(Value::new(v.text)))
+    };
+    Ok(ProposerConfig { name: self::name(name)?, wants: request.map(value).transpose()?, first })
+}
+
+fn names_or_none(value: Span<'_>) -> Result<Vec<String>, LessonError> {
+    if ["none", "[]"].contains(&value.text) { Ok(Vec::new()) } else { value.items().map(name).collect() }
+}
+
+/// Whether a value selects an option. YAML's booleans are accepted for `yes` and `no`.
+fn matches_option(value: Span<'_>, option: &str) -> bool {
+    value.is(option)
+        || [("true", "yes"), ("on", "yes"), ("false", "no"), ("off", "no")]
+            .iter()
+            .any(|(word, it)| value.is(word) && *it == option)
+}
+
+fn option<'a>(value: Span<'a>, options: &[&'a str]) -> &'a str {
+    options.iter().copied().find(|option| matches_option(value, option)).unwrap_or(value.text)
+}
+
+/// Parses a node name. It must fit on a node's card and must not look like a number, a list or an arrow.
+fn name(word: Span<'_>) -> Result<String, LessonError> {
+    if is_name(word.text) { Ok(word.text.to_owned()) } else { Err(word.quoting_error("lesson-bad-name")) }
+}

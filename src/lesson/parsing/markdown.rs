@@ -1,0 +1,304 @@
+//! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: HTML and unsafe links become text,
+//! images become links, and comments are dropped.
+
+use super::dollars::{mask, unmask};
+use crate::lesson::source::Span;
+use crate::lesson::{Block, Inline, LessonError, Markup};
+use pulldown_cmark::{
+    Alignment, CodeBlockKind, Event, HeadingLevel, LinkType, OffsetIter, Options, Parser, Tag,
+};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// A top-level piece of a lesson.
+pub(in crate::lesson) enum Piece<'a> {
+    /// The heading of a section.
+    Heading(Span<'a>, String),
+    Fence(Span<'a>, Fence),
+    Prose(Block),
+}
+
+/// The fenced blocks that have a meaning in a lesson.
+#[derive(Clone, Copy, strum::EnumString, strum::VariantNames)]
+#[strum(serialize_all = "lowercase", ascii_case_insensitive)]
+pub(in crate::lesson) enum Fence {
+    Run,
+    Ask,
+    Figure,
+    Notes,
+}
+
+/// The maximum nesting depth. Deeper markup is shown verbatim.
+const DEPTH_MAX: usize = 8;
+const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_FOOTNOTES).union(Options::ENABLE_MATH);
+
+/// Splits a lesson's body into pieces. The only error is a script or question inside a list or quotation.
+pub(in crate::lesson) fn parse<'a>(
+    body: Span<'a>,
+    warnings: &mut Vec<LessonError>,
+) -> Result<Vec<Piece<'a>>, LessonError> {
+    let masked = mask(body.text, OPTIONS);
+    let mut reader = Reader::new(body, &masked);
+    let mut pieces = Vec::new();
+    while let Some((event, range)) = reader.events.next() {
+        reader.rest = reader.at(&(range.start..body.text.len()));
+        let cited = reader.cited.len();
+        let piece = match event {
+            Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
+                Some(Piece::Heading(reader.at(&range), Inline::plain(&reader.inlines(0)).trim().to_owned()))
+            }
+            Event::Start(Tag::CodeBlock(kind)) => Some(reader.code(&kind, &range)),
+            event => reader.block(event, &range, 0).map(Piece::Prose),
+        };
+        pieces.push((piece, cited..reader.cited.len()));
+    }
+    warnings.append(&mut reader.warnings);
+    // A lesson is read step by step, so a footnote follows the block that first refers to it.
+    let pieces = pieces
+        .into_iter()
+        .flat_map(|(piece, cited)| piece.into_iter().chain(cited.map(|it| reader.footnote(it))));
+    reader.error.clone().map_or_else(|| Ok(pieces.collect()), Err)
+}
+
+/// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
+pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<Inline> {
+    let masked = mask(text.text, OPTIONS);
+    match &mut Reader::new(text, &masked).blocks(0)[..] {
+        [Block::Paragraph(content)] if !text.text.starts_with('#') => std::mem::take(content),
+        _ => vec![Inline::Text(text.text.to_owned())],
+    }
+}
+
+struct Reader<'a, 'm> {
+    body: &'a str,
+    /// The body from the current piece on, so that positions are not counted from the start each time.
+    rest: Span<'a>,
+    events: OffsetIter<'m>,
+    /// The labels of footnotes, in the order of their first reference.
+    cited: Vec<String>,
+    footnotes: BTreeMap<String, Vec<Block>>,
+    warnings: Vec<LessonError>,
+    error: Option<LessonError>,
+}
+
+impl<'a, 'm> Reader<'a, 'm> {
+    fn new(body: Span<'a>, masked: &'m str) -> Self {
+        let events = Parser::new_ext(masked, OPTIONS).into_offset_iter();
+        Reader {
+            body: body.text,
+            rest: body,
+            events,
+            cited: Vec::new(),
+            footnotes: BTreeMap::new(),
+            warnings: Vec::new(),
+            error: None,
+        }
+    }
+
+    fn at(&self, range: &Range<usize>) -> Span<'a> {
+        self.rest.part(&self.body[range.clone()])
+    }
+
+    fn code(&mut self, kind: &CodeBlockKind<'_>, range: &Range<usize>) -> Piece<'a> {
+        let (mut text, mut content) = (String::new(), None);
+        while let Some((Event::Text(line), range)) = self.events.next() {
+            text.push_str(&line);
+            content.get_or_insert(range.clone()).end = range.end;
+        }
+        let info = if let CodeBlockKind::Fenced(info) = kind { info } else { "" };
+        let language =
+            info.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default();
+        if let Ok(fence) = language.parse() {
+            return Piece::Fence(self.at(&content.unwrap_or(range.start..range.start)), fence);
+        }
+        if let Some(&nearest) =
+            <Fence as strum::VariantNames>::VARIANTS.iter().find(|it| strsim::osa_distance(it, language) == 1)
+        {
+            self.warnings.push(
+                self.at(range)
+                    .error("lesson-unknown-fence", &[("text", language.into()), ("nearest", nearest.into())]),
+            );
+        }
+        let hides_script = text
+            .lines()
+            .any(|line| line.trim().trim_start_matches(['`', '~']) == "run" && line.trim() != "run");
+        if hides_script && !["markdown", "md"].contains(&language) {
+            self.warnings.push(self.at(range).error("lesson-hidden-script", &[]));
+        }
+        Piece::Prose(Block::Code(text))
+    }
+
+    /// Reads the block that `event` starts. Returns `None` if nothing is shown in its place.
+    fn block(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize) -> Option<Block> {
+        let alone = |inline| Block::Paragraph(vec![inline]);
+        let Event::Start(tag) = event else { return Some(alone(Markup::Rule.around(Vec::new()))) };
+        Some(match tag {
+            _ if depth > DEPTH_MAX => alone(Inline::Text(self.verbatim(range))),
+            Tag::BlockQuote(_) => Block::Quote(self.blocks(depth + 1)),
+            Tag::List(first) => Block::List(first, self.children(|reader, _| reader.blocks(depth + 1))),
+            Tag::Heading { .. } => alone(Markup::Heading.around(self.inlines(depth))),
+            Tag::Table(columns) => alone(self.table(&columns)),
+            Tag::HtmlBlock => alone(Inline::Text(
+                Some(without_comments(&self.verbatim(range))).filter(|it| !it.is_empty())?,
+            )),
+            Tag::CodeBlock(kind) => {
+                if let Piece::Prose(block) = self.code(&kind, range) {
+                    return Some(block);
+                }
+                self.error = Some(self.at(range).trim().error("lesson-fence-inside", &[]));
+                return None;
+            }
+            Tag::FootnoteDefinition(label) => {
+                let blocks = self.blocks(depth + 1);
+                self.footnotes.insert(label.to_lowercase(), blocks);
+                return None;
+            }
+            _ => Block::Paragraph(self.inlines(depth)),
+        })
+    }
+
+    /// Reads each child element, given its index, up to the end of the parent.
+    fn children<T>(&mut self, read: impl Fn(&mut Self, usize) -> T) -> Vec<T> {
+        let mut children = Vec::new();
+        while let Some((Event::Start(_), _)) = self.events.next() {
+            children.push(read(self, children.len()));
+        }
+        children
+    }
+
+    fn table(&mut self, columns: &[Alignment]) -> Inline {
+        let cell = |reader: &mut Self, column: usize| {
+            let markup = match columns.get(column) {
+                Some(Alignment::Center) => Markup::CentredCell,
+                Some(Alignment::Right) => Markup::RightCell,
+                _ => Markup::Cell,
+            };
+            markup.around(reader.inlines(0))
+        };
+        Markup::Table.around(self.children(|reader, row| {
+            if row == 0 { Markup::HeaderRow } else { Markup::Row }.around(reader.children(cell))
+        }))
+    }
+
+    /// Skips to the end of the current element and returns its source.
+    fn verbatim(&mut self, range: &Range<usize>) -> String {
+        let mut open = 1;
+        while open > 0
+            && let Some((event, _)) = self.events.next()
+        {
+            open += i32::from(matches!(event, Event::Start(_))) - i32::from(matches!(event, Event::End(_)));
+        }
+        let source = &self.body[range.clone()];
+        if without_comments(source).contains("\n```") {
+            self.warnings.push(self.at(range).error("lesson-fence-in-html", &[]));
+        }
+        source.to_owned()
+    }
+
+    /// Reads blocks up to the end of their container. The text of a tight list item becomes a paragraph.
+    fn blocks(&mut self, depth: usize) -> Vec<Block> {
+        let (mut blocks, mut loose) = (Vec::new(), Vec::new());
+        while let Some((event, range)) = self.events.next() {
+            let is_inline = matches!(
+                event,
+                Event::Start(Tag::Emphasis | Tag::Strong | Tag::Link { .. } | Tag::Image { .. })
+            );
+            if is_inline || !matches!(event, Event::Start(_) | Event::End(_) | Event::Rule) {
+                self.inline(event, &range, depth, &mut loose);
+                continue;
+            }
+            if !loose.is_empty() {
+                blocks.push(Block::Paragraph(std::mem::take(&mut loose)));
+            }
+            if let Event::End(_) = event {
+                break;
+            }
+            blocks.extend(self.block(event, &range, depth));
+        }
+        blocks
+    }
+
+    fn inlines(&mut self, depth: usize) -> Vec<Inline> {
+        let mut content = Vec::new();
+        while let Some((event, range)) =
+            self.events.next().filter(|(event, _)| !matches!(event, Event::End(_)))
+        {
+            self.inline(event, &range, depth, &mut content);
+        }
+        content
+    }
+
+    fn inline(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize, content: &mut Vec<Inline>) {
+        let text = |text: &str| Inline::Text(unmask(text));
+        let inline = match event {
+            Event::Text(it) => text(&it),
+            Event::Html(it) | Event::InlineHtml(it) => text(&without_comments(&it)),
+            Event::Code(it) => Inline::Code(unmask(&it)),
+            Event::InlineMath(tex) => Markup::Math.around(vec![text(&tex)]),
+            Event::DisplayMath(tex) => Markup::DisplayMath.around(vec![text(&tex)]),
+            Event::HardBreak => Markup::Break.around(Vec::new()),
+            Event::FootnoteReference(label) => self.cite(label.to_lowercase()),
+            Event::Start(tag) => self.span(tag, range, depth + 1),
+            Event::SoftBreak | Event::Rule | Event::End(_) | Event::TaskListMarker(_) => text(" "),
+        };
+        match (content.last_mut(), &inline) {
+            (Some(Inline::Text(before)), Inline::Text(more)) => before.push_str(more),
+            _ => content.push(inline),
+        }
+    }
+
+    fn span(&mut self, tag: Tag<'_>, range: &Range<usize>, depth: usize) -> Inline {
+        match tag {
+            Tag::Emphasis if depth <= DEPTH_MAX => Inline::Emphasis(self.inlines(depth)),
+            Tag::Strong if depth <= DEPTH_MAX => Inline::Strong(self.inlines(depth)),
+            // `<8@A>` is notation, not an email address.
+            Tag::Link { dest_url, link_type, .. } | Tag::Image { dest_url, link_type, .. }
+                if depth <= DEPTH_MAX && link_type != LinkType::Email && is_safe(&dest_url) =>
+            {
+                let (to, text) = (unmask(&dest_url), self.inlines(depth));
+                Inline::Link { text: if text.is_empty() { vec![Inline::Text(to.clone())] } else { text }, to }
+            }
+            _ => Inline::Text(self.verbatim(range)),
+        }
+    }
+
+    fn cite(&mut self, label: String) -> Inline {
+        let index = self.cited.iter().position(|other| *other == label).unwrap_or(self.cited.len());
+        if index == self.cited.len() {
+            self.cited.push(label);
+        }
+        mark(index)
+    }
+
+    fn footnote(&self, index: usize) -> Piece<'a> {
+        let mut content = vec![mark(index)];
+        for block in self.footnotes.get(&self.cited[index]).into_iter().flatten() {
+            content.push(Inline::Text(" ".to_owned()));
+            content.extend(if let Block::Paragraph(text) = block {
+                text.clone()
+            } else {
+                vec![Inline::Text(block.plain())]
+            });
+        }
+        Piece::Prose(Block::Paragraph(vec![Markup::Footnote.around(content)]))
+    }
+}
+
+fn mark(index: usize) -> Inline {
+    Markup::FootnoteMark.around(vec![Inline::Text((index + 1).to_string())])
+}
+
+/// Whether a link is relative or uses the `http`, `https` or `mailto` scheme.
+fn is_safe(url: &str) -> bool {
+    !url.contains(':')
+        || ["https://", "http://", "mailto:", "#"].iter().any(|start| url.to_lowercase().starts_with(start))
+}
+
+fn without_comments(html: &str) -> String {
+    let mut pieces = html.split("<!--");
+    let first = pieces.next().unwrap_or_default().to_owned();
+    pieces
+        .fold(first, |text, piece| text + piece.split_once("-->").map_or(piece, |(_, rest)| rest))
+        .trim()
+        .to_owned()
+}

@@ -1,0 +1,6 @@
+//! Plays a lesson in the simulator, and checks its expectations and answers.
+
+pub(super) mod refusal;
+pub(super) mod run;
+pub(super) mod trial;
+pub(super) mod verdict;

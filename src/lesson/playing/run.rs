@@ -1,0 +1,227 @@
+//! Plays a lesson, records the stops at which the reader pauses, and checks its expectations.
+//!
+//! A lesson is played to its end once, when it is opened. Its stops are moments of one history, and moment `n` is the
+//! state after `n` events. Comparing moment numbers therefore tells whether the reader is on the lesson's path. The
+//! reader's own steps become branches.
+
+use super::verdict::{LineId, decided_at, judge};
+use super::{refusal, trial};
+use crate::lesson::script::expect::Evidence;
+use crate::lesson::script::line::Order;
+use crate::lesson::source::Place;
+use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
+use crate::sim::{Event, Step, World};
+use crate::text::Notation;
+use std::rc::Rc;
+
+/// The maximum number of steps in a lesson.
+const EVENTS_MAX: u32 = 200_000;
+/// The limit on messages in flight, summed over all steps. The page keeps every state, so this bounds its memory.
+const WEIGHT_MAX: u32 = 16_000_000;
+
+/// The result of playing a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Run {
+    /// The stops at which the reader pauses, in order.
+    pub stops: Vec<Stop>,
+    /// The events, in order.
+    pub events: Vec<Event>,
+    /// The number of expectations that were checked.
+    pub expectations: usize,
+    /// The correct answers to the questions that the simulator decides, in order.
+    pub verdicts: Vec<Verdict>,
+    /// The runs that demonstrate the consequences of wrong answers.
+    pub trials: Vec<Tried>,
+}
+
+impl Run {
+    /// Returns the correct answer to a question that the simulator decides.
+    pub fn verdict(&self, part: usize, item: usize) -> Option<Verdict> {
+        self.verdicts.iter().copied().find(|verdict| (verdict.part, verdict.item) == (part, item))
+    }
+}
+
+/// A point at which the reader pauses. There is one stop at the start of each part and one after each command. A
+/// command that affects every message or timer of a kind has a single stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Stop {
+    /// The index of the part.
+    pub part: usize,
+    /// The number of events so far.
+    pub events: usize,
+    /// The number of the part's items that are visible.
+    pub items: usize,
+}
+
+/// Plays a lesson. The error is the first failure: an event that is not enabled, or an expectation that does not hold.
+pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
+    let (run, mut failures) = examine(lesson);
+    if failures.is_empty() { Ok(run) } else { Err(failures.swap_remove(0)) }
+}
+
+/// Like [`run()`], but an expectation that format version 1 did not check is only a warning, so stored lessons still open.
+pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), LessonError> {
+    let items = lesson.parts.iter().flat_map(|part| &part.items);
+    let lines = items.flat_map(|item| if let Item::Run(lines) = item { &lines[..] } else { &[] });
+    let was_unchecked =
+        |line: &&Line| matches!(&line.order, Order::Expect(it) if it.was_unchecked(&lesson.setup));
+    let unchecked: Vec<usize> = lines.filter(was_unchecked).map(|line| line.place.line).collect();
+    let (run, failures) = examine(lesson);
+    match failures.iter().find(|failure| !unchecked.contains(&failure.line)) {
+        Some(error) => Err(error.clone()),
+        None => Ok((run, failures.into_iter().next())),
+    }
+}
+
+/// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
+/// not enabled.
+pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
+    let mut player = Player {
+        notation: Notation { setup: &lesson.setup, terms: lesson.terms },
+        world: World::new(Rc::clone(&lesson.setup)),
+        steps: Vec::new(),
+        run: Run::default(),
+        weight: 0,
+        failures: Vec::new(),
+    };
+    for (index, part) in lesson.parts.iter().enumerate() {
+        if let Err(failure) = player.play(index, &part.items) {
+            player.failures.push(failure);
+            return (player.run, player.failures);
+        }
+    }
+    let (trials, failures) = trial::play(lesson, &player.run);
+    player.run.trials = trials;
+    player.failures.extend(failures);
+    (player.run, player.failures)
+}
+
+struct Player<'a> {
+    notation: Notation<'a>,
+    world: World,
+    /// The steps of the last command.
+    steps: Vec<Step>,
+    run: Run,
+    /// The messages in flight, summed over all steps.
+    weight: usize,
+    failures: Vec<LessonError>,
+}
+
+impl Player<'_> {
+    fn play(&mut self, part: usize, items: &[Item]) -> Result<(), LessonError> {
+        self.add_stop(part, visible_items(items, 0));
+        let questions = self.questions(items);
+        for (at, item) in items.iter().enumerate() {
+            let Item::Run(lines) = item else { continue };
+            let before = self.run.events.len();
+            for (index, line) in lines.iter().enumerate() {
+                self.execute_line(part, at, line)?;
+                let question = questions.iter().find(|(_, decided)| *decided == (at, index));
+                match (question, &line.order) {
+                    (Some(&(question, _)), _) => self.answer(part, question, &items[question]),
+                    (None, Order::Answer) => {
+                        self.failures.push(line.place.error("lesson-answers-nothing", &[]));
+                    }
+                    _ => {}
+                }
+            }
+            // The items after this script become visible with its last event.
+            if self.run.events.len() > before
+                && let Some(stop) = self.run.stops.last_mut()
+            {
+                stop.items = visible_items(items, at + 1);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the questions of a part that the simulator decides, each with the line at which it is decided.
+    fn questions(&mut self, items: &[Item]) -> Vec<(usize, LineId)> {
+        let mut questions = Vec::new();
+        for (at, item) in items.iter().enumerate() {
+            let Item::Ask(question) = item else { continue };
+            match decided_at(items, at) {
+                _ if !question.is_computed() => {}
+                Some(line) => questions.push((at, line)),
+                None => self.failures.push(question.place.error("lesson-undecided", &[])),
+            }
+        }
+        questions
+    }
+
+    fn answer(&mut self, part: usize, item: usize, question: &Item) {
+        let Item::Ask(question) = question else { return };
+        match judge(question, &self.evidence()) {
+            Ok(choice) => {
+                self.run.verdicts.push(Verdict { part, item, choice, events: self.run.events.len() });
+            }
+            Err(failure) => self.failures.push(failure),
+        }
+    }
+
+    fn execute_line(&mut self, part: usize, item: usize, line: &Line) -> Result<(), LessonError> {
+        match &line.order {
+            Order::Expect(expectation) => self.check(expectation),
+            Order::Answer => {}
+            Order::Do(commands) => {
+                for command in commands {
+                    self.apply_command(line.place, command)?;
+                    match self.run.stops.last_mut() {
+                        // The lesson opens in the given state.
+                        Some(stop) if matches!(command, Command::Given(_)) => {
+                            stop.events = self.run.events.len();
+                        }
+                        _ => self.add_stop(part, item + 1),
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn check(&mut self, expectation: &Expectation) {
+        self.run.expectations += 1;
+        let failure = expectation.check(&self.evidence()).err();
+        self.failures.extend(failure);
+    }
+
+    fn evidence(&self) -> Evidence<'_> {
+        Evidence { world: &self.world, steps: &self.steps, notation: self.notation }
+    }
+
+    fn apply_command(&mut self, place: Place, command: &Command) -> Result<(), LessonError> {
+        let impossible = |why: String| place.error("lesson-impossible", &[("why", why.into())]);
+        let events = command.events(&self.notation, &self.world).map_err(impossible)?;
+        self.steps.clear();
+        for event in events {
+            let step = self.world.apply(&event);
+            let step =
+                step.map_err(|why| impossible(refusal::explain(&self.notation, &self.world, &event, why)))?;
+            self.weight += self.world.in_flight().len();
+            if self.weight > WEIGHT_MAX as usize || self.run.events.len() >= EVENTS_MAX as usize {
+                return Err(place.error(
+                    "lesson-run-too-large",
+                    &[("events", EVENTS_MAX.into()), ("messages", WEIGHT_MAX.into())],
+                ));
+            }
+            self.steps.push(step);
+            self.run.events.push(event);
+        }
+        Ok(())
+    }
+
+    fn add_stop(&mut self, part: usize, items: usize) {
+        let events = self.run.events.len();
+        self.run.stops.push(Stop { part, events, items });
+    }
+}
+
+/// Returns the number of items before the first script with a step at or after `from`. These are the visible items.
+fn visible_items(items: &[Item], from: usize) -> usize {
+    let has_step = |item: &Item| match item {
+        Item::Run(lines) => lines.iter().any(|line| line.order.is_step()),
+        Item::Prose(_) | Item::Ask(_) | Item::Figure(_) => false,
+    };
+    let next = items.iter().skip(from).position(has_step);
+    next.map_or(items.len(), |distance| from + distance)
+}

@@ -1,0 +1,146 @@
+//! Demonstrates the consequence of a wrong answer in the simulator.
+//!
+//! A trial replays the lesson's events with a rule or setting changed so that the answer would be right. The run must
+//! reach the outcome that the author claims, and the page links to it.
+
+use crate::lesson::script::expect::{self, Evidence};
+use crate::lesson::source::{Place, Span};
+use crate::lesson::{Expectation, Item, Lesson, LessonError, Run};
+use crate::protocol::Setup;
+use crate::sim::transpose;
+use crate::sim::{Event, History};
+use crate::text::{Notation, Terms};
+use std::rc::Rc;
+
+/// A counterfactual run as its author specifies it, such as `{promises: none; chosen = foo, bar}`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trial {
+    /// The position in the source.
+    pub place: Place,
+    /// The lesson's cluster with the trial's settings applied.
+    pub setup: Rc<Setup>,
+    /// The changed setting, such as `promises none`; empty if several settings change.
+    pub change: String,
+    /// The facts that must all hold in the same state.
+    pub facts: Vec<Expectation>,
+}
+
+/// The result of playing the trial of one answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tried {
+    /// The index of the part that contains the question.
+    pub part: usize,
+    /// The index of the question among the part's items.
+    pub item: usize,
+    /// The index of the wrong answer.
+    pub choice: usize,
+    /// The lesson's cluster with the trial's settings applied.
+    pub setup: Rc<Setup>,
+    /// The events on that cluster, up to the moment at which the facts hold.
+    pub events: Vec<Event>,
+}
+
+/// Parses the text in braces: settings in front-matter syntax, followed by the expected facts.
+pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Trial, LessonError> {
+    let mut setup = notation.setup.clone();
+    let cluster = setup.cluster();
+    let keys: Vec<&str> = cluster.rules().into_iter().chain(cluster.settings()).map(|(key, _)| key).collect();
+    let (mut facts, mut changes) = (Vec::new(), Vec::new());
+    for piece in text.split(';') {
+        match piece.split_once(":").filter(|(key, _)| keys.contains(&key.text)) {
+            Some((key, value)) => {
+                let set = setup.cluster_mut().set(key.text, value.text);
+                set.map_err(|_| value.quoting_error("lesson-bad-setting"))?;
+                changes.push([key.text, " ", value.text].concat());
+            }
+            None => facts.push(expect::parse(notation, piece)?),
+        }
+    }
+    // Facts and events refer to nodes by index, so the changed cluster must have the same nodes.
+    let has_same_nodes = notation
+        .setup
+        .nodes()
+        .map(|node| notation.setup.name(node))
+        .eq(setup.nodes().map(|node| setup.name(node)));
+    let is_valid =
+        setup != *notation.setup && has_same_nodes && !facts.is_empty() && setup.cluster().validate().is_ok();
+    if is_valid {
+        let change = if changes.len() == 1 { changes.remove(0) } else { String::new() };
+        Ok(Trial { place: text.place, setup: Rc::new(setup), change, facts })
+    } else {
+        Err(text.error("lesson-trial", &[("keys", keys.join(", ").into())]))
+    }
+}
+
+/// Plays the trials of a lesson that has already been played. Returns the successful trials and the failures.
+pub(in crate::lesson) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<LessonError>) {
+    let mut history = History::new(Rc::clone(&lesson.setup));
+    for event in &run.events {
+        history.act(event).expect("the lesson has just been played");
+    }
+    let (mut tried, mut failures) = (Vec::new(), Vec::new());
+    for (part, item, choice, trial) in trials(lesson) {
+        let asked = run.stops.iter().find(|stop| stop.part == part && stop.items > item);
+        match trial.play(&history, lesson.terms, asked.map_or(0, |stop| stop.events)) {
+            Ok(events) => {
+                tried.push(Tried { part, item, choice, setup: Rc::clone(&trial.setup), events });
+            }
+            Err(failure) => failures.push(failure),
+        }
+    }
+    (tried, failures)
+}
+
+/// Returns each trial with the indices of its part, item and answer.
+fn trials(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, usize, &Trial)> {
+    let items = lesson.parts.iter().enumerate().flat_map(|(part, content)| {
+        content.items.iter().enumerate().map(move |(item, content)| (part, item, content))
+    });
+    let choices = items.flat_map(|(part, item, content)| {
+        let choices = if let Item::Ask(question) = content { &question.choices[..] } else { &[] };
+        choices.iter().enumerate().map(move |(index, choice)| (part, item, index, choice))
+    });
+    choices.filter_map(|(part, item, index, choice)| {
+        choice.consequence.trial.as_ref().map(|trial| (part, item, index, trial))
+    })
+}
+
+impl Trial {
+    /// Replays the lesson's events on the changed cluster, skipping those that are not enabled, until the facts hold.
+    /// They must hold after the question, which is asked after `asked` events. Facts that also hold in the lesson
+    /// itself prove nothing and are an error.
+    fn play(&self, lesson: &History, terms: Terms, asked: usize) -> Result<Vec<Event>, LessonError> {
+        if self.events_until_facts_hold(lesson, terms, asked).is_ok() {
+            return Err(self.place.error("lesson-trial-idle", &[]));
+        }
+        let replayed = transpose(lesson, &self.setup);
+        let asked = asked - replayed.refused.iter().filter(|&&step| step <= asked).count();
+        self.events_until_facts_hold(&replayed.history, terms, asked)
+            .map_err(|why| self.place.error("lesson-trial-fails", &[("why", why.into())]))
+    }
+
+    /// Returns the events up to the first moment after `asked` events at which the facts hold. The error describes the
+    /// mismatch in the final state.
+    fn events_until_facts_hold(
+        &self,
+        history: &History,
+        terms: Terms,
+        asked: usize,
+    ) -> Result<Vec<Event>, String> {
+        let notation = Notation { setup: history.world().setup(), terms };
+        let (mut events, mut why) = (Vec::new(), String::new());
+        for moment in history.line().iter().map(|id| history.moment(*id)) {
+            let steps = moment.step.as_deref().map(std::slice::from_ref).unwrap_or_default();
+            events.extend(steps.iter().map(|step| step.event.clone()));
+            if events.len() <= asked {
+                continue;
+            }
+            let evidence = Evidence { world: &moment.world, steps, notation };
+            match self.facts.iter().find_map(|fact| fact.check(&evidence).err()) {
+                None => return Ok(events),
+                Some(error) => why = error.message,
+            }
+        }
+        Err(why)
+    }
+}

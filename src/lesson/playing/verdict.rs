@@ -1,0 +1,74 @@
+//! Decides a question by checking each answer's facts against the lesson's run. Exactly one answer must hold.
+
+use crate::lesson::script::expect::Evidence;
+use crate::lesson::script::line::Order;
+use crate::lesson::{Choice, Item, LessonError, Question};
+use crate::text::Arg;
+
+/// The answer to a question that the simulator found to be correct.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Verdict {
+    /// The index of the part that contains the question.
+    pub part: usize,
+    /// The index of the question among the part's items.
+    pub item: usize,
+    /// The index of the correct answer.
+    pub choice: usize,
+    /// The number of events after which the question is decided.
+    pub events: usize,
+}
+
+/// The position of a script line in a part: the index of its item, and its index within that item.
+pub(in crate::lesson) type LineId = (usize, usize);
+
+/// Returns the line at which a question is decided: the `answer` line, or else the first line with a step. Only lines
+/// before the next computed question count.
+pub(in crate::lesson) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
+    let asks = |item: &Item| matches!(item, Item::Ask(question) if question.is_computed());
+    let script = items.iter().enumerate().skip(question + 1).take_while(|(_, item)| !asks(item));
+    let lines = script.flat_map(|(at, item)| match item {
+        Item::Run(lines) => {
+            lines.iter().enumerate().map(|(index, line)| ((at, index), &line.order)).collect()
+        }
+        _ => Vec::new(),
+    });
+    let lines: Vec<(LineId, &Order)> = lines.collect();
+    let first =
+        |predicate: fn(&Order) -> bool| lines.iter().find(|(_, order)| predicate(order)).map(|(id, _)| *id);
+    first(|order| matches!(order, Order::Answer)).or_else(|| first(Order::is_step))
+}
+
+/// Returns the answer whose facts hold. Exactly one must hold, and no other answer may be marked as correct.
+pub(in crate::lesson) fn judge(question: &Question, evidence: &Evidence<'_>) -> Result<usize, LessonError> {
+    let first_failure = |choice: &Choice| choice.facts.iter().find_map(|fact| fact.check(evidence).err());
+    let found: Vec<(usize, Option<LessonError>)> = question
+        .choices
+        .iter()
+        .enumerate()
+        .filter(|(_, choice)| !choice.facts.is_empty())
+        .map(|(index, choice)| (index, first_failure(choice)))
+        .collect();
+    for (index, error) in &found {
+        if let (true, Some(error)) = (question.choices[*index].is_right, error) {
+            let why: Arg = error.message.as_str().into();
+            return Err(question.choices[*index].facts[0]
+                .place
+                .error("lesson-wrong-answer", &[("why", why)]));
+        }
+    }
+    let right: Vec<usize> =
+        found.iter().filter(|(_, error)| error.is_none()).map(|(index, _)| *index).collect();
+    match right[..] {
+        [only] => Ok(only),
+        [first, second, ..] => {
+            let line = question.choices[first].facts[0].place.line;
+            let line = Arg::from(u32::try_from(line).unwrap_or(u32::MAX));
+            Err(question.choices[second].facts[0].place.error("lesson-two-answers", &[("line", line)]))
+        }
+        [] => {
+            let why: Vec<String> =
+                found.into_iter().filter_map(|(_, error)| error).map(|error| error.message).collect();
+            Err(question.place.error("lesson-no-answer", &[("why", why.join("; ").into())]))
+        }
+    }
+}

@@ -1,0 +1,236 @@
+//! The commands of a `run` block, and their translation into events.
+
+use super::pattern::{self, Pattern};
+use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
+use crate::sim::{Event, MsgId, Packet, World};
+use crate::text::{Notation, say};
+use std::rc::Rc;
+
+/// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Command {
+    /// Applies this event.
+    Happen(Event),
+    /// Makes a proposer prepare with its next ballot.
+    PrepareNext(NodeId),
+    /// Makes a node take a local step for this request.
+    Act(NodeId, About, Value),
+    /// Applies a network action to the message that matches the pattern.
+    Move(Verb, Pattern),
+    /// Applies a network action to every message of this kind in flight, oldest first. A release affects only held
+    /// messages, and other actions skip them.
+    MoveEvery(Verb, MessageKind),
+    /// Fires every pending timer of this kind, in node order.
+    FireEvery(Timer),
+    /// A broadcast that goes only to these nodes. The other copies are dropped at once.
+    Multicast(Box<Command>, NodeSet),
+    /// The events that lead to the state of the `given` lines.
+    Given(Vec<Event>),
+}
+
+/// A kind of local step that applies to one of a node's requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum About {
+    /// Proposes the request.
+    Propose,
+    /// Resends the request as a new leader.
+    Resend,
+    /// Executes the request.
+    Execute,
+    /// Replies to the request.
+    Reply,
+}
+
+impl About {
+    const VERBS: [&'static str; 4] = ["proposes", "resends", "executes", "replies"];
+
+    pub(in crate::lesson) fn named(verb: &str) -> Option<Self> {
+        let about = [About::Propose, About::Resend, About::Execute, About::Reply];
+        About::VERBS.iter().position(|other| *other == verb).map(|index| about[index])
+    }
+
+    /// Returns the key of the error message for a node that has no enabled step of this kind.
+    fn unmet(self) -> &'static str {
+        match self {
+            About::Propose => "unmet-propose",
+            About::Resend => "unmet-resend",
+            About::Execute => "unmet-execute",
+            About::Reply => "unmet-reply",
+        }
+    }
+
+    fn matches_act(self, act: Act) -> bool {
+        matches!(
+            (self, act),
+            (About::Propose, Act::Propose { .. })
+                | (About::Resend, Act::Resend { .. })
+                | (About::Execute, Act::Execute { .. })
+                | (About::Reply, Act::Reply { .. })
+        )
+    }
+}
+
+/// A network action on a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verb {
+    /// Delivers the message.
+    Deliver,
+    /// Drops the message.
+    Drop,
+    /// Duplicates the message.
+    Duplicate,
+    /// Holds the message back.
+    Hold,
+    /// Releases a held message.
+    Release,
+}
+
+impl Verb {
+    const KEYS: [(&'static str, Verb); 5] = [
+        ("deliver", Verb::Deliver),
+        ("drop", Verb::Drop),
+        ("duplicate", Verb::Duplicate),
+        ("hold", Verb::Hold),
+        ("release", Verb::Release),
+    ];
+
+    pub(in crate::lesson) fn named(name: &str) -> Option<Self> {
+        Verb::KEYS.into_iter().find(|(key, _)| *key == name).map(|(_, verb)| verb)
+    }
+
+    /// The verb's keyword in scripts.
+    pub(in crate::lesson) fn key(self) -> &'static str {
+        Verb::KEYS.into_iter().find(|(_, verb)| *verb == self).map_or("", |(key, _)| key)
+    }
+
+    fn event(self, id: MsgId) -> Event {
+        match self {
+            Verb::Deliver => Event::Deliver(id),
+            Verb::Drop => Event::Drop(id),
+            Verb::Duplicate => Event::Duplicate(id),
+            Verb::Hold => Event::Hold(id),
+            Verb::Release => Event::Release(id),
+        }
+    }
+}
+
+impl Command {
+    /// Resolves the command to its events in this state, or explains why there are none.
+    pub(in crate::lesson) fn events(
+        &self,
+        notation: &Notation<'_>,
+        world: &World,
+    ) -> Result<Vec<Event>, String> {
+        let events: Vec<Event> = match self {
+            Command::MoveEvery(verb, kind) => {
+                let is_selected = |packet: &&Rc<Packet>| {
+                    packet.message.kind() == *kind && packet.is_held == (*verb == Verb::Release)
+                };
+                world.in_flight().iter().filter(is_selected).map(|packet| verb.event(packet.id)).collect()
+            }
+            Command::FireEvery(timer) => {
+                let mut nodes: Vec<NodeId> =
+                    world.timers().iter().filter(|t| t.timer == *timer).map(|t| t.node).collect();
+                nodes.sort_unstable();
+                nodes.into_iter().map(|node| Event::Fire(node, *timer)).collect()
+            }
+            Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
+            Command::Given(_) => return Err(say("lesson-given-late", &[])),
+            Command::Multicast(command, to) => {
+                return multicast(notation, world, command.event(notation, world)?, *to);
+            }
+            _ => return self.event(notation, world).map(|event| vec![event]),
+        };
+        match (self, events.is_empty()) {
+            (_, false) => Ok(events),
+            (Command::FireEvery(_), true) => Err(say("lesson-no-timer-set", &[])),
+            (Command::MoveEvery(verb, kind), true)
+                if world.in_flight().iter().any(|it| it.message.kind() == *kind) =>
+            {
+                Err(say(if *verb == Verb::Release { "refused-is-not-held" } else { "unmet-held" }, &[]))
+            }
+            (_, true) => Err(say("lesson-no-such-message", &[("list", in_flight(notation, world).into())])),
+        }
+    }
+
+    /// Resolves a command that has exactly one event.
+    fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
+        match self {
+            Command::Happen(event) => Ok(event.clone()),
+            Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
+                unreachable!("these commands resolve to several events")
+            }
+            Command::PrepareNext(node) => {
+                let acts = world.acts(*node);
+                let next = acts.into_iter().find(|act| matches!(act, Act::Prepare { .. }));
+                // Without a next ballot, the simulator rejects any prepare and gives the reason.
+                Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
+            }
+            Command::Act(node, about, value) => {
+                let value_of = |act| world.node(*node).act_value(world.setup(), *node, act);
+                let acts: Vec<Act> =
+                    world.acts(*node).into_iter().filter(|act| about.matches_act(*act)).collect();
+                match acts.iter().find(|act| value_of(**act).as_ref() == Some(value)) {
+                    Some(act) => Ok(Event::Act(*node, *act)),
+                    None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),
+                    None if acts.is_empty() => {
+                        Err(say(about.unmet(), &[("node", notation.setup.name(*node).into())]))
+                    }
+                    None => {
+                        let values: Vec<String> =
+                            acts.into_iter().filter_map(value_of).map(|it| it.to_string()).collect();
+                        Err(say(
+                            "lesson-no-such-step",
+                            &[
+                                ("node", notation.setup.name(*node).into()),
+                                ("values", values.join(", ").into()),
+                            ],
+                        ))
+                    }
+                }
+            }
+            Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
+                [packet] => Ok(verb.event(packet.id)),
+                ref found => {
+                    let count = u32::try_from(found.len()).unwrap_or(u32::MAX);
+                    let list = in_flight(notation, world);
+                    Err(say("lesson-not-one-message", &[("count", count.into()), ("list", list.into())]))
+                }
+            },
+        }
+    }
+}
+
+/// Lists the messages in flight in script syntax.
+pub(in crate::lesson) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
+    const SHOWN_MAX: usize = 12;
+    let shown = world.in_flight().iter().take(SHOWN_MAX);
+    let list: Vec<String> = shown.map(|packet| pattern::describe(notation, world, packet)).collect();
+    let list = list.join("; ");
+    match world.in_flight().len().saturating_sub(SHOWN_MAX) {
+        _ if list.is_empty() => say("lesson-nothing-in-flight", &[]),
+        0 => list,
+        more => {
+            let more = u32::try_from(more).unwrap_or(u32::MAX);
+            say("lesson-more-in-flight", &[("list", list.into()), ("count", more.into())])
+        }
+    }
+}
+
+fn multicast(
+    notation: &Notation<'_>,
+    world: &World,
+    event: Event,
+    to: NodeSet,
+) -> Result<Vec<Event>, String> {
+    // If the event is not enabled, the caller gets the reason when it applies the event.
+    let Ok((_, step)) = world.step(&event) else { return Ok(vec![event]) };
+    if let Some(stray) =
+        to.iter().find(|&node| step.sent.iter().chain(&step.lost).all(|packet| packet.to != node))
+    {
+        return Err(say("lesson-not-a-receiver", &[("node", notation.setup.name(stray).into())]));
+    }
+    let unsent =
+        step.sent.iter().filter(|packet| !to.contains(packet.to)).map(|packet| Event::Drop(packet.id));
+    Ok([event].into_iter().chain(unsent).collect())
+}

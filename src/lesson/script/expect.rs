@@ -1,0 +1,330 @@
+//! Parses a lesson's expectations and checks them against the run.
+
+use super::command::{Command, in_flight as list_in_flight};
+use super::given::{self, AcceptorStates};
+use super::names::{field_key, normalized};
+use super::pattern::{self, Pattern};
+use super::{synonyms, syntax};
+use crate::check::{Property, judge, properties};
+use crate::lesson::LessonError;
+use crate::lesson::source::{Place, Span};
+use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Set, Setup};
+use crate::sim::{Step, World};
+use crate::text::{Notation, Terms, in_english, say};
+
+/// An assertion about the state at one line of a lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Expectation {
+    /// The source text of the expectation.
+    pub text: String,
+    /// The position in the source.
+    pub place: Place,
+    /// The parsed condition.
+    pub wish: Wish,
+}
+
+/// A condition that a lesson can expect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Wish {
+    /// The node's fields have these values.
+    Fields(NodeId, Vec<FieldWish>),
+    /// The node is up (`true`) or down (`false`).
+    IsUp(NodeId, bool),
+    /// Exactly these values have been chosen so far.
+    Chosen(Set<String>),
+    /// This many messages are in flight.
+    InFlight(usize),
+    /// Each of these messages is in flight exactly once.
+    Present(Vec<Pattern>),
+    /// None of these messages is in flight.
+    Absent(Vec<Pattern>),
+    /// Exactly these nodes consider themselves leader.
+    Leaders(NodeSet),
+    /// The last command made this node apply the rule with this key.
+    Rule(String, NodeId),
+    /// The safety property holds so far (`true`) or is violated (`false`).
+    Property(Property, bool),
+    /// None of these commands is enabled.
+    Refused(Vec<Command>),
+    /// These acceptor states are reachable from the initial state (`true`) or unreachable (`false`).
+    Reachable(AcceptorStates, bool),
+}
+
+/// The expected value of one field of a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldWish {
+    /// The position in the source.
+    pub place: Place,
+    /// The field to check.
+    pub key: FieldKey,
+    /// The expected value, in the deck's notation.
+    pub text: String,
+}
+
+/// The context in which an expectation is checked.
+pub(in crate::lesson) struct Evidence<'a> {
+    /// The current state.
+    pub world: &'a World,
+    /// The steps since the lesson's last stop.
+    pub steps: &'a [Step],
+    /// The notation for formatting values.
+    pub notation: Notation<'a>,
+}
+
+impl Expectation {
+    fn applies_to(&self, setup: &Setup) -> bool {
+        match &self.wish {
+            Wish::Property(property, _) => property.applies_to(setup),
+            Wish::Chosen(_) => setup.quorums().is_some(),
+            Wish::Leaders(_) => Property::OneLeader.applies_to(setup),
+            _ => true,
+        }
+    }
+
+    /// Whether a stored lesson may contain this expectation even if it fails. Format version 1 did not check it, and
+    /// its recorder ended every lesson with an expectation about the chosen values.
+    pub(in crate::lesson) fn was_unchecked(&self, setup: &Setup) -> bool {
+        !self.applies_to(setup)
+            // Version 1 ignored a proposer's belief that a value is chosen.
+            || (self.wish == Wish::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
+            || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
+    }
+
+    /// Checks the expectation, and reports the actual state if it fails.
+    pub(in crate::lesson) fn check(&self, evidence: &Evidence<'_>) -> Result<(), LessonError> {
+        let setup = evidence.notation.setup;
+        if !self.applies_to(setup) {
+            let known: Vec<&str> = properties(setup).iter().map(|property| property.key()).collect();
+            let args = [
+                ("text", self.text.as_str().into()),
+                ("protocol", setup.key().into()),
+                ("properties", known.join(", ").into()),
+            ];
+            return Err(self.place.error("lesson-not-applicable", &args));
+        }
+        match evidence.mismatch(self) {
+            None => Ok(()),
+            Some((place, found)) => {
+                let args = [("expected", self.text.as_str().into()), ("found", found.into())];
+                Err(place.error("lesson-expected", &args))
+            }
+        }
+    }
+}
+
+impl Evidence<'_> {
+    /// Returns the position of the failed expectation and a description of the actual state, or `None` if the
+    /// expectation holds.
+    fn mismatch(&self, expectation: &Expectation) -> Option<(Place, String)> {
+        let world = self.world;
+        let in_flight = || list_in_flight(&self.notation, world);
+        let found = match &expectation.wish {
+            Wish::Fields(node, expected) => return self.fields(*node, expected),
+            Wish::IsUp(node, is_up) => (world.is_down(*node) == *is_up).then(|| {
+                let key = if *is_up { "lesson-is-down" } else { "lesson-is-up" };
+                say(key, &[("node", world.setup().name(*node).into())])
+            }),
+            Wish::Chosen(values) => self.chosen(values, &expectation.text),
+            Wish::InFlight(count) => (world.in_flight().len() != *count).then(|| {
+                let count = u32::try_from(world.in_flight().len()).unwrap_or(u32::MAX);
+                say("lesson-count-in-flight", &[("count", count.into()), ("list", in_flight().into())])
+            }),
+            Wish::Present(patterns) => {
+                let are_present =
+                    patterns.iter().all(|pattern| pattern.find_in(&self.notation, world).len() == 1);
+                (!are_present).then(in_flight)
+            }
+            Wish::Absent(patterns) => {
+                let is_present =
+                    patterns.iter().any(|pattern| !pattern.find_in(&self.notation, world).is_empty());
+                is_present.then(in_flight)
+            }
+            Wish::Leaders(nodes) => self.leaders(*nodes),
+            Wish::Rule(key, node) => self.rule(key, *node),
+            Wish::Property(property, holds) => (judge(*property, world).holds() != *holds).then(|| {
+                let key = if *holds { "lesson-is-broken" } else { "lesson-holds" };
+                say(key, &[("property", property.key().into())])
+            }),
+            Wish::Reachable(states, expected) => states.contradiction(*expected),
+            Wish::Refused(commands) => self.allows(commands),
+        };
+        found.map(|found| (expectation.place, found))
+    }
+
+    /// Returns the position of the first mismatched field, and the actual values of all mismatched fields.
+    fn fields(&self, node: NodeId, expectations: &[FieldWish]) -> Option<(Place, String)> {
+        let fields = self.world.fields(node);
+        // Standard terms also allow ballots written round.server.
+        let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
+        let has_value = |field: &Field, text: &str| {
+            [self.notation.terms].into_iter().chain(dotted).any(|terms| {
+                normalized(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)))
+                    == normalized(text)
+            })
+        };
+        let differs = |expected: &&FieldWish| {
+            let is_match = |field: &Field| field.key == expected.key && has_value(field, &expected.text);
+            !fields.iter().any(is_match)
+        };
+        let wrong: Vec<&FieldWish> = expectations.iter().filter(differs).collect();
+        let place = wrong.first()?.place;
+        let actual = fields.iter().filter(|field| wrong.iter().any(|expected| expected.key == field.key));
+        let found: Vec<String> = actual.map(|field| in_english(|| self.notation.field(field))).collect();
+        Some((place, found.join(", ")))
+    }
+
+    fn chosen(&self, expected: &Set<String>, text: &str) -> Option<String> {
+        let values: Set<_> = self.world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
+        let chosen: Set<String> = values.iter().map(|value| normalized(value.as_str())).collect();
+        // A single value may contain commas, as `1,000` does, or be written in quotes, as `"none"` must be.
+        let written = text.split_once('=').map(|(_, values)| normalized(values)).unwrap_or_default();
+        let is_whole =
+            chosen.len() == 1 && !expected.is_empty() && chosen.contains(written.trim_matches('"'));
+        if expected.is_empty() && chosen.contains("none") {
+            return Some(say("lesson-value-none", &[]));
+        }
+        let is_none = chosen.is_empty() && written.eq_ignore_ascii_case("none");
+        (chosen != *expected && !is_whole && !is_none).then(|| {
+            let values: Vec<&str> = values.iter().map(|value| value.as_str()).collect();
+            if values.is_empty() {
+                say("lesson-nothing-chosen", &[])
+            } else {
+                say("lesson-chosen", &[("values", values.join(", ").into())])
+            }
+        })
+    }
+
+    fn leaders(&self, expected: NodeSet) -> Option<String> {
+        let leaders = self.world.leaders();
+        let names: Vec<&str> = leaders.iter().map(|node| self.world.setup().name(node)).collect();
+        let names = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
+        (leaders != expected).then(|| say("lesson-leaders", &[("nodes", names.into())]))
+    }
+
+    fn rule(&self, key: &str, node: NodeId) -> Option<String> {
+        let applied: Vec<_> = self.steps.iter().flat_map(|step| &step.rules).collect();
+        if applied.iter().any(|(at, rule)| *at == node && rule.key() == key) {
+            return None;
+        }
+        let at = |node: &NodeId| self.notation.setup.name(*node);
+        let rules: Vec<String> =
+            applied.iter().map(|(node, rule)| format!("rule {} at {}", rule.key(), at(node))).collect();
+        Some(if rules.is_empty() { say("lesson-no-rule", &[]) } else { rules.join(", ") })
+    }
+
+    /// Returns an error message if one of the commands is enabled or cannot be resolved.
+    fn allows(&self, commands: &[Command]) -> Option<String> {
+        commands.iter().find_map(|command| match command.events(&self.notation, self.world) {
+            // The node cannot act on this request, so the command is refused as expected.
+            Err(_) if matches!(command, Command::Act(..)) => None,
+            Err(why) => Some(why),
+            Ok(events) => {
+                let can = events.iter().any(|event| self.world.check(event).is_ok());
+                can.then(|| say("lesson-can", &[]))
+            }
+        })
+    }
+}
+
+/// Parses the text after `expect`.
+pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Expectation, LessonError> {
+    let (mut first, mut rest) = text.word();
+    if let Some(at) = first.text.find('=') {
+        (first, rest) = (text.part(&text.text[..at]), text.part(&text.text[at..]));
+    }
+    let is_node = notation.setup.node_named(first.text.trim_end_matches(':')).is_some();
+    let keyword = if is_node { first.text.to_owned() } else { first.text.to_lowercase() };
+    let wish = match keyword.as_str() {
+        "reachable:" | "unreachable:" | "reachable" | "unreachable" if !is_node => {
+            Wish::Reachable(given::parse(notation, rest.place, [rest])?, keyword.starts_with('r'))
+        }
+        "chosen" => chosen(rest)?,
+        "in" => in_flight(notation, rest)?,
+        "no" => Wish::Absent(pattern::parse(notation, rest)?),
+        "rule" => rule(notation, rest)?,
+        "leaders" => leaders(notation, rest)?,
+        "cannot:" => Wish::Refused(syntax::commands(notation, rest)?),
+        name => match Property::ALL.into_iter().find(|property| property.key() == name) {
+            Some(property) => verdict(property, rest)?,
+            None => node_state(notation, text)?,
+        },
+    };
+    Ok(Expectation { text: text.text.to_owned(), place: text.place, wish })
+}
+
+fn chosen(text: Span<'_>) -> Result<Wish, LessonError> {
+    let values = text
+        .strip_prefix("=")
+        .filter(|values| !values.text.is_empty())
+        .ok_or_else(|| text.quoting_error("lesson-bad-chosen"))?;
+    if values.text == "none" {
+        return Ok(Wish::Chosen(Set::default()));
+    }
+    let values = values.split(',').into_iter().map(|value| normalized(value.text));
+    Ok(Wish::Chosen(values.collect()))
+}
+
+fn leaders(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+    let nodes = text
+        .strip_prefix("=")
+        .filter(|nodes| !nodes.text.is_empty())
+        .ok_or_else(|| text.quoting_error("lesson-bad-leaders"))?;
+    if nodes.text == "none" {
+        return Ok(Wish::Leaders(NodeSet::default()));
+    }
+    Ok(Wish::Leaders(pattern::nodes(notation, nodes)?.into_iter().collect()))
+}
+
+fn in_flight(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+    let what = text.strip_prefix("flight:").ok_or_else(|| text.quoting_error("lesson-bad-in-flight"))?;
+    if let Ok(count) = what.text.parse() {
+        return Ok(Wish::InFlight(count));
+    }
+    Ok(Wish::Present(pattern::parse(notation, what)?))
+}
+
+fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+    let (key, place) = text.word();
+    if !crate::text::has(&format!("rule-{}", key.text)) {
+        return Err(key.quoting_error("lesson-unknown-rule"));
+    }
+    let (at, name) = place.word();
+    if !at.is("at") {
+        return Err(at.quoting_error("lesson-bad-rule"));
+    }
+    Ok(Wish::Rule(key.text.to_owned(), pattern::node(notation, name)?))
+}
+
+fn verdict(property: Property, text: Span<'_>) -> Result<Wish, LessonError> {
+    match synonyms::keyword(text).as_str() {
+        "holds" => Ok(Wish::Property(property, true)),
+        "broken" => Ok(Wish::Property(property, false)),
+        _ => Err(text.quoting_error("lesson-bad-verdict")),
+    }
+}
+
+fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+    let (name, state) =
+        text.split_once(":").ok_or_else(|| text.quoting_error("lesson-unknown-expectation"))?;
+    let node = pattern::node(notation, name)?;
+    match state.text.to_lowercase().as_str() {
+        "up" => return Ok(Wish::IsUp(node, true)),
+        "down" | "crashed" => return Ok(Wish::IsUp(node, false)),
+        _ => {}
+    }
+    // With a single field, a comma belongs to the value.
+    let is_single = state.text.matches('=').count() == 1;
+    let fields = if is_single { vec![state] } else { state.split(',') }.into_iter();
+    let fields = fields.map(|field| field_expectation(notation, node, field));
+    Ok(Wish::Fields(node, fields.collect::<Result<_, _>>()?))
+}
+
+fn field_expectation(
+    notation: &Notation<'_>,
+    node: NodeId,
+    text: Span<'_>,
+) -> Result<FieldWish, LessonError> {
+    let (name, value) = text.split_once("=").ok_or_else(|| text.quoting_error("lesson-bad-field"))?;
+    let key = field_key(notation, node, name)?;
+    Ok(FieldWish { place: text.place, key, text: value.text.to_owned() })
+}

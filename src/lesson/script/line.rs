@@ -1,0 +1,72 @@
+//! The lines of a `run` block: commands, expectations and `given` states.
+
+use super::command::Command;
+use super::expect::Expectation;
+use super::synonyms::first_word;
+use super::{expect, given, syntax};
+use crate::lesson::LessonError;
+use crate::lesson::source::{Place, Span};
+use crate::text::Notation;
+
+/// A line of a `run` block.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// The position in the source.
+    pub place: Place,
+    /// The parsed instruction.
+    pub order: Order,
+}
+
+/// The instruction on one line of a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// Runs commands in sequence, one for each node that the line lists.
+    Do(Vec<Command>),
+    /// Asserts a condition on the current state.
+    Expect(Expectation),
+    /// Decides the most recent question at this point.
+    Answer,
+}
+
+impl Order {
+    /// Whether the reader steps through this line.
+    pub(in crate::lesson) fn is_step(&self) -> bool {
+        matches!(self, Order::Do(commands) if !matches!(commands[..], [Command::Given(_)]))
+    }
+}
+
+/// Parses the content of a `run` block.
+pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line>, LessonError> {
+    let lines = block.lines().map(|line| line.without_comment().trim());
+    let lines: Vec<_> = lines
+        .filter(|line| !line.text.is_empty() && !line.text.starts_with('#') && !line.text.starts_with("//"))
+        .collect();
+    let is_given = |line: &Span<'_>| {
+        line.word().0.is("given") && notation.setup.node_named(line.word().0.text).is_none()
+    };
+    lines
+        .chunk_by(|a, b| is_given(a) && is_given(b))
+        .map(|group| match group[0] {
+            line if is_given(&line) => {
+                let events = given::parse(notation, line.place, group.iter().map(|line| line.word().1))?
+                    .events(line.place)?;
+                Ok(Line { place: line.place, order: Order::Do(vec![Command::Given(events)]) })
+            }
+            // A value may contain `#1`, so ` #` starts a comment only if the whole line does not parse.
+            line => parse_line(notation, line).or_else(|error| {
+                line.split_once(" #").map_or(Err(error), |(code, _)| parse_line(notation, code))
+            }),
+        })
+        .collect()
+}
+
+fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonError> {
+    let order = match text.word() {
+        (word, rest) if first_word(notation, word) == "expect" => {
+            Order::Expect(expect::parse(notation, rest)?)
+        }
+        _ if text.is("answer") => Order::Answer,
+        _ => Order::Do(syntax::commands(notation, text)?),
+    };
+    Ok(Line { place: text.place, order })
+}

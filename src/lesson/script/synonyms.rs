@@ -1,0 +1,59 @@
+//! Alternative spellings of a script's keywords, message kinds and arrows.
+
+use crate::lesson::source::Span;
+use crate::protocol::MessageKind;
+use crate::text::{Notation, Terms, in_english};
+
+/// Returns the standard spelling of a keyword.
+pub(in crate::lesson) fn keyword(word: Span<'_>) -> String {
+    match word.text.to_lowercase().as_str() {
+        "reboot" | "recover" | "restarts" | "reboots" | "recovers" => "restart",
+        "kill" | "fail" | "crashes" | "fails" => "crash",
+        "lose" => "drop",
+        "dup" => "duplicate",
+        "delay" => "hold",
+        "assert" => "expect",
+        "all" => "every",
+        "violated" => "broken",
+        "prepare" => "prepares",
+        "send" => "sends",
+        other => other,
+    }
+    .to_owned()
+}
+
+/// Like [`keyword`], for the first word of a line. A node name such as `Drop` or `reboot` is left unchanged.
+pub(in crate::lesson) fn first_word(notation: &Notation<'_>, word: Span<'_>) -> String {
+    if notation.setup.node_named(word.text).is_some() { word.text.to_owned() } else { keyword(word) }
+}
+
+/// Finds a message kind by the lesson's own term, or else by any other name for a message of the protocol.
+pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: &str) -> Option<MessageKind> {
+    use MessageKind::{Accept, Accepted, Prepare, Promise, Reject, Success};
+    in_english(|| {
+        let (exact, kinds) = (notation.terms.kind_named(name), notation.setup.cluster().kinds());
+        let common = match name.to_lowercase().as_str() {
+            "1a" => Some(Prepare),
+            "1b" => Some(Promise),
+            "2a" | "accept!" => Some(Accept),
+            "2b" => Some(Accepted),
+            "nack" | "nak" | "refusal" => Some(Reject),
+            "decide" | "decided" => Some(Success),
+            _ => None,
+        };
+        let by =
+            |terms: Terms| kinds.iter().copied().find(|&kind| terms.kind(kind).eq_ignore_ascii_case(name));
+        exact
+            .or(common)
+            .or_else(|| by(notation.terms))
+            .or_else(|| Terms::ALL.into_iter().find_map(|(_, terms)| by(terms)))
+    })
+}
+
+/// Splits a message at its arrow.
+pub(in crate::lesson) fn arrow(text: Span<'_>) -> Option<(Span<'_>, Span<'_>)> {
+    let arrows = ["->>", "->", "→", "=>", "–>", "—>", "⟶", "⇒", "⟹", "➔", "➜", "↦"];
+    let (before, after) =
+        arrows.into_iter().find_map(|arrow| text.rsplit_once(arrow)).or_else(|| text.rsplit_at_word("to"))?;
+    Some((before.part(before.text.trim_end_matches(['-', '='])).trim(), after))
+}

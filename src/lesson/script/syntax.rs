@@ -1,0 +1,173 @@
+//! Parses the commands of a `run` block.
+
+use super::command::{About, Command, Verb};
+use super::synonyms::{first_word, keyword};
+use super::{pattern, synonyms};
+use crate::lesson::LessonError;
+use crate::lesson::source::Span;
+use crate::protocol::{Act, Link, MessageKind, NodeId, NodeSet, Role, Timer, Value};
+use crate::sim::Event;
+use crate::text::Notation;
+
+/// Parses a line that commands the network or a node.
+pub(in crate::lesson) fn commands(
+    notation: &Notation<'_>,
+    text: Span<'_>,
+) -> Result<Vec<Command>, LessonError> {
+    let (first, rest) = text.word();
+    let first = first_word(notation, first);
+    if let Some(verb) = Verb::named(&first) {
+        if let Some(kind) = every(rest) {
+            return Ok(vec![Command::MoveEvery(verb, pattern::kind(notation, kind)?)]);
+        }
+        let patterns = pattern::parse(notation, rest)?;
+        return Ok(patterns.into_iter().map(|pattern| Command::Move(verb, pattern)).collect());
+    }
+    let event = match first.as_str() {
+        "fire" => return fire(notation, rest),
+        "crash" => return each(notation, rest, Event::Crash),
+        "restart" => return each(notation, rest, Event::Restart),
+        "cut" => Event::Cut(link(notation, rest)?),
+
+        "partition" => Event::Partition(groups(notation, rest)?),
+        "heal" if rest.text.is_empty() => Event::Heal,
+        "mend" | "heal" if first == "mend" || notation.setup.node_named("heal").is_none() => {
+            Event::Mend(link(notation, rest)?)
+        }
+        _ => return Ok(vec![addressed_action(notation, text)?]),
+    };
+    Ok(vec![Command::Happen(event)])
+}
+
+/// Parses a node's action, such as `A prepares 8`, `A sends accept` or `A wants foo`.
+fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, LessonError> {
+    let (name, rest) = text.word();
+    let (verb, object) = rest.word();
+    let verb = keyword(verb);
+    let verb = verb.as_str();
+    if !["prepares", "sends", "wants", "asks", "crash", "restart"].contains(&verb)
+        && About::named(verb).is_none()
+    {
+        return Err(text.quoting_error("lesson-unknown-line"));
+    }
+    let node = pattern::node(notation, name)?;
+    // `A sends prepare 8` means `A prepares 8`.
+    let is_prepare = verb == "sends"
+        && notation.setup.role(node) != Role::Coordinator
+        && synonyms::kind(notation, object.word().0.text) == Some(MessageKind::Prepare);
+    let (verb, object) = if is_prepare { ("prepares", object.word().1) } else { (verb, object) };
+    if let Some(about) = About::named(verb) {
+        return Ok(Command::Act(node, about, Value::new(object.text)));
+    }
+    let event = match (verb, object.text) {
+        ("crash", "") => Event::Crash(node),
+        ("restart", "") => Event::Restart(node),
+        ("crash" | "restart", _) => return Err(text.quoting_error("lesson-unknown-line")),
+        ("asks", "") => Event::Act(node, Act::Ask),
+        ("prepares", "") => return Ok(Command::PrepareNext(node)),
+        ("prepares", _) => {
+            let round = match pattern::leading_ballot(notation, object) {
+                Ok((Some(number), rest)) if rest.text.is_empty() && number.proposer == Some(node) => {
+                    number.round
+                }
+                Ok((Some(number), _)) if number.proposer.is_some_and(|owner| owner != node) => {
+                    return Err(object.error(
+                        "lesson-foreign-ballot",
+                        &[("text", object.text.into()), ("node", name.text.into())],
+                    ));
+                }
+                _ => object.number()?,
+            };
+            Event::Act(node, Act::Prepare { round })
+        }
+        ("sends", _) => match pattern::kind(notation, object)? {
+            MessageKind::Accept => Event::Act(node, Act::SendAccept),
+            MessageKind::Success => Event::Act(node, Act::SendSuccess),
+            MessageKind::Check => Event::Act(node, Act::SendCheck),
+            MessageKind::CanCommit => Event::Act(node, Act::Begin),
+            // Only Gray's commit coordinator sends a bare prepare. A proposer's prepare has a ballot.
+            MessageKind::Prepare if notation.setup.role(node) == Role::Coordinator => {
+                Event::Act(node, Act::Begin)
+            }
+            MessageKind::Commit => Event::Act(node, Act::SendCommit),
+            MessageKind::Abort => Event::Act(node, Act::SendAbort),
+            _ => return Err(object.quoting_error("lesson-not-sent-by-itself")),
+        },
+        _ => Event::Request(node, Value::new(object.text)),
+    };
+    Ok(Command::Happen(event))
+}
+
+/// Returns the text after a leading `every`, if present.
+fn every(text: Span<'_>) -> Option<Span<'_>> {
+    let (word, rest) = text.word();
+    (keyword(word) == "every").then_some(rest)
+}
+
+/// Parses `TIMER NODE`, `TIMER NODE, NODE` or `every TIMER`.
+fn fire(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
+    if let Some(all) = every(text) {
+        return Ok(vec![Command::FireEvery(timer(all)?)]);
+    }
+    let (word, names) = text.word();
+    let timer = timer(word)?;
+    each(notation, names, |node| Event::Fire(node, timer))
+}
+
+fn timer(name: Span<'_>) -> Result<Timer, LessonError> {
+    Timer::named(&name.text.to_lowercase()).ok_or_else(|| {
+        let known = Timer::ALL.map(Timer::key).join(", ");
+        name.error("lesson-unknown-timer", &[("text", name.text.into()), ("timers", known.into())])
+    })
+}
+
+/// Parses two nodes separated by a dash. Their names may also contain dashes.
+fn link(notation: &Notation<'_>, text: Span<'_>) -> Result<Link, LessonError> {
+    const SPLITS_MAX: usize = 24;
+    // Links have no direction.
+    if text.text.contains(" -> ") {
+        return Err(text.quoting_error("lesson-bad-link"));
+    }
+    let dashes =
+        ["-", "–", "—", "--", "<->", "↔", ","].into_iter().flat_map(|dash| text.text.match_indices(dash));
+    let node = |name| pattern::node(notation, text.part(name).trim());
+    let links: Vec<_> = dashes
+        .take(SPLITS_MAX)
+        .map(|(at, dash)| Ok(Link::new(node(&text.text[..at])?, node(&text.text[at + dash.len()..])?)))
+        .collect();
+    match links.iter().flatten().collect::<Vec<_>>()[..] {
+        [link] => Ok(*link),
+        [] => links.first().cloned().unwrap_or_else(|| Err(text.quoting_error("lesson-bad-link"))),
+        _ => Err(text.quoting_error("lesson-ambiguous-link")),
+    }
+}
+
+fn groups(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<NodeSet>, LessonError> {
+    let group = |names: Span<'_>| names.items().map(|name| pattern::node(notation, name)).collect();
+    text.split('|').into_iter().map(group).collect()
+}
+
+/// Parses a node's action, where a broadcast may name its receivers: `A sends accept to a1, a2`.
+fn addressed_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, LessonError> {
+    let (verb, object) = text.word().1.word();
+    let has_receivers =
+        ["prepares", "sends"].contains(&keyword(verb).as_str()) && synonyms::arrow(object).is_some();
+    match synonyms::arrow(text).filter(|_| has_receivers) {
+        None => node_action(notation, text),
+        Some((step, to)) if to.is("all") && notation.setup.node_named(to.text).is_none() => {
+            node_action(notation, step)
+        }
+        Some((step, to)) => Ok(Command::Multicast(
+            Box::new(node_action(notation, step)?),
+            pattern::nodes(notation, to)?.into_iter().collect(),
+        )),
+    }
+}
+
+fn each(
+    notation: &Notation<'_>,
+    names: Span<'_>,
+    event: impl Fn(NodeId) -> Event,
+) -> Result<Vec<Command>, LessonError> {
+    Ok(pattern::nodes(notation, names)?.into_iter().map(event).map(Command::Happen).collect())
+}

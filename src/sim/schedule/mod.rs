@@ -1,0 +1,95 @@
+//! Schedulers, which choose the next event during playback.
+//!
+//! Each is a pure function of the state and its own settings. The page can therefore preview the next event, and resume
+//! playback at any moment of any branch.
+
+pub(super) mod duel;
+pub(super) mod random;
+pub(super) mod turn;
+
+use super::{Event, RandomSchedule, World};
+use crate::protocol::{Link, NodeId, Timer};
+
+/// A strategy for choosing the next event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Schedule {
+    /// Delivers the oldest message first and lets proposers take turns. Injects no faults.
+    InOrder,
+    /// Runs in rounds, without faults. Each round delivers the messages that were in flight at its start, in send
+    /// order, and then runs the nodes' local steps.
+    Synchronous,
+    /// Visits the nodes in turn, without faults. Each node receives its oldest message or, if it has none, takes a
+    /// local step. A node that can do neither is skipped.
+    RoundRobin,
+    /// Chooses events at random, from a seed.
+    Random(RandomSchedule),
+    /// Makes two proposers preempt each other forever, so that nothing is accepted.
+    Duel,
+}
+
+impl Schedule {
+    /// Returns the next event for this state, or `None` if there is nothing left to do.
+    pub fn next(&self, world: &World) -> Option<Event> {
+        match self {
+            Schedule::InOrder => in_order(world),
+            Schedule::Synchronous => synchronous(world),
+            Schedule::RoundRobin => round_robin(world),
+            Schedule::Random(random) => random.next(world),
+            Schedule::Duel => duel::next(world),
+        }
+    }
+}
+
+fn in_order(world: &World) -> Option<Event> {
+    let oldest = world.in_flight().iter().find(|packet| !packet.is_held);
+    oldest
+        .map(|packet| Event::Deliver(packet.id))
+        .or_else(|| spontaneous(world).next())
+        .or_else(|| first_timer(world))
+}
+
+/// Returns the first timeout. Fault-free schedulers fire timers only when nothing else can happen, and fire a failure
+/// detector only if its suspicion is correct.
+fn first_timer(world: &World) -> Option<Event> {
+    let is_accurate = |node: NodeId| {
+        let is_cut = |other: NodeId| world.cuts().contains(&Link::new(node, other));
+        let up =
+            world.setup().nodes().filter(|&other| other == node || !(world.is_down(other) || is_cut(other)));
+        // A node that has promised a higher ballot ignores older leaders.
+        let is_current = |leader: &NodeId| world.node(*leader).promised() >= world.node(node).promised();
+        let leaders = world.leaders().iter().filter(is_current).collect();
+        world.node(node).suspects(world.setup(), node, up.collect(), leaders)
+    };
+    let mut due = world.timers().iter().filter(|due| due.timer != Timer::Detector || is_accurate(due.node));
+    due.next().map(|pending| Event::Fire(pending.node, pending.timer))
+}
+
+fn synchronous(world: &World) -> Option<Event> {
+    let oldest = || world.in_flight().iter().find(|packet| !packet.is_held);
+    oldest()
+        .filter(|packet| world.is_in_round(packet.id))
+        .map(|packet| Event::Deliver(packet.id))
+        .or_else(|| spontaneous(world).next())
+        .or_else(|| oldest().map(|packet| Event::Deliver(packet.id)))
+        .or_else(|| first_timer(world))
+}
+
+fn round_robin(world: &World) -> Option<Event> {
+    let size = world.setup().size();
+    let first = world.last_to_move().map_or(0, |node| node.index() + 1);
+    let turn = |offset: usize| {
+        let index = (first + offset) % size;
+        let mut incoming = world.in_flight().iter().filter(|packet| packet.to.index() == index);
+        let oldest = incoming.find(|packet| !packet.is_held).map(|packet| Event::Deliver(packet.id));
+        let is_own_step = |event: &Event| matches!(event, Event::Act(node, _) if node.index() == index);
+        oldest.or_else(|| spontaneous(world).find(is_own_step))
+    };
+    (0..size).find_map(turn).or_else(|| first_timer(world))
+}
+
+/// Returns the steps that nodes take spontaneously: those that their state requires, and the first prepare of a
+/// proposer that has a value. Later prepares are left to timers and the user.
+pub(super) fn spontaneous(world: &World) -> impl Iterator<Item = Event> + '_ {
+    let up = world.setup().nodes().filter(|&node| !world.is_down(node));
+    up.filter_map(|node| world.node(node).wish(world.setup(), node).map(|act| Event::Act(node, act)))
+}

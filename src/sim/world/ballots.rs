@@ -1,0 +1,42 @@
+//! Keeps plain ballot numbers unique in the steps offered to the user.
+
+use crate::protocol::{Act, NodeId, Numbering, Setup};
+use crate::sim::{Event, World};
+
+impl World {
+    /// Moves a prepare to a higher ballot if another proposer may have used its ballot. That happens when the
+    /// proposers' sequences overlap, or after a script has chosen ballots. Proposers with the same first ballot share
+    /// ballots on purpose.
+    pub(crate) fn with_unused_ballot(&self, event: Event) -> Event {
+        let (Setup::Synod(config), &Event::Act(me, Act::Prepare { round })) = (&**self.setup(), &event)
+        else {
+            return event;
+        };
+        let first = |node: NodeId| config.first_round(node);
+        let competitors = || self.setup().proposers().filter(|&other| first(other) != first(me));
+        let last = |node: NodeId| self.node(node).last_ballot(node).map_or(0, |ballot| ballot.round);
+        let owns = |node, round: u32| config.next_round(node, round.saturating_sub(1)) == Some(round);
+        let ledger = self.ledger();
+        let may_have_used = |other: NodeId| {
+            let sent = self.in_flight().iter().filter_map(|packet| packet.message.ballot());
+            let accepted = ledger.acceptances.keys().map(|proposal| &proposal.ballot);
+            let mut seen =
+                ledger.promised.values().chain(ledger.led.keys()).chain(accepted).copied().chain(sent);
+            (last(other) >= round && (owns(other, round) || !owns(other, last(other))))
+                || seen.any(|ballot| (ballot.round, ballot.proposer) == (round, other))
+        };
+        if config.numbering != Numbering::Plain || !competitors().any(may_have_used) {
+            return event;
+        }
+        let highest = competitors().map(last).fold(round, u32::max);
+        config.next_round(me, highest).map_or(event, |round| Event::Act(me, Act::Prepare { round }))
+    }
+
+    /// Returns the node's local steps, as offered to the user.
+    pub(crate) fn offered_acts(&self, node: NodeId) -> impl Iterator<Item = Act> {
+        self.acts(node).into_iter().map(move |act| match self.with_unused_ballot(Event::Act(node, act)) {
+            Event::Act(_, offered) => offered,
+            _ => act,
+        })
+    }
+}

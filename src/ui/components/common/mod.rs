@@ -1,0 +1,9 @@
+//! Building blocks that several components share.
+
+pub mod dialog;
+pub mod drawing;
+pub mod icons;
+pub mod math;
+pub mod offers;
+pub mod prose;
+pub mod words;

@@ -1,0 +1,140 @@
+//! The log grid and the ballot table.
+
+use crate::app::Playback;
+use crate::scene::{self, CellState, Emphasis, GridCell, GridKind, GridRow, GridWindow};
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
+use crate::ui::components::stage::card::{dots, value_pill};
+use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// With more rows than this, a cell's text shares one line and empty columns shrink.
+const ROOMY_ROWS_MAX: usize = 6;
+
+#[component]
+pub fn GridView(StateProps { state }: &StateProps) -> Html {
+    // A selection lasts as long as the run, and a page until the next step.
+    let selected = use_state(|| None);
+    let page = use_state(|| None);
+    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    let (run, cursor) = (Rc::as_ptr(view.world.setup()), session.history.cursor());
+    let window = GridWindow {
+        selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
+        first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
+        length: None,
+    };
+    let Some(grid) = scene::grid(&session.history, &view, window) else { return nothing() };
+    let select = Callback::from(move |ballot| {
+        selected.set((window.selected != Some(ballot)).then_some((run, ballot)));
+    });
+    let turn = |label: &str, first: Option<usize>| {
+        let page = page.clone();
+        let onclick = move |_| page.set(first.map(|first| ((run, cursor), first)));
+        html! { <button type="button" class="line small" disabled={first.is_none()} {onclick}>{ localized(label) }</button> }
+    };
+    let can_select = window.selected.is_none() && grid.rows.iter().any(|row| row.ballot.is_some());
+    html! {
+        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)}
+            data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
+            { table(&grid, window.selected, &select) }
+            if grid.earlier.or(grid.later).is_some() {
+                <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>
+            }
+            <p class="grid-notes" aria-live={window.selected.map(|_| "polite")}>{ grid.notes.join(" ") }</p>
+            if can_select {
+                <p class="quiet">{ localized("grid-explain") }</p>
+            }
+        </div>
+    }
+}
+
+/// Renders a grid without controls.
+pub fn static_grid(mut grid: scene::Grid) -> Html {
+    for row in &mut grid.rows {
+        row.ballot = None;
+        row.cells.iter_mut().for_each(|cell| cell.step = None);
+    }
+    html! {
+        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log="false"
+            style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
+            { table(&grid, None, &Callback::noop()) }
+        </div>
+    }
+}
+
+fn table(grid: &scene::Grid, selected: Option<usize>, select: &Callback<usize>) -> Html {
+    html! {
+        <table aria-label={grid.kind.title()}>
+            <thead>
+                <tr>for header in &grid.columns { <th scope="col">{ header }</th> }</tr>
+            </thead>
+            <tbody>
+                for row in &grid.rows {
+                    <tr data-owner={row.owner.map(slot_attribute)}>
+                        <th scope="row">{ row_header(row, selected, select) }</th>
+                        for cell in &row.cells { <Cell cell={cell.clone()} /> }
+                    </tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn row_header(row: &GridRow, selected: Option<usize>, select: &Callback<usize>) -> Html {
+    let content = html! {
+        <>
+            <b>{ &row.name }</b>{ " " }
+            { for row.value.iter().map(value_pill) }{ " " }
+            <small>{ &row.status }</small>
+        </>
+    };
+    match row.ballot {
+        Some(ballot) => html! {
+            <button type="button" class="line" aria-pressed={flag(selected == Some(ballot))} onclick={select.reform(move |_| ballot)}>{ content }</button>
+        },
+        None => html! { <span>{ content }</span> },
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct CellProps {
+    pub cell: GridCell,
+}
+
+#[component]
+fn Cell(CellProps { cell }: &CellProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let (emphasis, remark) = match cell.emphasis {
+        Some(Emphasis::Latest) => {
+            ("latest", html! { <span class="visually-hidden">{ localized("grid-latest") }</span> })
+        }
+        Some(Emphasis::Conflict) => {
+            ("conflict", html! { <small class="conflict">{ localized("grid-conflict") }</small> })
+        }
+        Some(Emphasis::Evidence) => ("evidence", Html::default()),
+        None => ("none", Html::default()),
+    };
+    let content = html! {
+        <>
+            if let Some(value) = &cell.value {
+                <b>{ &value.text } if cell.state == CellState::Executed { { icon("check") } }</b>
+            }
+            if let Some(votes) = cell.votes {
+                <span role="img" aria-label={cell.tally()}>{ dots(votes) }</span>
+            }
+            for line in &cell.lines { <small>{ " " }{ line }{ " " }</small> }
+            { remark }
+        </>
+    };
+    html! {
+        <td data-state={cell.state.key()} data-emphasis={emphasis} data-value={cell.value.as_ref().map(|value| slot_attribute(value.slot))}>
+            if let Some(step) = cell.step {
+                <button type="button" title={localized_attr("grid-go")} onclick={send(&dispatch, Playback::TravelTo(step))}>{ content }</button>
+            } else {
+                <span>{ content }</span>
+            }
+        </td>
+    }
+}

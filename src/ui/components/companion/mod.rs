@@ -1,0 +1,244 @@
+//! The view beside the stage, with its tabs: the grid, the space–time diagram, the log, and others.
+
+pub mod grid;
+pub mod neighbour;
+pub mod paired;
+pub mod rules;
+pub mod runs;
+pub mod specification;
+pub mod timeline;
+
+use super::common::icons::icon;
+use super::common::words::{flag, localized, localized_attr, nothing, unknown};
+use crate::app::{
+    AppState, LaneChange, LayoutChange, Playback, Request, Session, TimeChange, TimeTab, TimeView,
+};
+use crate::protocol::{NodeId, Role, Setup};
+use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};
+use crate::text::{Arg, say};
+use crate::ui::platform::dom;
+use crate::ui::store::{Dispatch, StateProps, send, target_attribute, use_dispatch, use_language};
+use grid::GridView;
+use neighbour::NeighbourRung;
+use paired::pair;
+use rules::rules_page;
+use runs::runs_panel;
+use specification::spec_page;
+use std::rc::Rc;
+use timeline::{Timeline, in_pieces};
+use yew::prelude::*;
+
+/// The space–time panel of the open run.
+#[component]
+pub fn Companion(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let Some(session) = state.session() else { return nothing() };
+    let time = state.time_in_sight();
+    let toggle = if time.is_open { "time-hide" } else { "time-show" };
+    html! {
+        <section class="spacetime" aria-label={localized_attr("region-time")} data-open={flag(time.is_open)}>
+            <header class="time-head">
+                <h2 class="tag">{ localized("region-time") }</h2>
+                if time.is_open {
+                    { tabs(dispatch, state, session) }
+                    if time.tab == TimeTab::Diagram && !state.shows_grid() {
+                        { tools(dispatch, session, &time) }
+                    }
+                }
+                <button type="button" class="icon" aria-expanded={flag(time.is_open)} aria-label={say(toggle, &[])}
+                    title={format!("{} (G)", say(toggle, &[]))} onclick={send(dispatch, Request::Time(TimeChange::Toggle))}>
+                    { icon(if time.is_open { "down" } else { "up" }) }
+                </button>
+            </header>
+            if time.is_open && state.shows_grid() {
+                <GridView state={state.clone()} />
+            } else if time.is_open {
+                { page(dispatch, session, &time, state) }
+            }
+        </section>
+    }
+}
+
+fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppState) -> Html {
+    let (history, marks, is_secret) = (&session.history, state.marks(), state.keeps_secret());
+    let until = state.open_until();
+    match time.tab {
+        TimeTab::Diagram => {
+            let stretch = time.stretch().whole().until(until);
+            let mut diagram = scene::diagram(history, session.terms, &session.lanes, stretch);
+            diagram.happenings.retain(|happening| !(is_secret && happening.is_choice));
+            diagram.knowledge = session.knowledge();
+            let metrics = Metrics::fitting(time.column(), time.size, diagram.lanes.len());
+            let drawing = scene::sketch(&diagram, metrics);
+            let (size, pieces) = (drawing.size, in_pieces(drawing));
+            let (now, length, first) = (diagram.now, diagram.length, time.first);
+            let is_still = now == 0 || history.has_come_back();
+            let selected = session.selection.filter(|_| time.has_menu);
+            let offers = selected.map(|target| scene::offers(&session.view(), target)).unwrap_or_default();
+            html! { <Timeline lanes={diagram.lanes} {size} {pieces} {metrics} {now} {length} {first} {is_still} {marks} {offers} /> }
+        }
+        TimeTab::Log => {
+            let stretch = TimeView::log_stretch(history.position()).until(until);
+            let rows = scene::journal(history, session.terms, stretch);
+            log_list(dispatch, &rows, history.position(), marks, session.knowledge().as_ref())
+        }
+        TimeTab::Runs => html! {
+            <div class="runs-page" tabindex="0" role="group" aria-label={localized_attr("time-runs")}>
+                { runs_panel(dispatch, session) }
+                { for session.compared().map(|(a, b)| pair(dispatch, session, time, a, b)) }
+            </div>
+        },
+        TimeTab::Rules => scene::rule_sheet(&session.view()).as_ref().map(rules_page).unwrap_or_default(),
+        TimeTab::Spec => scene::spec_sheet(history, session.terms)
+            .map(|sheet| spec_page(dispatch, &sheet))
+            .unwrap_or_default(),
+        TimeTab::Ladder => html! { <NeighbourRung session={Rc::new(session.clone())} time={*time} /> },
+    }
+}
+
+/// Scrolls the current step's entry into view.
+pub fn reveal_step(tab: TimeTab) {
+    match tab {
+        TimeTab::Log | TimeTab::Rules => dom::reveal(":is(.log, .rules-page) [aria-current]"),
+        TimeTab::Spec => {
+            // Reveal the last highlighted line first, so that the first one ends up visible.
+            dom::reveal(".spec-line[data-lit=true]:not(:has(+ [data-lit=true]))");
+            dom::reveal(".spec-line[data-lit=true]");
+        }
+        _ => {}
+    }
+}
+
+fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
+    let setup = session.history.world().setup();
+    let has = |tab: TimeTab| match tab {
+        TimeTab::Ladder => matches!(**setup, Setup::Ladder(_)),
+        TimeTab::Spec => matches!(**setup, Setup::Synod(_)),
+        _ => true,
+    };
+    let tab = |tab: TimeTab| {
+        html! {
+            <button type="button" class="small" aria-pressed={flag(tab == state.time.tab && !state.shows_grid())}
+                onclick={send(dispatch, Request::Time(TimeChange::Show(tab)))}>{ say(&format!("time-{}", tab.key()), &[]) }</button>
+        }
+    };
+    let others = TimeTab::ALL.into_iter().filter(|&it| it != TimeTab::Diagram && has(it)).map(tab);
+    html! {
+        <div class="tabs" role="group" aria-label={localized_attr("time-tabs")}>
+            if let Some(kind) = state.grid_kind() {
+                <button type="button" class="small" aria-pressed={flag(state.shows_grid())}
+                    onclick={send(dispatch, LayoutChange::ShowGrid)}>{ kind.title() }</button>
+            }
+            { tab(TimeTab::Diagram) }
+            if state.layout().preferences.details || state.time.tab != TimeTab::Diagram {
+                { for others }
+            } else {
+                <details class="popover">
+                    <summary class="small">{ localized("time-more") }</summary>
+                    <div>{ for others }</div>
+                </details>
+            }
+        </div>
+    }
+}
+
+fn tools(dispatch: &Dispatch, session: &Session, time: &TimeView) -> Html {
+    let zoom = |is_in: bool| {
+        let label = say(if is_in { "time-zoom-in" } else { "time-zoom-out" }, &[]);
+        html! {
+            <button type="button" class="icon" aria-label={label.clone()} title={label} disabled={!time.can_zoom(is_in)}
+                onclick={send(dispatch, Request::Time(TimeChange::Zoom { is_in }))}>{ if is_in { "+" } else { "−" } }</button>
+        }
+    };
+    html! {
+        <div class="time-tools">
+            { zoom(false) }
+            { zoom(true) }
+            <button type="button" class="small" aria-pressed={time.follows.to_string()} title={localized_attr("time-follow-hint")}
+                onclick={send(dispatch, Request::Time(TimeChange::Follow))}>{ localized("time-follow") }</button>
+            { lane_menu(session) }
+        </div>
+    }
+}
+
+/// Renders the menu that hides, shows and reorders lanes.
+fn lane_menu(session: &Session) -> Html {
+    let view = session.view();
+    let named = |(node, is_shown)| (node, is_shown, view.notation().node(node));
+    let lanes: Vec<_> = session.lanes.all(view.setup()).into_iter().map(named).collect();
+    let roles = view.setup().cluster().roles();
+    let roles = if roles.len() > 1 { roles } else { Vec::new() };
+    let is_shown = |role: &Role| lanes.iter().any(|lane| lane.1 && view.setup().role(lane.0) == *role);
+    let groups: Vec<(Role, bool)> = roles.into_iter().map(|role| (role, is_shown(&role))).collect();
+    html! { <LaneMenu {lanes} {groups} /> }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct LaneMenuProps {
+    pub lanes: Vec<(NodeId, bool, String)>,
+    pub groups: Vec<(Role, bool)>,
+}
+
+#[component]
+fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
+    use_language();
+    let dispatch = &use_dispatch();
+
+    let action = |node: NodeId, change: LaneChange| Request::Time(TimeChange::Lane(node, change));
+    let describe = |key: &str, name: &str| say(key, &[("node", Arg::from(name))]);
+    // The last visible lane cannot be hidden.
+    let is_only = lanes.iter().filter(|lane| lane.1).count() == 1;
+    let row = |(node, is_shown, name): &(NodeId, bool, String)| {
+        let node = *node;
+        html! {
+            <li key={node.0}>
+                <label><input type="checkbox" checked={*is_shown} disabled={*is_shown && is_only} onchange={send(dispatch, action(node, LaneChange::Toggle))} />{ name }</label>
+                <button type="button" class="icon" aria-label={describe("lane-up", name)} onclick={send(dispatch, action(node, LaneChange::Up))}>{ icon("up") }</button>
+                <button type="button" class="icon" aria-label={describe("lane-down", name)} onclick={send(dispatch, action(node, LaneChange::Down))}>{ icon("down") }</button>
+            </li>
+        }
+    };
+    // The last visible group cannot be hidden.
+    let is_last = groups.iter().filter(|group| group.1).count() == 1;
+    let group = |&(role, is_shown): &(Role, bool)| {
+        html! {
+            <label><input type="checkbox" checked={is_shown} disabled={is_shown && is_last} onchange={send(dispatch, Request::Time(TimeChange::Group(role)))} />{ say(&format!("role-{}", role.plural()), &[]) }</label>
+        }
+    };
+    html! {
+        <details class="popover">
+            <summary class="small">{ localized("time-lanes") }</summary>
+            <div>
+                <div class="lane-groups">{ for groups.iter().map(group) }</div>
+                <ul class="lane-list">{ for lanes.iter().map(row) }</ul>
+            </div>
+        </details>
+    }
+}
+
+/// Renders the log. Clicking a step goes to its moment.
+fn log_list(
+    dispatch: &Dispatch,
+    rows: &[JournalRow],
+    now: usize,
+    marks: Marks,
+    known: Option<&Knowledge>,
+) -> Html {
+    html! {
+        <ol class="log" tabindex="0" aria-label={localized_attr("time-log")}>
+            if rows.is_empty() {
+                <li class="quiet">{ localized("step-start") }</li>
+            }
+            for row in rows {
+                <li key={row.moment.0} data-target={row.target.map(target_attribute)} data-future={flag(row.at > now)}
+                    data-lit={flag(row.is_lit(marks))} data-unknown={unknown(known, |known| row.at <= now && !known.knows_step(row.at))}>
+                    <button type="button" aria-current={(row.at == now).then_some("step")} onclick={send(dispatch, Playback::TravelTo(row.at))}>
+                        <span class="log-at">{ row.at }</span>
+                        <span class="swatch" data-kind={row.mark.key()} aria-hidden="true"></span>
+                        <span>{ &row.words }</span>
+                    </button>
+                </li>
+            }
+        </ol>
+    }
+}

@@ -1,0 +1,137 @@
+//! The runs panel: branches and their actions, named moments, and the comparison of two runs.
+
+use crate::app::{Playback, Request, RunsAction, Session};
+use crate::scene::{self, RunRow, SideBySide};
+use crate::sim::{MomentId, NAME_LENGTH_MAX};
+use crate::text::say;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Renders the Runs region.
+pub fn runs_panel(dispatch: &Dispatch, session: &Session) -> Html {
+    let runs = scene::runs(&session.history, session.terms);
+    let (cursor, here) = (runs.cursor, say("runs-name-here", &[]));
+    let pair = session.compared().map(|(a, b)| scene::side_by_side(&session.history, session.terms, a, b));
+    // Pause playback on focus, so that the moment does not change while the user names it.
+    let onfocusin = session.is_playing.then(|| send(dispatch, Playback::Play));
+    html! {
+        <section class="block runs" aria-label={localized_attr("region-runs")} {onfocusin}>
+            { leaf("h3", "", localized("region-runs")) }
+            <NameField moment={cursor} name={runs.cursor_name.clone()} label={here.clone()} hint={here.clone()} />
+            <ul>
+                { for runs.rows.iter().map(|row| item(dispatch, row, session.chosen_runs.contains(&row.leaf))) }
+            </ul>
+            if runs.hidden > 0 {
+                { leaf("p", "quiet", say("runs-hidden", &[("count", u32::try_from(runs.hidden).unwrap_or(u32::MAX).into())])) }
+            }
+            if session.chosen_runs.len() == 1 {
+                { leaf("p", "quiet", localized("runs-second")) }
+            }
+            { for pair.as_ref().map(side_by_side) }
+        </section>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct NameFieldProps {
+    pub moment: MomentId,
+    pub name: AttrValue,
+    pub label: AttrValue,
+    pub hint: AttrValue,
+}
+
+/// A field for a moment's name. It re-renders only when its props change, so that typed text is not lost.
+#[component]
+pub fn NameField(props: &NameFieldProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let NameFieldProps { moment, name, label, hint } = props.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        // Surrounding whitespace is not part of the name.
+        input.set_value(input.value().trim());
+        dispatch.dispatch(Request::Runs(RunsAction::Name(moment, input.value())));
+    });
+    html! {
+        <input type="text" class="run-name" maxlength={NAME_LENGTH_MAX.to_string()} value={name} {onchange}
+            aria-label={label} placeholder={hint} autocomplete="off" />
+    }
+}
+
+fn item(dispatch: &Dispatch, row: &RunRow, is_chosen: bool) -> Html {
+    let label = |key| say(key, &[("words", row.words.as_str().into())]);
+    let button = |key, name, action, pressed: Option<bool>| {
+        html! {
+            <button type="button" class="icon" aria-label={label(key)} title={label(key)} aria-pressed={pressed.map(|it| it.to_string())}
+                onclick={send(dispatch, Request::Runs(action))}>{ icon(name) }</button>
+        }
+    };
+    let hint = say("runs-unnamed", &[]);
+    html! {
+        <li class="run" data-here={flag(row.is_here)} data-on-line={flag(row.is_on_line)} style={format!("--level:{}", row.level.min(6))} key={row.head.0}>
+            <button type="button" class="run-go" aria-label={format!("{} ({})", label("runs-go"), row.extent)} onclick={send(dispatch, Playback::Travel(row.leaf))}>
+                { &row.words }
+            </button>
+            <span class="run-tools">
+                { button("runs-compare", "compare", RunsAction::Compare(row.leaf), Some(is_chosen)) }
+                if row.can_delete {
+                    { button("runs-delete", "close", RunsAction::Delete(row.head), None) }
+                }
+            </span>
+            <span class="quiet run-end" data-broken={flag(row.is_broken)}>
+                { &row.extent }
+                for slot in &row.chosen {
+                    <span class="value" data-value={slot.to_string()} aria-hidden="true"></span>
+                }
+                { " " }{ &row.ending }
+                if row.is_here {
+                    { leaf("b", "", localized("runs-here")) }
+                }
+            </span>
+            <NameField moment={row.head} name={row.name.clone()} label={label("runs-name-of")} {hint} />
+            for named in &row.named {
+                <button type="button" class="small run-flag" onclick={send(dispatch, Playback::Travel(named.moment))}>
+                    { icon("flag") }{ scene::flag_words(&named.name, named.step) }
+                </button>
+            }
+        </li>
+    }
+}
+
+/// Renders two runs side by side, step by step. Their common prefix is summarized rather than listed.
+fn side_by_side(pair: &SideBySide) -> Html {
+    html! {
+        <table class="pair">
+            <caption>{ localized("runs-side-by-side") }{ ": " }{ &pair.common }</caption>
+            <thead><tr>
+                <th scope="col">{ localized("runs-step") }</th>
+                for title in &pair.titles {
+                    <th scope="col">{ title }</th>
+                }
+            </tr></thead>
+            <tbody>
+                for row in &pair.rows {
+                    <tr data-first={flag(row.is_first)}>
+                        <th scope="row">{ row.step }
+                            if row.is_first {
+                                <span class="visually-hidden">{ " " }{ localized("runs-first-difference") }</span>
+                            }
+                        </th>
+                        for side in &row.sides {
+                            { leaf("td", "", side.as_ref().map_or("–", |(_, text)| text)) }
+                        }
+                    </tr>
+                }
+            </tbody>
+            <tfoot><tr><td colspan="3">
+                { &pair.agreement }
+                if pair.hidden > 0 {
+                    { " " }{ say("runs-pairs-hidden", &[("count", u32::try_from(pair.hidden).unwrap_or(u32::MAX).into())]) }
+                }
+            </td></tr></tfoot>
+        </table>
+    }
+}

@@ -1,0 +1,186 @@
+//! The space–time diagram in a natively scrolling window.
+//!
+//! Only the visible steps are rendered. The window follows the current moment until the user scrolls.
+
+use crate::app::{Playback, Request, TimeChange, ViewChange};
+use crate::picture::{decimal, number as px};
+use crate::scene::{self, Drawing, Ink, Lane, Marks, Metrics, Offer, Piece, Point, Shape, Size, Target};
+use crate::text::say;
+use crate::ui::components::common::drawing::{drawing, label_above};
+use crate::ui::components::common::offers::menu;
+use crate::ui::components::common::words::{flag, localized_attr};
+use crate::ui::platform::geometry;
+use crate::ui::platform::geometry::SizeWatch;
+use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+pub fn in_pieces(drawing: Drawing) -> Vec<Rc<Piece>> {
+    scene::pieces(drawing.parts).into_iter().map(Rc::new).collect()
+}
+
+#[derive(PartialEq, Properties)]
+pub struct TimelineProps {
+    pub lanes: Vec<Lane>,
+    pub size: Size,
+    pub pieces: Vec<Rc<Piece>>,
+    pub metrics: Metrics,
+    pub now: usize,
+    pub length: usize,
+    /// The first visible step.
+    pub first: usize,
+    /// Whether to skip the animation, because the cursor moved back or the run has just begun.
+    pub is_still: bool,
+    pub marks: Marks,
+    /// The offers for the target that was selected in the diagram.
+    pub offers: Vec<Offer>,
+}
+
+/// The diagram in its scrolling window.
+#[component]
+pub fn Timeline(props: &TimelineProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let window = use_node_ref();
+    let metrics = props.metrics;
+    use_effect_with(window.clone(), {
+        let dispatch = dispatch.clone();
+        move |window| {
+            let watch = window.cast::<Element>().and_then(|element| {
+                let resize = move |size: Size| dispatch.dispatch(Request::Time(TimeChange::Resize(size)));
+                resize(geometry::size_of(&element));
+                SizeWatch::new(&element, resize)
+            });
+            move || drop(watch)
+        }
+    });
+    // The scroll offset, whether set by the code or the user. It is cached because reading it would force a layout.
+    let scrolled = use_mut_ref(|| 0);
+    // The first visible step that the code last scrolled to.
+    let placed = use_mut_ref(|| 0);
+    use_effect_with((props.first, metrics.column.to_bits()), {
+        let (window, scrolled, first) = (window.clone(), scrolled.clone(), props.first);
+        let placed = placed.clone();
+        move |_| {
+            placed.replace(first);
+            let mut scrolled = scrolled.borrow_mut();
+            // Keep the user's scroll position, even if it lies between two steps.
+            if metrics.first_at(*scrolled) != first
+                && let Some(window) = window.cast::<Element>()
+            {
+                *scrolled = metrics.scrolled_to(first);
+                window.set_scroll_left(*scrolled);
+            }
+        }
+    });
+    let onscroll = {
+        let (dispatch, first) = (dispatch.clone(), props.first);
+        Callback::from(move |event: Event| {
+            let Some(window) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
+                return;
+            };
+            let left = window.scroll_left();
+            // Any position that we did not set comes from the user, unless the diagram has shrunk and we are about to
+            // scroll. On a busy machine, the browser draws before that scroll.
+            if (left - *scrolled.borrow()).abs() <= 1 || *placed.borrow() != first {
+                return;
+            }
+            *scrolled.borrow_mut() = left;
+            let step = metrics.first_at(left);
+            if step != first {
+                dispatch.dispatch(Request::Time(TimeChange::Look(step)));
+            }
+        })
+    };
+    let size = props.size;
+    let now = shifted(metrics.x(props.now));
+    // Messages in flight end slightly after the current moment and must not be dimmed.
+    let edge = metrics.x(props.now) + metrics.column.min(26.0) * 0.8 + 4.0;
+    let veil = shifted(edge);
+    let travel = travel(&dispatch, metrics, props.length);
+    let label = say(
+        "time-diagram-label",
+        &[("at", props.now.to_string().into()), ("last", props.length.to_string().into())],
+    );
+    // Leave room to scroll to the last page, so that the next steps are visible when they come.
+    let width = format!("max({}px,100% + {}px)", px(size.width + 64.0), metrics.scrolled_to(props.first));
+    html! {
+        <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
+            <div class="time-sheet" style={format!("--u:{};width:{width};height:{}px", decimal(metrics.unit, 3), px(size.height))}>
+                <ul class="lane-names" aria-label={localized_attr("time-lanes")}>
+                    for (index, lane) in props.lanes.iter().enumerate() {
+                        { lane_name(&dispatch, lane, metrics.y(index), props.marks) }
+                    }
+                </ul>
+                <div class="time-plot" data-still={props.is_still.then_some("true")} onclick={travel}>
+                    { drawing(&dispatch, &props.pieces, props.marks) }
+                    <div class="veil" style={veil}></div>
+                    { above_veil(props, edge) }
+                    <div class="now" style={now}></div>
+                    { pending_menu(&dispatch, props) }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// Renders the labels of sent messages again above the veil that dims later steps, so that they remain readable.
+fn above_veil(props: &TimelineProps, edge: f32) -> Html {
+    let metrics = props.metrics;
+    let parts = props.pieces.iter().flat_map(|piece| &piece.parts);
+    let covered = parts.filter(|part| {
+        part.ink == Ink::Label
+            && !part.is_unknown
+            && matches!(&part.shape, Shape::Text(at, _, text)
+                if metrics.step_at(at.x) <= props.now && at.x + metrics.width_of(text) > edge)
+    });
+    covered.map(label_above).collect()
+}
+
+/// Renders the menu of the selected message, at the open end of its line.
+fn pending_menu(dispatch: &Dispatch, props: &TimelineProps) -> Html {
+    let Some(target) = props.marks.selected else { return Html::default() };
+    let tip = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
+        Shape::Line(_, tip) if part.target == Some(target) => Some(tip),
+        _ => None,
+    });
+    let Some(tip) = tip else { return Html::default() };
+    let x = tip.x.max(props.metrics.x(props.first) + 170.0);
+    let y = if tip.y + 56.0 < props.size.height { tip.y + 10.0 } else { tip.y - 50.0 };
+    menu(dispatch, Point { x, y }, 0.5, target, &props.offers)
+}
+
+/// Returns a style that shifts an element to the right.
+pub fn shifted(by: f32) -> String {
+    format!("transform:translateX({}px)", px(by))
+}
+
+/// Returns the click handler that goes to the moment under the pointer.
+fn travel(dispatch: &Dispatch, metrics: Metrics, length: usize) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let plot = target.and_then(|element| element.closest(".time-plot").ok().flatten());
+        let Some(plot) = plot else { return };
+        let place = plot.get_bounding_client_rect();
+        // The style sheets magnify the diagram on very large screens.
+        let scale = f64::from(plot.client_width()) / place.width();
+        #[expect(clippy::cast_possible_truncation, reason = "screen coordinates are small")]
+        let x = ((f64::from(event.client_x()) - place.left()) * scale) as f32;
+        dispatch.dispatch(Playback::TravelTo(metrics.step_at(x).min(length)));
+    })
+}
+
+fn lane_name(dispatch: &Dispatch, lane: &Lane, y: f32, marks: Marks) -> Html {
+    let target = Target::Node(lane.node);
+    html! {
+        <li key={lane.node.0}>
+            <button type="button" class="lane-name" style={format!("top:{}px", px(y))} data-target={target_attribute(target)}
+                data-lit={flag(marks.lights(target))} data-owner={lane.owner.map(slot_attribute)}
+                aria-pressed={flag(marks.selects(target))}
+                onclick={send(dispatch, ViewChange::Select(Some(target)))}>{ &lane.name }</button>
+        </li>
+    }
+}

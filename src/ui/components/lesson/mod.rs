@@ -1,0 +1,175 @@
+//! The lesson panel: narration, the current question and the list of parts.
+
+pub mod author;
+pub mod narration;
+pub mod quiz;
+
+use super::common::words::{button, flag, lang_attr, leaf, localized, localized_attr};
+use super::common::{drawing, prose};
+use crate::app::{AppState, Author, Jump, LayoutChange, LessonPage, Navigation, Page, Playback};
+use crate::lesson::{Figure, Item, Part};
+use crate::scene;
+use crate::text::{Arg, Met, Notation, Terms, say};
+use crate::ui::hooks::remote::print_lesson;
+use crate::ui::platform::dom;
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use author::{author_bar, author_field};
+use yew::prelude::*;
+
+#[derive(Clone, Properties)]
+pub struct LessonProps {
+    /// The open lesson.
+    pub page: LessonPage,
+    /// The editor's state, if this is a custom lesson.
+    pub author: Option<Author>,
+    /// The line of the error in the editor's source.
+    pub error_line: Option<usize>,
+}
+
+impl PartialEq for LessonProps {
+    /// The panel depends on the stop, the answers and the path, not on the whole history.
+    fn eq(&self, other: &Self) -> bool {
+        let (a, b) = (&self.page, &other.page);
+        self.author == other.author
+            && self.error_line == other.error_line
+            && a.session.terms == b.session.terms
+            && std::rc::Rc::ptr_eq(&a.course, &b.course)
+            && (a.stop, a.is_told, a.is_on_path(), &a.answers)
+                == (b.stop, b.is_told, b.is_on_path(), &b.answers)
+    }
+}
+
+/// The lesson panel.
+#[component]
+pub fn LessonPanel(props: &LessonProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let page = &props.page;
+    // New content may be out of view: below in a long part or on a phone, and above when a part begins.
+    let is_start = page.stop == page.first_stop(page.at().part);
+    let answered = (page.is_told, page.answers.len());
+    use_effect_with((page.at().part, page.visible().len(), answered, is_start), |(.., is_start)| {
+        dom::reveal(if *is_start { ".lesson .eyebrow" } else { ".told > :last-child" });
+        dom::reveal(".told > :last-child .explanation:last-child");
+    });
+    let lesson = &page.course.lesson;
+    let at = [
+        ("part", Arg::from((page.at().part + 1).to_string())),
+        ("parts", Arg::from(lesson.parts.len().to_string())),
+    ];
+    let language = lang_attr(page.course.language);
+    let by = lesson
+        .deck
+        .map_or_else(|| page.course.title().to_owned(), |deck| say("lesson-by", &[("by", deck.by.into())]));
+    let met = Met::default();
+    // Offer the duel in the parts that discuss it.
+    let can_duel = page.part().scenes.iter().any(|scene| scene == "R-duel");
+    let print = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| print_lesson(&dispatch))
+    };
+    html! {
+        <section class="panel lesson" aria-label={localized_attr("region-lesson")}>
+            <p class="eyebrow">{ by }{ " · " }{ say("lesson-place", &at) }</p>
+            <h2 lang={language}>{ &page.part().title }</h2>
+            if let Some(author) = &props.author {
+                { author_bar(&dispatch, author) }
+            }
+            if let Some(author) = props.author.as_ref().filter(|author| author.is_open) {
+                { author_field(&dispatch, author, props.error_line) }
+            }
+            if language.is_some() {
+                { leaf("p", "quiet", localized("lesson-untranslated")) }
+            }
+            <div class="told" lang={language}>
+                if page.at().part == 0 {
+                    { prose::blocks(&lesson.intro, &met) }
+                }
+                // Keys preserve the items when others are added, so that an answer keeps the focus.
+                for (index, item) in page.visible().iter().enumerate() {
+                    <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, index, item, &met) }</>
+                }
+            </div>
+            if !page.is_on_path() {
+                <div class="aside-note">
+                    { leaf("p", "", localized("lesson-off-path")) }
+                    <button type="button" class="line" onclick={send(&dispatch, Navigation::Return)}>
+                        { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
+                    </button>
+                </div>
+            }
+            <p class="actions">
+                <button type="button" class="line" onclick={send(&dispatch, Navigation::Explore)}>
+                    { localized("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
+                </button>
+                { terms_switch(&dispatch, page) }
+                if can_duel {
+                    { button("line", localized("keep-duelling"), send(&dispatch, Playback::KeepDuelling)) }
+                }
+                { button("line", localized("lesson-print"), print) }
+            </p>
+            { leaf("h3", "", localized("lesson-steps")) }
+            <div lang={language}>{ parts(&dispatch, &lesson.parts, page.at().part) }</div>
+        </section>
+    }
+}
+
+pub fn item_html(dispatch: &Dispatch, page: &LessonPage, index: usize, item: &Item, met: &Met) -> Html {
+    match item {
+        Item::Prose(block) => prose::block(block, met),
+        Item::Run(_) => Html::default(),
+        Item::Figure(figure) => figure_html(page, *figure),
+        Item::Ask(question) => quiz::of_lesson(dispatch, page, index, question, met),
+    }
+}
+
+pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
+    let lesson = &page.course.lesson;
+    let notation = Notation { setup: &lesson.setup, terms: page.session.terms };
+    let figure = match figure {
+        Figure::Majorities(nodes) => scene::majorities(nodes),
+        Figure::Failures(nodes) => scene::failures(nodes),
+        Figure::Roles => scene::roles(&notation),
+        Figure::Office => scene::election_chart(),
+    };
+    drawing::illustration(&figure)
+}
+
+/// Renders the list of parts.
+fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
+    html! {
+        <ol class="steps">
+            for (index, part) in parts.iter().enumerate() {
+                <li data-state={match index.cmp(&at) {
+                    std::cmp::Ordering::Less => "done",
+                    std::cmp::Ordering::Equal => "now",
+                    std::cmp::Ordering::Greater => "next",
+                }}>
+                    <button type="button" aria-current={(index == at).then_some("step")}
+                        onclick={send(dispatch, Jump::Part(index))}>{ &part.title }</button>
+                </li>
+            }
+        </ol>
+    }
+}
+
+/// Renders the figure that the lesson has just shown. It replaces the stage until the next step.
+pub fn figure(state: &AppState) -> Option<Html> {
+    let Page::Lesson(page) = &state.page else { return None };
+    let is_shown = |(index, item): (usize, &Item)| match item {
+        Item::Figure(figure) if page.is_news(index) => Some(*figure),
+        _ => None,
+    };
+    let figure = page.visible().iter().enumerate().find_map(is_shown)?;
+    page.is_on_path().then(|| html! { <div class="hall-figure">{ figure_html(page, figure) }</div> })
+}
+
+/// Renders the button that switches a deck's lesson to the standard terms.
+pub fn terms_switch(dispatch: &Dispatch, page: &LessonPage) -> Html {
+    html! {
+        if page.course.lesson.terms != Terms::Standard {
+            <button type="button" class="line small terms" aria-pressed={flag(page.session.terms == Terms::Standard)}
+                onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ localized("lesson-standard-terms") }</button>
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! The band below the pictures: the lesson's text, its question, and the reason for the last step.
+
+use super::author::author_bar;
+use super::quiz;
+use crate::app::{AppState, Navigation, Page, Playback, is_enabled};
+use crate::lesson::Item;
+use crate::scene;
+use crate::share::OWN;
+use crate::text::Met;
+use crate::ui::components::common::prose;
+use crate::ui::components::common::words::{button, lang_attr, localized, localized_attr, nothing};
+use crate::ui::platform::dom;
+use crate::ui::store::{StateProps, send, use_dispatch};
+use yew::prelude::*;
+
+#[component]
+pub fn Narration(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    use_effect_with(state.step_and_last(), |_| {
+        for column in dom::all(".narration > *") {
+            column.set_scroll_top(0);
+        }
+    });
+    let Some(view) = state.view() else { return nothing() };
+    let lesson = match &state.page {
+        // The editor's panel already shows the whole lesson.
+        Page::Lesson(page) if page.course.lesson.slug != OWN || !state.author.is_open => Some(page),
+        _ => None,
+    };
+    let (met, step) = (Met::default(), scene::step_panel(&view));
+    let story: Html = state.narration().into_iter().map(|block| prose::block(block, &met)).collect();
+    let question = lesson.zip(state.current_question()).and_then(|(page, at)| match &page.visible()[at] {
+        Item::Ask(question) => Some(quiz::of_lesson(dispatch, page, at, question, &met)),
+        _ => None,
+    });
+    // Sources cite the decks' slides, which a reader of any other lesson does not have.
+    let has_sources = lesson.is_none_or(|page| page.course.lesson.deck.is_some());
+    let lang = lesson.and_then(|page| lang_attr(page.course.language));
+    html! {
+        <section class="narration" aria-label={localized_attr("region-narration")}>
+            if let Some(page) = lesson {
+                <div class="story" tabindex="0">
+                    <header>
+                        <h2 {lang}>{ &page.part().title }</h2>
+                        if page.part().scenes.iter().any(|scene| scene == "R-duel") {
+                            { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
+                        }
+                        { crate::ui::components::lesson::terms_switch(dispatch, page) }
+                        { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }
+                    </header>
+                    <div class="told" {lang}>{ story }</div>
+                    if !page.is_on_path() {
+                        <p>{ localized("lesson-off-path") }</p>
+                    }
+                    if page.course.lesson.slug == OWN {
+                        { author_bar(dispatch, &state.author) }
+                    }
+                </div>
+            }
+            if let Some(question) = question {
+                <div class="question" {lang}>{ question }</div>
+            }
+            <div class="last-step" tabindex="0">
+                <p class="why">{ step.sentence }</p>
+                if let Some(reason) = step.reasons.last().filter(|_| has_sources) {
+                    <p class="source">{ &reason.source }</p>
+                }
+                { counters(state) }
+                if is_enabled(state, "return") {
+                    { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the run's costs so far, in the sandbox and in lessons that request them.
+pub fn counters(state: &AppState) -> Html {
+    let is_wanted =
+        !matches!(&state.page, Page::Lesson(page) if page.course.lesson.beside.as_deref() != Some("costs"));
+    let costs = state
+        .view()
+        .filter(|view| is_wanted && !view.is_secret)
+        .map(|view| scene::costs(&view))
+        .unwrap_or_default();
+    html! {
+        if !costs.is_empty() {
+            <p class="counters">{ costs.join(" · ") }</p>
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! Lesson questions and generated questions, answered by pointer, key or show of hands, and their explanations.
+
+use crate::app::{Guess, LessonPage, Quiz, Simulation, feedback, introduce_supposition};
+use crate::lesson::{Exercise, Inline, Judgement, Question};
+use crate::picture::decimal;
+use crate::scene::invitation;
+use crate::text::{Met, say};
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::prose;
+use crate::ui::components::common::words::{icon_button, leaf, localized, localized_attr};
+use crate::ui::pages::glossary::marked;
+use crate::ui::store::{Dispatch, send};
+use yew::prelude::*;
+
+/// The display state of a question.
+struct Card {
+    text: Html,
+    /// The answers, each with its click handler.
+    answers: Vec<(Html, Callback<MouseEvent>)>,
+    given: Option<usize>,
+    right: Option<usize>,
+    feedback: String,
+    /// Whether the correct answer has been revealed.
+    is_told: bool,
+    /// The paragraphs of the explanation, shown once the answer is revealed.
+    why: Vec<Html>,
+}
+
+/// Renders a lesson's question. If the run decides the answer, the explanation waits until it has. Terms link to the
+/// glossary, except in the answers, because a button cannot contain a link.
+pub fn of_lesson(
+    dispatch: &Dispatch,
+    page: &LessonPage,
+    item: usize,
+    question: &Question,
+    met: &Met,
+) -> Html {
+    let is_told = page.is_revealed(item);
+    let answers = question.choices.iter().enumerate();
+    card(Card {
+        text: prediction(prose::inlines(&question.text, met)),
+        answers: answers
+            .map(|(choice, answer)| {
+                (prose::inlines(&answer.text, &Met::all()), send(dispatch, Quiz::Answer { item, choice }))
+            })
+            .collect(),
+        given: page.answer(item),
+        right: page.right_answer(item),
+        feedback: feedback(page.answer(item), page.right_answer(item), |choice| {
+            Inline::plain(&question.choices[choice].text)
+        }),
+        is_told,
+        // Hidden text must not count as the first mention of a term.
+        why: if is_told { why(page, item, question, met) } else { Vec::new() },
+    })
+}
+
+/// Renders the consequence of the wrong answer, with a link to a run that shows it, followed by the explanation.
+fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<Html> {
+    let setup = &page.course.lesson.setup;
+    let consequence = page.consequence(item).map(|(supposed, consequence)| {
+        html! {
+            <>
+                if let Some(choice) = supposed {
+                    { introduce_supposition(&question.choices[choice].text) }{ " " }
+                }
+                { prose::inlines(&consequence.text, met) }
+                if !consequence.address.is_empty() {
+                    { " " }<a href={consequence.address.clone()}>{ invitation(setup, &consequence.change) }</a>
+                }
+            </>
+        }
+    });
+    consequence.into_iter().chain([prose::inlines(&question.explanation, met)]).collect()
+}
+
+/// Renders a prediction question. The feedback on a wrong answer explains what would have had to be different.
+pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
+    let asked = &guess.prediction;
+    let missed = guess.given.map(|given| asked.answers[given].missed.as_str()).unwrap_or_default();
+    let why = || {
+        let mut why = vec![marked(&asked.why, met)];
+        if !missed.is_empty() {
+            let watch = guess.consequence.as_ref().map(|address| {
+                html! { <>{ " " }<a href={address.clone()}>{ localized("quiz-watch") }</a></> }
+            });
+            why.insert(0, html! { <>{ marked(missed, met) }{ watch.unwrap_or_default() }</> });
+        }
+        why
+    };
+    let answer = |(choice, answer): (usize, &crate::scene::PredictedAnswer)| {
+        (Html::from(answer.words.clone()), send(dispatch, Simulation::Choose(choice + 1)))
+    };
+    html! {
+        <>
+            <button type="button" class="icon quiz-close" aria-label={localized_attr("command-close")} onclick={send(dispatch, Quiz::TogglePrediction)}>{ icon("close") }</button>
+            { card(Card {
+                text: prediction(marked(&asked.question, met)),
+                answers: asked.answers.iter().enumerate().map(answer).collect(),
+                given: guess.given,
+                right: Some(asked.right),
+                feedback: feedback(guess.given, Some(asked.right), |at| asked.answers[at].words.clone()),
+                is_told: guess.is_told,
+                why: if guess.is_told { why() } else { Vec::new() },
+            }) }
+        </>
+    }
+}
+
+/// Renders a question with its answers. Disabled answers keep the focus, so that a keyboard user continues from there.
+/// The live region announces the result.
+fn card(card: Card) -> Html {
+    let Card { given, right, is_told, .. } = card;
+    let is_closed = is_told || given.is_some();
+    let mark = |choice: usize| match (is_told, given == Some(choice)) {
+        (true, is_given) => Some(verdict(right == Some(choice), is_given)),
+        (false, true) => Some("given"),
+        (false, false) => given.map(|_| "other"),
+    };
+    html! {
+        <div class="quiz" role="group" aria-label={localized_attr("quiz-label")}>
+            <p class="quiz-question">{ card.text }</p>
+            for (index, (text, onclick)) in card.answers.into_iter().enumerate() {
+                <button type="button" aria-disabled={is_closed.then_some("true")} aria-pressed={(given == Some(index)).then_some("true")}
+                    data-answer={mark(index)} onclick={Some(onclick).filter(|_| !is_closed)}>
+                    { leaf("kbd", "", index + 1) }
+                    { leaf("span", "", text) }
+                    { mark(index).map(mark_icon).unwrap_or_default() }
+                </button>
+            }
+            for (index, paragraph) in card.why.into_iter().enumerate().filter(|_| is_told) {
+                <p class="explanation">
+                    if index == 0 {
+                        <b>{ &card.feedback }</b>{ " " }
+                    }
+                    { paragraph }
+                </p>
+            }
+        </div>
+    }
+}
+
+/// Renders the icon and screen reader text that mark a revealed answer, because colour alone is not accessible.
+fn mark_icon(mark: &str) -> Html {
+    let (name, key) = match mark {
+        "right" => ("check", "quiz-mark-right"),
+        "wrong" => ("close", "quiz-mark-wrong"),
+        _ => return Html::default(),
+    };
+    html! { <span class="sign">{ icon(name) }{ leaf("span", "visually-hidden", localized(key)) }</span> }
+}
+
+fn verdict(is_right: bool, is_given: bool) -> &'static str {
+    match (is_right, is_given) {
+        (true, _) => "right",
+        (false, true) => "wrong",
+        (false, false) => "other",
+    }
+}
+
+/// Renders the count and share of raised hands for each answer.
+pub fn hands(dispatch: &Dispatch, item: Option<usize>, counts: &[u16]) -> Html {
+    let all = counts.iter().map(|&count| f32::from(count)).sum::<f32>().max(1.0);
+    html! {
+        <div class="hands" role="group" aria-label={localized_attr("hands-label")}>
+            for (choice, count) in counts.iter().enumerate() {
+                { hands_row(dispatch, (item, choice), *count, f32::from(*count) / all) }
+            }
+        </div>
+    }
+}
+
+fn hands_row(dispatch: &Dispatch, (item, choice): (Option<usize>, usize), count: u16, share: f32) -> Html {
+    let args = [("number", (choice + 1).to_string().into())];
+    let count_by = |by: i16, key: &str, sign: &'static str| {
+        let label = say(key, &args);
+        icon_button(label.into(), sign.into(), false, send(dispatch, Quiz::Hands { item, choice, by }))
+    };
+    html! {
+        <p>
+            { leaf("kbd", "", choice + 1) }
+            { count_by(-1, "hands-fewer", "−") }
+            <output aria-label={say("hands-count", &args)}>{ count }</output>
+            { count_by(1, "hands-more", "+") }
+            <i style={format!("--share:{}", decimal(share, 3))}></i>
+        </p>
+    }
+}
+
+fn prediction(question: Html) -> Html {
+    [leaf("span", "predict", localized("quiz-predict")), question].into_iter().collect()
+}
+
+/// Renders the question of a "Play a role" exercise. The page shows the feedback.
+pub fn of_exercise(exercise: &Exercise, given: Option<usize>, answer: &Callback<usize>) -> Html {
+    let answers = exercise.answers.iter().enumerate();
+    card(Card {
+        text: exercise.question.clone().into(),
+        answers: answers.map(|(index, it)| (it.text.clone().into(), answer.reform(move |_| index))).collect(),
+        given,
+        right: exercise.answers.iter().position(|it| it.judgement == Judgement::Correct),
+        feedback: String::new(),
+        is_told: given.is_some(),
+        why: Vec::new(),
+    })
+}

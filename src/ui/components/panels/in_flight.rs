@@ -1,0 +1,106 @@
+//! Lists local steps, messages in flight and timers, with their actions.
+
+use crate::app::{Simulation, ViewChange};
+use crate::scene::{InFlight, Knowledge, Marks, MessageRow, Target};
+use crate::sim::Event;
+use crate::text::say;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, unknown};
+use crate::ui::store::{Dispatch, send, target_attribute};
+use yew::prelude::*;
+
+/// Renders the In flight region with its selection and highlight. Entries unknown to the inspected node are greyed out.
+pub fn in_flight_region(
+    dispatch: &Dispatch,
+    list: &InFlight,
+    marks: Marks,
+    known: Option<&Knowledge>,
+    has_digits: bool,
+) -> Html {
+    // While a question is open, the digit keys answer it.
+    let digit = |at: usize| digit(if has_digits { at } else { usize::MAX });
+    // A node cannot know what another node is about to do.
+    let is_others = |event: &Event| unknown(known, |known| event.node() != Some(known.knower));
+    let (steps, messages) = (list.steps.len(), list.messages.len());
+    let hidden = list.count.saturating_sub(messages);
+    html! {
+        <section class="block" aria-label={localized_attr("region-in-flight")}>
+            { leaf("h3", "", say("in-flight-title", &[("count", list.count.to_string().into())])) }
+            if list.count == 0 {
+                { leaf("p", "quiet", localized("in-flight-none")) }
+            }
+            <ul class="rows">
+                for (index, offer) in list.steps.iter().enumerate() {
+                    <li class="row" data-unknown={is_others(&offer.event)} key={format!("s{index}")}>
+                        { digit(index) }
+                        { button("line small", &offer.label, send(dispatch, Simulation::Do(offer.event.clone()))) }
+                    </li>
+                }
+                for (index, row) in list.messages.iter().enumerate() {
+                    { message_item(dispatch, row, digit(steps + index), marks, known) }
+                }
+                if hidden > 0 {
+                    { leaf("li", "row quiet", say("in-flight-hidden", &[("count", hidden.to_string().into())])) }
+                }
+                for (index, timer) in list.timers.iter().enumerate() {
+                    <li class="row" data-unknown={is_others(&timer.event)} key={format!("t{index}")}>
+                        { digit(steps + list.count + index) }
+                        { icon("fire") }{ leaf("span", "row-label", &timer.label) }
+                        <span class="go">
+                            <button type="button" class="line small" aria-label={say("fire-label", &[("timer", timer.label.as_str().into())])}
+                                onclick={send(dispatch, Simulation::Do(timer.event.clone()))}>{ localized("offer-fire") }</button>
+                        </span>
+                    </li>
+                }
+            </ul>
+        </section>
+    }
+}
+
+/// Renders the digit shortcut of an entry. Only the first nine entries have one.
+fn digit(at: usize) -> Html {
+    if at < 9 {
+        html! { <kbd class="digit" aria-hidden="true">{ at + 1 }</kbd> }
+    } else {
+        html! { <span class="digit"></span> }
+    }
+}
+
+fn message_item(
+    dispatch: &Dispatch,
+    row: &MessageRow,
+    digit: Html,
+    marks: Marks,
+    known: Option<&Knowledge>,
+) -> Html {
+    let target = Target::Message(row.id);
+    let is_selected = marks.selects(target);
+    html! {
+        <li class="row message" data-unknown={unknown(known, |_| true)} data-target={target_attribute(target)} data-selected={flag(is_selected)}
+            data-lit={flag(marks.lights(target))} data-held={flag(row.is_held)} key={format!("m{}", row.id.0)}>
+            { digit }
+            <button type="button" class="row-main" aria-pressed={flag(is_selected)}
+                onclick={send(dispatch, ViewChange::Select(Some(target)))}>
+                { leaf("span", "visually-hidden", &row.spoken) }
+                <span class="swatch" data-kind={row.kind.key()} aria-hidden="true"></span>
+                <span class="row-label" aria-hidden="true">{ &row.label }
+                    if row.is_copy {
+                        { leaf("span", "copy", "×2") }
+                    }
+                    if row.is_held {
+                        { leaf("span", "held", localized("row-held")) }
+                    }
+                    { " " }<span class="route">{ &row.route }</span></span>
+            </button>
+            if !row.offers.is_empty() {
+              <span class="go">
+                for offer in &row.offers {
+                    <button type="button" class="icon" title={offer.label.clone()}
+                        aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", row.spoken.as_str().into())])}
+                        onclick={send(dispatch, Simulation::Do(offer.event.clone()))}>{ icon(offer.verb.name()) }</button>
+                }
+              </span>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,168 @@
+//! The inspector, which explains the selected node, link or message, or else the last step.
+
+use super::links::{Links, link_list};
+use crate::app::{Simulation, ViewChange};
+use crate::protocol::synod::Config;
+use crate::protocol::{Act, NodeId, Role, Value};
+use crate::scene::{self, Knowledge, MessagePanel, Target, View};
+use crate::sim::Event;
+use crate::text::Met;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing, unknown};
+use crate::ui::pages::glossary::marked;
+use crate::ui::store::{Dispatch, StateProps, send, target_attribute, use_dispatch, use_language};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The Inspector region: the selected node or message, and the last step. Anything unknown to the inspected node is
+/// greyed out.
+#[component]
+pub fn Inspector(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
+    let knowledge = session.knowledge();
+    let known = knowledge.as_ref();
+    let step = scene::step_panel(view);
+    let met = Met::default();
+    let node = match session.selection {
+        Some(Target::Node(node)) => node_view(dispatch, view, node, known, &met),
+        Some(Target::Message(id)) => {
+            scene::message_panel(view, id).map_or_else(Html::default, |panel| message_view(&panel))
+        }
+        _ => Html::default(),
+    };
+    let is_unknown = unknown(known, |known| !known.knows_step(session.history.position()));
+    html! {
+        <section class="block" aria-label={localized_attr("region-inspector")}>
+            { node }
+            { leaf("h3", "", localized("inspector-why")) }
+            <p class="why" data-unknown={is_unknown}>{ marked(&step.sentence, &met) }</p>
+            for reason in &step.reasons {
+                { leaf("p", "source", &reason.source) }
+            }
+            <Links list={link_list(view)} />
+        </section>
+    }
+}
+
+fn node_view(
+    dispatch: &Dispatch,
+    view: &View<'_>,
+    node: NodeId,
+    known: Option<&Knowledge>,
+    met: &Met,
+) -> Html {
+    let is_inspected = known.is_some_and(|known| known.knower == node);
+    let is_stale = unknown(known, |known| known.knower != node);
+    let panel = scene::node_panel(view, node);
+    let offers = scene::offers(view, Target::Node(node));
+    let takes_requests = view.world.node(node).takes_requests() && !panel.is_down;
+    html! {
+        <div class="node-view" data-target={target_attribute(Target::Node(node))}>
+            <h3>{ &panel.title }
+                if panel.is_down {
+                    { " · " }{ localized("card-down") }
+                }
+            </h3>
+            <dl class="fields" data-unknown={is_stale}>
+                for field in &panel.fields {
+                    <div data-changed={flag(field.is_changed)}>
+                        <dt>{ marked(&field.label, met) }
+                            if field.is_stable {
+                                <span class="stable" title={localized_attr("field-stable")}>{ icon("disk") }
+                                    { leaf("span", "visually-hidden", localized("field-stable")) }</span>
+                            }
+                        </dt>
+                        { leaf("dd", "", &field.value) }
+                    </div>
+                }
+            </dl>
+            { leaf("p", "quiet", &panel.storage) }
+            <p class="actions">
+                { crate::ui::components::common::offers::buttons(dispatch, &offers, "line small") }
+                <button type="button" class="line small" aria-pressed={flag(is_inspected)} title={localized_attr("know-hint")}
+                    onclick={send(dispatch, ViewChange::ShowKnowledge((!is_inspected).then_some(node)))}>{ localized("know") }</button>
+            </p>
+            if takes_requests {
+                <Propose {node} label={propose_label(view.setup().role(node))} />
+            }
+            if view.world.check(&Event::Act(node, Act::Prepare { round: Config::FIRST_MAX })).is_ok() {
+                <PrepareRound {node} label="prepare-round" />
+            }
+        </div>
+    }
+}
+
+fn message_view(panel: &MessagePanel) -> Html {
+    html! {
+        <div class="message-view">
+            { leaf("h3", "", &panel.title) }
+            <dl class="fields">
+                for (label, value) in &panel.fields {
+                    <div>{ leaf("dt", "", label) }{ leaf("dd", "", value) }</div>
+                }
+            </dl>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ProposeProps {
+    node: NodeId,
+    label: &'static str,
+}
+
+/// Returns the catalogue key of the request field's label for a role.
+fn propose_label(role: Role) -> &'static str {
+    match role {
+        Role::Participant => "propose-vote",
+        _ => "propose-label",
+    }
+}
+
+/// A form that asks a node to propose a typed value.
+#[component]
+pub fn Propose(props: &ProposeProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let field = use_node_ref();
+    let node = props.node;
+    let onsubmit = {
+        let field = field.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            if let Some(input) = field.cast::<HtmlInputElement>() {
+                dispatch.dispatch(Simulation::Do(Event::Request(node, Value::new(input.value().trim()))));
+                input.set_value("");
+            }
+        })
+    };
+    html! {
+        <form class="propose" {onsubmit}>
+            <label>{ localized(props.label) }
+                <input ref={field} type="text" maxlength={Value::LENGTH_MAX.to_string()} required={true} autocomplete="off" />
+            </label>
+            <button type="submit" class="line small">{ localized("propose-button") }</button>
+        </form>
+    }
+}
+
+/// A form that starts phase 1 in a round of the user's choice.
+#[component]
+fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
+    use_language();
+    let (dispatch, field) = (use_dispatch(), use_node_ref());
+    let input = field.clone();
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(round) = input.cast::<HtmlInputElement>().and_then(|input| input.value().parse().ok()) {
+            dispatch.dispatch(Simulation::Do(Event::Act(node, Act::Prepare { round })));
+        }
+    };
+    html! {
+        <form class="propose" {onsubmit}>
+            <label>{ localized(label) }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
+            <button type="submit" class="line small">{ localized("prepare-round-button") }</button>
+        </form>
+    }
+}

@@ -1,0 +1,7 @@
+//! The panels that explain and check the current state.
+
+pub mod check;
+pub mod in_flight;
+pub mod inspector;
+pub mod links;
+pub mod safety;

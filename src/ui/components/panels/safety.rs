@@ -1,0 +1,111 @@
+//! The safety panel: each property's verdict, the chosen values and the quorum intersections.
+
+use crate::app::LayoutChange;
+use crate::scene::{self, Safety};
+use crate::text::{Met, say};
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
+use crate::ui::pages::glossary::marked;
+use crate::ui::store::{StateProps, send, use_dispatch};
+use yew::prelude::*;
+
+/// The Safety region, with the run's costs if the protocol counts them. It is greyed out while a node's knowledge is
+/// shown, because no single node can evaluate the properties.
+#[component]
+pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
+    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    let (safety, costs, shows_knowledge) =
+        (&scene::safety(&view), &scene::costs(&view), session.knower.is_some());
+    let met = Met::default();
+    html! {
+        <section class="block" data-unknown={shows_knowledge.then_some("true")} aria-label={localized_attr("region-safety")}>
+            { leaf("h3", "", localized("region-safety")) }
+            if *safety == Safety::default() {
+                { leaf("p", "quiet", localized("safety-secret")) }
+            }
+            if let Some(standstill) = &safety.standstill {
+                <p class="standstill">{ icon("pause") }<span>{ &standstill.words }</span></p>
+            }
+            <ul class="properties">
+                for row in &safety.properties {
+                    <li data-holds={row.holds.to_string()} key={row.key}>
+                        { icon(if row.holds { "check" } else { "drop" }) }
+                        <span>
+                            <span class="visually-hidden">{ say(if row.holds { "property-holds" } else { "property-broken" }, &[]) }{ " " }</span>
+                            { marked(&row.label, &met) }
+                            if !row.reason.is_empty() {
+                                { leaf("span", "reason", &row.reason) }
+                            }
+                        </span>
+                    </li>
+                }
+            </ul>
+            if let Some(leaders) = &safety.leaders_words {
+                { leaf("p", "quiet", leaders) }
+            }
+            if safety.chosen.is_empty() && !safety.chosen_words.is_empty() {
+                { leaf("p", "quiet", &safety.chosen_words) }
+            }
+            for choice in &safety.chosen {
+                <p class="chosen"><span class="value" data-value={choice.slot.to_string()} aria-hidden="true"></span>{ &choice.words }</p>
+            }
+            if let Some(meeting) = &safety.meeting {
+                { leaf("p", "quiet", &meeting.words) }
+            }
+            if !safety.no_prospects.is_empty() {
+                { leaf("p", "quiet", &safety.no_prospects) }
+            }
+            if !safety.prospects.is_empty() {
+                { leaf("h3", "", localized("prospects-title")) }
+                <ul class="properties prospects">
+                    for row in &safety.prospects {
+                        <li data-open={row.is_open.to_string()}>
+                            { icon(if row.is_open { "check" } else { "drop" }) }
+                            { leaf("span", "", marked(&row.words, &met)) }
+                        </li>
+                    }
+                </ul>
+            }
+            if !costs.is_empty() {
+                { leaf("h3", "", localized("costs-title")) }
+                <ul class="costs">
+                    for cost in costs {
+                        { leaf("li", "", cost) }
+                    }
+                </ul>
+            }
+        </section>
+    }
+}
+
+/// A single verdict for all properties. It lists the violated ones automatically, and all of them on a click.
+#[component]
+pub fn SafetyBadge(StateProps { state }: &StateProps) -> Html {
+    let dispatch = use_dispatch();
+    let Some(view) = state.view() else { return nothing() };
+    let (safety, is_open) = (scene::safety(&view), state.layout().is_safety_open);
+    let violated: Vec<_> = safety.properties.iter().filter(|row| !row.holds).collect();
+    let (verdict, icon_name) = match violated[..] {
+        _ if view.is_secret => ("badge-secret", "help"),
+        [] => ("badge-safe", "check"),
+        _ => ("badge-violated", "drop"),
+    };
+    let status = safety.standstill.as_ref().map_or(&safety.chosen_words, |standstill| &standstill.short);
+    html! {
+        <div class="badge" data-holds={flag(violated.is_empty())}>
+            <button type="button" class="line" aria-expanded={flag(is_open)} onclick={send(&dispatch, LayoutChange::ToggleSafety)}>
+                { icon(icon_name) }{ localized(verdict) }
+                if !status.is_empty() {
+                    { " · " }{ status }
+                }
+            </button>
+            if is_open {
+                <SafetyPanel state={state.clone()} />
+            } else {
+                for row in violated {
+                    <p><b>{ &row.label }</b><span class="reason">{ &row.reason }</span></p>
+                }
+            }
+        </div>
+    }
+}

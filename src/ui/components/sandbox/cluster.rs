@@ -1,0 +1,311 @@
+//! The cluster settings. A valid change starts a new run at once, and undo brings back the previous one.
+
+use crate::app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of};
+use crate::check::{QuorumPair, quorum_pairs};
+use crate::protocol::Setup;
+use crate::protocol::synod::{Config, Setting};
+use crate::text::{Arg, say};
+use crate::ui::components::common::words::{flag, leaf, localized};
+use crate::ui::platform::dom;
+use crate::ui::store::{send, use_dispatch, use_language};
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ClusterProps {
+    /// The running cluster.
+    pub setup: Rc<Setup>,
+}
+
+/// The form for editing the cluster.
+#[component]
+pub fn ClusterForm(props: &ClusterProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    // Settings that could not be applied, with the cluster that was running at the time.
+    let invalid = use_state(|| None::<(Rc<Setup>, Draft)>);
+    let shown = match &*invalid {
+        Some((setup, draft)) if *setup == props.setup => draft.clone(),
+        _ => Draft::of(&props.setup),
+    };
+    let built = shown.build();
+    let restart = send(&dispatch, Simulation::Rebuild(Setup::clone(&props.setup)));
+    let running = Rc::clone(&props.setup);
+    let draft = Callback::from(move |draft: Draft| match draft.build() {
+        Ok(setup) => {
+            invalid.set(None);
+            if setup != *running {
+                dispatch.dispatch(Simulation::Rebuild(setup));
+            }
+        }
+        Err(_) => invalid.set(Some((Rc::clone(&running), draft))),
+    });
+    use_effect(|| dom::reset_selects(".cluster select"));
+    let onsubmit = |event: SubmitEvent| event.prevent_default();
+    let choose = draft.reform(|key: String| Draft::usual(&key));
+    html! {
+        <form class="cluster" {onsubmit}>
+            <h3>{ localized("cluster-title") }</h3>
+            { choice("protocol", shown.protocol(), &Setup::KEYS, choose) }
+            { match &shown {
+                Draft::Apart(apart) => apart_fields(&draft, apart),
+                Draft::Words(settings) => key_value_fields(&draft, settings),
+            } }
+            <div role="status">
+                if let Err(message) = &built {
+                    <p class="error">{ message }{ " " }{ localized("cluster-not-applied") }</p>
+                }
+                for message in built.as_ref().map(warnings_of).unwrap_or_default() {
+                    <p class="warning">{ message }</p>
+                }
+            </div>
+            <p class="actions"><button type="button" class="line" onclick={restart} disabled={built.is_err()}>{ localized("cluster-apply") }</button></p>
+        </form>
+    }
+}
+
+fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
+    let set =
+        |name: &'static str| change(draft, apart, move |apart, value| Draft::Apart(apart.with(name, value)));
+    let resize = change(draft, apart, |apart, value| {
+        Draft::Apart(apart.with_proposers(value.parse().unwrap_or(1).clamp(1, Config::PROPOSERS_MAX)))
+    });
+    let rule_of = |key| rule(key, apart.get(key), Config::rule_options(key), set(key));
+    let count = apart.proposers.len().to_string();
+    html! {
+        <>
+            { number("role-proposers", &count, 1..=Config::PROPOSERS_MAX, &resize) }
+            { number("role-acceptors", apart.get("acceptors"), 1..=Config::ACCEPTORS_MAX, &set("acceptors")) }
+            { number("role-learners", apart.get("learners"), 0..=Config::LEARNERS_MAX, &set("learners")) }
+            { for (0..apart.proposers.len()).map(|index| proposer(draft, apart, index)) }
+            <p class="actions"><a class="button line small" href={format!("#/sandbox?{SERVERS}")}>{ localized("start-servers") }</a></p>
+            for (name, options) in CHOICES {
+                { choice(name, apart.get(name), &options, set(name)) }
+            }
+            { rules(["adoption"].into_iter().chain(Setting::rules().map(Setting::key)).map(rule_of)) }
+            <label class="field">{ localized("cluster-promise-quorum") }{ text(apart.get("promise"), &say("cluster-majority", &[]), set("promise")) }</label>
+            <label class="field">{ localized("cluster-accept-quorum") }{ text(apart.get("accept"), &say("cluster-majority", &[]), set("accept")) }</label>
+            { quorum_chart(draft, apart) }
+        </>
+    }
+}
+
+/// Renders a table of the safe and unsafe quorum sizes for the current number of acceptors. Clicking a cell selects its
+/// sizes.
+fn quorum_chart(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
+    let max = u32::try_from(Config::ACCEPTORS_MAX).unwrap_or(9);
+    let acceptors = apart.get("acceptors").parse().unwrap_or(3).clamp(1, max);
+    let size = |name: &str| apart.get(name).parse().unwrap_or(acceptors / 2 + 1);
+    let now = (size("promise"), size("accept"));
+    let cell = |pair: &QuorumPair| {
+        let QuorumPair { promise, accept, is_safe } = *pair;
+        let args = [("promise", promise.into()), ("accept", accept.into())];
+        let label = say(if is_safe { "quorums-safe" } else { "quorums-unsafe" }, &args);
+        let next = apart.with("promise", promise.to_string()).with("accept", accept.to_string());
+        let draft = draft.clone();
+        let onclick = Callback::from(move |_: MouseEvent| draft.emit(Draft::Apart(next.clone())));
+        html! {
+            <td><button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={flag((promise, accept) == now)}
+                data-safe={flag(is_safe)} {onclick}>{ if is_safe { "✓" } else { "✗" } }</button></td>
+        }
+    };
+    let pairs = quorum_pairs(acceptors);
+    html! {
+        <details class="quorums">
+            <summary>{ localized("quorums-title") }</summary>
+            <table>
+                <tr><th scope="col">{ localized("quorums-corner") }</th>{ for (1..=acceptors).map(|accept| html! { <th scope="col">{ accept }</th> }) }</tr>
+                for row in pairs.chunks(usize::try_from(acceptors).unwrap_or(1).max(1)) {
+                    <tr><th scope="row">{ row[0].promise }</th>{ for row.iter().map(cell) }</tr>
+                }
+            </table>
+            { leaf("p", "quiet", localized("quorums-why")) }
+        </details>
+    }
+}
+
+/// Renders the form fields for a protocol's key–value settings: member lists, choices and text.
+fn key_value_fields(draft: &Callback<Draft>, form: &WordsDraft) -> Html {
+    let field = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
+        let set = change(draft, form, move |form, value| Draft::Words(form.with(key, &value)));
+        if !options.is_empty() {
+            return choice(key, value, options, set);
+        }
+        if let Some((_, range)) = COUNTS.into_iter().find(|(count, _)| *count == key)
+            && value.parse::<usize>().is_ok()
+        {
+            return number(&format!("role-{key}"), value, range, &set);
+        }
+        let Some((_, label_key)) = MEMBERS.into_iter().find(|(members, _)| *members == key) else {
+            return html! { <label class="field">{ say(&format!("cluster-{key}"), &[]) }{ text(value, &hint(key), set) }</label> };
+        };
+        let members = form.members(key);
+        let resize = change(draft, form, move |form, count| {
+            Draft::Words(form.with_members(key, count.parse().unwrap_or(2)))
+        });
+        html! {
+            <>
+                { number(&format!("role-{key}"), &members.len().to_string(), 2..=Config::ACCEPTORS_MAX, &resize) }
+                for (index, member) in members.iter().enumerate() {
+                    <label class="field" data-owner={index.to_string()}>
+                        { say(label_key, &[("name", Arg::Text(crate::text::node_label(&member.name)))]) }
+                        { text(member.wants.as_ref().map_or("", |value| value.as_str()), &hint(key), change(draft, form, move |form, value| {
+                            Draft::Words(form.with_wish(key, index, &value))
+                        })) }
+                    </label>
+                }
+            </>
+        }
+    };
+    // The termination protocol is an addition, and not a rule to switch off.
+    let is_rule = |key: &str| key != "termination" && form.rules().any(|rule| rule == key);
+    let one = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
+        let set = change(draft, form, move |form, value| Draft::Words(form.with(key, &value)));
+        rule(key, value, options, set)
+    };
+    html! {
+        <>
+            { for form.settings().filter(|setting| !is_rule(setting.0)).map(field) }
+            if form.rules().any(is_rule) {
+                { rules(form.settings().filter(|setting| is_rule(setting.0)).map(one)) }
+            }
+        </>
+    }
+}
+
+/// Renders the group of rules that can be switched off.
+fn rules(rules: impl Iterator<Item = Html>) -> Html {
+    html! { <fieldset class="rules"><legend>{ localized("cluster-rules") }</legend>{ for rules }</fieldset> }
+}
+
+/// Renders a rule as a switch that is on for its first option, with a selector if it has several alternatives. A rule
+/// without options gets a text field.
+fn rule(key: &str, value: &str, options: &'static [&'static str], on: Callback<String>) -> Html {
+    let Some((kept, others)) = options.split_first() else {
+        return html! { <label class="field">{ say(&format!("cluster-{key}"), &[]) }{ text(value, "", on) }</label> };
+    };
+    let is_kept = value == *kept;
+    let other = if is_kept { others[0] } else { kept };
+    let onchange = on.reform(move |_: Event| other.to_owned());
+    html! {
+        <>
+            <label class="rule">
+                <input type="checkbox" role="switch" checked={is_kept} {onchange} />
+                <span>{ say(&format!("cluster-switch-{key}"), &[]) }<small>{ say(&format!("cluster-why-{key}"), &[]) }</small></span>
+            </label>
+            if !is_kept && others.len() > 1 {
+                { choice(&format!("switch-{key}"), value, others, on) }
+            }
+        </>
+    }
+}
+
+/// The settings that are node counts, with their ranges.
+const COUNTS: [(&str, RangeInclusive<usize>); 5] = [
+    ("replicas", 1..=Config::ACCEPTORS_MAX),
+    ("servers", 1..=Config::ACCEPTORS_MAX),
+    ("clients", 0..=6),
+    ("leaders", 1..=4),
+    ("acceptors", 1..=Config::ACCEPTORS_MAX),
+];
+
+/// The settings that are member lists, each with the catalogue key of a member's label.
+const MEMBERS: [(&str, &str); 2] = [("servers", "cluster-member-wants"), ("participants", "cluster-vote")];
+
+/// Returns the placeholder of an empty field, which shows its default.
+fn hint(key: &str) -> String {
+    match key {
+        "participants" => "yes".to_owned(),
+        "promise-quorum" | "accept-quorum" => say("cluster-majority", &[]),
+        _ => String::new(),
+    }
+}
+
+/// Returns a callback that applies a typed or selected value to the current draft.
+fn change<T: Clone + 'static>(
+    draft: &Callback<Draft>,
+    now: &T,
+    to: impl Fn(&T, String) -> Draft + 'static,
+) -> Callback<String> {
+    let (draft, now) = (draft.clone(), now.clone());
+    Callback::from(move |value: String| draft.emit(to(&now, value)))
+}
+
+/// The settings with a fixed set of values.
+const CHOICES: [(&str, [&str; 2]); 5] = [
+    ("numbers", ["pairs", "plain"]),
+    ("notation", ["pairs", "round.server"]),
+    ("rejections", ["silent", "answered"]),
+    ("learning", ["direct", "proposer"]),
+    ("eager", ["no", "yes"]),
+];
+
+fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, index: usize) -> Html {
+    let name = char::from(b'A' + u8::try_from(index).unwrap_or(0)).to_string();
+    let (wants, first) = &apart.proposers[index];
+    let change = |set: fn(&mut (String, String), String)| {
+        change(draft, apart, move |apart, value| {
+            Draft::Apart(apart.with_proposer(index, |proposer| set(proposer, value)))
+        })
+    };
+    html! {
+        <fieldset class="proposer-row" data-owner={index.to_string()}>
+            <legend>{ say("cluster-proposer", &[("name", Arg::Text(name))]) }</legend>
+            <label>{ localized("cluster-wants") }{ text(wants, "", change(|proposer, value| proposer.0 = value)) }</label>
+            <label>{ localized("cluster-first") }{ text(first, "", change(|proposer, value| proposer.1 = value)) }</label>
+        </fieldset>
+    }
+}
+
+fn number(label: &str, value: &str, range: RangeInclusive<usize>, on: &Callback<String>) -> Html {
+    let label = say(label, &[]);
+    let count: usize = value.parse().unwrap_or(*range.start());
+    let what = [("what", Arg::from(label.as_str()))];
+    let change = |to: usize| on.reform(move |_: MouseEvent| to.to_string());
+    html! {
+        <div class="field" role="group" aria-label={label.clone()}>
+            <span>{ label }</span>
+            <span class="stepper">
+                <button type="button" class="icon" aria-label={say("stepper-fewer", &what)} disabled={count <= *range.start()}
+                    onclick={change(count.saturating_sub(1))}>{ "−" }</button>
+                <output>{ value }</output>
+                <button type="button" class="icon" aria-label={say("stepper-more", &what)} disabled={count >= *range.end()}
+                    onclick={change(count + 1)}>{ "+" }</button>
+            </span>
+        </div>
+    }
+}
+
+fn text(value: &str, placeholder: &str, on: Callback<String>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(input) = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok()) {
+            on.emit(input.value());
+        }
+    });
+    html! { <input type="text" value={value.to_owned()} placeholder={placeholder.to_owned()} {onchange} autocomplete="off" size="6" /> }
+}
+
+fn choice(name: &str, value: &str, options: &[&'static str], on: Callback<String>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(select) = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok()) {
+            on.emit(select.value());
+        }
+    });
+    // A protocol has the same name everywhere.
+    let option_label = |option: &str| match name {
+        "protocol" => say(&format!("protocol-{option}"), &[]),
+        _ => say(&format!("option-{name}-{option}").replace('.', "-"), &[]),
+    };
+    html! {
+        <label class="field"><span>{ say(&format!("cluster-{name}"), &[]) }</span>
+            <select {onchange}>
+                for option in options {
+                    <option value={*option} selected={value == *option}>{ option_label(option) }</option>
+                }
+            </select>
+        </label>
+    }
+}

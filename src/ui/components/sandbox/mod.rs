@@ -1,0 +1,95 @@
+//! The sandbox panel: the scenario, the cluster and scheduler settings, and a link back to the lesson.
+
+pub mod cluster;
+pub mod schedule;
+
+use super::common::prose;
+use super::common::words::{button, lang_attr, leaf, localized, localized_attr, nothing};
+use super::panels::check::check_panel;
+use crate::app::{AppState, Course, Navigation, Page, Playback, Sandbox};
+use crate::lesson::Item;
+use crate::protocol::Setup;
+use crate::text::{Met, say};
+use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use cluster::ClusterForm;
+use schedule::ScheduleForm;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The side panel of the sandbox.
+#[component]
+pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let Page::Sandbox(sandbox) = &state.page else { return nothing() };
+    let setup = sandbox.session.history.world().setup();
+    html! {
+        <section class="panel sandbox" aria-label={localized_attr("region-lesson")}>
+            if let Some(origin) = &sandbox.origin {
+                <div class="aside-note">
+                    { leaf("p", "", say("sandbox-from", &[("title", origin.course.title().into())])) }
+                    <button type="button" class="line" onclick={send(dispatch, Navigation::Return)}>
+                        { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
+                    </button>
+                </div>
+            }
+            if state.checker.is_open {
+                { check_panel(dispatch, state, setup) }
+            } else if let Some(start) = &sandbox.start {
+                { scenario_notes(dispatch, sandbox, start) }
+            } else {
+                { leaf("h2", "", localized("sandbox-title")) }
+            }
+            if !state.checker.is_open {
+                { settings(dispatch, state, sandbox) }
+            }
+        </section>
+    }
+}
+
+/// Renders the checker, the scheduler and the cluster settings.
+fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
+    let setup = sandbox.session.history.world().setup();
+    html! {
+        <>
+            { leaf("p", "quiet", localized("sandbox-lead")) }
+            if matches!(&**setup, Setup::Synod(config) if config.proposers.len() > 1) {
+                <p class="actions">
+                    { button("line", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
+                </p>
+            }
+            { check_panel(dispatch, state, setup) }
+            <ScheduleForm player={sandbox.session.player.clone()} />
+            <ClusterForm setup={Rc::clone(setup)} />
+        </>
+    }
+}
+
+/// Renders a scenario's notes: what has happened so far, what to look at and what to try.
+fn scenario_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &Course) -> Html {
+    let end = start.moment(start.last_stop());
+    let met = Met::default();
+    let language = lang_attr(start.language);
+    html! {
+        <div class="lesson">
+            { leaf("p", "eyebrow", localized("start-eyebrow")) }
+            { leaf("h2", "", start.title()) }
+            if language.is_some() {
+                { leaf("p", "quiet", localized("lesson-untranslated")) }
+            }
+            <div class="told" lang={language}>
+                { prose::blocks(&start.lesson.intro, &met) }
+                for part in &start.lesson.parts {
+                    { leaf("h3", "", &part.title) }
+                    for item in &part.items {
+                        if let Item::Prose(block) = item {
+                            { prose::block(block, &met) }
+                        }
+                    }
+                }
+            </div>
+            if sandbox.session.history.cursor() != end {
+                { leaf("p", "actions", button("line", localized("start-return"), send(dispatch, Playback::Travel(end)))) }
+            }
+        </div>
+    }
+}

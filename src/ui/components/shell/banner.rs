@@ -1,0 +1,95 @@
+//! The page header: brand, current location and navigation.
+
+use crate::app::{
+    CheckAction, DialogKind, LayoutChange, LocaleSource, PreferenceChange, PresentationAction, Request,
+    ViewChange, first_sandbox,
+};
+use crate::share::{Route, write_route};
+use crate::text::{languages, say, spoken};
+use crate::ui::components::common::icons::{icon, logo};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
+use crate::ui::hooks::focus::skip_links;
+use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use crate::ui::titles::{page_key, trail};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// The page header, with the breadcrumb trail, navigation and theme switch.
+#[component]
+pub fn Banner(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let (trail, page, theme, layout) = (trail(state), page_key(state), state.progress.theme, state.layout());
+    let toggle = |label, is_on, change: LayoutChange| {
+        html! {
+            <button type="button" class="tab" aria-pressed={flag(is_on)} onclick={send(dispatch, change)}>{ localized(label) }</button>
+        }
+    };
+    let current = |name: &str| (page == name).then_some("page");
+    let label = say("theme-label", &[("theme", say(&format!("theme-{}", theme.key()), &[]).into())]);
+    let has_run = ["lesson", "sandbox"].contains(&page);
+    html! {
+        <header class="banner">
+            if has_run {
+                { skip_links() }
+            }
+            <a class="brand" href={write_route(&Route::Home)}>{ logo() }{ "Paxoscope" }</a>
+            <p class="trail">
+                for (index, crumb) in trail.iter().enumerate() {
+                    if index + 1 < trail.len() {
+                        <span class="trail-deck">{ crumb }<span aria-hidden="true">{ " ›" }</span>{ " " }</span>
+                    } else {
+                        { leaf("b", "", crumb) }
+                    }
+                }
+            </p>
+            <nav aria-label={localized_attr("nav-label")}>
+                <a class="tab" href={write_route(&Route::Home)} aria-current={current("home")}>
+                    { localized("nav-lessons") }
+                </a>
+                <a class="tab" href={write_route(&first_sandbox())} aria-current={current("sandbox")}>
+                    { localized("nav-sandbox") }
+                </a>
+                <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
+                    onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
+                if page == "sandbox" && !layout.preferences.details {
+                    { toggle("nav-setup", layout.is_setup_open && !state.checker.is_open, LayoutChange::ToggleSetup) }
+                }
+                if has_run {
+                    { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) }
+                    <button type="button" class="tab" title={format!("{} (L)", say("command-share", &[]))}
+                        onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Share))}>{ localized("nav-share") }</button>
+                    <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}
+                        onclick={send(dispatch, Request::Presentation(PresentationAction::Present))}>{ icon("present") }</button>
+                }
+                { language_choice(dispatch) }
+                <button type="button" class="icon" aria-label={label.clone()} title={label}
+                    onclick={send(dispatch, PreferenceChange::NextTheme)}>
+                    { icon(theme.key()) }
+                </button>
+                <button type="button" class="icon" aria-label={localized_attr("command-help")}
+                    title={format!("{} (?)", say("command-help", &[]))} onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Help))}>
+                    { icon("help") }
+                </button>
+            </nav>
+        </header>
+    }
+}
+
+/// Renders the language selector: an icon over a native `select` that lists each language by its own name.
+fn language_choice(dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        dispatch.dispatch(PreferenceChange::Language(select.value(), LocaleSource::Person));
+    });
+    html! {
+        <span class="icon languages" title={localized_attr("nav-language")}>
+            { icon("language") }
+            <select aria-label={localized_attr("nav-language")} {onchange}>
+                for language in languages() {
+                    <option value={language.tag} lang={language.tag} selected={language.tag == spoken()}>{ language.name }</option>
+                }
+            </select>
+        </span>
+    }
+}

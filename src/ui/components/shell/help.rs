@@ -1,0 +1,71 @@
+//! The help dialog: keyboard shortcuts and a legend for the stage.
+
+use super::offline::about;
+use crate::app::{PreferenceChange, ViewChange, commands};
+use crate::share::{Route, write_route};
+use crate::text::{Terms, in_english, say};
+use crate::ui::components::common::dialog::{modal_dialog, use_modal};
+use crate::ui::components::common::words::{button, leaf, localized};
+use crate::ui::store::{StateProps, send, use_dispatch};
+use yew::prelude::*;
+
+/// The help dialog.
+#[component]
+pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
+    let session = state.session();
+    let kinds = session.map(|session| session.history.world().setup().cluster().kinds());
+    let terms = session.map_or(Terms::Standard, |session| session.terms);
+    let (has_single_keys, kinds) = (!state.progress.lacks_letters, kinds.unwrap_or_default());
+    let dispatch = use_dispatch();
+    let dialog = use_modal();
+    let body = html! {
+            <div class="help-body" tabindex="0">
+                <section>
+                    { leaf("h3", "", localized("help-keys")) }
+                    <label class="letters">
+                        <input type="checkbox" checked={has_single_keys} onchange={send(&dispatch, PreferenceChange::ToggleShortcuts)} />
+                        { localized("help-letters") }
+                    </label>
+                    <dl class="keys">
+                        for command in commands() {
+                            <dt>{ leaf("kbd", "", key_names(command.shown)) }</dt>
+                            { leaf("dd", "", command.label()) }
+                        }
+                    </dl>
+                </section>
+                <section>
+                    if !kinds.is_empty() {
+                        { leaf("h3", "", localized("help-messages")) }
+                    }
+                    <ul class="legend">
+                        for kind in &kinds {
+                            <li>
+                                <span class="swatch" data-kind={kind.key()} aria-hidden="true"></span>
+                                { leaf("b", "", terms.kind(*kind)) }
+                                { " " }{ say(&format!("help-kind-{}", kind.key()), &[]) }
+                            </li>
+                        }
+                    </ul>
+                    { leaf("h3", "", localized("help-hands")) }
+                    { leaf("p", "", localized("help-hands-text")) }
+                    <p class="actions">
+                        { button("line", localized("tour-again"), send(&dispatch, ViewChange::Tour(true))) }
+                        <a class="button line" href={write_route(&Route::Glossary(String::new()))}>{ localized("help-glossary") }</a>
+                    </p>
+                    { about() }
+                </section>
+            </div>
+    };
+    modal_dialog(&dispatch, &dialog, "help", &say("help-title", &[]), body)
+}
+
+/// Translates key names to the labels on a keyboard for the current language.
+fn key_names(shown: &str) -> String {
+    let names = || say("help-key-names", &[]);
+    let (english, local) = (in_english(names), names());
+    let name = |key: &str| {
+        let mut pairs = english.split(' ').zip(local.split(' '));
+        pairs.find(|(name, _)| *name == key).map_or(key, |(_, local)| local).to_owned()
+    };
+    shown.split(' ').map(name).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,9 @@
+//! The parts that surround every page: the banner, dialogs and notices.
+
+pub mod announcement;
+pub mod banner;
+pub mod help;
+pub mod offline;
+pub mod problem;
+pub mod share;
+pub mod tour;

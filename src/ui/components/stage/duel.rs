@@ -1,0 +1,49 @@
+//! The live duel on the home page.
+
+use super::replay::Replay;
+use crate::app::duel::{back_off, preempt, start};
+use crate::sim::History;
+use crate::text::say;
+use crate::ui::components::common::words::{button, localized, localized_attr};
+use crate::ui::store::use_language;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub fn LiveDuel() -> Html {
+    use_language();
+    let run = use_state(|| Rc::new(preempt(start())));
+    let change = |change: fn(History) -> History| {
+        let run = run.clone();
+        Callback::from(move |_: MouseEvent| run.set(Rc::new(change(History::clone(&run)))))
+    };
+    let world = run.world();
+    let ballot = world
+        .setup()
+        .proposers()
+        .filter_map(|id| world.node(id).last_ballot(id))
+        .max()
+        .map_or(0, |it| it.round);
+    let chosen = world.ledger().chosen_value();
+    let (status, label, advance) = match chosen {
+        Some(value) => (
+            say("duel-over", &[("value", value.as_str().into())]),
+            "duel-again",
+            change(|_| preempt(start())),
+        ),
+        None => (say("duel-status", &[("ballot", ballot.into())]), "duel-preempt", change(preempt)),
+    };
+    html! {
+        <section class="duel" aria-label={localized_attr("duel-label")}>
+            <div>
+                <Replay history={Rc::clone(&run)} from=1 step_ms=420 />
+                <button type="button" aria-label={localized_attr(label)} onclick={advance.clone()} />
+            </div>
+            <p>
+                <span aria-live="polite">{ status }</span>
+                { button("solid small", localized(label), advance) }
+                <button type="button" class="line small" aria-disabled={chosen.map(|_| "true")} onclick={change(back_off)}>{ localized("duel-back-off") }</button>
+            </p>
+        </section>
+    }
+}

@@ -1,0 +1,131 @@
+//! The network panel: the stage with its controls, or the same state as tables.
+
+use super::rounds::RoundBar;
+use super::table::{table_region, table_switch};
+use super::{Scene, contents};
+use crate::app::{Page, Simulation, ViewChange};
+use crate::picture::decimal;
+use crate::scene::{self, Knowledge, Safety, Target, Verb};
+use crate::text::say;
+use crate::ui::components::common::offers::menu;
+use crate::ui::components::common::words::{flag, localized, localized_attr, nothing, unknown};
+use crate::ui::hooks::keys::target_of;
+use crate::ui::platform::geometry;
+use crate::ui::platform::geometry::SizeWatch;
+use crate::ui::store::{Dispatch, StateProps, slot_attribute, use_dispatch};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[component]
+pub fn Network(StateProps { state }: &StateProps) -> Html {
+    let dispatch = use_dispatch();
+    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    if !state.progress.reads_tables {
+        return html! { <StageView state={state.clone()} /> };
+    }
+    let (table, rules) = (scene::table(&view), scene::changed_rules(view.setup()));
+    table_region(
+        &dispatch,
+        &table,
+        &scene::safety(&view),
+        &rules,
+        state.marks(),
+        session.knowledge().as_ref(),
+    )
+}
+
+#[component]
+fn StageView(StateProps { state }: &StateProps) -> Html {
+    let dispatch = use_dispatch();
+    let canvas = use_node_ref();
+    use_effect_with(canvas.clone(), {
+        let dispatch = dispatch.clone();
+        move |canvas| {
+            let watch = canvas.cast::<Element>().and_then(|element| {
+                dispatch.dispatch(ViewChange::Resize(geometry::size_of(&element)));
+                SizeWatch::new(&element, move |size| dispatch.dispatch(ViewChange::Resize(size)))
+            });
+            move || drop(watch)
+        }
+    });
+    let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
+    let (stage, safety, knowledge) =
+        (&scene::stage(view, state.stage_size), &scene::safety(view), session.knowledge());
+    let (history, marks, changed_rules) =
+        (&session.history, state.marks(), scene::changed_rules(view.setup()));
+    // A presented lesson is a slide show until the lecturer leaves its script.
+    let has_actions =
+        !(state.hall.is_seen() && matches!(&state.page, Page::Lesson(page) if page.is_on_path()));
+    let menu = marks.selected.filter(|_| !state.time.has_menu && !state.layout().is_menu_closed).and_then(
+        |target| {
+            let at = stage.menu_place(target)?;
+            Some(menu(&dispatch, at, at.x / stage.size.width, target, &scene::offers(view, target)))
+        },
+    );
+    html! {
+        <section class="network" aria-label={localized_attr("region-network")}>
+            <h2 class="tag">{ localized("region-network") }</h2>
+            { table_switch(&dispatch, false) }
+            { chips(safety, knowledge.as_ref()) }
+            <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
+                data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
+                { contents(&Scene { history, view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions }) }
+                if stage.hidden > 0 {
+                    <p class="hidden-messages">{ say("stage-hidden", &[("count", u32::try_from(stage.hidden).unwrap_or(u32::MAX).into())]) }</p>
+                }
+                { menu.unwrap_or_default() }
+            </div>
+            if has_actions {
+                <RoundBar rounds={if session.is_playing { Vec::new() } else { scene::rounds(history, view) }} />
+            }
+            if !changed_rules.is_empty() {
+                <p class="changed-rules">{ changed_rules }</p>
+            }
+        </section>
+    }
+}
+
+/// Renders status chips for the leaders, the chosen value and the quorum sizes.
+fn chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
+    let chosen = safety.chosen.first().map(|choice| slot_attribute(choice.slot));
+    let state = if safety.choice_holds { "sound" } else { "broken" };
+    let is_choice_unknown = unknown(knowledge, |known| !known.knows_chosen);
+    // Leadership and connectivity are visible only to an outside observer.
+    let is_unobservable = unknown(knowledge, |_| true);
+    html! {
+        <p class="chips">
+            if let Some(leaders) = &safety.leaders_words {
+                <span class="chip" data-unknown={is_unobservable} data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
+            }
+            if !safety.chosen_words.is_empty() {
+                <span class="chip" data-unknown={is_choice_unknown} data-value={chosen.clone()} data-state={if chosen.is_some() { state } else { "open" }}>
+                    <i aria-hidden="true"></i>{ &safety.chosen_words }
+                </span>
+            }
+            if let Some(standstill) = &safety.standstill {
+                <span class="chip standing" data-unknown={is_unobservable} data-state="warning" title={standstill.words.clone()}>{ &standstill.short }</span>
+            }
+            if !safety.quorum_words.is_empty() {
+                <span class="chip" data-state={safety.may_miss.then_some("warning")}>{ &safety.quorum_words }</span>
+            }
+        </p>
+    }
+}
+
+/// Returns the click handler that selects a target or clears the selection. Clicking a selected message delivers it, so
+/// two clicks or two presses of Enter advance the run. The stage has a single listener, because one per element would
+/// cost more than rendering them.
+fn select(dispatch: &Dispatch, selected: Option<Target>) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let target = element.and_then(|element| target_of(&element));
+        match target {
+            Some(Target::Message(_)) if target == selected => {
+                dispatch.dispatch(Simulation::Act(Verb::Deliver, target));
+            }
+            _ => dispatch.dispatch(ViewChange::Select(target)),
+        }
+    })
+}

@@ -1,0 +1,158 @@
+//! The network as tables of nodes and messages, with the same actions as the stage, for screen readers and others who
+//! prefer text. Every element has an explicit ARIA role, because some browsers drop table semantics in the phone
+//! layout.
+
+use crate::app::{Simulation, ViewChange};
+use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
+use crate::text::say;
+use crate::ui::components::common::words::{
+    flag, last_message_from, leaf, localized, localized_attr, unknown,
+};
+use crate::ui::store::{Dispatch, send, target_attribute};
+use yew::prelude::*;
+
+/// Renders the Network region as tables. Anything unknown to the inspected node is greyed out.
+pub fn table_region(
+    dispatch: &Dispatch,
+    table: &Table,
+    safety: &Safety,
+    changed_rules: &str,
+    marks: Marks,
+    known: Option<&Knowledge>,
+) -> Html {
+    html! {
+        <section class="network table" aria-label={localized_attr("region-network")} key="table">
+            <header>
+                { table_switch(dispatch, true) }
+                <p>{ &safety.chosen_words }{ " · " }{ &safety.quorum_words }</p>
+            </header>
+            <div class="tables" tabindex="0" role="group" aria-label={localized_attr("stage-table")}>
+                if !changed_rules.is_empty() {
+                    <p class="changed-rules">{ changed_rules }</p>
+                }
+                { messages(dispatch, table, known) }
+                for group in &table.groups {
+                    { nodes(dispatch, group, marks, known) }
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the switch between the picture and the table.
+pub fn table_switch(dispatch: &Dispatch, is_table: bool) -> Html {
+    html! {
+        <button type="button" class="line small table-switch" aria-pressed={flag(is_table)} title={format!("{} (A)", say("command-table", &[]))}
+            onclick={send(dispatch, ViewChange::ToggleTable)}>{ localized("stage-table") }</button>
+    }
+}
+
+fn messages(dispatch: &Dispatch, table: &Table, known: Option<&Knowledge>) -> Html {
+    if table.messages.is_empty() {
+        return leaf("p", "quiet", localized("in-flight-none"));
+    }
+    html! {
+        <table class="messages" role="table">
+            { leaf("caption", "", localized("stage-messages")) }
+            <thead role="rowgroup">
+                <tr role="row">
+                    for key in ["table-message", "message-from", "message-to", "table-acts"] {
+                        <th scope="col" role="columnheader">{ localized(key) }</th>
+                    }
+                </tr>
+            </thead>
+            <tbody role="rowgroup">
+                for message in &table.messages {
+                    { message_line(dispatch, message, known) }
+                }
+            </tbody>
+            if table.hidden > 0 {
+                <tfoot><tr role="row"><td role="cell" colspan="4">{ say("stage-hidden", &[("count", u32::try_from(table.hidden).unwrap_or(u32::MAX).into())]) }</td></tr></tfoot>
+            }
+        </table>
+    }
+}
+
+fn message_line(dispatch: &Dispatch, line: &MessageLine, known: Option<&Knowledge>) -> Html {
+    html! {
+        <tr role="row" data-unknown={unknown(known, |_| true)}
+            data-target={target_attribute(Target::Message(line.id))} key={line.id.0}>
+            <th scope="row" role="rowheader">
+                <span class="swatch" data-kind={line.kind.key()} aria-hidden="true"></span>{ " " }{ &line.label }
+                if line.is_copy {
+                    { leaf("span", "held", localized("message-copy")) }
+                }
+                if line.is_held {
+                    { leaf("span", "held", localized("row-held")) }
+                }
+            </th>
+            <td role="cell" data-label={localized_attr("message-from")}>{ &line.from }</td>
+            <td role="cell" data-label={localized_attr("message-to")}>{ &line.to }</td>
+            { actions_cell(dispatch, &line.offers, &line.spoken) }
+        </tr>
+    }
+}
+
+fn nodes(dispatch: &Dispatch, group: &NodeGroup, marks: Marks, known: Option<&Knowledge>) -> Html {
+    html! {
+        <table role="table" key={group.nodes.first().map_or(0, |line| line.node.0)}>
+            { leaf("caption", "", &group.title) }
+            <thead role="rowgroup">
+                <tr role="row">
+                    <th scope="col" role="columnheader">{ localized("table-name") }</th>
+                    for field in &group.fields {
+                        <th scope="col" role="columnheader">{ field }</th>
+                    }
+                    <th scope="col" role="columnheader">{ localized("table-acts") }</th>
+                </tr>
+            </thead>
+            <tbody role="rowgroup">
+                for node in &group.nodes {
+                    { node_line(dispatch, &group.fields, node, marks, known) }
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn node_line(
+    dispatch: &Dispatch,
+    fields: &[String],
+    line: &NodeLine,
+    marks: Marks,
+    known: Option<&Knowledge>,
+) -> Html {
+    let target = Target::Node(line.node);
+    let is_selected = marks.selects(target);
+    let last_message = last_message_from(known, line.node);
+    html! {
+        <tr role="row" data-unknown={last_message.is_some().then_some("true")} data-target={target_attribute(target)} key={line.node.0}>
+            <th scope="row" role="rowheader">
+                <button type="button" class="small" aria-pressed={flag(is_selected)} title={localized_attr("table-inspect")}
+                    onclick={send(dispatch, ViewChange::Select((!is_selected).then_some(target)))}>{ &line.name }</button>
+                if let Some(last_message) = &last_message {
+                    { leaf("span", "held", last_message) }
+                } else if line.is_down {
+                    { leaf("span", "held", localized("card-down")) }
+                }
+            </th>
+            for (field, (value, is_changed)) in fields.iter().zip(&line.cells) {
+                <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span aria-hidden={last_message.is_some().then_some("true")}>{ value }</span></td>
+            }
+            { actions_cell(dispatch, &line.offers, &line.name) }
+        </tr>
+    }
+}
+
+/// Renders a button for each offer. The accessible names include `subject`.
+fn actions_cell(dispatch: &Dispatch, offers: &[Offer], subject: &str) -> Html {
+    html! {
+        <td role="cell" class="acts">
+            for offer in offers {
+                <button type="button" class="line small" data-verb={offer.verb.name()}
+                    aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", subject.into())])}
+                    onclick={send(dispatch, Simulation::Do(offer.event.clone()))}>{ &offer.label }</button>
+            }
+        </td>
+    }
+}

@@ -1,0 +1,159 @@
+//! The playback toolbar: step, play, speed, the scrubber and a preview of the next event.
+
+pub mod run_to;
+
+use super::common::icons::icon;
+use super::common::words::{button, icon_button, localized, localized_attr, nothing};
+use crate::app::{AppState, Goal, Jump, LayoutChange, Page, Playback, Quiz, Request, Session, is_enabled};
+use crate::picture::{decimal, number};
+use crate::scene::{self, Tick, Timeline};
+use crate::text::{Arg, say};
+use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use run_to::run_to_menu;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Builds the scrubber's timeline: the stops of a lesson while on its path, and otherwise the steps of the run.
+fn timeline(state: &AppState, session: &Session) -> Timeline {
+    let timeline = scene::timeline(&session.history, session.terms);
+    match &state.page {
+        Page::Lesson(page) if page.is_on_path() => {
+            timeline.rescaled(page.stop, page.course.last_stop(), |events| page.stop_after(events))
+        }
+        _ => timeline,
+    }
+}
+
+/// The playback toolbar.
+#[component]
+pub fn Transport(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let Some(session) = state.session() else { return nothing() };
+    let timeline = timeline(state, session);
+    let step_size = if state.layout().preferences.by_round { "by-round" } else { "by-message" };
+    html! {
+        <footer>
+            <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
+                { buttons(dispatch, session, state.speed) }
+                <input type="checkbox" class="more" aria-label={localized_attr("transport-more")} title={localized_attr("transport-more")} />
+                { scrubber(dispatch, &timeline) }
+                <div class="next">
+                    { icon_button(localized_attr("command-undo"), "↶".into(), !is_enabled(state, "undo"), send(dispatch, Playback::Undo)) }
+                    { icon_button(localized_attr("command-redo"), "↷".into(), !is_enabled(state, "redo"), send(dispatch, Playback::Redo)) }
+                    { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
+                    { button("line step-size", localized(step_size), send(dispatch, LayoutChange::ToggleStepSize)) }
+                    <button type="button" class="next-step" onclick={send(dispatch, Playback::Step)}>
+                        <span class="quiet">{ localized("next-label") }</span>{ " " }<b>{ state.next_words() }</b><kbd aria-hidden="true">{ "→" }</kbd>
+                    </button>
+                </div>
+            </div>
+        </footer>
+    }
+}
+
+fn buttons(dispatch: &Dispatch, session: &Session, speed: i8) -> Html {
+    let button = |name: &'static str, id: &'static str, action: Request| {
+        icon_button(localized_attr(&format!("command-{id}")), icon(name), false, send(dispatch, action))
+    };
+    let (play_icon, play_label) =
+        if session.is_playing { ("pause", "transport-pause") } else { ("play", "command-play") };
+    html! {
+        <div class="buttons">
+            { button("first", "first", Jump::First.into()) }
+            { button("back", "back", Jump::Back.into()) }
+            <button type="button" class="play" aria-label={say(play_label, &[])} title={say(play_label, &[])}
+                onclick={send(dispatch, Playback::Play)}>{ icon(play_icon) }</button>
+            { button("step", "step", Playback::Step.into()) }
+            { button("last", "last", Jump::Last.into()) }
+            { button("decide", "decide", Playback::RunTo(Goal::Decision).into()) }
+            { run_to_menu(dispatch, session.history.world().setup(), session.terms) }
+            <span class="speed" role="group" aria-label={localized_attr("speed-label")}>
+                <button type="button" class="icon" aria-label={localized_attr("command-slower")} onclick={send(dispatch, Playback::Slower)}>{ "−" }</button>
+                <output>{ speed_label(speed) }</output>
+                <button type="button" class="icon" aria-label={localized_attr("command-faster")} onclick={send(dispatch, Playback::Faster)}>{ "+" }</button>
+            </span>
+        </div>
+    }
+}
+
+fn speed_label(speed: i8) -> String {
+    if speed < 0 { format!("1/{}×", 1 << -speed) } else { format!("{}×", 1 << speed) }
+}
+
+/// Renders the scrubber: a slider for pointer and keyboard, with the steps and branches drawn behind it.
+fn scrubber(dispatch: &Dispatch, timeline: &Timeline) -> Html {
+    let (forks, dispatch) = (dispatch.clone(), dispatch.clone());
+    let oninput = Callback::from(move |event: InputEvent| {
+        let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
+        if let Some(place) = input.and_then(|input| input.value().parse().ok()) {
+            dispatch.dispatch(Jump::Seek(place));
+        }
+    });
+    let (at, last) = (timeline.position, timeline.length);
+    let args = [("at", Arg::from(at.to_string())), ("last", Arg::from(last.to_string()))];
+    html! {
+        <div class="scrubber">
+            <i class="done" aria-hidden="true" style={format!("transform:scaleX({})", decimal(share(at, last), 3))}></i>
+            <Track length={timeline.length} ticks={timeline.ticks.clone()} />
+            <input type="range" min="0" max={last.to_string()} value={at.to_string()} {oninput}
+                aria-label={localized_attr("scrubber-label")} aria-valuetext={say("scrubber-place", &args)} />
+            for fork in &timeline.forks {
+                <button type="button" class="fork" style={percent(fork.at, last)}
+                    aria-label={fork.label.clone()} title={fork.label.clone()} key={fork.at}
+                    onclick={send(&forks, Playback::Travel(fork.to))}></button>
+            }
+            for flag in &timeline.flags {
+                <button type="button" class="flag" style={percent(flag.at, last)}
+                    aria-label={flag.label.clone()} title={flag.label.clone()} key={format!("f{}", flag.at)}
+                    onclick={send(&forks, Playback::Travel(flag.to))}>{ icon("flag") }</button>
+            }
+            <span class="place">{ format!("{at} / {last}") }</span>
+        </div>
+    }
+}
+
+/// Returns the style that positions a marker on the scrubber.
+fn percent(at: usize, of: usize) -> String {
+    format!("left:{}%", number(share(at, of) * 100.0))
+}
+
+fn share(at: usize, of: usize) -> f32 {
+    #[expect(clippy::cast_precision_loss, reason = "used only for screen positions")]
+    let share = at as f32 / of.max(1) as f32;
+    share
+}
+
+/// The kinds of ticks: the message kinds, a local step, a fault and a chosen value.
+const TICKS: [&str; 9] =
+    ["prepare", "promise", "accept", "accepted", "success", "reject", "act", "fault", "chosen"];
+
+/// The track is rescaled only when the run has grown by about one part in this many, which is too little to see.
+const SCALES: usize = 500;
+
+#[derive(PartialEq, Properties)]
+pub struct TrackProps {
+    pub length: usize,
+    pub ticks: Vec<Tick>,
+}
+
+/// The ticks behind the slider. Each kind is one path, because hundreds of elements would cost more than the rest of a
+/// step. Ticks are positioned by step and the picture is scaled, so that a new step leaves earlier ticks unchanged.
+#[component]
+fn Track(TrackProps { length, ticks }: &TrackProps) -> Html {
+    let path = |kind: &str| {
+        let mut path = String::new();
+        for tick in ticks.iter().filter(|tick| tick.kind == kind) {
+            path.extend(["M", &tick.at.to_string(), " 16v12"]);
+        }
+        path
+    };
+    let width = length.max(&1).next_multiple_of(length / SCALES + 1);
+    html! {
+        <svg class="track" aria-hidden="true" viewBox={format!("0 0 {width} 44")} preserveAspectRatio="none" width="100%" height="44">
+            for kind in TICKS {
+                <path class="tick" data-kind={kind} d={path(kind)} />
+            }
+        </svg>
+    }
+}

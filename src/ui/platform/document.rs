@@ -1,0 +1,43 @@
+//! The document's root element, and the user's system preferences.
+
+use super::window;
+use crate::app::Theme;
+use crate::text::{direction, spoken};
+
+/// Sets the theme, the title and the language of the document.
+pub fn update_document(theme: Theme, title: &str) {
+    let Some(document) = window().document() else { return };
+    document.set_title(title);
+    if let Some(root) = document.document_element() {
+        let direction = direction();
+        let attributes = [("data-theme", theme.key()), ("lang", spoken()), ("dir", &direction)];
+        for (name, value) in attributes {
+            let _ = root.set_attribute(name, value);
+        }
+    }
+}
+
+/// Sets or removes an attribute of the root element.
+pub fn set_root_attr(name: &str, value: Option<&str>) {
+    let root = window().document().and_then(|document| document.document_element());
+    if let Some(root) = root.filter(|root| root.get_attribute(name).as_deref() != value) {
+        let _ = match value {
+            Some(value) => root.set_attribute(name, value),
+            None => root.remove_attribute(name),
+        };
+    }
+}
+
+/// Returns the browser's language tags, most preferred first.
+pub fn languages() -> Vec<String> {
+    let tags = js_sys::Reflect::get(&window().navigator(), &"languages".into()).unwrap_or_default();
+    js_sys::Array::from(&tags).iter().filter_map(|tag| tag.as_string()).collect()
+}
+
+pub fn prefers_reduced_motion() -> bool {
+    window()
+        .match_media("(prefers-reduced-motion: reduce)")
+        .ok()
+        .flatten()
+        .is_some_and(|query| query.matches())
+}

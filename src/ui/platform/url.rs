@@ -1,0 +1,56 @@
+//! The page's URL and the browser's history.
+
+use super::window;
+use crate::app::Section;
+use crate::share::{is_same_place, unwrapped};
+
+/// Returns the URL fragment.
+pub fn hash() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Sets the URL fragment. A new page gets its own history entry, and a step within a page replaces the current entry.
+pub fn show_hash(hash: &str, is_new_page: bool) {
+    if self::hash() == hash || (hash == "#/" && self::hash().is_empty()) {
+        return;
+    }
+    let Ok(history) = window().history() else { return };
+    let state = wasm_bindgen::JsValue::NULL;
+    // The page's links omit the language. Adding it to the URL that a link led to does not create a history entry.
+    let is_new_page = is_new_page
+        && !is_same_place(hash, &self::hash())
+        && Section::parse(hash).is_none_or(|section| Some(section) != Section::parse(&self::hash()));
+    // If the browser refuses, the URL is merely stale.
+    let _ = if is_new_page {
+        history.push_state_with_url(&state, "", Some(hash))
+    } else {
+        history.replace_state_with_url(&state, "", Some(hash))
+    };
+}
+
+/// Returns the page's URL without its query and fragment.
+pub fn address_without_hash() -> String {
+    let address = window().location().href().unwrap_or_default();
+    address.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
+
+/// Whether the page was opened from `file://`.
+pub fn is_file() -> bool {
+    window().location().protocol().is_ok_and(|protocol| protocol == "file:")
+}
+
+/// Whether the address that opened the page turns this parameter on, before or after the `#`.
+pub fn has_parameter(name: &str) -> bool {
+    thread_local! {
+    static QUERY: String = window().location().search().unwrap_or_default().replace("&amp;", "&") + "&" + &unwrapped(&hash());
+    }
+    QUERY.with(|query| {
+        let mut pairs = query.split(['?', '&']).map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+        pairs.any(|(key, value)| key == name && !["false", "0", "no", "off"].contains(&value))
+    })
+}
+
+/// Whether the URL marks the page as embedded in a frame.
+pub fn is_framed() -> bool {
+    has_parameter("embed")
+}

@@ -1,0 +1,13 @@
+// Reloads the page when `cargo xtask serve` has a new build. Published builds do not include this file.
+
+const POLL_MS = 500;
+const ownBuild = new URL(import.meta.url).searchParams.get("build");
+
+async function poll() {
+  const response = await fetch("build.txt");
+  if (response.ok && (await response.text()) !== ownBuild) location.reload();
+  else setTimeout(poll, POLL_MS);
+}
+
+// Polling ends when the server stops.
+await poll();

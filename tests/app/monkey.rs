@@ -1,0 +1,131 @@
+//! A monkey test of the reducer: no order of keys, addresses and worker reports may break the state.
+
+use crate::common::fault_profile::Rng;
+use crate::common::seeds;
+use paxoscope::app::{
+    AppState, CHALLENGES, CheckAction, KeyPress, Location, Navigation, Playback, Progress, Report, Request,
+    ViewChange, commands,
+};
+use paxoscope::lesson::{index, starts};
+use paxoscope::protocol::Setup;
+use paxoscope::scene::{Target, safety, table};
+use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
+
+struct Monkey {
+    state: AppState,
+    rng: Rng,
+    /// The running search. It reports at random times, also after the user has moved on.
+    job: Option<(u32, Box<Job>)>,
+}
+
+impl Monkey {
+    fn pick<T>(&mut self, choices: impl IntoIterator<Item = T>) -> Option<T> {
+        let mut choices: Vec<T> = choices.into_iter().collect();
+        let at = usize::try_from(self.rng.below(choices.len() as u64)).expect("an index");
+        (at < choices.len()).then(|| choices.swap_remove(at))
+    }
+
+    fn next_request(&mut self) -> Option<Request> {
+        match self.rng.below(100) {
+            0..4 => self.address().map(|address| Navigation::Arrive(address).into()),
+            4..12 => {
+                let checks = [
+                    CheckAction::Begin { is_from_now: false },
+                    CheckAction::Begin { is_from_now: true },
+                    CheckAction::Hint,
+                    CheckAction::Play,
+                    CheckAction::Cancel,
+                ];
+                self.pick(checks.into_iter().map(Request::from).chain([Request::StandardCheck]))
+            }
+            12..27 => self.search_report(),
+            27..47 => Some(Playback::Tick.into()),
+            47..55 => {
+                let world = self.state.session()?.history.world().clone();
+                let messages = world.in_flight().iter().map(|packet| Target::Message(packet.id));
+                Some(
+                    ViewChange::Select(self.pick(messages.chain(world.setup().nodes().map(Target::Node))))
+                        .into(),
+                )
+            }
+            _ => {
+                let chord = self.pick(commands().iter().flat_map(|command| command.keys))?;
+                paxoscope::app::request_for(&self.state, &key_press(chord), None)
+            }
+        }
+    }
+
+    fn address(&mut self) -> Option<String> {
+        let stop = self.rng.below(12);
+        match self.rng.below(4) {
+            0 => self.pick(index()).map(|lesson| format!("#/lesson/{}/{stop}", lesson.slug)),
+            1 => self.pick(starts()).map(|scenario| format!("#/start/{}", scenario.slug)),
+            2 => self.pick(CHALLENGES.iter()).map(|challenge| Location::Challenge(challenge.key).to_string()),
+            _ => self.pick(Setup::KEYS).map(|key| format!("#/sandbox?protocol={key}")),
+        }
+    }
+
+    fn search_report(&mut self) -> Option<Request> {
+        let (id, request) = self.state.checker.waiting()?;
+        if self.job.as_ref().is_none_or(|(running, _)| *running != id) {
+            let Begun::Job(job) = begin(&request) else { return None };
+            self.job = Some((id, job));
+        }
+        let (_, job) = self.job.as_mut()?;
+        job.advance(500);
+        match parse_reply(&job.report(5))? {
+            Reply::Progress(_, report) | Reply::Done(_, report) => {
+                Some(CheckAction::Report(id, report.into()).into())
+            }
+            _ => None,
+        }
+    }
+}
+
+fn key_press(chord: &str) -> KeyPress {
+    let key = chord.trim_start_matches("Ctrl+").trim_start_matches("Shift+").to_owned();
+    KeyPress { key, ctrl: chord.contains("Ctrl+"), shift: chord.contains("Shift+") }
+}
+
+/// Computes the view models that the page derives from the state. They index the history, so a stale id panics.
+fn render(state: &AppState) {
+    drop((state.aloud(), state.finding(), state.continue_search_requests(), Report::of(state)));
+    if let Some(view) = state.view() {
+        drop((safety(&view), table(&view)));
+    }
+}
+
+#[test]
+fn random_requests_keep_the_state_consistent() {
+    let mut findings = 0;
+    for seed in seeds::of(0..400) {
+        let mut monkey = Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None };
+        for turn in 0..500 {
+            let Some(request) = monkey.next_request() else { continue };
+            let context = format!("seed {seed}, turn {turn}: {request:?}");
+            let state = &mut monkey.state;
+            state.handle(request);
+            render(state);
+            assert_eq!(state.address().parse(), Ok(state.location()), "{context}");
+            findings += usize::from(state.checker.finding.as_ref().is_some_and(|it| it.end.is_some()));
+        }
+    }
+    assert!(findings > 0, "no search found a run");
+}
+
+#[test]
+fn every_command_has_the_same_effect_as_its_released_intent() {
+    let mut start = AppState::new(Progress::default());
+    start.handle(Navigation::Arrive("#/lesson/duel/3".into()));
+    for chord in commands().iter().flat_map(|command| command.keys) {
+        let press = key_press(chord);
+        let request = paxoscope::app::request_for(&start, &press, None);
+        let intent = paxoscope::app::intent_for(&start, &press, None);
+        assert_eq!(request.is_some(), intent.is_some(), "{chord}");
+        let Some((request, intent)) = request.zip(intent) else { continue };
+        let (mut new, mut released) = (start.clone(), start.clone());
+        new.handle(request);
+        released.apply(intent);
+        assert!(format!("{new:?}") == format!("{released:?}"), "{chord}");
+    }
+}

@@ -1,0 +1,6 @@
+//! The model checker and its related pages.
+
+pub mod check;
+pub mod reach;
+pub mod search;
+pub mod specification;

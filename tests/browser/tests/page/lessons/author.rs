@@ -1,0 +1,250 @@
+//! The lesson editor.
+
+use anyhow::{Result, ensure};
+use paxoscope_browser::Browser;
+
+use crate::sharing::share::drop_file;
+use crate::support::visit;
+
+/// The source of a minimal lesson.
+pub const TEA: &str = "---
+title: Tea
+deck: none
+summary: A proposer asks for tea.
+protocol: synod
+proposers: A wants tea from 1
+acceptors: A1 A2 A3
+numbers: plain
+---
+
+## Is there tea?
+
+```run
+A prepares 1
+deliver prepare A -> A1
+expect A1: promised = 1
+```
+";
+
+/// Waits until the URL holds a custom lesson at the given stop.
+pub async fn wait_for_own_lesson(page: &crate::support::Visit, stop: usize) -> Result<()> {
+    let end = if stop == 0 { String::new() } else { format!("\\/{stop}") };
+    page.wait_until(&format!("/^#\\/own\\/[^/]+{end}$/.test(location.hash)")).await?;
+    page.settle().await
+}
+
+async fn wait_for_editor_message(page: &crate::support::Visit, text: &str) -> Result<()> {
+    page.wait_until(&format!(
+        "document.querySelector('.own-mistake')?.textContent.includes({})",
+        serde_json::json!(text)
+    ))
+    .await
+}
+
+#[tokio::test]
+async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        for _ in 0..6 {
+            page.key("ArrowRight").await?;
+        }
+        page.key("l").await?;
+        page.click("button", "Record as a lesson").await?;
+        wait_for_own_lesson(page, 0).await?;
+        wait_for_editor_message(page, "The lesson runs without errors").await?;
+        page.key("PageDown").await?;
+        wait_for_own_lesson(page, 1).await?;
+        // PageDown in the editor scrolls the source and does not step the lesson.
+        page.evaluate("document.querySelector('.own-source').focus()").await?;
+        page.key("PageDown").await?;
+        page.evaluate("document.activeElement.blur()").await?;
+        page.key("PageDown").await?;
+        wait_for_own_lesson(page, 2).await?;
+        // An error is reported with its position, and the run stays on screen.
+        page.evaluate(
+            "(() => { const field = document.querySelector('.own-source');
+                field.value = field.value.replace('```run', '```figure');
+                field.dispatchEvent(new Event('input', { bubbles: true })); })()",
+        )
+        .await?;
+        page.wait_until("/^\\d+:\\d+: /.test(document.querySelector('.own-mistake')?.textContent)").await?;
+        ensure!(
+            page.holds("document.querySelectorAll('.card').length > 3").await?,
+            "the stage has disappeared"
+        );
+        page.evaluate(
+            "(() => { const field = document.querySelector('.own-source');
+                field.value = field.value.replace('```figure', '```run').replace('## ', '## My part: ');
+                field.dispatchEvent(new Event('input', { bubbles: true })); })()",
+        )
+        .await?;
+        page.wait_until("document.querySelector('.lesson h2').textContent.startsWith('My part: ')").await?;
+        page.click("button", "Link").await?;
+        let link = page.wait_for(".own-link").await?.prop("value").await?.unwrap_or_default();
+        ensure!(link.contains("#/own/"), "{link}");
+        // The URL is updated after a short delay.
+        page.wait_until(&format!("{}.includes(location.hash.split('/')[2])", serde_json::json!(link)))
+            .await?;
+        page.client.refresh().await?;
+        page.wait_until("document.querySelector('.lesson h2')?.textContent.startsWith('My part: ')").await?;
+        page.open(&page.server.url("/#/")).await?;
+        page.open(&link).await?;
+        page.wait_until("document.querySelector('.lesson h2')?.textContent.startsWith('My part: ')").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn lesson_prints_one_section_per_part() -> Result<()> {
+    visit("#/lesson/duel/9", async |page| {
+        page.evaluate("void (document.querySelector('.workbench').wasHere = true)").await?;
+        page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
+        page.wait_until("document.querySelectorAll('.paper section').length === 10").await?;
+        assert_eq!(page.console_errors().await?, Vec::<String>::new());
+        ensure!(
+            page.holds("document.querySelectorAll('.paper .paired svg').length >= 8").await?,
+            "each part with steps should have a diagram"
+        );
+        page.evaluate("dispatchEvent(new Event('afterprint'))").await?;
+        page.wait_until("!document.querySelector('.paper')").await?;
+        ensure!(
+            page.holds("document.querySelector('.workbench').wasHere").await?,
+            "printing should not re-create the workbench"
+        );
+        page.wait_for_hash("#/lesson/duel/9").await?;
+        // Printing just the screen would give three pages. WebKit's driver cannot print.
+        if page.browser != Browser::WebKit {
+            let sheets = page.print_lesson().await?;
+            ensure!(sheets >= 5, "{sheets} sheets");
+            page.wait_until("!document.querySelector('.paper')").await?;
+        }
+        page.evaluate(
+            "void (window.print = () => window.printed = document.querySelectorAll('.paper section').length)",
+        )
+        .await?;
+        page.key("Control+p").await?;
+        page.wait_until("window.printed === 10").await?;
+        page.evaluate("void (window.printed = 0, dispatchEvent(new Event('afterprint')))").await?;
+        page.wait_until("!document.querySelector('.paper')").await?;
+        page.click_in("Lesson", "button", "Print").await?;
+        page.wait_until("window.printed === 10").await
+    })
+    .await
+}
+
+/// The browser's Print command captures the page as soon as the microtasks have run, however slow the computer is. Here
+/// every clock reading advances the time by 20 ms.
+#[tokio::test]
+async fn slow_computer_prints_every_step() -> Result<()> {
+    const PRINT_WITH_SLOW_CLOCK: &str = "const done = arguments[0];
+        const now = Date.now;
+        let late = 0;
+        Date.now = () => now() + (late += 20);
+        dispatchEvent(new Event('beforeprint'));
+        (async () => {
+            for (let turn = 0; turn < 5; turn++) await null;
+            const steps = [...document.querySelectorAll('.strip > li')];
+            done([steps.length, steps.filter(step => step.querySelectorAll('.card').length === 5).length,
+                steps[0]?.lastChild.data, steps.at(-1)?.lastChild.data]);
+        })();";
+    visit("#/lesson/first-minute", async |page| {
+        let printed = page.client.execute_async(PRINT_WITH_SLOW_CLOCK, Vec::new()).await?;
+        let [first, last] = [
+            "1. A prepares 1: it asks every acceptor for a promise.",
+            "13. L receives success 1 foo from A. L learns foo.",
+        ];
+        assert_eq!(printed, serde_json::json!([13, 13, first, last]));
+        Ok(())
+    })
+    .await
+}
+
+/// The longest lesson has hundreds of steps, printed nine to a page. The test makes no PDF, because the driver would
+/// take too long.
+#[tokio::test]
+async fn longest_lesson_prints_every_step() -> Result<()> {
+    visit("#/lesson/election", async |page| {
+        page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
+        page.wait_until("document.querySelector('.paper section:last-of-type .strip > li')").await?;
+        let numbers =
+            "[...document.querySelectorAll('.strip > li')].map(step => parseInt(step.lastChild.data))";
+        let is_consecutive = format!("{numbers}.every((number, index) => number === index + 1)");
+        ensure!(page.holds(&is_consecutive).await?, "a step is missing");
+        let count = page.evaluate(&format!("{numbers}.length")).await?.as_u64().unwrap_or_default();
+        ensure!(count > 200, "{count} steps");
+        let is_small = "document.querySelectorAll('.strip:not([data-many=true])').length === 0";
+        ensure!(page.holds(is_small).await?, "expected nine steps per page, not four");
+        Ok(())
+    })
+    .await
+}
+
+/// A landscape A4 page fits 28 steps.
+#[tokio::test]
+async fn long_diagram_is_split_to_fit_the_printed_page() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        let tea = TEA.replace("expect A1: promised = 1\n", &"crash A2\nrestart A2\n".repeat(30));
+        drop_file(page, "tea.md", tea).await?;
+        wait_for_own_lesson(page, 0).await?;
+        page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
+        page.wait_until("document.querySelectorAll('.paper .paired').length === 3").await?;
+        // A landscape A4 page is 1010 px wide, of which the node names take 100.
+        let widths =
+            "[...document.querySelectorAll('.paper .paired-plot')].map(plot => parseFloat(plot.style.width))";
+        let widest = page.evaluate(&format!("Math.max(...{widths})")).await?;
+        ensure!(widest.as_f64().is_some_and(|width| (400.0..=900.0).contains(&width)), "{widest} px");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn dropped_lesson_file_opens_and_plays() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        drop_file(page, "tea.md", TEA).await?;
+        wait_for_own_lesson(page, 0).await?;
+        page.shows("Lesson", "Is there tea?").await?;
+        page.key("ArrowRight").await?;
+        page.wait_for_status("A prepares 1").await?;
+        wait_for_own_lesson(page, 1).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn unsaved_draft_shows_a_warning() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
+        page.keys(&["ArrowRight", "l"]).await?;
+        page.click("button", "Record as a lesson").await?;
+        page.wait_until("document.body.innerText.includes('Your draft is not saved')").await?;
+        page.by_role("button", "Download the draft").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn math_and_tables_render_and_errors_link_to_their_line() -> Result<()> {
+    let source = TEA.replace(
+        "```run",
+        "$n < \\frac{a}{2} \\text{<img src=x>}$ <i>raw</i>\n\n| a |\n|-|\n| 1 |\n\n```run",
+    );
+    let link = paxoscope::share::write_own_link(&source).unwrap();
+    visit(&format!("{link})."), async |page| {
+        page.wait_for(".told math mfrac").await?;
+        page.wait_for(".told table td").await?;
+        ensure!(page.holds("document.querySelector('mfrac') instanceof MathMLElement").await?);
+        ensure!(page.holds("!document.querySelector('.told :is(img, i)')").await?);
+        page.shows("Lesson", "<i>raw</i>").await?;
+        page.click_in("Lesson", "button", "Edit the lesson").await?;
+        let edit = "const it = document.querySelector('.own-source');
+            it.value = it.value.replace('A prepares', 'Z prepares');
+            it.dispatchEvent(new InputEvent('input', { bubbles: true }))";
+        page.client.execute(edit, Vec::new()).await?;
+        wait_for_editor_message(page, "Z prepares").await?;
+        page.click_in("Lesson", "button", "Go to line 20").await?;
+        let selected = "(it => it.value.slice(it.selectionStart, it.selectionEnd))(document.activeElement)";
+        assert_eq!(page.eval_text(selected).await?.trim(), "Z prepares 1");
+        Ok(())
+    })
+    .await
+}

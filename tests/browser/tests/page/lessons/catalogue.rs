@@ -1,0 +1,199 @@
+//! The catalogue: opening lessons, playing them to the end, and searching.
+
+use anyhow::{Context, Result, ensure};
+use paxoscope::app::{Action, AppState, Page, Progress};
+use paxoscope::lesson::{decks, index};
+use paxoscope::share::{Route, write_route};
+
+use crate::support::{Visit, sweep, visit};
+use crate::views::overview::wait_for_text;
+
+/// Records every missing translation and unfilled placeholder rendered from now on. It inspects only changed nodes,
+/// because scanning the whole page at each step would take longer than playing the lessons.
+const WATCH_MISSING_TEXT: &str = r"window.missing = new Set();
+    const look = text => text?.match(/\[[a-z]+(-[a-z0-9]+)+\]|\{ ?\$/g)?.forEach(text => missing.add(text));
+    look(document.body.innerHTML);
+    new MutationObserver(changes => changes.forEach(change => {
+        change.addedNodes.forEach(node => look(node.outerHTML ?? node.data));
+        look(change.type === 'attributes' ? change.target.getAttribute(change.attributeName) : change.target.data);
+    })).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });";
+
+/// Dispatches keys in turn, each after the page has handled the previous one. The page is hidden meanwhile, because
+/// painting thousands of frames would take minutes. Other tests step through lessons with real key presses and check
+/// the rendering.
+const PRESS: &str = "const [keys, done] = arguments;
+    const { port1, port2 } = new MessageChannel();
+    document.body.hidden = true;
+    port1.onmessage = () => {
+        if (!keys.length) return done(document.body.hidden = false);
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: keys.shift(), bubbles: true, cancelable: true }));
+        port2.postMessage(null);
+    };
+    port2.postMessage(null)";
+
+/// Returns the keys that play a lesson to its end, picking the first answer to every question, and the final route. It
+/// runs the page's reducer natively to find the questions.
+fn keys_to_end(slug: &str) -> Result<(Vec<&'static str>, String)> {
+    let mut state = AppState::new(Progress::default());
+    state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop: 0 }));
+    let mut keys = Vec::new();
+    loop {
+        let Page::Lesson(page) = &state.page else {
+            anyhow::bail!("{slug} is not a lesson: {:?}", state.problem)
+        };
+        let (key, action) = if page.waits_for_answer() {
+            ("1", Action::Choose(1))
+        } else if page.stop < page.course.last_stop() {
+            ("ArrowRight", Action::Step)
+        } else {
+            return Ok((keys, write_route(&state.route())));
+        };
+        keys.push(key);
+        state.reduce(action);
+    }
+}
+
+/// Goes home and follows the link to a deck's page.
+async fn open_deck(page: &Visit, key: &str) -> Result<()> {
+    page.key("o").await?;
+    page.wait_for_hash("#/").await?;
+    page.wait_for(&format!(".home a[href='#/deck/{key}']")).await?.click().await?;
+    page.wait_for(".chapters").await?;
+    page.wait_for_hash(&format!("#/deck/{key}")).await
+}
+
+/// Evaluates a string list expression on every deck's page and concatenates the results.
+async fn list_in_all_decks(page: &Visit, expression: &str) -> Result<Vec<String>> {
+    let mut all = Vec::new();
+    for key in decks().iter().map(|deck| deck.key).chain(["none"]) {
+        open_deck(page, key).await?;
+        all.extend(page.list(expression).await?);
+    }
+    Ok(all)
+}
+
+/// Opens a lesson by its link in the catalogue and plays it to its end. Returns how many questions were answered.
+async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
+    let (keys, end) = keys_to_end(slug)?;
+    open_deck(page, deck).await?;
+    let link = page.wait_for(&format!(".home a[href='#/lesson/{slug}/0']")).await?;
+    link.click().await?;
+    page.wait_for_hash(&format!("#/lesson/{slug}/0")).await?;
+    // The URL changes before the lesson renders, and keys pressed in between would go to the catalogue.
+    page.wait_for(".lesson .steps").await?;
+    page.client.execute_async(PRESS, vec![serde_json::json!(keys)]).await?;
+    page.wait_for_hash(&end).await?;
+    let parts = "[...document.querySelectorAll('.lesson .steps button')]";
+    ensure!(
+        page.holds(&format!("{parts}.at(-1).getAttribute('aria-current') === 'step'")).await?,
+        "the last part is not the current one"
+    );
+    let is_over = "['lesson “', 'nothing left to do'].some(end => document.querySelector('.next-step').textContent.includes(end))";
+    ensure!(page.holds(is_over).await?, "the lesson is not finished");
+    ensure!(
+        page.holds("!document.querySelector('.quiz button:not([aria-disabled])')").await?,
+        "a question is still open"
+    );
+    let missing = page.list("[...window.missing]").await?;
+    ensure!(missing.is_empty(), "missing translations: {missing:?}");
+    let errors = page.console_errors().await?;
+    ensure!(errors.is_empty(), "{errors:?}");
+    Ok(keys.iter().filter(|key| **key == "1").count())
+}
+
+#[tokio::test]
+async fn every_chapter_opens_and_plays_to_the_end() -> Result<()> {
+    visit("#/", async |page| {
+        page.client.execute(WATCH_MISSING_TEXT, Vec::new()).await?;
+        let links = "[...document.querySelectorAll('.deck a')].map(link => link.getAttribute('href'))";
+        let listed = list_in_all_decks(page, links).await?;
+        let listed: Vec<&str> = listed.iter().filter_map(|link| link.strip_prefix("#/lesson/")).collect();
+        assert_eq!(listed.len(), index().count(), "{listed:?}");
+        let mut questions = 0;
+        // The reducer tests play all lessons, so the first of each chapter is enough to test the rendering.
+        let mut sample: Vec<_> = index().collect();
+        sample.dedup_by_key(|entry| (entry.deck, entry.chapter));
+        let sample: Vec<_> = sweep(sample, 0).collect();
+        for entry in &sample {
+            questions += play(page, entry.deck, entry.slug).await.context(entry.slug)?;
+        }
+        ensure!(questions > 0, "no question was asked");
+        let done = "[...document.querySelectorAll('.deck li[data-reading=done]')].map(it => it.textContent)";
+        assert_eq!(list_in_all_decks(page, done).await?.len(), sample.len());
+        Ok(())
+    })
+    .await
+}
+
+/// Returns the lesson titles shown in the catalogue.
+async fn titles(page: &Visit) -> Result<Vec<String>> {
+    page.list("[...document.querySelectorAll('.lesson-title')].map(title => title.textContent)").await
+}
+
+async fn check_search_status(page: &Visit, expected: &str) -> Result<()> {
+    let status = "document.querySelector('.search [role=status]').textContent";
+    let actual = page.eval_text(status).await?;
+    ensure!(actual.contains(expected), "expected `{expected}` in the search status `{actual}`");
+    Ok(())
+}
+
+#[tokio::test]
+async fn search_filters_lessons_while_typing() -> Result<()> {
+    visit("#/", async |page| {
+        let course = titles(page).await?;
+        page.key("/").await?;
+        assert_eq!(page.focus().await?, "Search lessons and scenarios");
+        page.fill("Search lessons and scenarios", "marsh").await?;
+        page.key("a").await?;
+        let found = titles(page).await?;
+        assert!(
+            found.contains(&"Duelling proposers and livelock".to_owned()) && found.len() < index().count(),
+            "{found:?}"
+        );
+        page.fill("Search lessons and scenarios", "r-ex2").await?;
+        assert_eq!(titles(page).await?, ["Competing proposers and value adoption"]);
+        check_search_status(page, "One lesson and no scenario found.").await?;
+        page.fill("Search lessons and scenarios", "zebra").await?;
+        check_search_status(page, "No results for “zebra”.").await?;
+        assert_eq!(titles(page).await?, Vec::<String>::new());
+        page.key("Escape").await?;
+        assert_eq!(titles(page).await?, course);
+        page.fill("Search lessons and scenarios", "duel marshall").await?;
+        page.key("Enter").await?;
+        page.wait_until("location.hash.startsWith('#/lesson/')").await?;
+        page.client.back().await?;
+        page.wait_for_hash("#/").await?;
+        check_search_status(page, "found.").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn catalogue_lists_decks_chapters_and_scenarios() -> Result<()> {
+    visit("#/", async |page| {
+        for deck in decks() {
+            open_deck(page, deck.key).await?;
+            assert_eq!(page.eval_text("document.querySelector('main h1').textContent").await?, deck.title);
+            let byline = page.eval_text("document.querySelector('main .lead').textContent").await?;
+            ensure!(byline.contains(deck.by), "{byline}");
+        }
+        let chapters: Vec<&str> =
+            index().map(|entry| entry.chapter).filter(|title| !title.is_empty()).collect();
+        let headings = "[...document.querySelectorAll('.chapter h2')].map(title => title.textContent)";
+        let shown = list_in_all_decks(page, headings).await?;
+        assert!(
+            !chapters.is_empty() && chapters.iter().all(|title| shown.contains(&(*title).to_owned())),
+            "{shown:?}"
+        );
+        let marks = "[...document.querySelectorAll('.fails')].map(mark => mark.textContent)";
+        let mut fails = list_in_all_decks(page, marks).await?;
+        page.key("o").await?;
+        page.wait_for(".home a[href='#/scenarios']").await?.click().await?;
+        wait_for_text(page, ".what-if", "A majority crashes").await?;
+        wait_for_text(page, ".what-if", "Nine acceptors, split 3–3–3").await?;
+        fails.extend(page.list(marks).await?);
+        ensure!(fails.contains(&"violates: 3 Durability (liveness)".to_owned()), "{fails:?}");
+        Ok(())
+    })
+    .await
+}

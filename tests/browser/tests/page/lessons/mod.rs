@@ -1,0 +1,10 @@
+//! The catalogue, lessons, the course and the lesson editor.
+
+pub mod author;
+pub mod catalogue;
+pub mod course;
+pub mod glossary;
+pub mod lesson;
+pub mod questions;
+pub mod starts;
+pub mod tour;

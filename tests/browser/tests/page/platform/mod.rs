@@ -1,0 +1,8 @@
+//! Loading, addresses, offline use and robustness.
+
+pub mod loading;
+pub mod mistakes;
+pub mod monkey;
+pub mod offline;
+pub mod places;
+pub mod single;

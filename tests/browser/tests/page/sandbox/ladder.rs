@@ -1,0 +1,121 @@
+//! The ladder: playing a rung by hand, replaying a schedule on a neighbouring rung, and the overview page.
+
+use anyhow::{Result, ensure};
+use paxoscope_browser::Pointer;
+
+use crate::support::visit;
+
+/// The text of the violated properties in the Safety region.
+const VIOLATIONS: &str =
+    "[...document.querySelectorAll('.properties [data-holds=false]')].map(row => row.textContent).join()";
+
+#[tokio::test]
+async fn manual_reordering_gives_two_clients_conflicting_results() -> Result<()> {
+    visit("#/sandbox?protocol=two-servers", async |page| {
+        for client in ["C1", "C2"] {
+            page.click_on_stage(
+                &page.card(&format!("client {}", client.replace('1', "₁").replace('2', "₂"))).await?,
+            )
+            .await?;
+            let request = if client == "C1" { "Send m1" } else { "Send m2" };
+            page.choose(request).await?;
+        }
+        // S1 receives C1's request first, and S2 receives C2's.
+        for (message, server) in [("m1", "S₁"), ("m2", "S₂")] {
+            let in_flight = page.messages().await?;
+            let name = in_flight
+                .iter()
+                .find(|name| name.contains(message) && name.contains(&format!("to {server}")));
+            let Some(name) = name else {
+                anyhow::bail!("{message} is not in flight to {server}: {in_flight:?}")
+            };
+            page.click_on_stage(name).await?;
+            page.choose("Deliver").await?;
+        }
+        for act in ["S₁ executes m1", "S₂ executes m2", "S₁ replies to m1", "S₂ replies to m2"] {
+            page.click_in("In flight", "button", act).await?;
+        }
+        for client in ["C₁", "C₂"] {
+            let in_flight = page.messages().await?;
+            let Some(name) = in_flight.iter().find(|name| name.contains(&format!("to {client}"))) else {
+                anyhow::bail!("no message is in flight to {client}: {in_flight:?}")
+            };
+            page.click_on_stage(name).await?;
+            page.choose("Deliver").await?;
+        }
+        let violations = page.eval_text(VIOLATIONS).await?;
+        ensure!(violations.contains("C₁ sees σ¹, C₂ sees σ²"), "{violations}");
+        page.shows("Safety", "Costs so far").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn schedule_is_replayed_and_continued_on_the_next_rung() -> Result<()> {
+    visit("#/lesson/accepts-reordered/17", async |page| {
+        page.click_in("Space–time", "button", "Ladder").await?;
+        page.shows("Space–time", "Sequence numbers, unused").await?;
+        page.shows("Space–time", "Every step is also possible on that rung.").await?;
+        page.click_in("Space–time", "button", "Below: Two servers").await?;
+        page.shows("Space–time", "steps are not possible there").await?;
+        page.click_in("Space–time", "button", "Above: Sequence numbers, unused").await?;
+        ensure!(
+            page.holds("document.querySelectorAll('.neighbour .paired').length === 2").await?,
+            "expected two diagrams"
+        );
+        page.click_in("Space–time", "button", "Continue there").await?;
+        page.wait_until("location.hash.startsWith('#/sandbox?protocol=sequence-numbers')").await?;
+        // The next rung discards messages that arrive out of order.
+        page.shows("Space–time", "Discard out-of-order messages").await?;
+        page.shows("Space–time", "not possible there").await?;
+        page.key("Control+z").await?;
+        page.wait_for_hash("#/explore/accepts-reordered/17").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn ladder_page_lists_every_rung_and_its_problem() -> Result<()> {
+    visit("#/deck/meling", async |page| {
+        let link = page.by_role("link", "All rungs of the ladder").await?;
+        page.press_on(Pointer::Mouse, &link).await?;
+        page.wait_for_hash("#/ladder").await?;
+        page.wait_until("document.querySelectorAll('.rung').length === 19").await?;
+        let rung = "document.getElementById('two-servers').textContent";
+        let text = page.eval_text(rung).await?;
+        for part in
+            ["Changes", "Fixes", "Remaining problem", "4 steps", "Replicas diverge without a common order"]
+        {
+            ensure!(text.contains(part), "{part} is not in {text}");
+        }
+        ensure!(
+            !page.holds(r"/\[[a-z]+(-[a-z0-9]+)+\]/.test(document.body.innerHTML)").await?,
+            "missing translations"
+        );
+        ensure!(
+            !page.holds("document.querySelector('.banner nav').textContent.includes('Share')").await?,
+            "there is no run to share"
+        );
+        // Each rung links to the lesson that shows its failure, and to the sandbox.
+        let link = page.by_role("link", "Replicas diverge without a common order").await?;
+        page.press_on(Pointer::Mouse, &link).await?;
+        page.wait_for_hash("#/lesson/whoops/0").await?;
+        page.client.back().await?;
+        page.wait_for_hash("#/ladder").await?;
+        page.client.find(fantoccini::Locator::Css("#multi-paxos .ways a:last-child")).await?.click().await?;
+        page.wait_until("location.hash.startsWith('#/sandbox?protocol=multi-paxos')").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn playback_serves_and_counts_many_requests() -> Result<()> {
+    visit("#/sandbox?protocol=multi-paxos&clients=3&requests=500", async |page| {
+        page.keys(&["+", "+", "+", "+", "+", "+", "Space"]).await?;
+        page.wait_until("/\\d\\d requests served/.test(document.querySelector('.costs')?.textContent)")
+            .await?;
+        page.key("Space").await?;
+        page.shows("Safety", "round trips per request").await
+    })
+    .await
+}

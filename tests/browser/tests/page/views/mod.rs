@@ -1,0 +1,6 @@
+//! The layouts, the diagram, animation and presentation mode.
+
+pub mod motion;
+pub mod overview;
+pub mod presentation;
+pub mod spacetime;

@@ -1,0 +1,102 @@
+//! The stages that test the page in a browser.
+
+use super::Suite;
+use super::stages::tests;
+use crate::browsers::{self, Browser};
+use crate::page;
+use anyhow::Result;
+use std::process::Command;
+
+/// Tests that need Chromium's debugging protocol, or whose result does not depend on the browser: axe-core's rules, and
+/// playing every chapter.
+const CHROMIUM_ONLY: &[&str] = &["--skip=fault", "--skip=catalogue::every_chapter", "--skip=in_chromium"];
+
+const FIREFOX_SMOKE: &[&str] = &[
+    "errors_of_every_kind",
+    "cross_origin_requests",
+    "check::shortest",
+    "presentation::whole_story",
+    "lesson::",
+    "loading::",
+    "messages::",
+    "offline::page_works",
+    "single::single_file_opens",
+    "tools::",
+];
+
+/// Tests skipped in `WebKit`, besides those skipped in Firefox. Its driver is slow to focus a second window and cannot
+/// print a page from a file or emulate touch, phones and reduced motion; axe-core exceeds its script timeout.
+const NOT_IN_WEBKIT: &[&str] = &[
+    "--skip=presentation::speaker",
+    "--skip=presentation::both_windows",
+    "--skip=single::single_file_has_a_speakers_window",
+    "--skip=single::single_file_supports_import",
+    "--skip=glossary::first_tap",
+    "--skip=touch::small_window",
+    "--skip=motion::nothing_moves",
+    "--skip=offline::new_build",
+    // Harness features it lacks: naming every key, emulation and reporting the browser's process.
+    "--skip=keys_and_clicks_reach",
+    "--skip=window_has_the_size",
+    "--skip=no_browser_outlives",
+];
+
+/// Tests that are pointless without axe-core or reveal.js.
+const NEEDS_NPM: &[&str] = &["--skip=fault", "--skip=slide_fragments", "--skip=lazy_frame"];
+
+const TARGETS: &[&str] = &["--test=page"];
+
+/// Installs Chromium, Firefox and their tools without running a test.
+pub fn prepare(suite: &mut Suite) -> Result<()> {
+    Browser::Chromium.environment(suite.workspace)?;
+    Browser::Firefox.environment(suite.workspace)?;
+    browsers::npm_packages(suite.workspace).map(drop)
+}
+
+pub fn chromium(suite: &mut Suite) -> Result<()> {
+    run(suite, Browser::Chromium, &[])
+}
+
+pub fn firefox(suite: &mut Suite) -> Result<()> {
+    let selection = if suite.options.full { &[] } else { FIREFOX_SMOKE };
+    run(suite, Browser::Firefox, &[selection, CHROMIUM_ONLY].concat())
+}
+
+pub fn webkit(suite: &mut Suite) -> Result<()> {
+    if cfg!(not(target_os = "linux")) {
+        println!("Skipped: WebKit's driver runs only on Linux.");
+        suite.tally.skipped += 1;
+        return Ok(());
+    }
+    run(suite, Browser::WebKit, &[CHROMIUM_ONLY, NOT_IN_WEBKIT].concat())
+}
+
+/// Runs the tests named on the command line, or else the given selection.
+fn run(suite: &mut Suite, browser: Browser, selection: &[&str]) -> Result<()> {
+    let mut command = browser_tests(suite, browser, TARGETS)?;
+    match suite.unless_missing("testing accessibility and slides", browsers::npm_packages(suite.workspace))? {
+        Some(packages) => command.envs(packages),
+        None => command.env("PAXOSCOPE_AXE", "none").args(NEEDS_NPM),
+    };
+    let filter = &suite.options.filter;
+    if filter.is_empty() {
+        command.args(selection);
+    }
+    if suite.options.full || !filter.is_empty() {
+        command.arg("--include-ignored");
+    }
+    if suite.options.full {
+        command.env("PAXOSCOPE_SWEEP", "1");
+    }
+    suite.count(command.args(filter))
+}
+
+/// Returns `cargo test` for targets of `tests/browser`, with the driver and the page in its environment.
+pub fn browser_tests(suite: &Suite, browser: Browser, targets: &[&str]) -> Result<Command> {
+    let mut command = tests(suite.workspace, targets);
+    command.envs(browser.environment(suite.workspace)?);
+    command.env("PAXOSCOPE_DIST", page::browsers_folder(suite.workspace));
+    // More browsers than this starve each other on a small machine.
+    command.arg("--test-threads=2");
+    Ok(command)
+}
