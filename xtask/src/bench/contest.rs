@@ -92,14 +92,19 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
         table += &row;
         table.push('\n');
     };
+    let mut specification_run = None;
     for model in MODELS {
-        add(compare_with_stateright(workspace, &model)?);
+        let (row, ours) = compare_with_stateright(workspace, &model)?;
+        add(row);
+        if model.arguments == SPECIFICATION.arguments {
+            specification_run = Some(ours);
+        }
     }
     let title = "Specification in WebAssembly (Chromium), 4 acceptors, 2 values, 2 ballots: 20,609 states";
     add(in_chromium(workspace, "release", title, "at least 0.6 of native")?);
     let title = "The same, optimized for size";
     add(in_chromium(workspace, "web", title, "")?);
-    match compare_with_tlc(workspace) {
+    match compare_with_tlc(workspace, specification_run.context("the specification was not measured")?) {
         Err(error) if error.is::<Missing>() => println!("The table omits TLC: {error}"),
         row => add(row?),
     }
@@ -136,7 +141,8 @@ fn median(mut all: Vec<Measurement>) -> Result<Measurement> {
     all.get(all.len() / 2).copied().context("nothing was measured")
 }
 
-fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<String> {
+/// Returns the table row and our median measurement.
+fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<(String, Measurement)> {
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for _ in 0..model.rounds {
         let [our, their] = ["ours", "stateright"]
@@ -153,7 +159,7 @@ fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<Strin
         theirs.push(their);
     }
     let (ours, theirs) = (median(ours)?, median(theirs)?);
-    Ok(format!(
+    let row = format!(
         "| {}: {} states | at least {} times Stateright | **{:.0} times**: {} vs {} states/s; {:.0} bytes per state |",
         model.title,
         grouped(ours.distinct),
@@ -162,7 +168,8 @@ fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<Strin
         rounded(ours.rate()),
         rounded(theirs.rate()),
         ours.bytes / ours.distinct,
-    ))
+    );
+    Ok((row, ours))
 }
 
 /// Compares the search in Chromium with the native one. Browsers do not report CPU time, so this uses the shortest
@@ -184,9 +191,9 @@ fn in_chromium(workspace: &Workspace, profile: &str, title: &str, target: &str) 
     ))
 }
 
-fn compare_with_tlc(workspace: &Workspace) -> Result<String> {
+/// Reuses our measurement from the first row, so that the table states one rate for that model.
+fn compare_with_tlc(workspace: &Workspace, ours: Measurement) -> Result<String> {
     let seconds = tlc::time(workspace)?;
-    let ours = search(workspace, &format!("ours {}", SPECIFICATION.arguments))?;
     let rate = ours.distinct / seconds;
     Ok(format!(
         "| Specification, compared with TLC | at least 100 times | **{:.0} times**: {} vs {} states/s |",
