@@ -106,7 +106,8 @@ fn random_requests_keep_the_state_consistent() {
             let state = &mut monkey.state;
             state.handle(request);
             render(state);
-            assert_eq!(state.address().parse(), Ok(state.location()), "{context}");
+            let reopened = state.address().parse().map(|location: Location| location.to_string());
+            assert_eq!(reopened, Ok(state.address()), "{context}");
             findings += usize::from(state.checker.finding.as_ref().is_some_and(|it| it.end.is_some()));
         }
     }

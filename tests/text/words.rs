@@ -183,12 +183,22 @@ fn patterns_are_matched() {
     assert!(is_pattern("kind-{}") && is_pattern("{}s") && !is_pattern("{}-{}") && !is_pattern("kind"));
 }
 
+/// Returns the keys that strum derives from the variants of the enums in `source`.
+fn derived_keys(source: &str) -> Vec<String> {
+    let enums = source.split("#[strum(serialize_all = \"kebab-case\")]").skip(1);
+    let lines = enums.flat_map(|rest| rest.lines().take_while(|line| *line != "}"));
+    let names =
+        lines.filter_map(|line| line.strip_prefix("    ")?.split(|c: char| !c.is_alphanumeric()).next());
+    names.filter(|name| name.starts_with(char::is_uppercase)).map(heck::ToKebabCase::to_kebab_case).collect()
+}
+
 #[test]
 fn every_key_of_the_catalogue_is_used() {
     let sources = sources();
+    let derived: Vec<String> = sources.iter().flat_map(|file| derived_keys(&file.text)).collect();
     let mut literals: BTreeSet<&str> =
         sources.iter().flat_map(|file| crate::common::source::literals(&file.text)).collect();
-    // The keys of some settings are derived from enum variants.
+    literals.extend(derived.iter().map(String::as_str));
     for setup in paxoscope::protocol::Setup::KEYS.into_iter().filter_map(paxoscope::protocol::Setup::usual) {
         literals.extend(
             setup.cluster().settings().into_iter().chain(setup.cluster().rules()).map(|(key, _)| key),
