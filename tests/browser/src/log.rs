@@ -5,6 +5,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
+use crate::server::is_from_earlier_test;
 use crate::{Browser, Session};
 
 /// A script that records errors, which the server injects at the start of the page because `WebKit`'s driver gives no
@@ -44,11 +45,12 @@ impl Session {
     /// Returns the errors since the last call: uncaught exceptions, rejected promises and `console.error` calls. In
     /// Chromium this includes the page's warnings.
     pub async fn console_errors(&self) -> Result<Vec<String>> {
-        match self.browser {
+        let errors = match self.browser {
             Browser::Chromium => self.chromium_errors().await,
             Browser::Firefox => self.firefox_errors().await,
             Browser::WebKit => self.recorded("window.paxoscopeErrors?.splice(0) ?? []").await,
-        }
+        }?;
+        Ok(errors.into_iter().filter(|error| !is_from_earlier_test(error)).collect())
     }
 
     /// Evaluates an expression that yields a list of strings recorded in the page.
@@ -102,7 +104,10 @@ impl Session {
             // `WebKit` reports only the current page's requests.
             Browser::WebKit => self.recorded(WEBKIT_REQUESTS).await?,
         };
-        Ok(all.into_iter().filter(|address| is_outside(address, origin)).collect())
+        Ok(all
+            .into_iter()
+            .filter(|address| is_outside(address, origin) && !is_from_earlier_test(address))
+            .collect())
     }
 
     async fn chromium_requests(&self) -> Result<Vec<String>> {

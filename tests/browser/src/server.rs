@@ -125,7 +125,17 @@ async fn new_origin() -> Result<TcpListener> {
 impl Drop for PageServer {
     fn drop(&mut self) {
         self.task.abort();
+        RETIRED.lock().expect("the lock is not poisoned").push(self.url("/"));
     }
+}
+
+/// The root URLs of the servers that have been dropped.
+static RETIRED: Mutex<Vec<String>> = Mutex::new(Vec::new());
+
+/// Whether a request or an error comes from the origin of a finished test. Browsers are reused, and that test's service
+/// worker may still check for updates.
+pub(crate) fn is_from_earlier_test(text: &str) -> bool {
+    RETIRED.lock().expect("the lock is not poisoned").iter().any(|root| text.starts_with(root))
 }
 
 /// Injects the error recorder into pages served to `WebKit`. Requests that do not ask for HTML first, such as the
