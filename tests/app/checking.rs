@@ -391,3 +391,32 @@ fn standard_check_ignores_the_size_of_the_open_cluster() {
     let sampled = |query| paxoscope::check::Preset::of(&crate::common::cases::setup(query)).sampled;
     assert_eq!(sampled("multi-paxos"), sampled("multi-paxos&servers=5&clients=0"));
 }
+
+/// Moment ids depend on a run's other branches, so they mean nothing in the run that the counterexample opens in.
+#[test]
+fn counterexample_opens_separately_after_leaving_a_branched_run() {
+    let mut state = sandbox("attempt-2");
+    for action in vec![Action::Step; 12].into_iter().chain([Action::First, Action::Choose(2)]) {
+        state.reduce(action);
+    }
+    act(&mut state, CheckAction::Begin { is_from_now: true });
+    state.reduce(Action::Arrive("#/sandbox?protocol=bank".into()));
+    serve(&mut state, 10_000);
+    let history = &state.session().expect("a run").history;
+    assert_eq!((history.world().setup().key(), history.position()), ("attempt-2", 1));
+    let finding = state.checker.finding.as_ref().expect("a finding");
+    assert_eq!(finding.from, history.cursor());
+    assert_eq!(finding.end.map(|(_, steps)| steps + 2), Some(history.line().len()));
+}
+
+#[test]
+fn hint_that_arrives_after_leaving_the_challenge_is_ignored() {
+    let mut state = AppState::new(Progress::default());
+    act(&mut state, CheckAction::TakeUp("two-truths"));
+    state.reduce(Action::Step);
+    act(&mut state, CheckAction::Hint);
+    state.reduce(Action::Arrive("#/sandbox?protocol=bank".into()));
+    serve(&mut state, 10_000);
+    let session = state.session().expect("a run");
+    assert_eq!((session.history.world().setup().key(), session.selection), ("bank", None));
+}

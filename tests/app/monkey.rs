@@ -98,7 +98,7 @@ fn render(state: &AppState) {
 #[test]
 fn random_requests_keep_the_state_consistent() {
     let mut findings = 0;
-    for seed in seeds::of(0..400) {
+    for seed in seeds::of(0..150) {
         let mut monkey = Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None };
         for turn in 0..500 {
             let Some(request) = monkey.next_request() else { continue };

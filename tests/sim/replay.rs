@@ -35,7 +35,7 @@ fn digest(events: &[Event]) -> u64 {
 }
 
 /// Each seed must keep producing the same events. Otherwise links and lessons that name a seed play differently, so a
-/// change needs a reason and a changelog entry.
+/// change needs a reason in its commit message.
 #[test]
 fn golden_runs_do_not_change() {
     let calm = |seed| Schedule::Random(RandomSchedule::calm(seed));

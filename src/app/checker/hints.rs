@@ -4,9 +4,10 @@ use super::Ongoing;
 use crate::app::{AppState, Challenge};
 use crate::scene::{Target, event_words};
 use crate::share::parse_packed;
-use crate::sim::Event;
+use crate::sim::{Event, History};
 use crate::text::say;
 use crate::tools::SearchState;
+use std::rc::Rc;
 
 impl AppState {
     /// Searches for the challenge's goal within the remaining budget. A run that exceeds the bounds gets no hint.
@@ -20,9 +21,12 @@ impl AppState {
 
     /// Shows the first step of the found run as the hint, and selects its node or message.
     pub(super) fn handle_hint_report(&mut self, search: &Ongoing, state: &SearchState, run: &str) {
-        let Some(session) = self.session_mut() else { return };
-        let moment = session.history.moment(search.from);
-        let start_step = moment.world.steps() as usize;
+        // The user may have opened another run during the search.
+        let is_same = |history: &History| {
+            Rc::ptr_eq(history.world().setup(), &search.setup) && search.from.index() < history.len()
+        };
+        let Some(session) = self.session_mut().filter(|session| is_same(&session.history)) else { return };
+        let (moment, start_step) = (session.history.moment(search.from), search.start_step);
         let run = parse_packed(run).ok();
         let events = run.as_ref().and_then(|run| run.line().ok()).unwrap_or_default();
         let hint = match (state, events.get(start_step)) {

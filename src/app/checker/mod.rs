@@ -95,7 +95,10 @@ struct Ongoing {
     id: u32,
     request: Rc<str>,
     setup: Rc<Setup>,
+    /// The moment at which the search started. It is valid only in that run, and the user may have opened another.
     from: MomentId,
+    /// The number of steps before `from`.
+    start_step: usize,
     bounds: Bounds,
     is_brief: bool,
     is_loop: bool,

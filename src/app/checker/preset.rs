@@ -96,6 +96,7 @@ impl AppState {
             _ => None,
         };
         (search.setup, search.from) = (Rc::clone(session.history.world().setup()), session.history.cursor());
+        search.start_step = 0;
         self.show_run(session);
         // Undo skips the preset's cluster and returns to the user's run.
         if let (Page::Sandbox(sandbox), Some(_)) = (&mut self.page, &previous) {

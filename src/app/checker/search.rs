@@ -5,7 +5,7 @@ use crate::app::{AppState, Page, Playback, Problem, Request, Sandbox, Session};
 use crate::check::{Finder, Goal, Property, properties};
 use crate::protocol::Setup;
 use crate::share::{Run, parse_packed, write_packed};
-use crate::sim::MomentId;
+use crate::sim::{Event, History, MomentId};
 use crate::tools::{Check, Report, SearchState, WorkerRequest, parse_details, parse_report, write_request};
 use std::rc::Rc;
 
@@ -42,8 +42,18 @@ impl AppState {
         let is_brief = Finder::is_reduced(root, &bounds, &goals);
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
         self.checker.last = id;
-        self.checker.search =
-            Some(Ongoing { id, request, setup, from, bounds, is_brief, is_loop, is_hint, proves });
+        self.checker.search = Some(Ongoing {
+            id,
+            request,
+            setup,
+            from,
+            start_step: at,
+            bounds,
+            is_brief,
+            is_loop,
+            is_hint,
+            proves,
+        });
     }
 
     pub(super) fn handle_report(&mut self, id: u32, text: &str) {
@@ -67,7 +77,8 @@ impl AppState {
         if self.checker.details.sample.is_some_and(|sample| sample.has_found) {
             self.open_sampled_cluster(&mut search, run);
         }
-        let end = if matches!(state, SearchState::Found(_)) { self.show_finding(&search, run) } else { None };
+        let end =
+            if matches!(state, SearchState::Found(_)) { self.show_finding(&mut search, run) } else { None };
         let Ongoing { setup, from, bounds, is_brief, is_loop, .. } = search;
         self.checker.finding =
             Some(Finding { state, progress, ms, bounds, is_brief, is_loop, setup, from, end });
@@ -75,7 +86,7 @@ impl AppState {
 
     /// Adds the found run as a branch and plays it from where the search began. If the user has since opened another
     /// run, the found run opens separately.
-    fn show_finding(&mut self, search: &Ongoing, run: &str) -> Option<(MomentId, usize)> {
+    fn show_finding(&mut self, search: &mut Ongoing, run: &str) -> Option<(MomentId, usize)> {
         let run = parse_packed(run).ok()?;
         let is_same = |session: &Session| Rc::ptr_eq(session.history.world().setup(), &search.setup);
         if !self.session().is_some_and(is_same) {
@@ -84,17 +95,19 @@ impl AppState {
         let events: Vec<_> = run.line().ok()?.into_iter().cloned().collect();
         let session = self.session_mut()?;
         session.history.remember();
-        let start_step = session.history.moment(search.from).world.steps() as usize;
-        let mut at = search.from;
-        for event in events.get(start_step..)? {
-            at = session.history.reach(at, event).ok()?;
-        }
+        let (opening, found) = events.split_at_checked(search.start_step)?;
+        let root = session.history.line()[0];
+        let mut play = |from, events: &[Event]| {
+            events.iter().try_fold(from, |at, event| session.history.reach(at, event))
+        };
+        search.from = play(root, opening).ok()?;
+        let at = play(search.from, found).ok()?;
         session.history.travel(at);
         session.history.leave_line();
         session.play_from(search.from);
         // If the goal already holds, there is nothing to play.
         session.is_playing = at != search.from;
-        Some((at, events.len() - start_step))
+        Some((at, found.len()))
     }
 
     /// Whether the cursor is at the end of the found run, where playback stops.
@@ -108,8 +121,11 @@ impl AppState {
     }
 
     pub(super) fn play_finding(&mut self) {
-        let Some(Finding { from, end: Some((end, _)), .. }) = self.checker.finding.clone() else { return };
-        if let Some(session) = self.session_mut().filter(|session| end.index() < session.history.len()) {
+        let Some(Finding { from, end: Some((end, _)), setup, .. }) = self.checker.finding.clone() else {
+            return;
+        };
+        let has_run = |history: &History| *history.world().setup() == setup && end.index() < history.len();
+        if let Some(session) = self.session_mut().filter(|session| has_run(&session.history)) {
             session.history.remember();
             session.history.travel(end);
             session.play_from(from);

@@ -29,7 +29,7 @@ struct Subscribers {
     is_announced: bool,
     /// The directly subscribed windows: the embedding page, or a speaker window if there is no channel.
     windows: Vec<Window>,
-    /// Addresses that another origin knows because it supplied them: the first of this tab, or any of a frame.
+    /// The addresses that the other origin supplied: a tab's initial address, or any address of a frame.
     supplied: Vec<String>,
 }
 
