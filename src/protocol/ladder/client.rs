@@ -1,7 +1,7 @@
 //! A client sends each request to every server and accepts a reply from any of them.
 
 use super::{Config, Context, Message, Out, Request, Rule};
-use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Sequence, Timer, Value};
+use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Observation, Sequence, Timer, Value};
 
 /// The maximum number of received states that a client displays.
 const SHOWN_MAX: usize = 8;
@@ -33,7 +33,7 @@ impl Client {
     /// Sends this request to every server.
     pub(super) fn ask(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         out.rule(Rule::Ask { value: value.clone() });
-        ctx.config.observe_request(&value, out);
+        ctx.config.observe(Observation::Asked(value.clone()), out);
         send(ctx, &value, out);
         self.waits_for = Some(value);
         out.set_timer(Timer::Retry);

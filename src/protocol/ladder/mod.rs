@@ -13,29 +13,31 @@
 //! that only chosen requests are executed. The interface follows the deck and reports execution instead of choice
 //! (`Cluster::speaks_of_choices`).
 //!
+//! Multi-Paxos itself is in `acceptor.rs`, `leader.rs`, `learner.rs` and `replica.rs`, which can be read beside a textbook.
+//!
 //! | File | Contents |
 //! |---|---|
+//! | `variants/` | the handlers of the other rungs, where they differ |
 //! | `rungs.rs` | the change that each rung makes |
-//! | `cluster.rs` | topology and settings |
-//! | `client.rs` | sending requests and receiving replies |
 //! | `server.rs` | server state and dispatch |
-//! | `decided.rs` | writing to the log, and keeping decided slots |
-//! | `requests.rs` | receiving, executing and answering requests |
-//! | `leader.rs` | ordering, retransmitting, counting learns and committing |
-//! | `follower.rs` | handling accepts |
-//! | `takeover.rs` | failure detection, prepare and promise |
+//! | `votes.rs` | the log on stable storage |
+//! | `retransmission.rs` | recovering from lost messages |
+//! | `client.rs` | sending requests and receiving replies |
+//! | `cluster.rs` | topology and settings |
 
+mod acceptor;
 mod client;
 mod cluster;
-mod follower;
 mod leader;
-mod decided;
+mod learner;
 mod message;
-mod requests;
+mod replica;
+mod retransmission;
 mod rule;
 mod rungs;
 mod server;
-mod takeover;
+mod variants;
+mod votes;
 
 pub use client::Client;
 pub use message::{Message, Request};
@@ -166,10 +168,10 @@ impl Config {
         self.takeover == Takeover::Prepare
     }
 
-    /// Reports a request to the ledger, on rungs where the checker verifies the chosen values.
-    fn observe_request(&self, value: &Value, out: &mut Out) {
+    /// Reports to the ledger, on rungs where the checker verifies the chosen values.
+    fn observe(&self, observation: Observation, out: &mut Out) {
         if self.has_quorums() {
-            out.observe(Observation::Asked(value.clone()));
+            out.observe(observation);
         }
     }
 
@@ -182,6 +184,11 @@ impl Config {
     /// is not decided, so it must accept another one.
     pub(crate) fn keeps_executed(&self) -> bool {
         self.executes != Executes::OnAccept && !self.overwrites_executed
+    }
+
+    /// Whether the leader proposes a command only once a majority has voted for the previous one.
+    fn proposes_one_at_a_time(&self) -> bool {
+        self.stops_and_waits && self.waits_for_learn
     }
 
     /// Whether every server sends its learns to all others (all-to-all learning).
@@ -287,8 +294,8 @@ impl super::Actor for Node {
     fn on_request(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
         match self {
             Node::Server(server) => {
-                ctx.config.observe_request(&value, out);
-                server.on_request(ctx, Request { value, client: None }, out);
+                ctx.config.observe(Observation::Asked(value.clone()), out);
+                variants::replica::on_request(server, ctx, Request { value, client: None }, out);
             }
             Node::Client(client) => client.ask(ctx, value, out),
         }
@@ -314,7 +321,9 @@ impl super::Actor for Node {
 
     fn on_start(&mut self, ctx: Context<'_>, out: &mut Out) {
         if let Node::Server(server) = self {
-            server.restore_learns(ctx);
+            if ctx.config.learns_from_all() {
+                server.recount_votes(ctx);
+            }
             if ctx.config.takeover != Takeover::Never {
                 out.set_timer(Timer::Detector);
             }

@@ -1,5 +1,6 @@
 //! A server's state and the dispatch to its handlers.
 
+use super::variants::{acceptor, commit, leader, learner, replica};
 use super::{Config, Context, Executes, Leaders, Message, Out, Request, Takeover};
 use crate::protocol::{
     Act, Ballot, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, NodeState, Sequence,
@@ -93,9 +94,9 @@ impl Server {
     pub(super) fn acts(&self, ctx: Context<'_>) -> Vec<Act> {
         let indices = |count: usize| 0..u32::try_from(count).unwrap_or(u32::MAX);
         let resends = indices(self.resend.len().min(1)).map(|place| Act::Resend { place });
-        let proposals = indices(self.proposable(ctx).len()).map(|place| Act::Propose { place });
-        let executions = indices(self.executable(ctx).len()).map(|place| Act::Execute { place });
-        let commit = self.commit_due(ctx).map(|_| Act::SendCommit);
+        let proposals = indices(leader::proposable(self, ctx).len()).map(|place| Act::Propose { place });
+        let executions = indices(replica::executable(self, ctx).len()).map(|place| Act::Execute { place });
+        let commit = commit::due(self, ctx).map(|_| Act::SendCommit);
         let replies = indices(self.owed.len()).map(|place| Act::Reply { place });
         resends.chain(proposals).chain(executions).chain(commit).chain(replies).collect()
     }
@@ -103,8 +104,8 @@ impl Server {
     /// The request that a local action applies to.
     pub(super) fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
         let request = match act {
-            Act::Propose { place } => self.proposable(ctx).into_iter().nth(place as usize),
-            Act::Execute { place } => self.executable(ctx).into_iter().nth(place as usize),
+            Act::Propose { place } => leader::proposable(self, ctx).into_iter().nth(place as usize),
+            Act::Execute { place } => replica::executable(self, ctx).into_iter().nth(place as usize),
             Act::Resend { place } => {
                 self.resends(ctx).nth(place as usize).map(|(_, request)| request.clone())
             }
@@ -117,11 +118,11 @@ impl Server {
     /// Performs a local action from [`Server::acts`].
     pub(super) fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
         match act {
-            Act::Propose { place } => self.propose(ctx, place as usize, out),
-            Act::Resend { place } => self.resend(ctx, place as usize, out),
-            Act::Execute { place } => self.execute(ctx, place as usize, out),
+            Act::Propose { place } => leader::propose(self, ctx, place as usize, out),
+            Act::Resend { place } => leader::propose_again(self, ctx, place as usize, out),
+            Act::Execute { place } => replica::execute(self, ctx, place as usize, out),
             Act::Reply { place } => self.reply(ctx, place as usize, out),
-            Act::SendCommit => self.send_commit(ctx, out),
+            Act::SendCommit => commit::send(self, ctx, out),
             _ => {}
         }
         self.update_timers(ctx, out);
@@ -129,12 +130,21 @@ impl Server {
 
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
         match message {
-            Message::Request(request) => self.on_request(ctx, request.clone(), out),
-            Message::Accept(round, request, slot) => self.on_accept(ctx, from, *round, request, *slot, out),
-            Message::Learn(round, request, slot) => self.on_learn(ctx, from, *round, request, *slot, out),
-            Message::Commit(round, request, slot) => self.on_commit(from, *round, request, *slot, out),
-            Message::Prepare(round) => self.on_prepare(ctx, from, *round, out),
-            Message::Promise(round, reports) => self.on_promise(ctx, from, *round, reports.as_ref(), out),
+            Message::Request(request) => replica::on_request(self, ctx, request.clone(), out),
+            Message::Accept(round, request, slot) => {
+                let proposal = Accepted { round: *round, by: from, request: request.clone() };
+                acceptor::on_accept(self, ctx, *slot, &proposal, out);
+            }
+            Message::Learn(round, request, slot) => {
+                learner::on_learn(self, ctx, from, *slot, *round, request, out);
+            }
+            Message::Commit(round, request, slot) => {
+                commit::on_commit(self, from, *round, request, *slot, out);
+            }
+            Message::Prepare(round) => acceptor::on_prepare(self, ctx, from, *round, out),
+            Message::Promise(round, reports) => {
+                leader::on_promise(self, ctx, from, *round, reports.as_ref(), out);
+            }
             Message::Reply(..) => {}
         }
         self.reset_detector(ctx, message, out);
@@ -147,7 +157,7 @@ impl Server {
                 self.retransmits = false;
                 self.retransmit(ctx, out);
             }
-            Timer::Detector => self.detect(ctx, out),
+            Timer::Detector => leader::on_suspicion(self, ctx, out),
             _ => {}
         }
         self.update_timers(ctx, out);
@@ -181,6 +191,11 @@ impl Server {
         self.update_learn_progress(ctx);
         let is_needed = self.unlearned(ctx).is_some() || !self.unpromised(ctx).is_empty();
         out.keep_timer(Timer::Retransmit, &mut self.retransmits, is_needed);
+    }
+
+    /// The entry of a slot that this server has learned to be chosen.
+    pub(crate) fn learned_entry(&self, ctx: Context<'_>, slot: u32) -> Option<Accepted> {
+        learner::learned_entry(self, ctx, slot)
     }
 
     /// Discards all state that is not on stable storage.

@@ -1,0 +1,98 @@
+//! Leaders that take over without phase 1 or without reports, order requests without slots, or do not wait for learns.
+
+use super::acceptor::overwrite;
+use crate::protocol::ladder::{Accepted, Context, Message, Out, Request, Rule, Server, Takeover};
+use crate::protocol::{Ballot, NodeId, NodeState, Slots, Timer};
+
+/// Handles a suspicion that the leader, or the other server, has failed. The suspicion may be wrong: "There is always a
+/// chance of false detection" (slide 40).
+pub fn on_suspicion(server: &mut Server, ctx: Context<'_>, out: &mut Out) {
+    match ctx.config.takeover {
+        Takeover::Never => return,
+        Takeover::Alone => {
+            server.duty = NodeState::Alone;
+            return out.rule(Rule::GoOnAlone {});
+        }
+        Takeover::Lead => {
+            server.duty = NodeState::Leader;
+            out.rule(Rule::StartLeading {});
+        }
+        Takeover::Prepare => match ctx.config.next_round(ctx.me, server.round) {
+            Some(round) => {
+                server.prepare(ctx, round, out);
+                lead_if_promised(server, ctx, out);
+            }
+            None => out.rule(Rule::Outranked { promised: server.round }),
+        },
+    }
+    out.set_timer(Timer::Detector);
+}
+
+pub fn on_promise(
+    server: &mut Server,
+    ctx: Context<'_>,
+    from: NodeId,
+    round: Ballot,
+    report: Option<&(Slots<Accepted>, u32)>,
+    out: &mut Out,
+) {
+    match report {
+        Some(report) => server.on_promise(ctx, from, round, report, out),
+        None if server.is_preparing(round) => {
+            server.count_promise(ctx, from, out);
+            lead_if_promised(server, ctx, out);
+        }
+        None => out.rule(Rule::LatePromise { from }),
+    }
+}
+
+fn lead_if_promised(server: &mut Server, ctx: Context<'_>, out: &mut Out) {
+    if server.has_majority(ctx) {
+        if !ctx.config.promise_carries {
+            // With empty promises, a leader ignores its own votes too.
+            server.reports = Slots::default();
+        }
+        server.lead(out);
+    }
+}
+
+pub fn proposable(server: &Server, ctx: Context<'_>) -> Vec<Request> {
+    let config = ctx.config;
+    if !config.has_leader || config.is_single_decree && server.first_free_slot() > 1 {
+        Vec::new()
+    } else if config.stops_and_waits {
+        server.proposable()
+    } else if server.leads() && server.resend.is_empty() {
+        server.unordered().into_iter().filter(|request| !server.queue.contains(request)).collect()
+    } else {
+        Vec::new()
+    }
+}
+
+pub fn propose(server: &mut Server, ctx: Context<'_>, index: usize, out: &mut Out) {
+    let Some(request) = proposable(server, ctx).into_iter().nth(index) else { return };
+    if ctx.config.keeps_slots() {
+        return server.propose(ctx, request, out);
+    }
+    let (value, slot) = (request.value.clone(), server.ordered + 1);
+    let (rule, number) = if ctx.config.has_numbers {
+        (Rule::OrderNumbered { value, slot }, slot)
+    } else {
+        (Rule::Order { value }, 0)
+    };
+    out.rule(rule);
+    out.broadcast(ctx.config.others(ctx.me), &Message::Accept(server.round, request.clone(), number));
+    server.await_learns(slot);
+    server.queue.push(request);
+}
+
+pub fn propose_again(server: &mut Server, ctx: Context<'_>, index: usize, out: &mut Out) {
+    let Some((slot, request)) = server.resends(ctx).nth(index).map(|(slot, it)| (slot, it.clone())) else {
+        return;
+    };
+    let overwrite = overwrite(server, ctx, slot, &request);
+    server.propose_again(ctx, slot, request, out);
+    if let Some(rule) = overwrite {
+        out.rule(rule);
+    }
+}
