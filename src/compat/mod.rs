@@ -7,6 +7,7 @@ pub mod intent;
 pub mod lesson;
 pub mod quiz;
 pub mod renamed;
+pub mod switch;
 pub mod text;
 
 /// Sorts a list with a stable sort.

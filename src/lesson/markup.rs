@@ -1,11 +1,10 @@
-//! Markup that has no variant in [`Inline`]: tables, math, subheadings and footnotes.
+//! Converts between the document tree in [`prose`] and the released [`Block`] and [`Inline`].
 //!
-//! `Inline` is a closed enum, so such an element is stored as a link with a reserved scheme. Lessons cannot write these
-//! links, and a program that does not know them still gets the text.
+//! Those enums are closed, so an element without a variant is lowered to a link with a reserved scheme. Lessons cannot
+//! write these links, and a program that does not know them still gets the text.
 
-use super::Inline;
-use pulldown_latex::config::DisplayMode;
-use pulldown_latex::{Parser, RenderConfig, Storage, push_mathml};
+use super::prose::{self, Alignment, Cell, MathStyle};
+use super::{Block, Inline};
 
 const SCHEME: &str = "markup:";
 
@@ -42,7 +41,7 @@ pub enum Markup {
 }
 
 impl Markup {
-    pub(super) fn around(self, text: Vec<Inline>) -> Inline {
+    fn around(self, text: Vec<Inline>) -> Inline {
         Inline::Link { to: [SCHEME, self.into()].concat(), text }
     }
 }
@@ -58,28 +57,134 @@ impl Inline {
 /// Converts a formula to `MathML`. Returns `None` if it is invalid, too long or defines macros. The result is untrusted
 /// XML.
 pub fn mathml(tex: &str, markup: Markup) -> Option<String> {
-    const LENGTH_MAX: usize = 2_000;
-    // A short macro can expand to megabytes.
-    if tex.len() > LENGTH_MAX
-        || ["\\def", "\\let", "\\futurelet", "newcommand", "providecommand"].iter().any(|it| tex.contains(it))
-    {
-        return None;
+    super::math::typeset(
+        tex,
+        if markup == Markup::DisplayMath { MathStyle::Display } else { MathStyle::Inline },
+    )
+}
+
+/// Converts each element of a list.
+pub(crate) fn convert<'a, A, B: From<&'a A>>(items: &'a [A]) -> Vec<B> {
+    items.iter().map(B::from).collect()
+}
+
+impl From<&prose::Block> for Block {
+    fn from(block: &prose::Block) -> Self {
+        let alone = |markup: Markup, content| Block::Paragraph(vec![markup.around(content)]);
+        match block {
+            prose::Block::Paragraph(content) => Block::Paragraph(convert(content)),
+            prose::Block::List(first, items) => {
+                Block::List(*first, items.iter().map(|it| convert(it)).collect())
+            }
+            prose::Block::Quote(blocks) => Block::Quote(convert(blocks)),
+            prose::Block::Code(text) => Block::Code(text.clone()),
+            prose::Block::Heading(content) => alone(Markup::Heading, convert(content)),
+            prose::Block::Rule => alone(Markup::Rule, Vec::new()),
+            prose::Block::Footnote(content) => alone(Markup::Footnote, convert(content)),
+            prose::Block::Table(rows) => {
+                let kinds = std::iter::once(Markup::HeaderRow).chain(std::iter::repeat(Markup::Row));
+                alone(Markup::Table, kinds.zip(rows).map(|(kind, row)| kind.around(convert(row))).collect())
+            }
+        }
     }
-    let storage = Storage::new();
-    let events: Vec<_> = Parser::new(tex, &storage).collect::<Result<_, _>>().ok()?;
-    let display_mode = if markup == Markup::DisplayMath { DisplayMode::Block } else { DisplayMode::Inline };
-    let mut xml = String::new();
-    push_mathml(
-        &mut xml,
-        events.into_iter().map(Ok::<_, std::fmt::Error>),
-        RenderConfig { display_mode, ..RenderConfig::default() },
-    )
-    .ok()?;
-    // The library writes HTML, which allows these characters where XML does not.
-    Some(
-        xml.replace("&nbsp;", "\u{a0}")
-            .replace("><<", ">&lt;<")
-            .replace("<\u{338}", "≮")
-            .replace(">&<", ">&amp;<"),
-    )
+}
+
+impl From<&Block> for prose::Block {
+    fn from(block: &Block) -> Self {
+        match block {
+            Block::List(first, items) => Self::List(*first, items.iter().map(|it| convert(it)).collect()),
+            Block::Quote(blocks) => Self::Quote(convert(blocks)),
+            Block::Code(text) => Self::Code(text.clone()),
+            Block::Paragraph(content) => match content.first().and_then(Inline::markup) {
+                Some((Markup::Heading, content)) => Self::Heading(convert(content)),
+                Some((Markup::Rule, _)) => Self::Rule,
+                Some((Markup::Footnote, content)) => Self::Footnote(convert(content)),
+                Some((Markup::Table, rows)) => Self::Table(
+                    rows.iter().filter_map(Inline::markup).map(|(_, cells)| convert(cells)).collect(),
+                ),
+                _ => Self::Paragraph(convert(content)),
+            },
+        }
+    }
+}
+
+impl From<&Cell> for Inline {
+    fn from(cell: &Cell) -> Self {
+        let kind = match cell.alignment {
+            Alignment::Left => Markup::Cell,
+            Alignment::Centre => Markup::CentredCell,
+            Alignment::Right => Markup::RightCell,
+        };
+        kind.around(convert(&cell.content))
+    }
+}
+
+impl From<&Inline> for Cell {
+    fn from(inline: &Inline) -> Self {
+        let (kind, content) = inline.markup().unwrap_or((Markup::Cell, std::slice::from_ref(inline)));
+        let alignment = match kind {
+            Markup::CentredCell => Alignment::Centre,
+            Markup::RightCell => Alignment::Right,
+            _ => Alignment::Left,
+        };
+        Cell { alignment, content: convert(content) }
+    }
+}
+
+impl From<&prose::Inline> for Inline {
+    fn from(inline: &prose::Inline) -> Self {
+        let holding = |markup: Markup, text: String| markup.around(vec![Inline::Text(text)]);
+        match inline {
+            prose::Inline::Text(text) => Inline::Text(text.clone()),
+            prose::Inline::Emphasis(content) => Inline::Emphasis(convert(content)),
+            prose::Inline::Strong(content) => Inline::Strong(convert(content)),
+            prose::Inline::Code(text) => Inline::Code(text.clone()),
+            prose::Inline::Link { to, text } => Inline::Link { to: to.clone(), text: convert(text) },
+            prose::Inline::Math(tex, MathStyle::Inline) => holding(Markup::Math, tex.clone()),
+            prose::Inline::Math(tex, MathStyle::Display) => holding(Markup::DisplayMath, tex.clone()),
+            prose::Inline::Break => Markup::Break.around(Vec::new()),
+            prose::Inline::FootnoteMark(number) => holding(Markup::FootnoteMark, number.to_string()),
+        }
+    }
+}
+
+impl From<&Inline> for prose::Inline {
+    fn from(inline: &Inline) -> Self {
+        if let Some((kind, content)) = inline.markup() {
+            let text = Inline::plain(content);
+            return match kind {
+                Markup::Math => Self::Math(text, MathStyle::Inline),
+                Markup::DisplayMath => Self::Math(text, MathStyle::Display),
+                Markup::Break => Self::Break,
+                Markup::FootnoteMark => text.parse().map_or(Self::Text(text), Self::FootnoteMark),
+                _ => Self::Text(text),
+            };
+        }
+        match inline {
+            Inline::Text(text) => Self::Text(text.clone()),
+            Inline::Emphasis(content) => Self::Emphasis(convert(content)),
+            Inline::Strong(content) => Self::Strong(convert(content)),
+            Inline::Code(text) => Self::Code(text.clone()),
+            Inline::Link { to, text } => Self::Link { to: to.clone(), text: convert(text) },
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::parsing::markdown::{Piece, parse};
+    use crate::lesson::source::Span;
+
+    #[test]
+    fn lowering_loses_nothing() {
+        let source = "### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
+                      2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
+        let pieces = parse(Span::within(source, 0..source.len()), &mut Vec::new()).expect("prose");
+        assert_eq!(pieces.len(), 7);
+        for piece in pieces {
+            let Piece::Prose(block) = piece else { panic!("expected prose") };
+            assert_eq!(prose::Block::from(&Block::from(&block)), block);
+        }
+    }
 }

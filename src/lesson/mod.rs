@@ -12,9 +12,11 @@ mod catalogue;
 mod document;
 mod figure;
 mod markup;
+mod math;
 mod parsing;
 mod playing;
 mod practice;
+pub(crate) mod prose;
 pub mod report;
 mod script;
 mod source;
@@ -26,6 +28,8 @@ pub use catalogue::library::{
 pub use document::{Block, Choice, Consequence, Inline, Item, Lesson, Part, Question};
 pub use figure::Figure;
 pub use markup::{Markup, mathml};
+#[cfg(feature = "ui")]
+pub(crate) use math::typeset;
 pub(crate) use parsing::file::parse_current;
 pub use parsing::file::{is_lesson, parse, warnings};
 pub(crate) use playing::run::run_stored;

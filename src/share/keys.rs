@@ -1,30 +1,9 @@
-//! The names of cluster options and events in URLs and files.
+//! The names of terminologies in links and files.
 
-use crate::protocol::Numbering;
-use crate::protocol::synod::{Adoption, Learning, Rejections};
 use crate::text::Terms;
 
 /// A table of names and their values.
 pub(super) type Table<T, const N: usize> = [(&'static str, T); N];
-
-/// The ballot numbering schemes.
-pub(super) const NUMBERS: Table<Numbering, 2> = [("pairs", Numbering::Pairs), ("plain", Numbering::Plain)];
-
-/// The ways in which an acceptor can respond to a request that it rejects.
-pub(super) const REJECTIONS: Table<Rejections, 2> =
-    [("silent", Rejections::Silent), ("answered", Rejections::Answered)];
-
-/// The ways in which learners are notified.
-pub(super) const LEARNING: Table<Learning, 2> =
-    [("direct", Learning::Direct), ("proposer", Learning::ViaProposer)];
-
-/// The rules for selecting the value that a proposer proposes.
-pub(super) const ADOPTION: Table<Adoption, 4> = [
-    ("highest", Adoption::Highest),
-    ("own", Adoption::Own),
-    ("first", Adoption::First),
-    ("most-frequent", Adoption::MostFrequent),
-];
 
 /// The terminologies.
 pub(super) const TERMS: Table<Terms, 6> = [

@@ -1,11 +1,8 @@
 //! Handles worker requests.
 
-use super::message::parse_standard_check;
-use super::{
-    Job, Picture, Reply, WorkerRequest, Writing, apply_locale, drafts, parse_request, read_run, write_reply,
-};
+use super::{Job, Picture, Reply, Task, WorkerRequest, Writing, apply_locale, drafts, read_run, write_reply};
 use crate::lesson;
-use crate::picture::{Subject, export};
+use crate::picture::{Subject, Wanted, export, export_grid};
 use crate::scene::Lanes;
 use crate::share::{
     LinkError, OWN, Qr, Run, RunError, itf_states_exceed, parse_packed, write_events, write_file, write_itf,
@@ -29,12 +26,10 @@ pub fn begin(request: &str) -> Begun {
     if apply_locale(request) {
         return Begun::Answered(None);
     }
-    let (id, job) = if let Some((id, run)) = parse_standard_check(request) {
-        (id, Job::begin_standard(id, run))
-    } else if let Some((id, Some(WorkerRequest::Check(check)))) = parse_request(request) {
-        (id, Job::begin(id, &check))
-    } else {
-        return Begun::Answered(answer(request));
+    let (id, job) = match Task::parse(request) {
+        Some((id, Some(Task::StandardCheck(run)))) => (id, Job::begin_standard(id, run)),
+        Some((id, Some(Task::Request(WorkerRequest::Check(check))))) => (id, Job::begin(id, &check)),
+        _ => return Begun::Answered(answer(request)),
     };
     match job {
         Ok(job) => Begun::Job(Box::new(job)),
@@ -45,8 +40,14 @@ pub fn begin(request: &str) -> Begun {
 /// Answers a request that needs no job. Returns `None` if the request has no readable id. A request with an unexpected
 /// body is reported as coming from another build.
 pub fn answer(request: &str) -> Option<String> {
-    let (id, request) = parse_request(request)?;
-    let done = request.ok_or_else(|| say("problem-tools-other", &[])).and_then(|request| perform(&request));
+    let (id, task) = Task::parse(request)?;
+    let done = match task {
+        Some(Task::Request(request)) => perform(&request),
+        Some(Task::DrawGrid(picture, at)) => draw(&picture, |subject, wanted| {
+            export_grid(subject, at, wanted.form, wanted.theme).ok_or_else(|| say("export-no-grid", &[]))
+        }),
+        Some(Task::StandardCheck(_)) | None => Err(say("problem-tools-other", &[])),
+    };
     Some(match done {
         Ok(text) => write_reply(Reply::Done(id, &text)),
         Err(message) => write_reply(Reply::Failed(id, &message)),
@@ -71,7 +72,7 @@ fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
                 Writing::Tlc(file) => file.text_for(&run.setup),
             })
         }
-        WorkerRequest::Draw(picture) => draw(picture),
+        WorkerRequest::Draw(picture) => draw(picture, |subject, wanted| Ok(export(subject, wanted))),
         WorkerRequest::Record(title, run) => {
             let run = unpack(run)?;
             drafts::record(title, &run.history().map_err(RunError::words)?, run.terms)
@@ -102,10 +103,13 @@ fn unpack(run: &str) -> Result<Run, String> {
     parse_packed(run).map_err(LinkError::words)
 }
 
-fn draw(picture: &Picture<'_>) -> Result<String, String> {
+fn draw(
+    picture: &Picture<'_>,
+    export: impl Fn(Subject<'_>, Wanted) -> Result<String, String>,
+) -> Result<String, String> {
     let run = unpack(picture.run)?;
     let history = run.history().map_err(RunError::words)?;
     let lanes = Lanes::parse(picture.lanes).unwrap_or_default();
     let subject = Subject { history: &history, terms: run.terms, lanes: &lanes, title: picture.title };
-    Ok(export(subject, picture.wanted))
+    export(subject, picture.wanted)
 }

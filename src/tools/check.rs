@@ -1,7 +1,7 @@
 //! Runs a model-checking request in slices and reports its progress.
 
 use super::message::{Check, Reply, write_reply};
-use super::report::{Details, Report, Sample, SearchState, write_detailed};
+use super::report::{Sample, SearchReport, SearchState};
 use crate::check::{
     Bounds, BoundsError, Counterexample, Finder, Goal, Outcome, Preset, RandomSearch, Spent, StandardCheck,
     Violation, properties,
@@ -57,8 +57,7 @@ impl Job {
     /// Encodes a progress or final reply for the page. `ms` is the elapsed time in milliseconds.
     pub fn report(&mut self, ms: u32) -> String {
         let exhaustive = self.search.exhaustive();
-        let mut details =
-            Details { coverage: exhaustive.coverage(), sample: self.sample(), is_inaccurate: false };
+        let mut is_inaccurate = false;
         let (state, run) = match (self.search.counterexample(), exhaustive.outcome()) {
             (Some(Counterexample { root, events, violation }), _) => {
                 let goal = match violation {
@@ -68,14 +67,14 @@ impl Job {
                 (SearchState::Found(goal), self.packed(History::new(Rc::clone(root.setup())), events))
             }
             (None, Some(Outcome::Found(goal, events))) => {
-                details.is_inaccurate = !RandomSearch::admits(self.before.world(), events);
+                is_inaccurate = !RandomSearch::admits(self.before.world(), events);
                 (SearchState::Found(goal.clone()), self.packed(self.before.clone(), events))
             }
             (None, outcome) => (SearchState::of(outcome.filter(|_| self.search.has_ended())), String::new()),
         };
         let is_over = state != SearchState::Searching;
-        let report =
-            write_detailed(&Report { state, progress: exhaustive.progress(), ms, run: &run }, details);
+        let (progress, coverage, sample) = (exhaustive.progress(), exhaustive.coverage(), self.sample());
+        let report = SearchReport { state, progress, ms, coverage, sample, is_inaccurate }.write(&run);
         write_reply(if is_over { Reply::Done(self.id, &report) } else { Reply::Progress(self.id, &report) })
     }
 

@@ -34,6 +34,15 @@ pub enum WorkerRequest<'a> {
     OwnSource(&'a str),
 }
 
+/// Any work for the worker. Released programs match [`WorkerRequest`] in full, so new kinds of work are added here.
+pub(crate) enum Task<'a> {
+    Request(WorkerRequest<'a>),
+    /// Runs the standard check of a packed run's cluster.
+    StandardCheck(&'a str),
+    /// Draws the log grid or the ballot table at this step.
+    DrawGrid(Picture<'a>, usize),
+}
+
 /// The parameters of an exhaustive search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Check<'a> {
@@ -103,6 +112,7 @@ enum RequestKind {
     Draw(Wanted),
     Check { at: usize, is_hint: bool },
     StandardCheck,
+    DrawGrid(Wanted, usize),
 }
 
 #[derive(Serialize, Deserialize)]
@@ -118,59 +128,74 @@ struct SetLanguage {
     tag: String,
 }
 
+impl<'a> Task<'a> {
+    /// Encodes the task. The reply repeats its `id`.
+    pub fn write(&self, id: u32) -> String {
+        let drawing = |it: &Picture<'a>| [it.lanes, it.title.lines().next().unwrap_or_default(), it.run];
+        let (kind, texts): (_, &[&str]) = match self {
+            Task::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
+            Task::DrawGrid(picture, at) => (RequestKind::DrawGrid(picture.wanted, *at), &drawing(picture)),
+            Task::Request(request) => match *request {
+                WorkerRequest::Code(text) => (RequestKind::Code, &[text]),
+                WorkerRequest::Open(text) => (RequestKind::Open, &[text]),
+                WorkerRequest::Lesson(text) => (RequestKind::Lesson, &[text]),
+                WorkerRequest::Sound(text) => (RequestKind::Sound, &[text]),
+                WorkerRequest::OwnLink(text) => (RequestKind::OwnLink, &[text]),
+                WorkerRequest::OwnSource(text) => (RequestKind::OwnSource, &[text]),
+                WorkerRequest::Record(title, run) => (RequestKind::Record, &[title, run]),
+                WorkerRequest::Write(writing, run) => (RequestKind::Write(writing), &[run]),
+                WorkerRequest::Draw(ref picture) => (RequestKind::Draw(picture.wanted), &drawing(picture)),
+                WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }) => {
+                    (RequestKind::Check { at, is_hint }, &[bounds, goals, run])
+                }
+            },
+        };
+        frame::write(&(id, kind), texts)
+    }
+
+    /// Decodes a message: its id, and its task if that is well formed.
+    pub fn parse(message: &'a str) -> Option<(u32, Option<Self>)> {
+        let ((id, kind), texts) = frame::parse(message)?;
+        let task = match (kind, &texts[..]) {
+            (RequestKind::StandardCheck, [run]) => Task::StandardCheck(run),
+            (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
+                Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
+            }
+            (RequestKind::Code, [text]) => WorkerRequest::Code(text).into(),
+            (RequestKind::Open, [text]) => WorkerRequest::Open(text).into(),
+            (RequestKind::Lesson, [text]) => WorkerRequest::Lesson(text).into(),
+            (RequestKind::Sound, [text]) => WorkerRequest::Sound(text).into(),
+            (RequestKind::OwnLink, [text]) => WorkerRequest::OwnLink(text).into(),
+            (RequestKind::OwnSource, [text]) => WorkerRequest::OwnSource(text).into(),
+            (RequestKind::Record, [title, run]) => WorkerRequest::Record(title, run).into(),
+            (RequestKind::Write(writing), [run]) => WorkerRequest::Write(writing, run).into(),
+            (RequestKind::Draw(wanted), [lanes, title, run]) => {
+                WorkerRequest::Draw(Picture { wanted, lanes, title, run }).into()
+            }
+            (RequestKind::Check { at, is_hint }, [bounds, goals, run]) => {
+                WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }).into()
+            }
+            _ => return Some((id, None)),
+        };
+        Some((id, Some(task)))
+    }
+}
+
+impl<'a> From<WorkerRequest<'a>> for Task<'a> {
+    fn from(request: WorkerRequest<'a>) -> Self {
+        Task::Request(request)
+    }
+}
+
 /// Encodes a request. The reply repeats its `id`.
 pub fn write_request(id: u32, request: &WorkerRequest<'_>) -> String {
-    let (kind, texts): (_, &[&str]) = match *request {
-        WorkerRequest::Code(text) => (RequestKind::Code, &[text]),
-        WorkerRequest::Open(text) => (RequestKind::Open, &[text]),
-        WorkerRequest::Lesson(text) => (RequestKind::Lesson, &[text]),
-        WorkerRequest::Sound(text) => (RequestKind::Sound, &[text]),
-        WorkerRequest::OwnLink(text) => (RequestKind::OwnLink, &[text]),
-        WorkerRequest::OwnSource(text) => (RequestKind::OwnSource, &[text]),
-        WorkerRequest::Record(title, run) => (RequestKind::Record, &[title, run]),
-        WorkerRequest::Write(writing, run) => (RequestKind::Write(writing), &[run]),
-        WorkerRequest::Draw(Picture { wanted, lanes, title, run }) => {
-            (RequestKind::Draw(wanted), &[lanes, title.lines().next().unwrap_or_default(), run])
-        }
-        WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }) => {
-            (RequestKind::Check { at, is_hint }, &[bounds, goals, run])
-        }
-    };
-    frame::write(&(id, kind), texts)
+    Task::from(request.clone()).write(id)
 }
 
 /// Decodes a request: its id, and its body if that is well formed.
 pub fn parse_request(request: &str) -> Option<(u32, Option<WorkerRequest<'_>>)> {
-    let ((id, kind), texts) = frame::parse(request)?;
-    let request = match (kind, &texts[..]) {
-        (RequestKind::Code, [text]) => WorkerRequest::Code(text),
-        (RequestKind::Open, [text]) => WorkerRequest::Open(text),
-        (RequestKind::Lesson, [text]) => WorkerRequest::Lesson(text),
-        (RequestKind::Sound, [text]) => WorkerRequest::Sound(text),
-        (RequestKind::OwnLink, [text]) => WorkerRequest::OwnLink(text),
-        (RequestKind::OwnSource, [text]) => WorkerRequest::OwnSource(text),
-        (RequestKind::Record, [title, run]) => WorkerRequest::Record(title, run),
-        (RequestKind::Write(writing), [run]) => WorkerRequest::Write(writing, run),
-        (RequestKind::Draw(wanted), [lanes, title, run]) => {
-            WorkerRequest::Draw(Picture { wanted, lanes, title, run })
-        }
-        (RequestKind::Check { at, is_hint }, [bounds, goals, run]) => {
-            WorkerRequest::Check(Check { at, is_hint, bounds, goals, run })
-        }
-        _ => return Some((id, None)),
-    };
-    Some((id, Some(request)))
-}
-
-/// Encodes a request for the standard check of a packed run's cluster.
-pub(crate) fn write_standard_check(id: u32, run: &str) -> String {
-    frame::write(&(id, RequestKind::StandardCheck), &[run])
-}
-
-/// Decodes the output of [`write_standard_check`].
-pub(super) fn parse_standard_check(request: &str) -> Option<(u32, &str)> {
-    let ((id, RequestKind::StandardCheck), texts) = frame::parse(request)? else { return None };
-    Some((id, texts.first()?))
+    let (id, task) = Task::parse(request)?;
+    Some((id, if let Some(Task::Request(request)) = task { Some(request) } else { None }))
 }
 
 /// Encodes a request to switch to the current language.

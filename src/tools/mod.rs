@@ -25,5 +25,5 @@ pub use crate::compat::STOP;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::renamed::{Errand, heed_speech, write_speech};
-pub(crate) use message::write_standard_check;
-pub(crate) use report::{Details, Sample, parse_details};
+pub(crate) use message::Task;
+pub(crate) use report::{Sample, SearchReport};

@@ -42,17 +42,14 @@ impl SearchState {
     }
 }
 
-#[derive(Serialize, Deserialize)]
-enum WireState {
-    Searching,
-    Complete,
-    Stopped(Limit),
-    Found(String),
-}
-
-/// Crate-internal additions to a [`Report`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Details {
+/// The report that a search sends. [`Report`] is the part of it that released programs see.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SearchReport {
+    #[serde(with = "state")]
+    pub state: SearchState,
+    pub progress: Progress,
+    /// The elapsed time, in milliseconds.
+    pub ms: u32,
     pub coverage: Option<Coverage>,
     /// The random part of a standard check, once it has begun.
     pub sample: Option<Sample>,
@@ -72,35 +69,62 @@ pub(crate) struct Sample {
     pub is_exhausted: bool,
 }
 
-type Header = (WireState, Progress, u32, Details);
+impl SearchReport {
+    /// Encodes the report with the packed run that reaches the goal, which is empty if none was found.
+    pub fn write(&self, run: &str) -> String {
+        frame::write(self, &[run])
+    }
+
+    /// Decodes the output of [`SearchReport::write`].
+    pub fn parse(text: &str) -> Option<(Self, &str)> {
+        let (report, texts) = frame::parse(text)?;
+        Some((report, texts.first()?))
+    }
+}
 
 /// Encodes a report.
 pub fn write_report(report: &Report<'_>) -> String {
-    write_detailed(report, Details::default())
-}
-
-pub(super) fn write_detailed(report: &Report<'_>, details: Details) -> String {
-    let state = match &report.state {
-        SearchState::Searching => WireState::Searching,
-        SearchState::Complete => WireState::Complete,
-        SearchState::Stopped(limit) => WireState::Stopped(*limit),
-        SearchState::Found(goal) => WireState::Found(goal.write()),
-    };
-    frame::write(&(state, report.progress, report.ms, details), &[report.run])
+    let Report { state, progress, ms, run } = report.clone();
+    SearchReport { state, progress, ms, coverage: None, sample: None, is_inaccurate: false }.write(run)
 }
 
 /// Decodes a report.
 pub fn parse_report(text: &str) -> Option<Report<'_>> {
-    let ((state, progress, ms, _), texts) = frame::parse::<Header>(text)?;
-    let state = match state {
-        WireState::Searching => SearchState::Searching,
-        WireState::Complete => SearchState::Complete,
-        WireState::Stopped(limit) => SearchState::Stopped(limit),
-        WireState::Found(goal) => SearchState::Found(Goal::parse(&goal)?),
-    };
-    Some(Report { state, progress, ms, run: texts.first()? })
+    let (SearchReport { state, progress, ms, .. }, run) = SearchReport::parse(text)?;
+    Some(Report { state, progress, ms, run })
 }
 
-pub(crate) fn parse_details(text: &str) -> Details {
-    frame::parse::<Header>(text).map(|((.., details), _)| details).unwrap_or_default()
+/// Serializes a [`SearchState`] with its goal as text.
+mod state {
+    use super::{Deserialize, Goal, Limit, SearchState, Serialize};
+    use serde::{Deserializer, Serializer, de};
+
+    #[derive(Serialize, Deserialize)]
+    enum Wire {
+        Searching,
+        Complete,
+        Stopped(Limit),
+        Found(String),
+    }
+
+    pub fn serialize<S: Serializer>(state: &SearchState, serializer: S) -> Result<S::Ok, S::Error> {
+        let wire = match state {
+            SearchState::Searching => Wire::Searching,
+            SearchState::Complete => Wire::Complete,
+            SearchState::Stopped(limit) => Wire::Stopped(*limit),
+            SearchState::Found(goal) => Wire::Found(goal.write()),
+        };
+        wire.serialize(serializer)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SearchState, D::Error> {
+        Ok(match Wire::deserialize(deserializer)? {
+            Wire::Searching => SearchState::Searching,
+            Wire::Complete => SearchState::Complete,
+            Wire::Stopped(limit) => SearchState::Stopped(limit),
+            Wire::Found(goal) => {
+                SearchState::Found(Goal::parse(&goal).ok_or_else(|| de::Error::custom("unknown goal"))?)
+            }
+        })
+    }
 }

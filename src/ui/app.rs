@@ -5,8 +5,8 @@ use super::titles::{page_identity, page_key, shows_presentation, slug, title, tr
 use crate::app::{AppState, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange};
 use crate::text::spoken;
 use crate::ui::components::shell::announcement::LiveRegion;
-use crate::ui::components::shell::banner::Banner;
-use crate::ui::components::shell::help::HelpDialog;
+use crate::ui::components::shell::banner::{Banner, BannerProps};
+use crate::ui::components::shell::help::{HelpDialog, HelpProps};
 use crate::ui::components::shell::offline::update_note;
 use crate::ui::components::shell::problem::problem_bar;
 use crate::ui::components::shell::share::ShareDialog;
@@ -79,7 +79,7 @@ pub fn App() -> Html {
         <ContextProvider<Dispatch> context={dispatch.clone()}>
             <ContextProvider<Language> context={Language(spoken())}>
                 if !shows_presentation(state) {
-                    <Banner state={state.clone()} />
+                    <Banner ..BannerProps::of(state) />
                 }
                 { problem_bar(&dispatch, state.problem.as_ref()) }
                 { draft_warning }
@@ -152,7 +152,9 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
 /// Renders the open dialog, if any.
 fn dialog_html(state: &Store) -> Html {
     match (state.sheet, state.session()) {
-        (Some(DialogKind::Help), _) => html! { <HelpDialog state={state.clone()} /> },
+        (Some(DialogKind::Help), _) => {
+            html! { <HelpDialog ..HelpProps::of(state.session(), &state.progress) /> }
+        }
         (Some(DialogKind::Share), Some(session)) => {
             let title = trail(state).pop().unwrap_or_default();
             // A link to a lesson includes its narration. For a lesson that exists only in this browser, link to the run

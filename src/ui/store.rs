@@ -1,7 +1,7 @@
 //! Holds the application state in Yew and lets components dispatch to the reducer.
 
-use crate::app::{AppState, Request};
-use crate::scene::Target;
+use crate::app::{AppState, Request, Session};
+use crate::scene::{Target, View};
 use std::ops::Deref;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,7 +34,32 @@ impl Reducible for Store {
     }
 }
 
-/// The props of a component that renders again whenever the state changes.
+/// The open run, without the rest of the state.
+#[derive(Clone, PartialEq)]
+pub struct OpenRun(Store);
+
+impl OpenRun {
+    /// Returns `None` on a page without a run.
+    pub fn of(state: &Store) -> Option<Self> {
+        state.session().map(|_| OpenRun(state.clone()))
+    }
+
+    pub fn session(&self) -> &Session {
+        self.0.session().expect("`of` has checked for a run")
+    }
+
+    pub fn view(&self) -> View<'_> {
+        self.0.view().expect("`of` has checked for a run")
+    }
+}
+
+/// The props of a component that shows only the open run.
+#[derive(PartialEq, Properties)]
+pub struct OpenRunProps {
+    pub run: OpenRun,
+}
+
+/// The props of a page or region, which selects the props of the components in it.
 #[derive(PartialEq, Properties)]
 pub struct StateProps {
     pub state: Store,

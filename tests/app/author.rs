@@ -281,3 +281,8 @@ fn drafts_of_several_tabs_are_merged() {
     assert_eq!(merge("tea2", "tea", "tea3"), "tea2 tea3", "both tabs changed the same draft");
     assert_eq!(merge("", "tea", "tea milk"), "milk", "an empty draft is deleted");
 }
+
+#[test]
+fn pasted_record_separator_does_not_split_a_draft() {
+    assert_eq!(drafts(&with_draft("Green\u{1e}tea")), ["Green tea"]);
+}

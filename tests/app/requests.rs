@@ -1,11 +1,11 @@
 //! Worker requests: sending them, applying the responses, and recovering from failures.
 
 use paxoscope::app::{
-    Action, AppState, DialogKind, ExportFormat, Page, Problem, Progress, RunsAction, ToolsAction,
+    Action, AppState, DialogKind, ExportFormat, Page, Problem, Progress, RunsAction, ToolsAction, Transfer,
     first_sandbox, merge_runs,
 };
 use paxoscope::check::spec::TlcFile;
-use paxoscope::picture::{Form, Motif, Theme, Wanted};
+use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export_grid};
 use paxoscope::share::{Route, parse_route, write_file, write_route};
 use paxoscope::sim::MomentId;
 use paxoscope::tools::{Reply, answer, parse_reply};
@@ -300,4 +300,20 @@ fn export_without_a_run_does_nothing() {
     state.reduce(Action::Go(Route::Home));
     export(&mut state, ExportFormat::Run);
     assert_eq!(work(&mut state), 0);
+}
+
+#[test]
+fn worker_exports_the_grid_at_the_current_step() {
+    let mut state = sandbox();
+    state.reduce(Action::Step);
+    state.reduce(Action::Back);
+    let wanted = Wanted { motif: Motif::Stage(0), form: Form::Svg, theme: Theme::Light };
+    state.handle(Transfer::ExportGrid(ExportFormat::Picture(wanted), Rc::from("T")));
+    assert_eq!(work(&mut state), 1);
+    let session = state.session().expect("a run");
+    let subject =
+        Subject { history: &session.history, terms: session.terms, lanes: &session.lanes, title: "T" };
+    let at = |step| export_grid(subject, step, Form::Svg, Theme::Light).expect("a grid");
+    assert_ne!(at(2), at(3));
+    assert_eq!(*state.errands.finished()[0].text, *at(2));
 }

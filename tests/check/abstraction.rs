@@ -1,7 +1,7 @@
 //! The reduced search agrees with the full search for every disabled rule and every goal.
 
 use paxoscope::check::{Bounds, Finder, Goal, Limit, Outcome, Progress, Property, Search};
-use paxoscope::protocol::synod::{Config, Switch};
+use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Setup, Value};
 use paxoscope::sim::World;
 use std::rc::Rc;
@@ -53,8 +53,7 @@ impl Tally {
 
 /// Returns every option of every rule.
 fn rules() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let keys = Switch::ALL.map(Switch::key).into_iter().chain(["adoption", "counting", "learns"]);
-    keys.flat_map(|key| Config::rule_options(key).iter().map(move |option| (key, *option)))
+    crate::common::synod_rules().flat_map(|(key, options)| options.iter().map(move |option| (key, *option)))
 }
 
 fn cluster(learners: usize, (key, option): (&str, &str)) -> Config {

@@ -5,7 +5,7 @@
 use crate::common::fault_profile::Rng;
 use crate::common::{Run, cluster};
 use paxoscope::check::{Bounds, Finder, Goal, Limit, Outcome, Property, Search};
-use paxoscope::protocol::synod::{Config, Rejections, Switch};
+use paxoscope::protocol::synod::{Config, Rejections};
 use paxoscope::protocol::{Act, Numbering, Setup, Value};
 use paxoscope::sim::{Event, World};
 use std::rc::Rc;
@@ -35,7 +35,7 @@ fn random_cluster(rng: &mut Rng) -> Config {
         config.numbering = Numbering::Plain;
         config.proposers.iter_mut().for_each(|proposer| proposer.first = 1);
     }
-    let keys = Switch::ALL.map(Switch::key).into_iter().chain(["adoption"]).collect::<Vec<_>>();
+    let keys = crate::common::synod_rules().map(|(key, _)| key).collect::<Vec<_>>();
     for _ in 0..below(rng, 3) {
         let key = keys[below(rng, keys.len())];
         let options = Config::rule_options(key);

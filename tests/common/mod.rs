@@ -316,3 +316,11 @@ pub fn kinds(step: &Step) -> String {
     let kind = |packet: &Rc<Packet>| packet.message.kind().key();
     step.sent.iter().map(kind).collect::<Vec<_>>().join(" ")
 }
+
+/// The key and options of each rule of single-decree Paxos that can be switched off.
+pub fn synod_rules() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
+    let config = paxoscope::protocol::synod::Config::apart(2, 3, 1);
+    paxoscope::protocol::Cluster::rules(&config)
+        .into_iter()
+        .map(|(key, _)| (key, paxoscope::protocol::synod::Config::rule_options(key)))
+}

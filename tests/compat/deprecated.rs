@@ -59,3 +59,18 @@ fn variants_can_be_imported_through_a_released_enum_name() {
     use paxoscope::protocol::pmmc::Office::Ping;
     assert_eq!(Ping, paxoscope::protocol::pmmc::ElectionPolicy::Ping);
 }
+
+#[test]
+fn switches_read_and_change_the_rules() {
+    use paxoscope::protocol::synod::{Config, Switch};
+    for switch in Switch::ALL {
+        let (mut turned, mut set) = (Config::apart(2, 3, 1), Config::apart(2, 3, 1));
+        let option = switch.options()[1];
+        turned.switches.turn(switch, option).expect("a valid option");
+        set.set_rule(switch.key(), option).expect("a valid option");
+        assert_eq!(turned, set);
+        assert_eq!((set.switches.word(switch), set.switches.place(switch)), (option, 1));
+        assert_eq!(set.switches.off().collect::<Vec<_>>(), [switch]);
+        assert!(set.is_off(switch));
+    }
+}

@@ -14,6 +14,14 @@ fn progress_opens_whole() {
     let progress = Progress::from_text(&text).expect("progress");
     assert_eq!(progress.latest, Some(("own".to_owned(), 0)));
     assert_eq!(progress.to_text(), text);
+    let migrated = Progress::from_storage("", &text);
+    assert_eq!(Progress::from_storage(&migrated.to_json(), ""), progress);
+}
+
+#[test]
+fn progress_in_json_opens_whole() {
+    let json = r#"{"lessons":[["duel",{"stop":7,"done":true}]],"latest":["duel",7],"theme":"dark","solved":[["underdog",9]],"toured":true,"tables":true,"no_shortcuts":true}"#;
+    assert_eq!(Progress::from_storage(json, "").to_json(), json);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Tests the content and layout of the space–time diagram.
 
 use crate::common::{ALL, Run, two};
-use paxoscope::protocol::synod::Switch;
 use paxoscope::scene::{
     Course, Diagram, Drawing, End, Flight, Ink, Lanes, Metrics, Part, Piece, Shape, Sign, Size, SpanKind,
     Stretch, Target, diagram, paired, pieces, sketch,
@@ -209,7 +208,7 @@ fn crash_marker_lists_kept_and_lost_state() {
     );
     // Without stable storage, the acceptance is lost.
     let mut config = two();
-    config.switches.turn(Switch::KeepAcceptance, "no").expect("a valid option");
+    config.set_rule("keep-acceptance", "no").expect("a valid option");
     let mut run = Run::new(config);
     run.phase1("A", 1, ALL).phase2("A", "top").play(&["crash top"]);
     assert_eq!(crashes(&run), ["top crashes. Kept: promised = (1,A). Lost: accepted = ((1,A), foo)"]);

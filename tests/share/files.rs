@@ -1,7 +1,7 @@
 //! Run files: round trips, compatibility with old files, and errors for invalid ones.
 
 use crate::common::runs::{linear_run, tree};
-use paxoscope::protocol::synod::{Config, Switch};
+use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Act, ConfigError, NodeId, Setup, Timer, Value};
 use paxoscope::scene::timeline;
 use paxoscope::share::{
@@ -117,7 +117,7 @@ fn documentation_names_every_key_and_option() {
     let written: String =
         schedules.map(|play| write_file(&Run { schedule: Some(play), ..golden.clone() })).concat() + GOLDEN;
     let plays = written.split("\"play\":\"").skip(1).filter_map(|rest| rest.split('"').next());
-    let switches = Switch::ALL.into_iter().flat_map(|switch| [&[switch.key()], switch.options()].concat());
+    let switches = crate::common::synod_rules().flat_map(|(key, options)| [&[key], options].concat());
     let words = members(&written)
         .chain(plays)
         .chain(switches)

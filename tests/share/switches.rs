@@ -1,8 +1,8 @@
 //! A disabled rule stays disabled in addresses, links, files and browser storage.
 
+use crate::common::synod_rules;
 use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
-use paxoscope::protocol::synod::{Config, Switch};
 use paxoscope::share::{
     Route, Run, parse_file, parse_link, parse_packed, parse_route, write_file, write_link, write_packed,
     write_route,
@@ -37,12 +37,11 @@ fn assert_round_trips(setup: &Setup) {
 /// Covers the adoption rule too, and both cluster layouts.
 #[test]
 fn every_option_of_every_switch_round_trips() {
-    let switches = Switch::ALL.map(Switch::key);
     let mut count = 0;
     for key in ["synod", "attempt-4-continued"] {
         let usual = Setup::usual(key).expect("a protocol");
-        for rule in switches.into_iter().chain(["adoption"]) {
-            for option in Config::rule_options(rule) {
+        for (rule, options) in synod_rules() {
+            for option in options {
                 let mut setup = usual.clone();
                 setup.cluster_mut().set(rule, option).expect("a valid option");
                 assert_round_trips(&setup);
@@ -50,15 +49,15 @@ fn every_option_of_every_switch_round_trips() {
             }
         }
     }
-    assert_eq!(count, 2 * (3 + 3 + 2 + 2 + 2 + 2 + 2 + 2 + 4));
+    assert_eq!(count, 2 * (4 + 3 + 3 + 2 + 2 + 2 + 2 + 2 + 2 + 3 + 2));
 }
 
 #[test]
 fn all_switches_round_trip_together() {
     let mut setup = Setup::usual("synod").expect("a protocol");
-    for switch in Switch::ALL {
-        let last = switch.options().last().expect("an option");
-        setup.cluster_mut().set(switch.key(), last).expect("a valid option");
+    for (rule, options) in synod_rules() {
+        let last = options.last().expect("an option");
+        setup.cluster_mut().set(rule, last).expect("a valid option");
     }
     assert_round_trips(&setup);
 }

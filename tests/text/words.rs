@@ -4,7 +4,6 @@
 use paxoscope::check::Property;
 
 use crate::common::source::{File, Kind, files, pieces};
-use paxoscope::protocol::synod::Switch;
 use paxoscope::protocol::{FieldKey, MessageKind, NodeState, Phase, Role, Rule, Setup, Timer};
 use paxoscope::sim::NotEnabled;
 use paxoscope::text;
@@ -213,14 +212,8 @@ fn every_key_of_the_catalogue_is_used() {
     let groups: BTreeSet<String> =
         paxoscope::lesson::starts().map(|start| format!("starts-{}", start.chapter)).collect();
     // The keys of a switch's options are built from the switch and the option.
-    let switches = Switch::ALL
-        .into_iter()
-        .flat_map(|switch| switch.options().iter().map(move |option| (switch.key(), *option)));
-    let adoptions = ["own", "first", "most-frequent"].map(|option| ("adoption", option));
-    let options: BTreeSet<String> = switches
-        .chain(adoptions)
-        .chain([("counting", "stale"), ("counting", "messages")])
-        .map(|(key, option)| format!("option-switch-{key}-{option}"))
+    let options: BTreeSet<String> = crate::common::synod_rules()
+        .flat_map(|(key, options)| options.iter().map(move |option| format!("option-switch-{key}-{option}")))
         .collect();
     // Each glossary term has three keys, built from the term's own.
     let of_terms =

@@ -83,7 +83,7 @@ impl AppState {
 
 impl Finding {
     fn view(&self, checker: &Checker) -> FindingView {
-        let sample = checker.details.sample;
+        let sample = checker.sample();
         if let (SearchState::Found(goal), Some(sample @ Sample { has_found: true, .. })) =
             (&self.state, sample)
         {
@@ -93,13 +93,15 @@ impl Finding {
         let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
         let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
         let changed = changed_rules(&self.setup);
-        let inaccurate =
-            if checker.details.is_inaccurate { say("verdict-inaccurate", &[]) } else { String::new() };
+        let inaccurate = if checker.report.as_ref().is_some_and(|it| it.is_inaccurate) {
+            say("verdict-inaccurate", &[])
+        } else {
+            String::new()
+        };
         // A property's name is not a sentence.
         let is_last = changed.is_empty() && inaccurate.is_empty();
         let note = if note.is_empty() || note.ends_with('.') || is_last { note } else { note + "." };
-        let coverage =
-            checker.details.coverage.filter(|_| is_clear).map(|it| coverage_words(&it, &self.setup));
+        let coverage = checker.coverage().filter(|_| is_clear).map(|it| coverage_words(&it, &self.setup));
         let mut parts = vec![coverage.unwrap_or_default(), untried, note];
         if let Some(sample) = sample.filter(|_| is_clear) {
             parts.retain(|part| !part.is_empty());

@@ -15,7 +15,7 @@ use super::{AppState, Challenge, Navigation, Page, Problem, TakenUp};
 use crate::check::{Bounds, Coverage, Experiment, Goal, Limit, Progress};
 use crate::protocol::Setup;
 use crate::sim::MomentId;
-use crate::tools::{Details, SearchState, words_of_bounds};
+use crate::tools::{Sample, SearchReport, SearchState, words_of_bounds};
 use std::rc::Rc;
 
 /// An action of the model checker panel, or an event from its worker.
@@ -78,7 +78,7 @@ pub struct Checker {
     is_preset: bool,
     /// The goal of the last search, unless it checked all properties.
     sought: Option<Goal>,
-    details: Details,
+    report: Option<SearchReport>,
 }
 
 /// The last adjustment of the bounds to suit a cluster.
@@ -160,7 +160,12 @@ impl Checker {
 
     /// The coverage of the last search.
     pub fn coverage(&self) -> Option<Coverage> {
-        self.details.coverage
+        self.report.as_ref()?.coverage
+    }
+
+    /// The random part of the latest standard check.
+    fn sample(&self) -> Option<Sample> {
+        self.report.as_ref()?.sample
     }
 
     /// Whether a search is running.

@@ -10,7 +10,7 @@ use crate::scene::event_words;
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::{History, World};
 use crate::text::{Terms, say};
-use crate::tools::write_standard_check;
+use crate::tools::Task;
 use std::rc::Rc;
 
 /// Describes a preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
@@ -80,7 +80,7 @@ impl AppState {
         self.begin_check(true, false);
         self.checker.is_preset = true;
         if let Some(search) = &mut self.checker.search {
-            search.request = write_standard_check(search.id, &own).into();
+            search.request = Task::StandardCheck(&own).write(search.id).into();
         }
     }
 

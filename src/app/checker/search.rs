@@ -6,7 +6,7 @@ use crate::check::{Finder, Goal, Property, properties};
 use crate::protocol::Setup;
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::{Event, History, MomentId};
-use crate::tools::{Check, Report, SearchState, WorkerRequest, parse_details, parse_report, write_request};
+use crate::tools::{Check, SearchReport, SearchState, WorkerRequest, write_request};
 use std::rc::Rc;
 
 impl AppState {
@@ -58,7 +58,8 @@ impl AppState {
 
     pub(super) fn handle_report(&mut self, id: u32, text: &str) {
         let Some(mut search) = self.checker.search.clone().filter(|search| search.id == id) else { return };
-        let Some(Report { state, progress, ms, run }) = parse_report(text) else { return };
+        let Some((report, run)) = SearchReport::parse(text) else { return };
+        let SearchReport { state, progress, ms, .. } = report.clone();
         self.checker.worker.takes(progress.bytes);
         if state != SearchState::Searching {
             self.checker.search = None;
@@ -73,8 +74,8 @@ impl AppState {
         if let Some(challenge) = search.proves.filter(|_| state == SearchState::Complete) {
             self.record_certificate(challenge);
         }
-        self.checker.details = parse_details(text);
-        if self.checker.details.sample.is_some_and(|sample| sample.has_found) {
+        self.checker.report = Some(report);
+        if self.checker.sample().is_some_and(|sample| sample.has_found) {
             self.open_sampled_cluster(&mut search, run);
         }
         let end =
@@ -138,7 +139,7 @@ impl AppState {
         use Property::{Agreement, Consistency, OneValue, PromisesKept, SafeProposals, SlotAgreement};
         let (finding, history) = (self.checker.finding.as_ref()?, &self.session()?.history);
         // The bounds belong to the exhaustive part, and to its cluster.
-        if self.checker.details.sample.is_some_and(|sample| sample.has_found) {
+        if self.checker.sample().is_some_and(|sample| sample.has_found) {
             return None;
         }
         let SearchState::Found(Goal::Breaks(SafeProposals | OneValue | PromisesKept)) = finding.state else {

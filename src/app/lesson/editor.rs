@@ -1,9 +1,7 @@
 //! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
-//!
-//! Drafts form a set of texts, in which an edit replaces only the draft it was made from. `merge_drafts` applies this
-//! rule both to edits and to drafts saved by other tabs.
 
-use crate::app::{AppState, Course, ExportFormat, Finished, LessonPage, Page, Problem};
+use crate::app::storage::drafts::Drafts;
+use crate::app::{AppState, Course, ExportFormat, LessonPage, Page, Problem};
 use crate::lesson::{LessonError, warnings};
 use crate::share::{OWN, OwnPlace, Route};
 use crate::tools::drafts;
@@ -24,23 +22,10 @@ pub struct Author {
     pub kept: Rc<str>,
 }
 
-/// The separator between drafts: a control character that users do not type.
-const SEPARATOR: &str = "\u{1e}";
-
-/// Merges this tab's drafts (`here`) with the stored ones (`kept`), using `last` as the common base. A draft that
-/// either side replaced is dropped.
-pub fn merge_drafts(here: &str, last: &str, kept: &str) -> String {
-    let has = |all: &str, draft: &str| all.split(SEPARATOR).any(|other| other == draft);
-    let ours = here.split(SEPARATOR).filter(|draft| has(kept, draft) || !has(last, draft));
-    let others = kept.split(SEPARATOR).filter(|draft| !has(here, draft) && !has(last, draft));
-    let all: Vec<&str> = ours.chain(others).filter(|draft| !draft.is_empty()).collect();
-    all.join(SEPARATOR)
-}
-
 impl Author {
     /// Returns the title and source of every local draft, newest first.
     pub fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.kept.split(SEPARATOR).filter(|draft| !draft.is_empty()).map(|draft| (title(draft), draft))
+        Drafts::parse(&self.kept).into_iter().map(|draft| (title(draft), draft))
     }
 }
 
@@ -110,7 +95,8 @@ impl AppState {
 
     /// Makes `source` the latest draft, replacing the draft `before`.
     fn store_draft(&mut self, source: &str, before: &str) {
-        self.author.kept = merge_drafts(source, before, &self.author.kept).into();
+        let source = Drafts::storable(source);
+        self.author.kept = Drafts::parse(&self.author.kept).replace(before, &source).write().into();
         self.author.source = source.into();
         self.author.link = None;
     }
@@ -222,13 +208,5 @@ impl AppState {
             self.sheet = None;
         }
         Ok(())
-    }
-}
-
-impl crate::app::RequestQueue {
-    /// Queues a file for download without a worker request.
-    pub(crate) fn offer(&mut self, format: ExportFormat, name: String, text: Rc<str>) {
-        let id = self.next_id();
-        self.finished.push(Finished { id, parcel: format, name, text });
     }
 }

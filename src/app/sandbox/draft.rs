@@ -2,7 +2,7 @@
 
 use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{Map, Member, SettingError, Setup, Value};
-use crate::share::{ClusterError, escaped, parse_cluster, write_cluster};
+use crate::share::{ClusterError, escaped, parse_cluster};
 
 /// The settings of a cluster that is being edited.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ impl Draft {
     /// Creates a draft from an existing cluster.
     pub fn of(setup: &Setup) -> Self {
         match setup.apart() {
-            Some(config) => Draft::Apart(ApartDraft::of(setup, config)),
+            Some(config) => Draft::Apart(ApartDraft::of(config)),
             None => Draft::Words(WordsDraft::of(setup)),
         }
     }
@@ -140,27 +140,15 @@ pub struct ApartDraft {
     settings: Map<&'static str, String>,
 }
 
-/// The settings that have the same name in a URL.
-const NAMES: [&str; 7] = ["acceptors", "learners", "numbers", "rejections", "learning", "adoption", "eager"];
 /// The default values of newly added proposers.
 const VALUES: [&str; Config::PROPOSERS_MAX] = ["foo", "bar", "baz", "qux", "quux"];
 
 impl ApartDraft {
-    fn of(setup: &Setup, config: &Config) -> Self {
-        let query = write_cluster(setup);
-        let pairs: Map<&str, &str> = query.split('&').filter_map(|pair| pair.split_once('=')).collect();
-        let mut settings: Map<&'static str, String> = NAMES
-            .into_iter()
-            .map(|name| (name, pairs.get(name).copied().unwrap_or_default().to_owned()))
-            .collect();
-        // A URL omits the standard Paxos rule.
-        if settings.get("adoption").is_some_and(String::is_empty) {
-            settings.insert("adoption", "highest".to_owned());
-        }
+    fn of(config: &Config) -> Self {
+        let mut settings: Map<_, _> = Setting::all().map(|setting| config.entry(setting)).collect();
+        settings.insert("acceptors", config.acceptors.len().to_string());
+        settings.insert("learners", config.learners.len().to_string());
         let to_text = |quorum: Option<u32>| quorum.map_or_else(String::new, |quorum| quorum.to_string());
-        for rule in Setting::all() {
-            settings.insert(rule.key(), config.switches.get(rule).to_owned());
-        }
         settings.insert("promise", to_text(config.promise_quorum));
         settings.insert("accept", to_text(config.accept_quorum));
         let proposer = |proposer: &ProposerConfig| {
@@ -205,8 +193,8 @@ impl ApartDraft {
     }
 
     fn build(&self) -> Result<Setup, String> {
-        let mut query: Vec<String> = NAMES.iter().map(|name| format!("{name}={}", self.get(name))).collect();
-        query.extend(Setting::all().map(|rule| format!("{}={}", rule.key(), self.get(rule.key()))));
+        let keys = ["acceptors", "learners"].into_iter().chain(Setting::all().map(Setting::key));
+        let mut query: Vec<String> = keys.map(|key| format!("{key}={}", self.get(key))).collect();
         let proposer =
             |(wants, first): &(String, String)| format!("{}:{}", escaped(wants.trim()), first.trim());
         query

@@ -4,11 +4,11 @@
 //! reply, or reports that the worker failed. A failure does not affect the open run.
 
 use super::import::Import;
+use crate::app::storage::runs::SavedRun;
 use crate::app::{AppState, ExportFormat, Page, Problem, Sandbox, Session};
-use crate::picture::{Form, Subject, export_grid};
 use crate::share::{FILE_MAX, Qr, STATES_MAX, file_warning, itf_warning};
 use crate::text::say;
-use crate::tools::{WorkerRequest, write_request};
+use crate::tools::{Task, WorkerRequest};
 use std::rc::Rc;
 
 /// A request for the worker, or an event from it.
@@ -35,7 +35,7 @@ pub enum ToolsAction {
 pub struct RequestQueue {
     last: u32,
     waiting: Vec<Waiting>,
-    pub(crate) finished: Vec<Finished>,
+    finished: Vec<Finished>,
     code: Option<(Rc<str>, Rc<Qr>)>,
     pub(super) import: Option<Import>,
     is_lost: bool,
@@ -113,19 +113,25 @@ impl RequestQueue {
             .or_else(|| self.import.as_ref().map(Import::status))
     }
 
-    pub(crate) fn add(&mut self, purpose: Purpose, request: &WorkerRequest<'_>) {
+    fn add(&mut self, purpose: Purpose, task: &Task<'_>) {
         if self.is_lost {
             // Drop abandoned requests. Only the QR code is still on screen.
             self.waiting.retain(|waiting| matches!(waiting.purpose, Purpose::Code(_)));
             self.restart();
         }
         let id = self.next_id();
-        let request = write_request(id, request).into();
+        let request = task.write(id).into();
         self.waiting.push(Waiting { id, request, purpose });
     }
 
+    /// Queues a file that needs no conversion for download.
+    pub(crate) fn offer(&mut self, format: ExportFormat, name: String, text: Rc<str>) {
+        let id = self.next_id();
+        self.finished.push(Finished { id, parcel: format, name, text });
+    }
+
     /// Allocates a request id.
-    pub(crate) fn next_id(&mut self) -> u32 {
+    fn next_id(&mut self) -> u32 {
         self.last += 1;
         self.last
     }
@@ -140,7 +146,7 @@ impl RequestQueue {
         let is_pending = self.waiting.iter().any(|waiting| waiting.purpose == purpose);
         if !is_pending && self.code(text).is_none() {
             self.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Code(_)));
-            self.add(purpose, &WorkerRequest::Code(text));
+            self.add(purpose, &WorkerRequest::Code(text).into());
         }
     }
 
@@ -151,39 +157,29 @@ impl RequestQueue {
 }
 
 impl AppState {
-    /// Exports the grid, which is small enough to draw without a worker.
+    /// Exports the log grid or the ballot table at the current step.
     pub(crate) fn export_grid(&mut self, format: ExportFormat, title: &str) {
-        let (Some(session), ExportFormat::Picture(wanted) | ExportFormat::Png(wanted)) =
-            (self.session(), format)
-        else {
-            return;
-        };
-        let form = if matches!(format, ExportFormat::Png(_)) { Form::Drawn } else { wanted.form };
-        let subject =
-            Subject { history: &session.history, terms: session.terms, lanes: &session.lanes, title };
-        if let Some(text) = export_grid(subject, session.history.position(), form, wanted.theme) {
-            let id = self.errands.next_id();
-            self.errands.finished.push(Finished {
-                id,
-                parcel: format,
-                name: format.file_name(title),
-                text: text.into(),
-            });
-        }
+        self.export(format, title, |request, at| match request {
+            WorkerRequest::Draw(picture) => Task::DrawGrid(picture, at),
+            other => other.into(),
+        });
+    }
+
+    /// Asks the worker for a file. `task` is given the format's request and the current step.
+    fn export(&mut self, format: ExportFormat, title: &str, task: fn(WorkerRequest<'_>, usize) -> Task<'_>) {
+        self.problem = None;
+        let Some(session) = self.session() else { return };
+        let run = session.packed(format);
+        let lanes = session.lanes.write(session.history.world().setup());
+        let task = task(format.request(title, &lanes, &run), session.history.position());
+        self.errands.add(Purpose::Save(format, format.file_name(title)), &task);
     }
 
     /// Applies a worker action.
     pub(crate) fn handle_tools_action(&mut self, action: &ToolsAction) {
         match action {
             ToolsAction::Code(text) => self.errands.request_code(text),
-            ToolsAction::Take(format, title) => {
-                self.problem = None;
-                let Some(session) = self.session() else { return };
-                let run = session.packed(*format);
-                let lanes = session.lanes.write(session.history.world().setup());
-                let purpose = Purpose::Save(*format, format.file_name(title));
-                self.errands.add(purpose, &format.request(title, &lanes, &run));
-            }
+            ToolsAction::Take(format, title) => self.export(*format, title, |request, _| request.into()),
             ToolsAction::Reply(id, answer) => {
                 if let Some(purpose) = self.errands.take(*id) {
                     self.handle_reply(*id, purpose, answer);
@@ -204,12 +200,12 @@ impl AppState {
         if crate::lesson::is_lesson(text) {
             return self.import_lesson(text, None);
         }
-        self.errands.add(Purpose::Open(text.into()), &WorkerRequest::Open(text));
+        self.errands.add(Purpose::Open(text.into()), &WorkerRequest::Open(text).into());
     }
 
     /// Asks the worker to parse a run saved by an earlier version.
     pub(crate) fn restore_legacy_file(&mut self, address: &str, file: &str) {
-        self.errands.add(Purpose::Restore(Rc::from(address)), &WorkerRequest::Open(file));
+        self.errands.add(Purpose::Restore(Rc::from(address)), &WorkerRequest::Open(file).into());
     }
 
     fn handle_reply(&mut self, id: u32, purpose: Purpose, answer: &Result<Rc<str>, Rc<str>>) {
@@ -229,7 +225,9 @@ impl AppState {
                 self.errands.finished.push(Finished { id, parcel: format, name, text: Rc::clone(text) });
             }
             (Purpose::Open(text), Ok(run)) => self.begin_import(text, run),
-            (Purpose::Restore(address), Ok(run)) => self.restore_packed(&format!("{address}\n{run}")),
+            (Purpose::Restore(address), Ok(run)) => {
+                self.restore_packed(&SavedRun { address, data: Some(Rc::clone(run)) });
+            }
             // The run may come from a newer version, so it is left unchanged.
             (Purpose::Restore(_), Err(_)) => {}
             (_, Err(message)) => self.problem = Some(Problem::Refused(Rc::clone(message))),

@@ -84,8 +84,8 @@ fn read(
                 parts.push(heading(untitled(), place, &text, front.deck, warnings));
             }
             Piece::Prose(block) => match parts.last_mut() {
-                Some(part) => part.items.push(Item::Prose(block)),
-                None => intro.push(block),
+                Some(part) => part.items.push(Item::Prose((&block).into())),
+                None => intro.push((&block).into()),
             },
             Piece::Fence(content, fence) => {
                 let mut part = parts.pop().unwrap_or_else(untitled);

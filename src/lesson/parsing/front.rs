@@ -3,10 +3,8 @@
 use super::yaml;
 use crate::lesson::source::Span;
 use crate::lesson::{Deck, LessonError, decks};
-use crate::protocol::synod::{
-    Adoption, BallotNotation, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, Switches,
-};
-use crate::protocol::{ConfigError, Map, Member, Numbering, Setup, Value, is_letter, is_name};
+use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
+use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
 
 /// A lesson's parsed front matter.
@@ -26,18 +24,8 @@ pub(in crate::lesson) struct Front {
 /// The keys that are valid for every protocol.
 const COMMON: [&str; 7] = ["title", "deck", "chapter", "summary", "protocol", "terms", "beside"];
 
-/// The keys that configure single-decree Paxos with separate roles.
-const SYNOD_KEYS: [&str; 9] = [
-    "proposers",
-    "acceptors",
-    "learners",
-    "numbers",
-    "rejections",
-    "learning",
-    "adoption",
-    "quorums",
-    "eager",
-];
+/// The keys of single-decree Paxos with separate roles, besides those of [`Setting`].
+const SYNOD_KEYS: [&str; 4] = ["proposers", "acceptors", "learners", "quorums"];
 
 /// The values of `beside`, each with the key of the Space–time tab that it opens.
 const BESIDE: [(&str, Option<&str>); 8] = [
@@ -49,14 +37,6 @@ const BESIDE: [(&str, Option<&str>); 8] = [
     ("log", Some("log")),
     ("rules", Some("rules")),
     ("specification", Some("spec")),
-];
-
-/// The values of `adoption`, which selects the value that a proposer proposes.
-const ADOPTION: [(&str, Adoption); 4] = [
-    ("highest", Adoption::Highest),
-    ("own", Adoption::Own),
-    ("first", Adoption::First),
-    ("most-frequent", Adoption::MostFrequent),
 ];
 
 /// Parses the front matter: `key: value` lines between two `---` lines.
@@ -261,50 +241,31 @@ impl<'a> Entries<'a> {
 
     fn config(&self) -> Result<Config, LessonError> {
         let (promise_quorum, accept_quorum) = self.quorums()?.unzip();
-        let is_first_vote = self.get("learning").is_some_and(|value| value.is("first-vote"));
         let mut config = Config {
-            layout: Layout::Apart,
             proposers: self.proposers()?,
             acceptors: names_or_none(self.require("acceptors")?)?,
             learners: self.get("learners").map_or(Ok(Vec::new()), names_or_none)?,
-            numbering: self.choose("numbers", [("pairs", Numbering::Pairs), ("plain", Numbering::Plain)])?,
-            rejections: self
-                .choose("rejections", [("silent", Rejections::Silent), ("answered", Rejections::Answered)])?,
-            learning: self.choose(
-                "learning",
-                [
-                    ("proposer", Learning::ViaProposer),
-                    ("direct", Learning::Direct),
-                    ("first-vote", Learning::Direct),
-                ],
-            )?,
-            adoption: self.choose("adoption", ADOPTION)?,
-            switches: self.switches()?,
+            // Lessons follow the decks, in which the proposer notifies the learners.
+            learning: Learning::ViaProposer,
             promise_quorum,
             accept_quorum,
-            eager: self.choose("eager", [("no", false), ("yes", true)])?,
+            ..Config::apart(0, 0, 0)
         };
-        if is_first_vote {
-            config.switches.learns = Learns::FirstVote;
+        for setting in Setting::all() {
+            let Some(value) = self.get(setting.key()) else { continue };
+            let mut options = setting.options().to_vec();
+            options.rotate_left(config.code(setting)); // the default comes first
+            options.extend((setting == Setting::Learning).then_some("first-vote"));
+            config.set_rule(setting.key(), option(value, &options)).map_err(|_| {
+                let args = [("text", value.text.into()), ("words", options.join(", ").into())];
+                value.error("lesson-bad-choice", &args)
+            })?;
         }
         self.combine_roles(&mut config)?;
         match config.validate() {
             Ok(_) => Ok(config),
             Err(error) => Err(self.config_error(error)),
         }
-    }
-
-    /// Parses the settings that disable or change protocol rules.
-    fn switches(&self) -> Result<Switches, LessonError> {
-        let mut switches = Switches::default();
-        for switch in Setting::all() {
-            let Some(value) = self.get(switch.key()) else { continue };
-            switches.set(switch, option(value, switch.options())).map_err(|_| {
-                let allowed = switch.options().join(", ");
-                value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", allowed.into())])
-            })?;
-        }
-        Ok(switches)
     }
 
     fn proposers(&self) -> Result<Vec<ProposerConfig>, LessonError> {

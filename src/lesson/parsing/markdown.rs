@@ -2,8 +2,10 @@
 //! images become links, and comments are dropped.
 
 use super::dollars::{mask, unmask};
+use crate::lesson::markup::convert;
+use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle};
 use crate::lesson::source::Span;
-use crate::lesson::{Block, Inline, LessonError, Markup};
+use crate::lesson::{self, LessonError};
 use pulldown_cmark::{
     Alignment, CodeBlockKind, Event, HeadingLevel, LinkType, OffsetIter, Options, Parser, Tag,
 };
@@ -45,7 +47,8 @@ pub(in crate::lesson) fn parse<'a>(
         let cited = reader.cited.len();
         let piece = match event {
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
-                Some(Piece::Heading(reader.at(&range), Inline::plain(&reader.inlines(0)).trim().to_owned()))
+                let title = lesson::Inline::plain(&convert(&reader.inlines(0)));
+                Some(Piece::Heading(reader.at(&range), title.trim().to_owned()))
             }
             Event::Start(Tag::CodeBlock(kind)) => Some(reader.code(&kind, &range)),
             event => reader.block(event, &range, 0).map(Piece::Prose),
@@ -61,11 +64,11 @@ pub(in crate::lesson) fn parse<'a>(
 }
 
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
-pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<Inline> {
+pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<lesson::Inline> {
     let masked = mask(text.text, OPTIONS);
-    match &mut Reader::new(text, &masked).blocks(0)[..] {
-        [Block::Paragraph(content)] if !text.text.starts_with('#') => std::mem::take(content),
-        _ => vec![Inline::Text(text.text.to_owned())],
+    match &Reader::new(text, &masked).blocks(0)[..] {
+        [Block::Paragraph(content)] if !text.text.starts_with('#') => convert(content),
+        _ => vec![lesson::Inline::Text(text.text.to_owned())],
     }
 }
 
@@ -131,13 +134,13 @@ impl<'a, 'm> Reader<'a, 'm> {
     /// Reads the block that `event` starts. Returns `None` if nothing is shown in its place.
     fn block(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize) -> Option<Block> {
         let alone = |inline| Block::Paragraph(vec![inline]);
-        let Event::Start(tag) = event else { return Some(alone(Markup::Rule.around(Vec::new()))) };
+        let Event::Start(tag) = event else { return Some(Block::Rule) };
         Some(match tag {
             _ if depth > DEPTH_MAX => alone(Inline::Text(self.verbatim(range))),
             Tag::BlockQuote(_) => Block::Quote(self.blocks(depth + 1)),
             Tag::List(first) => Block::List(first, self.children(|reader, _| reader.blocks(depth + 1))),
-            Tag::Heading { .. } => alone(Markup::Heading.around(self.inlines(depth))),
-            Tag::Table(columns) => alone(self.table(&columns)),
+            Tag::Heading { .. } => Block::Heading(self.inlines(depth)),
+            Tag::Table(columns) => self.table(&columns),
             Tag::HtmlBlock => alone(Inline::Text(
                 Some(without_comments(&self.verbatim(range))).filter(|it| !it.is_empty())?,
             )),
@@ -166,18 +169,16 @@ impl<'a, 'm> Reader<'a, 'm> {
         children
     }
 
-    fn table(&mut self, columns: &[Alignment]) -> Inline {
+    fn table(&mut self, columns: &[Alignment]) -> Block {
         let cell = |reader: &mut Self, column: usize| {
-            let markup = match columns.get(column) {
-                Some(Alignment::Center) => Markup::CentredCell,
-                Some(Alignment::Right) => Markup::RightCell,
-                _ => Markup::Cell,
+            let alignment = match columns.get(column) {
+                Some(Alignment::Center) => prose::Alignment::Centre,
+                Some(Alignment::Right) => prose::Alignment::Right,
+                _ => prose::Alignment::Left,
             };
-            markup.around(reader.inlines(0))
+            Cell { alignment, content: reader.inlines(0) }
         };
-        Markup::Table.around(self.children(|reader, row| {
-            if row == 0 { Markup::HeaderRow } else { Markup::Row }.around(reader.children(cell))
-        }))
+        Block::Table(self.children(|reader, _| reader.children(cell)))
     }
 
     /// Skips to the end of the current element and returns its source.
@@ -234,9 +235,9 @@ impl<'a, 'm> Reader<'a, 'm> {
             Event::Text(it) => text(&it),
             Event::Html(it) | Event::InlineHtml(it) => text(&without_comments(&it)),
             Event::Code(it) => Inline::Code(unmask(&it)),
-            Event::InlineMath(tex) => Markup::Math.around(vec![text(&tex)]),
-            Event::DisplayMath(tex) => Markup::DisplayMath.around(vec![text(&tex)]),
-            Event::HardBreak => Markup::Break.around(Vec::new()),
+            Event::InlineMath(tex) => Inline::Math(unmask(&tex), MathStyle::Inline),
+            Event::DisplayMath(tex) => Inline::Math(unmask(&tex), MathStyle::Display),
+            Event::HardBreak => Inline::Break,
             Event::FootnoteReference(label) => self.cite(label.to_lowercase()),
             Event::Start(tag) => self.span(tag, range, depth + 1),
             Event::SoftBreak | Event::Rule | Event::End(_) | Event::TaskListMarker(_) => text(" "),
@@ -267,25 +268,21 @@ impl<'a, 'm> Reader<'a, 'm> {
         if index == self.cited.len() {
             self.cited.push(label);
         }
-        mark(index)
+        Inline::FootnoteMark(index + 1)
     }
 
     fn footnote(&self, index: usize) -> Piece<'a> {
-        let mut content = vec![mark(index)];
+        let mut content = vec![Inline::FootnoteMark(index + 1)];
         for block in self.footnotes.get(&self.cited[index]).into_iter().flatten() {
             content.push(Inline::Text(" ".to_owned()));
             content.extend(if let Block::Paragraph(text) = block {
                 text.clone()
             } else {
-                vec![Inline::Text(block.plain())]
+                vec![Inline::Text(lesson::Block::from(block).plain())]
             });
         }
-        Piece::Prose(Block::Paragraph(vec![Markup::Footnote.around(content)]))
+        Piece::Prose(Block::Footnote(content))
     }
-}
-
-fn mark(index: usize) -> Inline {
-    Markup::FootnoteMark.around(vec![Inline::Text((index + 1).to_string())])
 }
 
 /// Whether a link is relative or uses the `http`, `https` or `mailto` scheme.

@@ -5,8 +5,8 @@ use super::expect::{self, Evidence};
 use super::{pattern, syntax};
 use crate::check::{Property, Verdict, judge, properties};
 use crate::lesson::source::{Place, Span};
-use crate::protocol::synod::{Config, Layout, Learning, Rejections};
-use crate::protocol::{Act, Cluster as _, Map, MessageKind, NodeId, Numbering, Setup, Value};
+use crate::protocol::synod::{Config, Layout, Setting, SettingKind};
+use crate::protocol::{Act, Map, MessageKind, NodeId, Setup, Value};
 use crate::sim::{Event, History, MsgId, Packet, World};
 use crate::text::{Notation, Terms, in_english, say};
 use std::fmt::Write as _;
@@ -84,23 +84,16 @@ fn synod_entries(config: &Config) -> Vec<(&'static str, String)> {
     };
     let proposers: Vec<String> = config.proposers.iter().map(proposer).collect();
     let learners = if config.learners.is_empty() { "none".to_owned() } else { config.learners.join(" ") };
-    let either = |is_first: bool, words: [&str; 2]| words[usize::from(!is_first)].to_owned();
     let mut entries = vec![
         ("proposers", proposers.join("; ")),
         ("acceptors", config.acceptors.join(" ")),
         ("learners", learners),
-        ("numbers", either(config.numbering == Numbering::Pairs, ["pairs", "plain"])),
-        ("rejections", either(config.rejections == Rejections::Silent, ["silent", "answered"])),
-        ("learning", either(config.learning == Learning::ViaProposer, ["proposer", "direct"])),
-        ("eager", either(config.eager, ["yes", "no"])),
     ];
+    entries.extend(Setting::of_kind(SettingKind::Basic).map(|setting| config.entry(setting)));
     if config.promise_quorum.is_some() || config.accept_quorum.is_some() {
-        let quorums = Setup::Synod(config.clone()).cluster().quorums();
-        entries.extend(quorums.map(|quorums| ("quorums", format!("{} {}", quorums.promise, quorums.accept))));
+        entries.push(("quorums", format!("{} {}", config.promise_quorum(), config.accept_quorum())));
     }
-    entries.extend(config.switches.changed().map(|(key, word)| (key, word.to_owned())));
-    let adoption = config.rules().into_iter().find(|(key, _)| *key == "adoption");
-    entries.extend(adoption);
+    entries.extend(config.changed_switches().chain([Setting::Adoption]).map(|setting| config.entry(setting)));
     entries
 }
 

@@ -1,9 +1,9 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{
-    Adoption, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, Switch, Switches,
+    Accepting, Adoption, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, SettingKind,
+    Switches,
 };
-use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
     Value,
@@ -11,10 +11,6 @@ use crate::protocol::{
 
 /// The value of a quorum setting that selects the default size.
 const MAJORITY: &str = "majority";
-
-/// The options of the `rejections` setting.
-const REJECTIONS: [&str; 2] = ["answered", "silent"];
-const NUMBERS: [&str; 2] = ["pairs", "plain"];
 
 impl Config {
     /// The default cluster, if `key` names this protocol.
@@ -76,11 +72,12 @@ impl Config {
 impl Config {
     /// A rule's options, with the correct one first. Empty for numeric settings and other keys.
     pub fn rule_options(key: &str) -> &'static [&'static str] {
-        if key == "adoption" { &Adoption::WORDS } else { Setting::named(key).map_or(&[], Setting::options) }
+        let rule = key.parse().ok().filter(|setting: &Setting| setting.kind() != SettingKind::Basic);
+        rule.map_or(&[], Setting::options)
     }
 
     fn all_rules(&self) -> Vec<(&'static str, String)> {
-        let mut rules = vec![("adoption", Adoption::WORDS[self.adoption as usize].to_owned())];
+        let mut rules = vec![self.entry(Setting::Adoption)];
         if self.layout == Layout::Together {
             let quorum_text =
                 |quorum: Option<u32>| quorum.map_or(MAJORITY.to_owned(), |need| need.to_string());
@@ -88,39 +85,47 @@ impl Config {
             rules.push(("accept-quorum", quorum_text(self.accept_quorum)));
         }
         let has_plain_servers = self.layout == Layout::Together && self.numbering == Numbering::Plain;
-        let matters = |&rule: &Setting| {
-            self.switches.code(rule) != 0 || (rule == Setting::ServerBallots && has_plain_servers)
-        };
-        let all = Setting::rules().chain(Setting::ERRATA.into_iter().filter(matters));
-        rules.extend(all.map(|rule| (rule.key(), self.switches.get(rule).to_owned())));
+        let errata = Setting::of_kind(SettingKind::Erratum)
+            .filter(|&rule| self.is_changed(rule) || (rule == Setting::ServerBallots && has_plain_servers));
+        let switches = Setting::of_kind(SettingKind::Rule).filter(|rule| rule.is_switch());
+        rules.extend(switches.chain(errata).map(|rule| self.entry(rule)));
         rules
     }
 
     /// The rules that differ from the defaults for the protocol's key.
     pub fn unusual_rules(&self) -> impl Iterator<Item = (&'static str, String)> {
-        self.all_rules().into_iter().filter(|(key, value)| match *key {
-            "adoption" => self.adoption as usize > 1,
-            "promise-quorum" | "accept-quorum" => value != MAJORITY,
-            _ => self.switches.changed().any(|(other, _)| other == *key),
+        self.all_rules().into_iter().filter(|(key, value)| match key.parse() {
+            Ok(Setting::Adoption) => ![Adoption::Highest, Adoption::Own].contains(&self.adoption),
+            Ok(rule) => self.is_changed(rule),
+            Err(_) => value != MAJORITY,
         })
     }
 
-    /// Sets a rule from its key and option name.
+    /// Sets a rule, or another enumerated setting, from its key and option name.
     pub fn set_rule(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
         let need = || match value {
             MAJORITY => Ok(None),
             _ => value.parse().map(Some).map_err(|_| SettingError::Bad),
         };
-        match key {
-            "adoption" => self.adoption = Adoption::ALL[option(&Adoption::WORDS, value)?],
-            "promise-quorum" => self.promise_quorum = need()?,
-            "accept-quorum" => self.accept_quorum = need()?,
-            "learning" if value == "first-vote" => {
-                (self.learning, self.switches.learns) = (Learning::Direct, Learns::FirstVote);
+        match key.parse() {
+            // `learning: first-vote` is short for direct learning with `learns: first-vote`.
+            Ok(Setting::Learning) if value == "first-vote" => {
+                self.switches.learns = Learns::FirstVote;
+                if self.layout == Layout::Apart {
+                    self.learning = Learning::Direct;
+                }
             }
-            _ => self.switches.set(Setting::named(key).ok_or(SettingError::Unknown)?, value)?,
+            Ok(setting) if self.has(setting) => self.select(setting, value)?,
+            _ if key == "promise-quorum" => self.promise_quorum = need()?,
+            _ if key == "accept-quorum" => self.accept_quorum = need()?,
+            _ => return Err(SettingError::Unknown),
         }
         Ok(())
+    }
+
+    /// Whether a setting applies. Servers with combined roles have no learners to notify.
+    fn has(&self, setting: Setting) -> bool {
+        setting != Setting::Learning || self.layout == Layout::Apart
     }
 }
 
@@ -199,7 +204,7 @@ impl Cluster for Config {
     }
 
     fn accepting_promises(&self) -> bool {
-        !self.is_off(Switch::Accepting)
+        self.switches.accepting == Accepting::RaisesPromise
     }
 
     fn values(&self) -> Vec<&Value> {
@@ -211,15 +216,10 @@ impl Cluster for Config {
     }
 
     fn settings(&self) -> Vec<(&'static str, String)> {
-        let rejections = REJECTIONS[usize::from(self.rejections == Rejections::Silent)];
-        let mut settings = vec![
-            ("servers", Member::write_list(&self.members())),
-            ("rejections", rejections.to_owned()),
-            ("eager", NO_YES[usize::from(self.eager)].to_owned()),
-        ];
+        let mut settings = vec![("servers", Member::write_list(&self.members()))];
+        settings.extend([Setting::Rejections, Setting::Eager].map(|setting| self.entry(setting)));
         if self.layout == Layout::Together {
-            settings.push(("numbers", NUMBERS[usize::from(self.numbering == Numbering::Plain)].to_owned()));
-            settings.push(("notation", self.switches.get(Setting::Notation).to_owned()));
+            settings.extend([Setting::Numbers, Setting::Notation].map(|setting| self.entry(setting)));
         }
         settings.extend(self.unusual_rules());
         settings
@@ -230,23 +230,14 @@ impl Cluster for Config {
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
-        match key {
-            "servers" => self.set_servers(&Member::parse_list(value)?),
-            "rejections" if option(&REJECTIONS, value)? == 0 => self.rejections = Rejections::Answered,
-            "rejections" => self.rejections = Rejections::Silent,
-            "numbers" => self.numbering = [Numbering::Pairs, Numbering::Plain][option(&NUMBERS, value)?],
-            "eager" => self.eager = option(&NO_YES, value)? == 1,
-            _ => return self.set_rule(key, value),
+        if key != "servers" {
+            return self.set_rule(key, value);
         }
+        self.set_servers(&Member::parse_list(value)?);
         Ok(())
     }
 
     fn options(&self, key: &str) -> &'static [&'static str] {
-        match key {
-            "rejections" => &REJECTIONS,
-            "numbers" => &NUMBERS,
-            "eager" => &NO_YES,
-            _ => Config::rule_options(key),
-        }
+        key.parse().ok().filter(|&setting| self.has(setting)).map_or(&[], Setting::options)
     }
 }

@@ -1,6 +1,6 @@
 //! The cluster and the options of single-decree Paxos.
 
-use super::{ServerBallots, Setting, Switch, Switches};
+use super::{ServerBallots, Setting, SettingKind, Switches};
 use crate::protocol::{
     Ballot, ConfigError, ConfigWarning, Member, NodeId, NodeSet, Numbering, Value, is_plain,
 };
@@ -154,15 +154,11 @@ impl Config {
         if self.numbering == Numbering::Plain && !self.sequences_are_disjoint() {
             warnings.push(ConfigWarning::NumbersNotUnique);
         }
-        if self.adoption == Adoption::Own {
-            warnings.push(ConfigWarning::NoAdoption);
-        } else if self.adoption != Adoption::Highest {
-            warnings.push(ConfigWarning::RuleOff("adoption"));
-        }
-        warnings.extend(self.switches.unsafe_switches().map(|switch| ConfigWarning::RuleOff(switch.key())));
-        let miscounts =
-            [Setting::Counting, Setting::Learns].into_iter().filter(|&rule| self.switches.code(rule) != 0);
-        warnings.extend(miscounts.map(|rule| ConfigWarning::RuleOff(rule.key())));
+        let unsafe_rules = Setting::of_kind(SettingKind::Rule).filter(|&rule| self.is_unsafe(rule));
+        warnings.extend(unsafe_rules.map(|rule| match rule {
+            Setting::Adoption if self.adoption == Adoption::Own => ConfigWarning::NoAdoption,
+            _ => ConfigWarning::RuleOff(rule.key()),
+        }));
         Ok(warnings)
     }
 
@@ -265,11 +261,6 @@ impl Config {
     /// Whether these acceptors form a phase 1 quorum.
     pub fn may_lead(&self, promises: NodeSet) -> bool {
         promises.len() >= self.promise_quorum()
-    }
-
-    /// Whether this rule departs from the default.
-    pub fn is_off(&self, switch: Switch) -> bool {
-        self.switches.is_off(switch)
     }
 
     /// Whether these acceptors form a phase 2 quorum.

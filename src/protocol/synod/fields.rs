@@ -1,21 +1,20 @@
 //! The state of acceptors and proposers as named fields, for display.
 
-use super::{Acceptor, Config, Context, Proposer, Switch};
+use super::{Acceptor, Config, Context, Proposer};
 use crate::protocol::{Ballot, Count, Field, FieldKey, FieldValue};
 
 impl Acceptor {
     pub(super) fn fields(&self, config: &Config) -> Vec<Field> {
-        let is_stable = |switch: Switch| !config.is_off(switch);
         vec![
             Field {
                 key: FieldKey::Promised,
                 value: FieldValue::Ballot(self.promised),
-                stable: is_stable(Switch::KeepPromise),
+                stable: !config.switches.promised.is_volatile(),
             },
             Field {
                 key: FieldKey::Accepted,
                 value: FieldValue::Proposal(self.accepted.clone()),
-                stable: is_stable(Switch::KeepAcceptance),
+                stable: !config.switches.accepted.is_volatile(),
             },
         ]
     }
@@ -33,7 +32,7 @@ impl Proposer {
             Field {
                 key: FieldKey::Number,
                 value: FieldValue::Ballot(ballot),
-                stable: !ctx.config.is_off(Switch::KeepNumber),
+                stable: !ctx.config.switches.last_ballot.is_volatile(),
             },
             Field { key: FieldKey::Phase, value: FieldValue::Phase(self.phase), stable: false },
             Field { key: FieldKey::Promises, value: FieldValue::Count(promises), stable: false },

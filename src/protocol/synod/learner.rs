@@ -1,6 +1,6 @@
 //! The learner, which finds out the chosen value (*Paxos Made Simple* §2.3).
 
-use super::{Config, Message, Out, Rule, Switch};
+use super::{Choice, Config, Message, Out, Rule};
 use crate::protocol::{
     Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value,
 };
@@ -30,7 +30,7 @@ impl Learner {
         // Count votes per proposal: votes for the same value in different ballots do not add up to a quorum.
         let mut ballot = config.numbering.canonical(proposal.ballot);
         let known = |(other, _): &(&Proposal, &NodeSet)| other.value == proposal.value;
-        if config.is_off(Switch::Choice)
+        if config.switches.choice == Choice::Values
             && let Some((other, _)) = self.votes.iter().find(known)
         {
             ballot = other.ballot;

@@ -9,11 +9,11 @@ mod config;
 mod fields;
 mod learner;
 mod message;
-mod options;
 mod proposer;
 mod rank;
 mod rule;
 mod server;
+mod settings;
 mod steps;
 mod switches;
 mod variants;
@@ -22,12 +22,18 @@ pub use acceptor::Acceptor;
 pub use config::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
 pub use learner::Learner;
 pub use message::Message;
-pub(crate) use options::{BallotNotation, Counting, Learns, ServerBallots, Setting, Ties};
 pub use proposer::Proposer;
 pub use rule::Rule;
 pub use server::Server;
-pub(crate) use switches::{Accepting, Promises};
-pub use switches::{Switch, Switches};
+pub(crate) use settings::{Setting, SettingKind};
+pub use switches::Switches;
+pub(crate) use switches::{
+    Accepting, BallotNotation, Choice, Counting, Learns, Promises, Proposes, Repeats, ServerBallots, Storage,
+    Ties,
+};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::switch::Switch;
 
 use super::{Act, Actor, Ballot, Field, NodeId, Phase, Proposal, Timer, Value};
 

@@ -1,10 +1,11 @@
 //! The JSON representation of clusters, schedules and events.
 
 use super::json::{as_list, as_number};
-use crate::protocol::synod::{Config, Layout, ProposerConfig, Setting, Switches};
+use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::share::NAME_MAX;
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, index_and_name, named};
+use crate::share::keys::{TERMS, Table, index_and_name, named};
+use crate::share::route::cluster::default_synod;
 use crate::sim::{Event, Latency, MsgId, RandomSchedule, Schedule};
 use crate::text::Terms;
 use serde_json::{Value as Json, json};
@@ -90,17 +91,15 @@ pub(crate) fn cluster_json(setup: &Setup) -> Json {
         "proposers": proposers,
         "acceptors": config.acceptors,
         "learners": config.learners,
-        "numbers": index_and_name(&NUMBERS, &config.numbering).1,
-        "rejections": index_and_name(&REJECTIONS, &config.rejections).1,
-        "learning": index_and_name(&LEARNING, &config.learning).1,
-        "adoption": index_and_name(&ADOPTION, &config.adoption).1,
-        "promise_quorum": config.promise_quorum,
-        "accept_quorum": config.accept_quorum,
-        "eager": config.eager,
     });
-    // Default rules are omitted, so that older versions can read the file.
-    for (key, word) in config.switches.changed() {
-        json[key] = json!(word);
+    for setting in [Setting::Numbers, Setting::Rejections, Setting::Learning, Setting::Adoption] {
+        json[setting.key()] = json!(config.option(setting));
+    }
+    json["promise_quorum"] = json!(config.promise_quorum);
+    json["accept_quorum"] = json!(config.accept_quorum);
+    json["eager"] = json!(config.eager);
+    for setting in config.changed_switches() {
+        json[setting.key()] = json!(config.option(setting));
     }
     json
 }
@@ -141,25 +140,19 @@ fn read_synod(json: &Json) -> Result<Config, BadMember> {
             first: member(proposer, "first", as_number)?,
         })
     });
-    let mut switches = Switches::default();
-    for switch in Setting::all() {
-        let word = |value: &Json| switches.set(switch, value.as_str()?).ok();
-        optional(json, switch.key(), word)?;
-    }
-    Ok(Config {
-        layout: Layout::Apart,
+    let mut config = Config {
         proposers: proposers.collect::<Result<_, _>>()?,
         acceptors: member(json, "acceptors", names)?,
         learners: member(json, "learners", names)?,
-        numbering: choice(json, "numbers", &NUMBERS)?,
-        rejections: choice(json, "rejections", &REJECTIONS)?,
-        learning: choice(json, "learning", &LEARNING)?,
-        adoption: choice(json, "adoption", &ADOPTION)?,
         promise_quorum: optional(json, "promise_quorum", as_number)?,
         accept_quorum: optional(json, "accept_quorum", as_number)?,
-        switches,
         eager: optional(json, "eager", Json::as_bool)?.unwrap_or(false),
-    })
+        ..default_synod()
+    };
+    for setting in Setting::all().filter(|&setting| setting != Setting::Eager) {
+        optional(json, setting.key(), |value| config.select(setting, value.as_str()?).ok())?;
+    }
+    Ok(config)
 }
 
 /// Writes the terminology.

@@ -2,9 +2,9 @@
 //! values.
 
 use super::bits::{BitReader, BitWriter};
-use crate::protocol::synod::{Config, ProposerConfig, Setting, Switch};
+use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{Setup, Value};
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, TERMS, Table, index_and_name};
+use crate::share::keys::{TERMS, Table, index_and_name};
 use crate::share::route::cluster::{default_synod, format_settings, parse_as_listed};
 use crate::share::{ClusterError, LinkError, NAME_MAX, Run};
 use crate::sim::{Latency, RandomSchedule, Schedule};
@@ -157,69 +157,77 @@ fn read_name(bits: &mut BitReader<'_>, usual: String) -> Result<String, LinkErro
     if bits.bit()? { Ok(bits.text(NAME_MAX)?) } else { Ok(usual) }
 }
 
-/// Writes the options, in one bit if all have their default values. Otherwise a bit after them signals the rule
-/// switches, and a final bit is reserved for future extensions.
+/// The settings before the quorum sizes.
+const FIRST: [Setting; 4] = [Setting::Numbers, Setting::Rejections, Setting::Learning, Setting::Adoption];
+
+/// The switches, in the groups in which versions added them. A new switch needs a new group.
+const SWITCHES: [&[Setting]; 3] = [
+    &[
+        Setting::Promises,
+        Setting::Accepting,
+        Setting::Repeats,
+        Setting::Waits,
+        Setting::Choice,
+        Setting::KeepPromise,
+        Setting::KeepAcceptance,
+        Setting::KeepNumber,
+    ],
+    &[Setting::Counting, Setting::Learns, Setting::Notation],
+    &[Setting::ServerBallots, Setting::Ties],
+];
+
+/// Writes the options, in one bit if all have their default values. A set bit precedes each group of switches, up to the
+/// last group with a changed switch.
 fn write_options(bits: &mut BitWriter, config: &Config) {
-    let options = [
-        index_and_name(&NUMBERS, &config.numbering).0,
-        index_and_name(&REJECTIONS, &config.rejections).0,
-        index_and_name(&LEARNING, &config.learning).0,
-        index_and_name(&ADOPTION, &config.adoption).0,
-        config.promise_quorum.unwrap_or(0) as usize,
-        config.accept_quorum.unwrap_or(0) as usize,
-        usize::from(config.eager),
-    ];
-    let has_switches = config.switches.changed().next().is_some();
-    let is_unusual = has_switches || options.iter().any(|&option| option != 0);
+    let quorums = [config.promise_quorum, config.accept_quorum].map(|size| u64::from(size.unwrap_or(0)));
+    let is_unusual = quorums != [0, 0] || Setting::all().any(|setting| config.is_changed(setting));
     bits.bit(is_unusual);
-    if is_unusual {
-        for option in options {
-            bits.number(option as u64, 0);
-        }
-        bits.bit(has_switches);
-        if has_switches {
-            for switch in Switch::ALL {
-                bits.number(config.switches.place(switch).into(), 0);
-            }
-            let groups = [&Setting::FURTHER[..], &Setting::ERRATA];
-            let is_used =
-                |group: &&[Setting]| group.iter().any(|&setting| config.switches.code(setting) != 0);
-            for group in &groups[..groups.iter().rposition(is_used).map_or(0, |last| last + 1)] {
-                bits.bit(true);
-                for &setting in *group {
-                    bits.number(config.switches.code(setting).into(), 0);
-                }
-            }
-            bits.bit(false);
-        }
+    if !is_unusual {
+        return;
     }
+    let write = |bits: &mut BitWriter, settings: &[Setting]| {
+        for &setting in settings {
+            bits.number(config.code(setting) as u64, 0);
+        }
+    };
+    write(bits, &FIRST);
+    for size in quorums {
+        bits.number(size, 0);
+    }
+    write(bits, &[Setting::Eager]);
+    let last = SWITCHES.iter().rposition(|group| group.iter().any(|&setting| config.is_changed(setting)));
+    for group in &SWITCHES[..last.map_or(0, |last| last + 1)] {
+        bits.bit(true);
+        write(bits, group);
+    }
+    bits.bit(false);
 }
 
 fn read_options(bits: &mut BitReader<'_>, config: &mut Config) -> Result<(), LinkError> {
     if !bits.bit()? {
         return Ok(());
     }
-    config.numbering = choose(bits, &NUMBERS)?;
-    config.rejections = choose(bits, &REJECTIONS)?;
-    config.learning = choose(bits, &LEARNING)?;
-    config.adoption = choose(bits, &ADOPTION)?;
+    read_settings(bits, config, &FIRST)?;
     config.promise_quorum = read_quorum(bits)?;
     config.accept_quorum = read_quorum(bits)?;
-    config.eager = choose(bits, &[("no", false), ("yes", true)])?;
-    if !bits.bit()? {
-        return Ok(());
+    read_settings(bits, config, &[Setting::Eager])?;
+    let mut groups = SWITCHES.into_iter();
+    while bits.bit()? {
+        read_settings(bits, config, groups.next().ok_or(LinkError::Newer)?)?;
     }
-    for group in [&Switch::ALL.map(Setting::Switch)[..], &Setting::FURTHER, &Setting::ERRATA] {
-        for &setting in group {
-            let code = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
-            let word = setting.options().get(code).ok_or(LinkError::Newer)?;
-            config.switches.set(setting, word).map_err(|_| LinkError::Damaged)?;
-        }
-        if !bits.bit()? {
-            return Ok(());
-        }
+    Ok(())
+}
+
+fn read_settings(
+    bits: &mut BitReader<'_>,
+    config: &mut Config,
+    settings: &[Setting],
+) -> Result<(), LinkError> {
+    for &setting in settings {
+        let code = usize::try_from(bits.number(0)?).unwrap_or(usize::MAX);
+        config.set_code(setting, code).map_err(|_| LinkError::Newer)?;
     }
-    Err(LinkError::Newer)
+    Ok(())
 }
 
 /// Reads a table entry by its index. Tables only grow, so an index past the end comes from a newer version.
@@ -317,4 +325,14 @@ fn read_schedule(bits: &mut BitReader<'_>) -> Result<Option<Schedule>, LinkError
         _ => return Err(LinkError::Newer),
     };
     Ok(Some(Schedule::Random(random)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_store_every_switch() {
+        assert_eq!(SWITCHES.concat(), Setting::all().filter(|it| it.is_switch()).collect::<Vec<_>>());
+    }
 }

@@ -3,9 +3,8 @@
 //! Omitted settings come from [`default_cluster`]. Unknown settings are errors, so that typos are noticed.
 
 use super::escape::{escaped, unescaped};
-use crate::protocol::synod::{Config, ProposerConfig};
+use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{ConfigError, SettingError, Setup, Value};
-use crate::share::keys::{ADOPTION, LEARNING, NUMBERS, REJECTIONS, index_and_name, named};
 
 /// An error from parsing or validating a cluster.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -87,14 +86,6 @@ fn apply(config: &mut Config, setting: &str, value: &str) -> Result<(), ClusterE
         ("proposers", value) => config.proposers = parse_proposers(value).ok_or_else(bad)?,
         ("acceptors", _) => config.acceptors = Config::acceptor_names(count()?),
         ("learners", _) => config.learners = Config::learner_names(count()?),
-        ("numbers", value) => config.numbering = named(&NUMBERS, value).ok_or_else(bad)?,
-        ("rejections", value) => config.rejections = named(&REJECTIONS, value).ok_or_else(bad)?,
-        ("learning", value) if value != "first-vote" => {
-            config.learning = named(&LEARNING, value).ok_or_else(bad)?;
-        }
-        ("adoption", value) => config.adoption = named(&ADOPTION, value).ok_or_else(bad)?,
-        ("eager", "no") => config.eager = false,
-        ("eager", "yes") => config.eager = true,
         ("quorums", MAJORITY) => (config.promise_quorum, config.accept_quorum) = (None, None),
         ("quorums", value) => {
             let size = |word: &str| match word {
@@ -104,7 +95,6 @@ fn apply(config: &mut Config, setting: &str, value: &str) -> Result<(), ClusterE
             let (promise, accept) = value.split_once(',').ok_or_else(bad)?;
             (config.promise_quorum, config.accept_quorum) = (size(promise)?, size(accept)?);
         }
-        ("eager", _) => return Err(bad()),
         _ => {
             return config.set_rule(setting, value).map_err(|error| match error {
                 SettingError::Unknown => ClusterError::Setting(setting.to_owned()),
@@ -147,24 +137,18 @@ pub fn write_cluster(setup: &Setup) -> String {
         (None, None) => MAJORITY.to_owned(),
         (promise, accept) => format!("{},{}", size(promise), size(accept)),
     };
-    let (_, numbers) = index_and_name(&NUMBERS, &config.numbering);
-    let (_, rejections) = index_and_name(&REJECTIONS, &config.rejections);
-    let (_, learning) = index_and_name(&LEARNING, &config.learning);
-    // Default rules are omitted.
-    let adoption = match index_and_name(&ADOPTION, &config.adoption) {
-        (0, _) => String::new(),
-        (_, word) => format!("&adoption={word}"),
-    };
-    let word = |(key, word)| format!("&{key}={word}");
-    let rules: String = config.switches.changed().map(word).collect();
+    let pair = |setting: Setting| format!("&{}={}", setting.key(), config.option(setting));
+    let basics = [Setting::Numbers, Setting::Rejections, Setting::Learning].into_iter();
+    let basics = basics.chain(Some(Setting::Adoption).filter(|&rule| config.is_changed(rule)));
     format!(
-        "protocol={}&proposers={}&acceptors={}&learners={}&numbers={numbers}&rejections={rejections}\
-         &learning={learning}{adoption}&quorums={quorums}&eager={}{rules}",
+        "protocol={}&proposers={}&acceptors={}&learners={}{}&quorums={quorums}{}{}",
         setup.key(),
         proposers.join(","),
         config.acceptors.len(),
         config.learners.len(),
-        if config.eager { "yes" } else { "no" },
+        basics.map(pair).collect::<String>(),
+        pair(Setting::Eager),
+        config.changed_switches().map(pair).collect::<String>(),
     )
 }
 

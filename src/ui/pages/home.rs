@@ -6,15 +6,26 @@ use crate::share::{OWN, Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{localized, localized_attr};
 use crate::ui::components::stage::duel::LiveDuel;
-use crate::ui::store::{Dispatch, StateProps, use_dispatch};
+use crate::ui::store::{Dispatch, use_dispatch, use_language};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+#[derive(PartialEq, Properties)]
+pub struct HomeProps {
+    pub progress: Progress,
+    pub query: String,
+    /// The title of the latest draft.
+    pub draft: Option<String>,
+    /// The route and length of the latest run.
+    pub run: Option<(Route, usize)>,
+}
+
 #[component]
-pub fn HomePage(StateProps { state }: &StateProps) -> Html {
+pub fn HomePage(HomeProps { progress, query, draft, run }: &HomeProps) -> Html {
+    use_language();
     let dispatch = &use_dispatch();
-    let home = home(&state.progress, &state.wanted);
+    let home = home(progress, query);
     html! {
         <main class="home">
             <div class="hero">
@@ -22,17 +33,17 @@ pub fn HomePage(StateProps { state }: &StateProps) -> Html {
                     <h1>{ localized("home-title") }</h1>
                     <p class="lead">{ localized("home-lead") }</p>
                     <p class="starts">
-                        { learn::start(&state.progress) }
-                        { start_links(&home, state.author.drafts().next(), state.kept.latest_run()) }
+                        { learn::start(progress) }
+                        { start_links(&home, draft.as_deref(), run.clone()) }
                     </p>
-                    { search(dispatch, &home, &state.wanted) }
+                    { search(dispatch, &home, query) }
                 </div>
                 if home.found.is_none() { <LiveDuel /> }
             </div>
             if home.found.is_some() {
-                <ul class="deck results">{ for home.ranked(&state.wanted).into_iter().map(catalogue::entry) }</ul>
+                <ul class="deck results">{ for home.ranked(query).into_iter().map(catalogue::entry) }</ul>
             } else {
-                { overview(&home, &state.progress) }
+                { overview(&home, progress) }
             }
         </main>
     }
@@ -78,7 +89,7 @@ fn overview(home: &Home, progress: &Progress) -> Html {
 
 /// Renders the links to the first lesson and to unfinished work: the open lesson, the latest draft (title and source)
 /// and the latest sandbox run (route and length).
-fn start_links(home: &Home, draft: Option<(&str, &str)>, latest: Option<(Route, usize)>) -> Html {
+fn start_links(home: &Home, draft: Option<&str>, latest: Option<(Route, usize)>) -> Html {
     let first_minute = Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 };
     let link = |class: &'static str, route: &Route, label: String| {
         html! { <a {class} href={write_route(route)}>{ label }</a> }
@@ -89,7 +100,7 @@ fn start_links(home: &Home, draft: Option<(&str, &str)>, latest: Option<(Route, 
             if let Some((title, route)) = &home.resume {
                 { link("button line", route, say("home-resume", &[("title", (*title).into())])) }
             }
-            if let Some((title, _)) = draft {
+            if let Some(title) = draft {
                 { link("button line", &Route::Lesson { slug: OWN.to_owned(), stop: 0 }, say("own-resume", &[("title", title.into())])) }
             }
             if let Some((route, steps)) = latest {

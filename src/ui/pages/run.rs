@@ -15,9 +15,9 @@ use crate::ui::components::panels::inspector::Inspector;
 use crate::ui::components::panels::safety::{SafetyBadge, SafetyPanel};
 use crate::ui::components::sandbox::SandboxPanel;
 use crate::ui::components::stage::network::Network;
-use crate::ui::components::transport::Transport;
+use crate::ui::components::transport::{Transport, TransportProps};
 use crate::ui::hooks::deferred::RunProps;
-use crate::ui::store::{StateProps, send, use_dispatch};
+use crate::ui::store::{OpenRun, StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
 use yew::prelude::*;
 
@@ -47,7 +47,9 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
             if let Some(guess) = &state.guess {
                 <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
             }
-            <Transport state={deferred.clone()} />
+            if let Some(props) = TransportProps::of(deferred) {
+                <Transport ..props />
+            }
         </>
     }
 }
@@ -73,13 +75,14 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
 #[component]
 fn Beside(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
+    let Some(run) = OpenRun::of(state) else { return nothing() };
     html! {
         <div class="beside">
-            <SafetyBadge state={state.clone()} />
+            <SafetyBadge run={run.clone()} is_open={state.layout().is_safety_open} />
             if let Some(Target::Node(_)) = state.marks().selected {
                 <div class="inspector">
                     { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, ViewChange::Select(None))) }
-                    <Inspector state={state.clone()} />
+                    <Inspector run={run.clone()} />
                 </div>
             } else if let Some(figure) = figure(state) {
                 { figure }
@@ -94,7 +97,8 @@ fn Beside(StateProps { state }: &StateProps) -> Html {
 #[component]
 fn Lists(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
-    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    let Some(run) = OpenRun::of(state) else { return nothing() };
+    let (session, view) = (run.session(), run.view());
     // While a question is shown, the digit keys answer it.
     let has_question =
         state.guess.as_ref().is_some_and(|guess| !guess.is_told) || state.current_question().is_some();
@@ -102,8 +106,8 @@ fn Lists(StateProps { state }: &StateProps) -> Html {
     html! {
         <aside class="side">
             { in_flight_region(&dispatch, &scene::in_flight(&view, marks), marks, session.knowledge().as_ref(), !has_question) }
-            <Inspector state={state.clone()} />
-            <SafetyPanel state={state.clone()} />
+            <Inspector run={run.clone()} />
+            <SafetyPanel run={run.clone()} />
         </aside>
     }
 }

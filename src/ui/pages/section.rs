@@ -20,7 +20,10 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         }
     });
     let content = match section {
-        Section::Front => return html! { <HomePage state={state.clone()} /> },
+        Section::Front => {
+            let draft = state.author.drafts().next().map(|(title, _)| title.to_owned());
+            return html! { <HomePage progress={state.progress.clone()} query={state.wanted.clone()} {draft} run={state.kept.latest_run()} /> };
+        }
         Section::Learn => learn::course(&state.progress, true),
         Section::Raft => learn::raft(),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),

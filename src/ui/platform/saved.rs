@@ -2,18 +2,22 @@
 
 use super::storage::{load, save};
 use super::window;
-use crate::app::{Progress, merge_changed, merge_drafts, merge_progress};
+use crate::app::{Progress, merge_changed, merge_drafts};
 
-const PROGRESS_KEY: &str = "paxoscope.progress.1";
+const PROGRESS_KEY: &str = "paxoscope.progress.2";
+const PACKED_PROGRESS_KEY: &str = "paxoscope.progress.1";
 
 /// Loads the progress saved by earlier visits.
 pub fn load_progress() -> Progress {
-    Progress::from_text(&load(PROGRESS_KEY)).unwrap_or_default()
+    Progress::from_storage(&load(PROGRESS_KEY), &load(PACKED_PROGRESS_KEY))
 }
 
 /// Saves the progress for the next visit.
 pub fn save_progress(progress: &Progress) {
-    save(PROGRESS_KEY, &progress.to_text(), merge_progress);
+    save(PROGRESS_KEY, &progress.to_json(), |here, base, stored| {
+        let [here, base, stored] = [here, base, stored].map(|json| Progress::from_storage(json, ""));
+        here.merge(&base, &stored).to_json()
+    });
 }
 
 const RUN_KEY: &str = "paxoscope.run.1";

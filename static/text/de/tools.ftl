@@ -12,4 +12,5 @@ problem-not-loaded = Die Seite wurde nicht vollständig geladen. Bitte neu laden
 tools-replay = Der Lauf wird nachgespielt … { $percent } %
 export-itf-unreadable = Paxoscope kann diese Spur nicht wieder öffnen, weil sie { $megabytes } MB oder { $states } Zustände überschreitet. Speichere den Lauf als Datei, um ihn zu behalten.
 export-file-unreadable = Paxoscope kann diese Datei nicht wieder öffnen, weil sie { $megabytes } MB überschreitet.
+export-no-grid = Dieser Lauf hat keine Tabelle, die sich in diesem Format exportieren lässt.
 export-itf-huge = Diese Spur wäre größer als { $megabytes } MB. Speichere den Lauf als Datei und wandle ihn mit „paxoscope export DATEI --itf SPUR“ um.

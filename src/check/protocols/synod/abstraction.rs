@@ -26,8 +26,8 @@ use super::canonical::proposer;
 use crate::check::search::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
 use crate::check::{Bounds, Goal, Property, Spent};
 use crate::protocol::synod::{
-    Accepting, Adoption, Config, Counting, Layout, Learning, Learns, Message, Node, Promises, Rejections,
-    Switch,
+    Accepting, Adoption, Choice, Config, Counting, Layout, Learning, Learns, Message, Node, Promises,
+    Rejections, Repeats, Setting,
 };
 use crate::protocol::{self, Ballot, NodeId, NodeSet, Numbering, Phase, Proposal, Role, Value};
 use crate::sim::{Event, Packet, World};
@@ -74,7 +74,7 @@ impl Interest {
 fn miscounts_votes(config: &Config) -> bool {
     config.switches.learns != Learns::Quorum
         || config.switches.counting == Counting::Messages
-        || config.is_off(Switch::Choice)
+        || config.switches.choice == Choice::Values
 }
 
 impl Reducible for Config {
@@ -124,7 +124,7 @@ impl Abstraction for State<'_> {
             }
             Event::Crash(node) => match self.world.setup().cluster().role(*node) {
                 Role::Acceptor => {
-                    self.config.is_off(Switch::KeepPromise) || self.config.is_off(Switch::KeepAcceptance)
+                    self.config.switches.promised.is_volatile() || self.config.switches.accepted.is_volatile()
                 }
                 Role::Proposer => self.may_retry(*node) && self.crash_changes_behaviour(*node),
                 _ => false,
@@ -167,8 +167,8 @@ impl Abstraction for State<'_> {
 
 impl State<'_> {
     /// Whether a node may still lose, in a crash, the state that this switch keeps on stable storage.
-    fn may_forget(&self, id: NodeId, switch: Switch) -> bool {
-        self.config.is_off(switch) && (self.spent.crashes < self.bounds.crashes || self.world.is_down(id))
+    fn may_forget(&self, id: NodeId, switch: Setting) -> bool {
+        self.config.is_changed(switch) && (self.spent.crashes < self.bounds.crashes || self.world.is_down(id))
     }
 
     /// Whether a proposer may start another ballot.
@@ -179,7 +179,7 @@ impl State<'_> {
     /// Whether a crash would enable new behaviour for a proposer.
     fn crash_changes_behaviour(&self, id: NodeId) -> bool {
         let configured = self.config.proposers.get(id.index()).and_then(|own| own.wants.as_ref());
-        self.config.is_off(Switch::KeepNumber)
+        self.config.switches.last_ballot.is_volatile()
             || proposer(self.world, id).is_some_and(|own| {
                 own.wants.as_ref() != configured
                     || self.next_round(id, 0) != self.config.next_round(id, own.last.unwrap_or(0))
@@ -193,16 +193,16 @@ impl State<'_> {
         match message {
             Message::Prepare(n) => {
                 let is_promised = self.config.is_above(*n, self.world.node(to).promised())
-                    || self.config.is_off(Switch::Repeats) && !self.is_below_promise(to, *n)
-                    || self.config.switches.promises() == Promises::Ignored
-                    || self.may_forget(to, Switch::KeepPromise);
+                    || self.config.switches.repeats == Repeats::Promised && !self.is_below_promise(to, *n)
+                    || self.config.switches.promises == Promises::Ignored
+                    || self.may_forget(to, Setting::KeepPromise);
                 is_promised && (self.interest.promises || self.is_counted(from, to, *n))
                     || self.reacts_to_rejection(from, *n)
             }
             Message::Accept(proposal) => {
                 !self.is_below_promise(to, proposal.ballot)
-                    || self.config.is_off(Switch::Promises)
-                    || self.may_forget(to, Switch::KeepPromise)
+                    || self.config.switches.promises != Promises::Kept
+                    || self.may_forget(to, Setting::KeepPromise)
                     || self.reacts_to_rejection(from, proposal.ballot)
             }
             Message::Promise(n, _) => self.is_counted(to, from, *n),
@@ -237,7 +237,7 @@ impl State<'_> {
     /// Whether a proposer may reuse a ballot, because it has lost it in a crash or may still do so.
     fn may_reuse_ballot(&self, id: NodeId, n: Ballot) -> bool {
         let last = proposer(self.world, id).and_then(|proposer| proposer.last);
-        self.may_retry(id) && (self.may_forget(id, Switch::KeepNumber) || last.unwrap_or(0) < n.round)
+        self.may_retry(id) && (self.may_forget(id, Setting::KeepNumber) || last.unwrap_or(0) < n.round)
     }
 
     /// Returns the proposer's next round after it learns of round `seen`.
@@ -268,15 +268,15 @@ impl State<'_> {
         let forgets = |switch| self.may_forget(packet.to, switch);
         match message {
             Message::Promise(..) | Message::Reject(..) => {
-                forgets(Switch::KeepNumber) || self.config.switches.counting != Counting::Senders
+                forgets(Setting::KeepNumber) || self.config.switches.counting != Counting::Senders
             }
             Message::Accepted(_) | Message::Success(_) => false,
             Message::Prepare(n) | Message::Accept(Proposal { ballot: n, .. }) => {
-                forgets(Switch::KeepPromise)
-                    || forgets(Switch::KeepAcceptance)
-                    || [Switch::Promises, Switch::Accepting, Switch::Repeats]
+                forgets(Setting::KeepPromise)
+                    || forgets(Setting::KeepAcceptance)
+                    || [Setting::Promises, Setting::Accepting, Setting::Repeats]
                         .into_iter()
-                        .any(|switch| self.config.is_off(switch))
+                        .any(|switch| self.config.is_changed(switch))
                     || self.reacts_to_rejection(packet.from, *n)
             }
         }
@@ -295,7 +295,7 @@ impl State<'_> {
         let changes_nothing = match self.config.adoption {
             // A forgotten ballot may be reused with another value.
             Adoption::Highest => {
-                self.config.numbering == Numbering::Pairs && !self.config.is_off(Switch::KeepNumber)
+                self.config.numbering == Numbering::Pairs && !self.config.switches.last_ballot.is_volatile()
             }
             Adoption::First => has_report(),
             Adoption::Own => true,
@@ -307,7 +307,7 @@ impl State<'_> {
             && (accepted.is_none() || changes_nothing)
             && self.is_counted_now(packet.to, packet.from, *n)
             && !self.world.is_down(packet.to)
-            && !self.may_forget(packet.to, Switch::KeepNumber)
+            && !self.may_forget(packet.to, Setting::KeepNumber)
             && (!self.config.eager || self.world.cuts().is_empty())
     }
 
@@ -322,7 +322,7 @@ impl State<'_> {
 
     fn acceptor(&self, id: NodeId) -> u64 {
         let node = self.world.node(id);
-        let accepted = if self.config.switches.accepting() == Accepting::KeepsHighest {
+        let accepted = if self.config.switches.accepting == Accepting::KeepsHighest {
             node.accepted().map(|accepted| (Some(accepted.ballot), &accepted.value))
         } else {
             self.report(node.accepted())
@@ -373,7 +373,7 @@ impl State<'_> {
         let (is_preparing, may_retry) = (proposer.phase == Phase::Preparing, self.may_retry(id));
         let handles_rejections =
             self.config.rejections == Rejections::Answered && proposer.phase != Phase::Idle;
-        let needs_last = is_preparing || handles_rejections || self.config.is_off(Switch::KeepNumber);
+        let needs_last = is_preparing || handles_rejections || self.config.switches.last_ballot.is_volatile();
         let last = proposer.last.filter(|_| needs_last);
         let next = may_retry.then(|| self.next_round(id, 0));
         let wants = proposer.wants.as_ref().filter(|_| is_preparing || may_retry);

@@ -12,7 +12,7 @@
 //! compares it with a search.
 
 use super::pending::{Candidate, candidates, wanted_value};
-use crate::protocol::synod::{Adoption, Config, Counting, Switch};
+use crate::protocol::synod::{Adoption, Config, Setting, SettingKind};
 use crate::protocol::{Ballot, NodeId, NodeSet, Proposal, Setup, Value};
 use crate::sim::World;
 
@@ -78,14 +78,12 @@ impl Choosable {
 /// Returns the key of a switched-off rule that this analysis relies on, if any.
 pub fn missing_rule(setup: &Setup) -> Option<&'static str> {
     let Setup::Synod(config) = setup else { return None };
-    let is_needed = |switch: &Switch| !matches!(switch, Switch::Repeats | Switch::Choice);
-    let has_faulty_adoption = matches!(config.adoption, Adoption::First | Adoption::MostFrequent);
-    let switch = || config.switches.off().find(is_needed).map(Switch::key);
-    if has_faulty_adoption {
-        Some("adoption")
-    } else {
-        switch().or((config.switches.counting != Counting::Senders).then_some("counting"))
-    }
+    let is_missing = |&rule: &Setting| match rule {
+        Setting::Adoption => matches!(config.adoption, Adoption::First | Adoption::MostFrequent),
+        Setting::Repeats | Setting::Choice | Setting::Learns => false,
+        _ => config.is_changed(rule),
+    };
+    Setting::of_kind(SettingKind::Rule).find(is_missing).map(Setting::key)
 }
 
 /// Returns the choosable values, or `None` for other protocols or if a required rule is off.

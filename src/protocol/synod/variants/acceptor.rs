@@ -1,7 +1,7 @@
 //! Acceptors that depart from Paxos.
 
 use crate::protocol::synod::acceptor::send_accepted;
-use crate::protocol::synod::{Accepting, Acceptor, Config, Message, Out, Promises, Rule, Switch};
+use crate::protocol::synod::{Accepting, Acceptor, Config, Message, Out, Promises, Repeats, Rule};
 use crate::protocol::{Ballot, NodeId, Proposal};
 
 pub fn on_message(acceptor: &mut Acceptor, config: &Config, from: NodeId, message: &Message, out: &mut Out) {
@@ -16,11 +16,11 @@ fn on_prepare(acceptor: &mut Acceptor, config: &Config, from: NodeId, n: Ballot,
     let order = |promised| config.numbering.compare(n, promised);
     let rule = match acceptor.promised {
         // Harmless while ballots are unique: repeating a promise.
-        Some(promised) if config.is_off(Switch::Repeats) && order(promised).is_eq() => {
+        Some(promised) if config.switches.repeats == Repeats::Promised && order(promised).is_eq() => {
             Rule::PromiseAgain { n }
         }
         // Bug: promising a ballot that is not higher.
-        Some(promised) if config.switches.promises() == Promises::Ignored && order(promised).is_le() => {
+        Some(promised) if config.switches.promises == Promises::Ignored && order(promised).is_le() => {
             Rule::PromiseAnyway { n, promised }
         }
         _ => return acceptor.on_prepare(config, from, n, out),
@@ -31,10 +31,10 @@ fn on_prepare(acceptor: &mut Acceptor, config: &Config, from: NodeId, n: Ballot,
 
 fn on_accept(acceptor: &mut Acceptor, config: &Config, from: NodeId, proposal: &Proposal, out: &mut Out) {
     let is_higher = |ballot: Ballot| config.is_above(ballot, Some(proposal.ballot));
-    let accepting = config.switches.accepting();
+    let accepting = config.switches.accepting;
     let rule = match acceptor.promised.filter(|&promised| is_higher(promised)) {
         // Bug: accepting below the promise.
-        Some(promised) if config.switches.promises() != Promises::Kept => {
+        Some(promised) if config.switches.promises != Promises::Kept => {
             Rule::AcceptAnyway { proposal: proposal.clone(), promised }
         }
         // Accepting without raising the promise: a bug if a lower proposal can then replace this one.
@@ -51,6 +51,6 @@ fn on_accept(acceptor: &mut Acceptor, config: &Config, from: NodeId, proposal: &
 
 /// Bug: state that is not on stable storage.
 pub fn on_crash(acceptor: &mut Acceptor, config: &Config) {
-    acceptor.promised.take_if(|_| config.is_off(Switch::KeepPromise));
-    acceptor.accepted.take_if(|_| config.is_off(Switch::KeepAcceptance));
+    acceptor.promised.take_if(|_| config.switches.promised.is_volatile());
+    acceptor.accepted.take_if(|_| config.switches.accepted.is_volatile());
 }

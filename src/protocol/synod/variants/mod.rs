@@ -1,4 +1,4 @@
-//! Departures from Paxos that a [`Switch`](super::Switch) turns on. Most are deliberate bugs; a few are harmless.
+//! Departures from Paxos that the [`Switches`](super::Switches) turn on. Most are deliberate bugs; a few are harmless.
 //!
 //! Every input passes through here. Unless a switch applies, it is forwarded to the correct rule in [`super::acceptor`]
 //! or [`super::proposer`].

@@ -1,6 +1,8 @@
 //! Proposers that depart from Paxos.
 
-use crate::protocol::synod::{Adoption, Config, Context, Counting, Message, Out, Proposer, Rule, Switch};
+use crate::protocol::synod::{
+    Adoption, Choice, Config, Context, Counting, Message, Out, Proposer, Proposes, Rule,
+};
 use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Value};
 
 pub fn on_message(proposer: &mut Proposer, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
@@ -40,7 +42,8 @@ fn credited_ballot(proposer: &Proposer, ctx: Context<'_>, n: Ballot) -> Ballot {
 
 /// Bug: counting a vote for the same value in another ballot.
 fn counts_equal_value(proposer: &Proposer, config: &Config, vote: &Proposal) -> bool {
-    config.is_off(Switch::Choice) && proposer.proposal.as_ref().is_some_and(|own| own.value == vote.value)
+    config.switches.choice == Choice::Values
+        && proposer.proposal.as_ref().is_some_and(|own| own.value == vote.value)
 }
 
 fn on_promise(
@@ -81,7 +84,8 @@ fn adopt_most_frequent(proposer: &mut Proposer, accepted: &Proposal) {
 
 /// Bug: starting phase 2 without a quorum of promises.
 pub fn may_send_accept(proposer: &Proposer, config: &Config) -> bool {
-    proposer.may_send_accept(config) || config.is_off(Switch::Waits) && proposer.phase == Phase::Preparing
+    proposer.may_send_accept(config)
+        || config.switches.proposes == Proposes::Immediately && proposer.phase == Phase::Preparing
 }
 
 pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
@@ -117,5 +121,5 @@ pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
 /// Bug: a last ballot that is not on stable storage, and so may be used again.
 pub fn on_crash(proposer: &mut Proposer, ctx: Context<'_>) {
     proposer.on_crash(ctx);
-    proposer.last.take_if(|_| ctx.config.is_off(Switch::KeepNumber));
+    proposer.last.take_if(|_| ctx.config.switches.last_ballot.is_volatile());
 }

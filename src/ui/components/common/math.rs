@@ -1,7 +1,8 @@
 //! Formulas. Only the listed elements and attributes reach the page; any other formula is shown as its source.
 
 use super::words::leaf;
-use crate::lesson::{Markup, mathml};
+use crate::lesson::prose::MathStyle;
+use crate::lesson::typeset;
 use wasm_bindgen::JsCast;
 use web_sys::{DomParser, Element, Node, SupportedType};
 use yew::Html;
@@ -44,15 +45,15 @@ const ATTRIBUTES: &[&str] = &[
 ];
 const DEPTH_MAX: usize = 40;
 
-pub fn formula(tex: &str, kind: Markup) -> Html {
-    let typeset = || {
+pub fn formula(tex: &str, style: MathStyle) -> Html {
+    let element = || {
         let document = DomParser::new()
             .ok()?
-            .parse_from_string(&mathml(tex, kind)?, SupportedType::ApplicationXml)
+            .parse_from_string(&typeset(tex, style)?, SupportedType::ApplicationXml)
             .ok()?;
         copy(&document.document_element()?.into(), 0)
     };
-    typeset().unwrap_or_else(|| leaf("code", "", format!("${tex}$")))
+    element().unwrap_or_else(|| leaf("code", "", format!("${tex}$")))
 }
 
 fn copy(node: &Node, depth: usize) -> Option<Html> {

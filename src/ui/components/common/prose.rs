@@ -1,53 +1,79 @@
 //! Renders a lesson's prose as elements. Its text is never interpreted as HTML.
 
+use super::math::formula;
 use super::words::leaf;
-use crate::lesson::{Block, Inline, Markup};
+use crate::lesson;
+use crate::lesson::prose::{Alignment, Block, Cell, Inline};
 use crate::text::{Met, node_label};
 use crate::ui::pages::glossary::marked;
 use yew::prelude::*;
 
 /// Renders blocks of prose. The first mention of each term links to the glossary, except in code.
-pub fn blocks(blocks: &[Block], met: &Met) -> Html {
+pub fn blocks(blocks: &[lesson::Block], met: &Met) -> Html {
     blocks.iter().map(|content| block(content, met)).collect()
 }
 
-pub fn block(block: &Block, met: &Met) -> Html {
+pub fn block(block: &lesson::Block, met: &Met) -> Html {
+    block_element(&block.into(), met)
+}
+
+/// Renders the content of a paragraph.
+pub fn inlines(content: &[lesson::Inline], met: &Met) -> Html {
+    content.iter().map(|inline| inline_element(&inline.into(), met)).collect()
+}
+
+fn block_element(block: &Block, met: &Met) -> Html {
+    let children = |blocks: &[Block]| blocks.iter().map(|block| block_element(block, met)).collect::<Html>();
     match block {
-        Block::Paragraph(content) => match content.first().and_then(Inline::markup) {
-            Some((Markup::Heading | Markup::Rule | Markup::Table | Markup::Footnote, _)) => {
-                inlines(content, met)
-            }
-            _ => leaf("p", "", inlines(content, met)),
-        },
+        Block::Paragraph(content) => leaf("p", "", phrase(content, met)),
+        Block::Heading(content) => leaf("h3", "subheading", phrase(content, met)),
         Block::List(start, items) => {
-            let items = items.iter().map(|item| leaf("li", "", blocks(item, met)));
+            let items = items.iter().map(|item| leaf("li", "", children(item)));
             match start {
                 Some(start) => html! { <ol start={start.to_string()}>{ for items }</ol> },
                 None => html! { <ul>{ for items }</ul> },
             }
         }
-        Block::Quote(content) => leaf("blockquote", "", blocks(content, met)),
+        Block::Quote(content) => leaf("blockquote", "", children(content)),
         Block::Code(text) => html! { <pre tabindex="0">{ text }</pre> },
+        Block::Rule => html! { <hr /> },
+        Block::Table(rows) => table(rows, met),
+        Block::Footnote(content) => leaf("p", "footnote", phrase(content, met)),
     }
 }
 
-/// Renders the content of a paragraph.
-pub fn inlines(content: &[Inline], met: &Met) -> Html {
-    content.iter().map(|content| inline(content, met)).collect()
+fn table(rows: &[Vec<Cell>], met: &Met) -> Html {
+    let cell = |name, cell: &Cell| {
+        let class = match cell.alignment {
+            Alignment::Left => "",
+            Alignment::Centre => "centred",
+            Alignment::Right => "right",
+        };
+        leaf(name, class, phrase(&cell.content, met))
+    };
+    let rows = rows.iter().enumerate().map(|(index, cells)| {
+        let name = if index == 0 { "th" } else { "td" };
+        leaf("tr", "", cells.iter().map(|it| cell(name, it)).collect::<Html>())
+    });
+    html! { <div class="prose-table" tabindex="0"><table><tbody>{ for rows }</tbody></table></div> }
 }
 
-fn inline(inline: &Inline, met: &Met) -> Html {
-    if let Some((kind, content)) = inline.markup() {
-        return markup(kind, content, met);
-    }
+fn phrase(content: &[Inline], met: &Met) -> Html {
+    content.iter().map(|inline| inline_element(inline, met)).collect()
+}
+
+fn inline_element(inline: &Inline, met: &Met) -> Html {
     match inline {
         Inline::Text(text) => marked(text, met),
-        Inline::Emphasis(content) => leaf("em", "", inlines(content, met)),
-        Inline::Strong(content) => leaf("strong", "", inlines(content, met)),
+        Inline::Emphasis(content) => leaf("em", "", phrase(content, met)),
+        Inline::Strong(content) => leaf("strong", "", phrase(content, met)),
         Inline::Code(text) => leaf("code", "", code_label(text)),
         Inline::Link { to, text } => {
-            html! { <a href={to.clone()} rel="noopener noreferrer">{ inlines(text, &Met::all()) }</a> }
+            html! { <a href={to.clone()} rel="noopener noreferrer">{ phrase(text, &Met::all()) }</a> }
         }
+        Inline::Math(tex, style) => formula(tex, *style),
+        Inline::Break => html! { <br /> },
+        Inline::FootnoteMark(number) => leaf("sup", "", number.to_string()),
     }
 }
 
@@ -55,38 +81,4 @@ fn inline(inline: &Inline, met: &Met) -> Html {
 fn code_label(text: &str) -> String {
     let is_name = text.len() == 2 && text.starts_with(|c: char| c.is_ascii_uppercase());
     if is_name { node_label(text) } else { text.to_owned() }
-}
-
-fn markup(kind: Markup, content: &[Inline], met: &Met) -> Html {
-    let element = |name, class| leaf(name, class, inlines(content, met));
-    match kind {
-        Markup::Math | Markup::DisplayMath => {
-            crate::ui::components::common::math::formula(&Inline::plain(content), kind)
-        }
-        Markup::Heading => element("h3", "subheading"),
-        Markup::Rule => html! { <hr /> },
-        Markup::Break => html! { <br /> },
-        Markup::Footnote => element("p", "footnote"),
-        Markup::FootnoteMark => element("sup", ""),
-        Markup::Table => {
-            html! { <div class="prose-table" tabindex="0"><table>{ element("tbody", "") }</table></div> }
-        }
-        Markup::HeaderRow => {
-            let cells = content
-                .iter()
-                .filter_map(Inline::markup)
-                .map(|(cell, text)| leaf("th", alignment(cell), inlines(text, met)));
-            leaf("tr", "", cells.collect::<Html>())
-        }
-        Markup::Row => element("tr", ""),
-        Markup::Cell | Markup::CentredCell | Markup::RightCell => element("td", alignment(kind)),
-    }
-}
-
-fn alignment(cell: Markup) -> &'static str {
-    match cell {
-        Markup::CentredCell => "centred",
-        Markup::RightCell => "right",
-        _ => "",
-    }
 }

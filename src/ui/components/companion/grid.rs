@@ -5,7 +5,7 @@ use crate::scene::{self, CellState, Emphasis, GridCell, GridKind, GridRow, GridW
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
 use crate::ui::components::stage::card::{dots, value_pill};
-use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};
+use crate::ui::store::{OpenRunProps, send, slot_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -13,11 +13,11 @@ use yew::prelude::*;
 const ROOMY_ROWS_MAX: usize = 6;
 
 #[component]
-pub fn GridView(StateProps { state }: &StateProps) -> Html {
+pub fn GridView(OpenRunProps { run }: &OpenRunProps) -> Html {
     // A selection lasts as long as the run, and a page until the next step.
     let selected = use_state(|| None);
     let page = use_state(|| None);
-    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    let (session, view) = (run.session(), run.view());
     let (run, cursor) = (Rc::as_ptr(view.world.setup()), session.history.cursor());
     let window = GridWindow {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),

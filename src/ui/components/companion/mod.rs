@@ -17,7 +17,7 @@ use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};
 use crate::text::{Arg, say};
 use crate::ui::platform::dom;
-use crate::ui::store::{Dispatch, StateProps, send, target_attribute, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, OpenRun, StateProps, send, target_attribute, use_dispatch, use_language};
 use grid::GridView;
 use neighbour::NeighbourRung;
 use paired::pair;
@@ -50,8 +50,8 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
                     { icon(if time.is_open { "down" } else { "up" }) }
                 </button>
             </header>
-            if time.is_open && state.shows_grid() {
-                <GridView state={state.clone()} />
+            if let Some(run) = OpenRun::of(state).filter(|_| time.is_open && state.shows_grid()) {
+                <GridView {run} />
             } else if time.is_open {
                 { page(dispatch, session, &time, state) }
             }

@@ -8,18 +8,18 @@ use crate::scene::{self, Knowledge, MessagePanel, Target, View};
 use crate::sim::Event;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing, unknown};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, unknown};
 use crate::ui::pages::glossary::marked;
-use crate::ui::store::{Dispatch, StateProps, send, target_attribute, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, OpenRunProps, send, target_attribute, use_dispatch, use_language};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The Inspector region: the selected node or message, and the last step. Anything unknown to the inspected node is
 /// greyed out.
 #[component]
-pub fn Inspector(StateProps { state }: &StateProps) -> Html {
+pub fn Inspector(OpenRunProps { run }: &OpenRunProps) -> Html {
     let dispatch = &use_dispatch();
-    let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
+    let (session, view) = (run.session(), &run.view());
     let knowledge = session.knowledge();
     let known = knowledge.as_ref();
     let step = scene::step_panel(view);

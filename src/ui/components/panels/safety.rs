@@ -4,16 +4,16 @@ use crate::app::LayoutChange;
 use crate::scene::{self, Safety};
 use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::pages::glossary::marked;
-use crate::ui::store::{StateProps, send, use_dispatch};
+use crate::ui::store::{OpenRun, OpenRunProps, send, use_dispatch};
 use yew::prelude::*;
 
 /// The Safety region, with the run's costs if the protocol counts them. It is greyed out while a node's knowledge is
 /// shown, because no single node can evaluate the properties.
 #[component]
-pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
-    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+pub fn SafetyPanel(OpenRunProps { run }: &OpenRunProps) -> Html {
+    let (session, view) = (run.session(), run.view());
     let (safety, costs, shows_knowledge) =
         (&scene::safety(&view), &scene::costs(&view), session.knower.is_some());
     let met = Met::default();
@@ -78,12 +78,19 @@ pub fn SafetyPanel(StateProps { state }: &StateProps) -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub struct SafetyBadgeProps {
+    pub run: OpenRun,
+    /// Whether all properties are listed.
+    pub is_open: bool,
+}
+
 /// A single verdict for all properties. It lists the violated ones automatically, and all of them on a click.
 #[component]
-pub fn SafetyBadge(StateProps { state }: &StateProps) -> Html {
+pub fn SafetyBadge(SafetyBadgeProps { run, is_open }: &SafetyBadgeProps) -> Html {
     let dispatch = use_dispatch();
-    let Some(view) = state.view() else { return nothing() };
-    let (safety, is_open) = (scene::safety(&view), state.layout().is_safety_open);
+    let view = run.view();
+    let (safety, is_open) = (scene::safety(&view), *is_open);
     let violated: Vec<_> = safety.properties.iter().filter(|row| !row.holds).collect();
     let (verdict, icon_name) = match violated[..] {
         _ if view.is_secret => ("badge-secret", "help"),
@@ -100,7 +107,7 @@ pub fn SafetyBadge(StateProps { state }: &StateProps) -> Html {
                 }
             </button>
             if is_open {
-                <SafetyPanel state={state.clone()} />
+                <SafetyPanel run={run.clone()} />
             } else {
                 for row in violated {
                     <p><b>{ &row.label }</b><span class="reason">{ &row.reason }</span></p>

@@ -3,7 +3,7 @@
 use crate::app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of};
 use crate::check::{QuorumPair, quorum_pairs};
 use crate::protocol::Setup;
-use crate::protocol::synod::{Config, Setting};
+use crate::protocol::synod::{Config, Setting, SettingKind};
 use crate::text::{Arg, say};
 use crate::ui::components::common::words::{flag, leaf, localized};
 use crate::ui::platform::dom;
@@ -82,10 +82,10 @@ fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
             { number("role-learners", apart.get("learners"), 0..=Config::LEARNERS_MAX, &set("learners")) }
             { for (0..apart.proposers.len()).map(|index| proposer(draft, apart, index)) }
             <p class="actions"><a class="button line small" href={format!("#/sandbox?{SERVERS}")}>{ localized("start-servers") }</a></p>
-            for (name, options) in CHOICES {
-                { choice(name, apart.get(name), &options, set(name)) }
+            for setting in CHOICES {
+                { choice(setting.key(), apart.get(setting.key()), setting.options(), set(setting.key())) }
             }
-            { rules(["adoption"].into_iter().chain(Setting::rules().map(Setting::key)).map(rule_of)) }
+            { rules(Setting::of_kind(SettingKind::Rule).map(Setting::key).map(rule_of)) }
             <label class="field">{ localized("cluster-promise-quorum") }{ text(apart.get("promise"), &say("cluster-majority", &[]), set("promise")) }</label>
             <label class="field">{ localized("cluster-accept-quorum") }{ text(apart.get("accept"), &say("cluster-majority", &[]), set("accept")) }</label>
             { quorum_chart(draft, apart) }
@@ -234,14 +234,9 @@ fn change<T: Clone + 'static>(
     Callback::from(move |value: String| draft.emit(to(&now, value)))
 }
 
-/// The settings with a fixed set of values.
-const CHOICES: [(&str, [&str; 2]); 5] = [
-    ("numbers", ["pairs", "plain"]),
-    ("notation", ["pairs", "round.server"]),
-    ("rejections", ["silent", "answered"]),
-    ("learning", ["direct", "proposer"]),
-    ("eager", ["no", "yes"]),
-];
+/// The settings that the form shows above the rules.
+const CHOICES: [Setting; 5] =
+    [Setting::Numbers, Setting::Notation, Setting::Rejections, Setting::Learning, Setting::Eager];
 
 fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, index: usize) -> Html {
     let name = char::from(b'A' + u8::try_from(index).unwrap_or(0)).to_string();

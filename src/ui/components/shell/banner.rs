@@ -1,24 +1,46 @@
 //! The page header: brand, current location and navigation.
 
 use crate::app::{
-    CheckAction, DialogKind, LayoutChange, LocaleSource, PreferenceChange, PresentationAction, Request,
-    ViewChange, first_sandbox,
+    AppState, CheckAction, DialogKind, Layout, LayoutChange, LocaleSource, PreferenceChange,
+    PresentationAction, Request, Theme, ViewChange, first_sandbox,
 };
 use crate::share::{Route, write_route};
 use crate::text::{languages, say, spoken};
 use crate::ui::components::common::icons::{icon, logo};
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
-use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use crate::ui::titles::{page_key, trail};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+#[derive(PartialEq, Properties)]
+pub struct BannerProps {
+    trail: Vec<String>,
+    page: &'static str,
+    theme: Theme,
+    layout: Layout,
+    is_checker_open: bool,
+}
+
+impl BannerProps {
+    pub fn of(state: &AppState) -> Self {
+        BannerProps {
+            trail: trail(state),
+            page: page_key(state),
+            theme: state.progress.theme,
+            layout: state.layout(),
+            is_checker_open: state.checker.is_open,
+        }
+    }
+}
+
 /// The page header, with the breadcrumb trail, navigation and theme switch.
 #[component]
-pub fn Banner(StateProps { state }: &StateProps) -> Html {
+pub fn Banner(props: &BannerProps) -> Html {
+    use_language();
     let dispatch = &use_dispatch();
-    let (trail, page, theme, layout) = (trail(state), page_key(state), state.progress.theme, state.layout());
+    let &BannerProps { ref trail, page, theme, layout, is_checker_open } = props;
     let toggle = |label, is_on, change: LayoutChange| {
         html! {
             <button type="button" class="tab" aria-pressed={flag(is_on)} onclick={send(dispatch, change)}>{ localized(label) }</button>
@@ -52,7 +74,7 @@ pub fn Banner(StateProps { state }: &StateProps) -> Html {
                 <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
                     onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
                 if page == "sandbox" && !layout.preferences.details {
-                    { toggle("nav-setup", layout.is_setup_open && !state.checker.is_open, LayoutChange::ToggleSetup) }
+                    { toggle("nav-setup", layout.is_setup_open && !is_checker_open, LayoutChange::ToggleSetup) }
                 }
                 if has_run {
                     { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) }

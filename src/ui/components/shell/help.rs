@@ -1,21 +1,39 @@
 //! The help dialog: keyboard shortcuts and a legend for the stage.
 
 use super::offline::about;
-use crate::app::{PreferenceChange, ViewChange, commands};
+use crate::app::{PreferenceChange, Progress, Session, ViewChange, commands};
+use crate::protocol::MessageKind;
 use crate::share::{Route, write_route};
 use crate::text::{Terms, in_english, say};
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::words::{button, leaf, localized};
-use crate::ui::store::{StateProps, send, use_dispatch};
+use crate::ui::store::{send, use_dispatch, use_language};
 use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct HelpProps {
+    /// The kinds of message in the open run.
+    kinds: Vec<MessageKind>,
+    terms: Terms,
+    has_single_keys: bool,
+}
+
+impl HelpProps {
+    pub fn of(session: Option<&Session>, progress: &Progress) -> Self {
+        HelpProps {
+            kinds: session
+                .map(|session| session.history.world().setup().cluster().kinds())
+                .unwrap_or_default(),
+            terms: session.map_or(Terms::Standard, |session| session.terms),
+            has_single_keys: !progress.lacks_letters,
+        }
+    }
+}
 
 /// The help dialog.
 #[component]
-pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
-    let session = state.session();
-    let kinds = session.map(|session| session.history.world().setup().cluster().kinds());
-    let terms = session.map_or(Terms::Standard, |session| session.terms);
-    let (has_single_keys, kinds) = (!state.progress.lacks_letters, kinds.unwrap_or_default());
+pub fn HelpDialog(HelpProps { kinds, terms, has_single_keys }: &HelpProps) -> Html {
+    use_language();
     let dispatch = use_dispatch();
     let dialog = use_modal();
     let body = html! {
@@ -23,7 +41,7 @@ pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
                 <section>
                     { leaf("h3", "", localized("help-keys")) }
                     <label class="letters">
-                        <input type="checkbox" checked={has_single_keys} onchange={send(&dispatch, PreferenceChange::ToggleShortcuts)} />
+                        <input type="checkbox" checked={*has_single_keys} onchange={send(&dispatch, PreferenceChange::ToggleShortcuts)} />
                         { localized("help-letters") }
                     </label>
                     <dl class="keys">
@@ -38,7 +56,7 @@ pub fn HelpDialog(StateProps { state }: &StateProps) -> Html {
                         { leaf("h3", "", localized("help-messages")) }
                     }
                     <ul class="legend">
-                        for kind in &kinds {
+                        for kind in kinds {
                             <li>
                                 <span class="swatch" data-kind={kind.key()} aria-hidden="true"></span>
                                 { leaf("b", "", terms.kind(*kind)) }

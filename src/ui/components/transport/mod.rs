@@ -3,13 +3,15 @@
 pub mod run_to;
 
 use super::common::icons::icon;
-use super::common::words::{button, icon_button, localized, localized_attr, nothing};
+use super::common::words::{button, icon_button, localized, localized_attr};
 use crate::app::{AppState, Goal, Jump, LayoutChange, Page, Playback, Quiz, Request, Session, is_enabled};
 use crate::picture::{decimal, number};
+use crate::protocol::Setup;
 use crate::scene::{self, Tick, Timeline};
-use crate::text::{Arg, say};
-use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use crate::text::{Arg, Terms, say};
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use run_to::run_to_menu;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -25,26 +27,57 @@ fn timeline(state: &AppState, session: &Session) -> Timeline {
     }
 }
 
+#[derive(PartialEq, Properties)]
+#[expect(clippy::struct_excessive_bools, reason = "each belongs to a different button")]
+pub struct TransportProps {
+    timeline: Timeline,
+    setup: Rc<Setup>,
+    terms: Terms,
+    is_playing: bool,
+    speed: i8,
+    by_round: bool,
+    can_undo: bool,
+    can_redo: bool,
+    /// The description of the next step.
+    next: String,
+}
+
+impl TransportProps {
+    pub fn of(state: &AppState) -> Option<Self> {
+        let session = state.session()?;
+        Some(TransportProps {
+            timeline: timeline(state, session),
+            setup: Rc::clone(session.history.world().setup()),
+            terms: session.terms,
+            is_playing: session.is_playing,
+            speed: state.speed,
+            by_round: state.layout().preferences.by_round,
+            can_undo: is_enabled(state, "undo"),
+            can_redo: is_enabled(state, "redo"),
+            next: state.next_words(),
+        })
+    }
+}
+
 /// The playback toolbar.
 #[component]
-pub fn Transport(StateProps { state }: &StateProps) -> Html {
+pub fn Transport(props: &TransportProps) -> Html {
+    use_language();
     let dispatch = &use_dispatch();
-    let Some(session) = state.session() else { return nothing() };
-    let timeline = timeline(state, session);
-    let step_size = if state.layout().preferences.by_round { "by-round" } else { "by-message" };
+    let step_size = if props.by_round { "by-round" } else { "by-message" };
     html! {
         <footer>
             <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
-                { buttons(dispatch, session, state.speed) }
+                { buttons(dispatch, props) }
                 <input type="checkbox" class="more" aria-label={localized_attr("transport-more")} title={localized_attr("transport-more")} />
-                { scrubber(dispatch, &timeline) }
+                { scrubber(dispatch, &props.timeline) }
                 <div class="next">
-                    { icon_button(localized_attr("command-undo"), "↶".into(), !is_enabled(state, "undo"), send(dispatch, Playback::Undo)) }
-                    { icon_button(localized_attr("command-redo"), "↷".into(), !is_enabled(state, "redo"), send(dispatch, Playback::Redo)) }
+                    { icon_button(localized_attr("command-undo"), "↶".into(), !props.can_undo, send(dispatch, Playback::Undo)) }
+                    { icon_button(localized_attr("command-redo"), "↷".into(), !props.can_redo, send(dispatch, Playback::Redo)) }
                     { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
                     { button("line step-size", localized(step_size), send(dispatch, LayoutChange::ToggleStepSize)) }
                     <button type="button" class="next-step" onclick={send(dispatch, Playback::Step)}>
-                        <span class="quiet">{ localized("next-label") }</span>{ " " }<b>{ state.next_words() }</b><kbd aria-hidden="true">{ "→" }</kbd>
+                        <span class="quiet">{ localized("next-label") }</span>{ " " }<b>{ &props.next }</b><kbd aria-hidden="true">{ "→" }</kbd>
                     </button>
                 </div>
             </div>
@@ -52,12 +85,12 @@ pub fn Transport(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-fn buttons(dispatch: &Dispatch, session: &Session, speed: i8) -> Html {
+fn buttons(dispatch: &Dispatch, props: &TransportProps) -> Html {
     let button = |name: &'static str, id: &'static str, action: Request| {
         icon_button(localized_attr(&format!("command-{id}")), icon(name), false, send(dispatch, action))
     };
     let (play_icon, play_label) =
-        if session.is_playing { ("pause", "transport-pause") } else { ("play", "command-play") };
+        if props.is_playing { ("pause", "transport-pause") } else { ("play", "command-play") };
     html! {
         <div class="buttons">
             { button("first", "first", Jump::First.into()) }
@@ -67,10 +100,10 @@ fn buttons(dispatch: &Dispatch, session: &Session, speed: i8) -> Html {
             { button("step", "step", Playback::Step.into()) }
             { button("last", "last", Jump::Last.into()) }
             { button("decide", "decide", Playback::RunTo(Goal::Decision).into()) }
-            { run_to_menu(dispatch, session.history.world().setup(), session.terms) }
+            { run_to_menu(dispatch, &props.setup, props.terms) }
             <span class="speed" role="group" aria-label={localized_attr("speed-label")}>
                 <button type="button" class="icon" aria-label={localized_attr("command-slower")} onclick={send(dispatch, Playback::Slower)}>{ "−" }</button>
-                <output>{ speed_label(speed) }</output>
+                <output>{ speed_label(props.speed) }</output>
                 <button type="button" class="icon" aria-label={localized_attr("command-faster")} onclick={send(dispatch, Playback::Faster)}>{ "+" }</button>
             </span>
         </div>

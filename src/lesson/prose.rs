@@ -1,0 +1,60 @@
+//! The document tree of a lesson's prose, which the parser builds and the page renders.
+//!
+//! The fields of [`Lesson`](super::Lesson) hold it in the released form, [`super::Block`]. `markup.rs` converts both ways.
+
+/// A block of prose.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Block {
+    Paragraph(Vec<Inline>),
+    /// A heading that does not start a section.
+    Heading(Vec<Inline>),
+    /// A list, with its first number if it is ordered.
+    List(Option<u64>, Vec<Vec<Block>>),
+    Quote(Vec<Block>),
+    Code(String),
+    /// A thematic break.
+    Rule,
+    /// A table. The first row is its header.
+    Table(Vec<Vec<Cell>>),
+    /// The mark and text of a footnote, after the block that refers to it.
+    Footnote(Vec<Inline>),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Cell {
+    pub alignment: Alignment,
+    pub content: Vec<Inline>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Alignment {
+    Left,
+    Centre,
+    Right,
+}
+
+/// An inline element.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Inline {
+    Text(String),
+    Emphasis(Vec<Inline>),
+    Strong(Vec<Inline>),
+    Code(String),
+    Link {
+        to: String,
+        text: Vec<Inline>,
+    },
+    /// A formula in TeX.
+    Math(String, MathStyle),
+    /// A hard line break.
+    Break,
+    /// The number of a footnote.
+    FootnoteMark(usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MathStyle {
+    Inline,
+    /// On a line of its own.
+    Display,
+}
