@@ -50,6 +50,13 @@ pub const CHROMIUM: Package = Package {
 
 pub const CHROMEDRIVER: Package = Package { name: "chromedriver", programs: &["chromedriver"], ..CHROMIUM };
 
+/// Chromium without its user interface. The browser tests take a third less time in it.
+pub const HEADLESS_SHELL: Package = Package {
+    programs: &["chromium-headless-shell", "chrome-headless-shell"],
+    debian: "chromium-headless-shell chromium chromium-driver",
+    ..CHROMIUM
+};
+
 pub const FIREFOX: Package = Package {
     name: "Firefox",
     programs: &["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"],

@@ -137,16 +137,18 @@ type Listener = Rc<dyn Fn(&Event)>;
 /// Escape hides the definition.
 fn listen(show: &Show) -> Vec<EventListener> {
     let element = |event: &Event| event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let is_touch = Rc::new(std::cell::Cell::new(false));
     let hover = {
-        let show = Rc::clone(show);
+        let (show, is_touch) = (Rc::clone(show), Rc::clone(&is_touch));
         move |event: &Event| {
-            let Some(at) = element(event) else { return };
+            // On a laptop with a touch screen, the resting mouse gets a `mouseover` whenever the layout changes.
+            let is_resting_mouse = is_touch.get() && event.type_() == "mouseover";
+            let Some(at) = element(event).filter(|_| !is_resting_mouse) else { return };
             if at.closest(".term-note").ok().flatten().is_none() {
                 show(at.closest(".term").ok().flatten());
             }
         }
     };
-    let is_touch = Rc::new(std::cell::Cell::new(false));
     let touch = {
         let is_touch = Rc::clone(&is_touch);
         move |event: &Event| {
@@ -173,11 +175,13 @@ fn listen(show: &Show) -> Vec<EventListener> {
     let on = |kind: &'static str, act: Listener| {
         EventListener::new_with_options(&window, kind, options, move |event| act(event))
     };
-    let (hover, leave): (Listener, Listener) = (Rc::new(hover), Rc::new(leave));
+    let [hover, touch, leave]: [Listener; 3] = [Rc::new(hover), Rc::new(touch), Rc::new(leave)];
     vec![
         on("mouseover", Rc::clone(&hover)),
-        on("focusin", hover),
-        on("pointerdown", Rc::new(touch)),
+        on("focusin", Rc::clone(&hover)),
+        on("pointermove", Rc::clone(&touch)),
+        on("pointerdown", touch),
+        on("pointerup", hover),
         on("click", Rc::new(tap)),
         on("keydown", Rc::clone(&leave)),
         on("scroll", leave),

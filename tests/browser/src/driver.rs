@@ -57,11 +57,16 @@ impl Browser {
                 // Chromium refuses to use its sandbox as root.
                 let is_root = Command::new("id").arg("-u").output().is_ok_and(|id| id.stdout == b"0\n");
                 arguments.extend(is_root.then_some("--no-sandbox"));
-                json!({
+                let mut capabilities = json!({
                     "timeouts": timeouts,
                     "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
                     "goog:chromeOptions": { "args": arguments },
-                })
+                });
+                if let Some(shell) = env::var_os("PAXOSCOPE_HEADLESS_SHELL") {
+                    capabilities["browserName"] = "chrome-headless-shell".into();
+                    capabilities["goog:chromeOptions"]["binary"] = shell.to_string_lossy().into();
+                }
+                capabilities
             }
             Self::Firefox => {
                 let mut options = json!({

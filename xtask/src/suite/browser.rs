@@ -3,7 +3,7 @@
 use super::Suite;
 use super::stages::tests;
 use crate::browsers::{self, Browser};
-use crate::page;
+use crate::{page, system};
 use anyhow::Result;
 use std::process::Command;
 
@@ -87,6 +87,10 @@ fn run(suite: &mut Suite, browser: Browser, selection: &[&str]) -> Result<()> {
     }
     if suite.options.full {
         command.env("PAXOSCOPE_SWEEP", "1");
+    } else if matches!(browser, Browser::Chromium)
+        && let Ok(shell) = system::HEADLESS_SHELL.require()
+    {
+        command.env("PAXOSCOPE_HEADLESS_SHELL", shell);
     }
     suite.count(command.args(filter))
 }

@@ -5,7 +5,7 @@ use paxoscope_browser::Pointer;
 
 use crate::support::{PHONE, Visit, visit};
 
-const NOTE: &str = "document.querySelector('.term-note')?.textContent ?? ''";
+const NOTE: &str = "(document.querySelector('.term-note')?.textContent ?? '')";
 
 async fn term(page: &Visit, region: &str, key: &str) -> Result<fantoccini::elements::Element> {
     page.wait_for(&format!("[aria-label='{region}'] .term[data-term={key}]")).await
