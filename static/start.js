@@ -25,17 +25,6 @@ const show = (state) => {
 // An embedded page has no banner. Once the module has started, the banner is not ours to remove.
 if (new URLSearchParams(location.search).has("embed") && !document.querySelector("main")) document.querySelector(".banner")?.remove();
 
-// The diagram sets out one picture after the stage (`src/ui/hooks/deferred.rs`). From the next one on it is exactly as far.
-addEventListener("transitionrun", async ({ target }) => {
-  if (!target.matches(".now")) return;
-  const moving = document.getAnimations();
-  const of = (place) => moving.filter(({ effect }) => effect.target.closest(place));
-  // A pending animation has no start time yet.
-  await Promise.allSettled(of(".canvas").map(({ ready }) => ready));
-  const from = Math.max(...of(".canvas").map(({ startTime }) => startTime));
-  if (from > 0) for (const late of of(".time-plot")) late.startTime = from - late.effect.getTiming().delay;
-});
-
 // Two hundred who open a link in one hall share one network, and most of them never come back: a first visit fetches what it shows.
 const isBack = () => {
   try {

@@ -83,6 +83,7 @@ static COMMANDS: &[Command] = &[
     command("drop-round", &["Shift+x"], "Shift X", has_run, |target, _| {
         Simulation::Round(Fate::Drop, target).into()
     }),
+    command("finish", &["Shift+End"], "Shift End", has_run, |_, _| Simulation::Finish(None).into()),
     command("step-size", &["m"], "M", has_run, |_, _| LayoutChange::ToggleStepSize.into()),
     command("deliver", &["d"], "D", has_run, |target, _| Simulation::Act(Verb::Deliver, target).into()),
     command("drop", &["x"], "X", has_run, |target, _| Simulation::Act(Verb::Drop, target).into()),
@@ -108,6 +109,7 @@ static COMMANDS: &[Command] = &[
     command("view", &["v"], "V", shows_presentation, |_, _| {
         Request::Presentation(PresentationAction::NextView)
     }),
+    command("costs", &["y"], "Y", shows_presentation, |_, _| LayoutChange::ToggleCosts.into()),
     command("blank", &["b", "."], "B  .", shows_presentation, |_, _| {
         Request::Presentation(PresentationAction::Blank)
     }),

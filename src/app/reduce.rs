@@ -6,6 +6,12 @@ impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
         let request = request.into();
+        let (origin, takes_steps) = (self.standing(), request.takes_steps());
+        self.route_request(request);
+        self.record_advance(origin, takes_steps);
+    }
+
+    fn route_request(&mut self, request: Request) {
         // A storage failure persists but is reported only once, so it stays until the user closes it.
         if request.dismisses_error() && self.problem != Some(Problem::NotKept) {
             self.problem = None;

@@ -127,6 +127,8 @@ pub enum Simulation {
     Messages(Fate, Vec<MsgId>),
     /// Deliver or drop the round of this message, defaulting to the selected or newest message.
     Round(Fate, Option<Target>),
+    /// Apply this event, if any, and then finish the work in progress without faults, as a single undo step.
+    Finish(Option<Event>),
     /// Start a new run with this cluster.
     Rebuild(Setup),
     /// Replay the schedule on an adjacent rung.

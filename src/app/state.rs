@@ -3,6 +3,7 @@
 //! Navigation preserves work: a page that the user leaves stays in [`AppState::kept`] with all its branches, and a new
 //! sandbox run keeps the previous one for undo.
 
+use super::playback::advance::Advance;
 use super::{
     Author, Checker, Course, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PresentationState,
     Problem, Progress, RequestQueue, Saved, Section, Session, TimeView,
@@ -77,6 +78,8 @@ pub(super) struct Extension {
     pub layout: Layout,
     /// The line of the error in the lesson editor, from 1.
     pub draft_error_line: Option<usize>,
+    /// The steps that the last gesture took.
+    pub advance: Option<Advance>,
 }
 
 /// A page of the application.
@@ -335,12 +338,9 @@ impl AppState {
         self.page.route()
     }
 
-    /// The duration of a playback step, in milliseconds.
+    /// The duration of 0.8 s at the current speed, in milliseconds. Playback uses [`AppState::dwell_ms`].
     pub fn step_ms(&self) -> u32 {
-        let factor = 2_f64.powi(i32::from(-self.speed));
-        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "between 12 and 6,400")]
-        let ms = (800.0 * factor) as u32;
-        ms
+        self.at_speed(800)
     }
 
     /// Builds the page for a route.

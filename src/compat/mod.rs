@@ -3,10 +3,12 @@
 
 pub mod action;
 pub mod app;
+pub mod captions;
 pub mod intent;
 pub mod lesson;
 pub mod quiz;
 pub mod renamed;
+pub mod stage;
 pub mod switch;
 pub mod text;
 

@@ -23,8 +23,8 @@ pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
 use crate::scene::{
-    Anchor, Drawing, GridWindow, Ink, Lanes, Part, Point, Shape, Size, Stretch, View, diagram, figure, grid,
-    safety, stage, stage_sketch,
+    Anchor, Drawing, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size, StageLayout, StepGroup,
+    Stretch, View, diagram, figure, grid, safety,
 };
 use crate::sim::History;
 use crate::text::{Arg, Terms, say};
@@ -80,6 +80,9 @@ pub enum Form {
 /// The size of an exported stage, in CSS pixels. It matches a slide.
 pub const STAGE_SIZE: Size = Size { width: 960.0, height: 540.0 };
 
+/// The space for the summary below an exported stage.
+const SUMMARY_HEIGHT: f32 = 36.0;
+
 /// Renders a picture in the requested format.
 pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
     let Subject { terms, lanes, .. } = subject;
@@ -102,7 +105,11 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         (Motif::Stage(at), _) => {
             history.seek(at);
             let view = View { hidden: lanes.hidden(), ..View::of(&history, terms) };
-            with_summary(stage_sketch(&stage(&view, STAGE_SIZE)), &view)
+            let size = Size { height: STAGE_SIZE.height - SUMMARY_HEIGHT, ..STAGE_SIZE };
+            with_summary(
+                StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Screen).sketch(),
+                &view,
+            )
         }
         (Motif::Diagram(stretch), _) => figure(&whole(stretch)),
     };
@@ -133,10 +140,11 @@ fn render(drawing: &Drawing, wanted: Wanted, title: &str) -> String {
     }
 }
 
-/// Adds a summary of the leaders and chosen values above the stage, like the one in the page's corner.
+/// Adds a summary of the leaders and chosen values below the stage.
 fn with_summary(mut drawing: Drawing, view: &View<'_>) -> Drawing {
     let safety = safety(view);
-    let at = Point { x: drawing.size.width / 2.0, y: 24.0 * drawing.unit };
+    drawing.size.height += SUMMARY_HEIGHT;
+    let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height - 12.0 };
     let shown = [safety.leaders_words.unwrap_or_default(), safety.chosen_words];
     let shown: Vec<String> = shown.into_iter().filter(|text| !text.is_empty()).collect();
     let summary = Shape::Text(at, Anchor::Middle, shown.join(" · "));

@@ -10,6 +10,10 @@ pub trait ProtocolMessage {
     fn kind(&self) -> MessageKind;
     /// The payload.
     fn content(&self) -> Content<'_>;
+    /// The log slot that the message concerns, if its content omits it.
+    fn implied_slot(&self) -> Option<u32> {
+        None
+    }
 }
 
 /// The payload of a message.
@@ -91,6 +95,11 @@ impl Message {
             Content::Answered(_, slot) | Content::Slot(slot) => Some(slot),
             _ => None,
         }
+    }
+
+    /// The log slot that the message concerns, even if the deck's notation omits it.
+    pub(crate) fn slot(&self) -> Option<u32> {
+        self.index().or_else(|| self.inner().implied_slot())
     }
 
     /// The request that the message refers to, if any.

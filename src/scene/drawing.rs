@@ -125,9 +125,9 @@ pub enum Ink {
     BandText,
     /// The step axis.
     Scale,
-    /// A card's frame, in its owner's colour for a proposer.
+    /// An outline or line in the colour of a ballot's owner: a card's frame, a reply's token or a message's arrow.
     Card(Option<usize>),
-    /// The card of a crashed node.
+    /// The card of a crashed node, or the token of a held or lost message.
     CardDown,
     /// The bar on a card, in the colour of the ballot that the node has promised.
     Bar(usize),
@@ -143,11 +143,11 @@ pub enum Ink {
     Active,
     /// The outline and check mark of a card whose node helped choose a value.
     Approval,
-    /// The "down" label on a crashed node's card.
+    /// A refusal or a violation, in red.
     DownText,
-    /// The disc behind a proposer's name, in its colour.
+    /// A shape filled with the colour of a ballot's owner, such as a request's token.
     Badge(usize),
-    /// A proposer's name on its disc.
+    /// The text on a badge.
     BadgeText,
     /// A dot that counts a reply, in the colour of the node that collects the replies.
     Dot {

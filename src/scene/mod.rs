@@ -1,19 +1,22 @@
 //! The view model: the layout, labels and narration of a moment, as plain data. `ui/` only renders it.
 
+mod choices;
 mod controls;
 mod diagram;
 mod drawing;
 mod illustration;
+mod motion;
 mod narration;
 mod panels;
 pub(crate) mod protocols;
-mod stage;
+pub(crate) mod stage;
+mod summary;
 mod tables;
 
-pub use controls::offers::{Marks, Offer, Target, Verb, next_action, offers, step_offers};
+pub use controls::offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
 pub(crate) use controls::rounds::round_with;
-pub use controls::rounds::{Round, rounds};
+pub use controls::rounds::{Round, has_routine_steps, rounds};
 pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
 pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,
@@ -21,6 +24,8 @@ pub use diagram::{
 };
 pub use drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
 pub use illustration::{Illustration, failures, majorities, roles};
+pub use motion::group::StepGroup;
+pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
@@ -37,14 +42,19 @@ pub use protocols::pmmc::election_chart::{ELECTION_BOUNDS, ELECTION_COUNTS, elec
 pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
 pub use protocols::synod::reach::{ReachView, reach_view};
 pub use protocols::synod::specification::{SpecLine, SpecSheet, spec_sheet};
-pub use stage::captions::Caption;
+pub use stage::arrange::Medium;
 pub use stage::card::{Card, Dots, Line, ValuePill};
+pub use stage::label::{Label, LabelRow};
+pub use stage::node::{Effect, NodeLayout};
 pub use stage::partitions::Region;
 pub use stage::place::{Point, Rect, bounded};
 pub use stage::popover::beside;
-pub use stage::refusals::last_refusal;
-pub use stage::sketch::stage_sketch;
-pub use stage::{Arrow, Column, Pill, PillState, PlacedCard, Size, Stage, Wire, stage};
+pub use stage::refusals::{RefusalTag, Severity};
+pub use stage::reports::ReportLine;
+pub use stage::route::Route;
+pub use stage::tokens::{Token, TokenState};
+pub use stage::{Column, Size, StageLayout, Wire};
+pub use summary::summary;
 pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
 pub use tables::journal::{JournalRow, journal};
 use tables::runs::run_title;
@@ -52,7 +62,11 @@ pub use tables::runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, runs, sid
 pub use tables::stage::{MessageLine, NodeGroup, NodeLine, Table, table};
 
 #[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::{OFFICE_BOUNDS, OFFICE_COUNTS, office_chart};
+pub use crate::compat::{
+    captions::Caption,
+    renamed::{OFFICE_BOUNDS, OFFICE_COUNTS, office_chart},
+    stage::{Arrow, Pill, PillState, PlacedCard, Stage, last_refusal, stage, stage_sketch},
+};
 
 use crate::protocol::{Ballot, NodeId, NodeSet, Outcome, Setup, Value};
 use crate::sim::{Packet, World};

@@ -1,8 +1,9 @@
 //! Describes possible events and the last step in sentences.
 
 use super::View;
+use super::choices::choices_of;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
-use crate::sim::{Choice, Event, MsgId, Notice, Packet, Step, World};
+use crate::sim::{Choice, Event, MsgId, Notice, Packet, World};
 use crate::text::{Arg, Notation, Terms, has, say};
 
 /// Returns the name of the rule that a setting disables in this cluster, or `None` for other settings. Protocols may
@@ -108,7 +109,7 @@ fn message_text(world: &World, notation: &Notation<'_>, key: &str, id: MsgId) ->
 
 fn packet_args(notation: &Notation<'_>, packet: &Packet) -> [(&'static str, Arg); 3] {
     [
-        ("message", notation.message(&packet.message).into()),
+        ("message", notation.describe(&packet.message).into()),
         ("from", notation.node(packet.from).into()),
         ("to", notation.node(packet.to).into()),
     ]
@@ -145,10 +146,10 @@ pub fn spoken(view: &View<'_>) -> String {
         _ => sentences.extend(step.notice.map(|notice| notice_text(view, notice))),
     }
     sentences.extend(rules);
-    sentences.extend(lost_text(step));
-    let chosen = if view.is_secret { 0 } else { step.chosen };
-    for choice in view.world.ledger().chosen.iter().rev().take(chosen) {
-        sentences.push(choice_text(&notation, choice));
+    sentences.extend(lost_text(step.lost.len()));
+    if !view.is_secret {
+        let choices = choices_of(view.before.unwrap_or(view.world), step, view.world);
+        sentences.extend(choices.iter().map(|choice| choice_text(&notation, choice)));
     }
     sentences.iter().map(|sentence| format!("{sentence}.")).collect::<Vec<_>>().join(" ")
 }
@@ -168,9 +169,9 @@ pub(super) fn choice_text(notation: &Notation<'_>, choice: &Choice) -> String {
     say(if is_numbered { "notice-chosen" } else { "notice-chosen-unnumbered" }, &args)
 }
 
-/// Describes the messages that a step lost on cut links, if any.
-pub(super) fn lost_text(step: &Step) -> Option<String> {
-    let count = u32::try_from(step.lost.len()).unwrap_or(u32::MAX);
+/// Describes the messages that were lost on cut links, if any.
+pub(super) fn lost_text(count: usize) -> Option<String> {
+    let count = u32::try_from(count).unwrap_or(u32::MAX);
     (count > 0).then(|| say("notice-lost-across-cut", &[("count", count.into())]))
 }
 

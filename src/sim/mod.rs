@@ -26,6 +26,7 @@ pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight,
 pub use schedule::Schedule;
 pub(crate) use schedule::random::SeededRng;
 pub use schedule::random::{Latency, RandomSchedule};
+pub(crate) use schedule::routine::{completion, routine_steps};
 pub use step::{Notice, Step};
 pub use world::fingerprint::{
     cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,

@@ -8,6 +8,7 @@ mod code;
 mod glossary;
 mod language;
 mod notation;
+mod places;
 mod pvalues;
 mod states;
 

@@ -15,6 +15,7 @@ use crate::ui::hooks::address::{open_current_url, use_address};
 use crate::ui::hooks::deferred::use_deferred;
 use crate::ui::hooks::focus::{use_focus_rescue, use_heading_focus};
 use crate::ui::hooks::keys::use_keys;
+use crate::ui::hooks::motion::{Motion, use_motion};
 use crate::ui::hooks::playback::{use_clock, use_rapid_steps};
 use crate::ui::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
 use crate::ui::hooks::saving::{load_tab, save_tab, use_drafts, use_drop, use_saving};
@@ -133,6 +134,7 @@ fn initial_state() -> Store {
 
 #[component]
 fn CurrentPage(StateProps { state }: &StateProps) -> Html {
+    let (actual, (state, motion, clock)) = (state, &use_motion(state));
     let deferred = &use_deferred(state);
     let page = match &state.page {
         Page::Home => html! { <SectionPage state={state.clone()} /> },
@@ -146,7 +148,18 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         }
     };
     // The live region outlives the pages, because screen readers ignore one that has just appeared.
-    html! { <>{ page }<LiveRegion announcements={deferred.aloud()} /></> }
+    html! {
+        <>
+            <ContextProvider<Motion> context={motion.clone()}>{ page }</ContextProvider<Motion>>
+            <Announcements state={actual.clone()} />
+            { clock.clone() }
+        </>
+    }
+}
+
+#[component]
+fn Announcements(StateProps { state }: &StateProps) -> Html {
+    html! { <LiveRegion announcements={state.aloud()} /> }
 }
 
 /// Renders the open dialog, if any.

@@ -51,6 +51,10 @@ impl OpenRun {
     pub fn view(&self) -> View<'_> {
         self.0.view().expect("`of` has checked for a run")
     }
+
+    pub fn describe_step(&self) -> String {
+        self.0.describe_step()
+    }
 }
 
 /// The props of a component that shows only the open run.

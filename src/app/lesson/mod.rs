@@ -4,6 +4,7 @@ mod answer;
 pub(crate) mod cache;
 pub(crate) mod course;
 pub(crate) mod editor;
+pub(crate) mod focus;
 pub(crate) mod navigation;
 pub(crate) mod page;
 pub(crate) mod tour;

@@ -1,7 +1,9 @@
 //! Moving through a run, in a lesson or in the sandbox.
 
+pub(crate) mod advance;
 pub(crate) mod branches;
 pub(crate) mod goal;
+mod pace;
 pub(crate) mod rounds;
 pub(crate) mod run_to;
 pub(crate) mod session;

@@ -1,9 +1,10 @@
-//! Moving by rounds. A round is a group of ordinary events, so links and step numbers do not depend on it.
+//! Applies several events in one gesture: a round, the routine steps after an action, or a whole command. They are groups of
+//! ordinary events, so links and step numbers do not depend on them.
 
 use crate::app::{AppState, Fate, Page};
 use crate::lesson::Item;
 use crate::scene::{Target, round_with};
-use crate::sim::{Event, MsgId};
+use crate::sim::{Event, MsgId, completion, routine_steps};
 use crate::text::say;
 
 impl AppState {
@@ -22,6 +23,34 @@ impl AppState {
             session.history.came_from(from);
         });
         self.problem = problem.map(crate::app::Problem::NotEnabled);
+    }
+
+    /// Applies an event, if any, and then finishes the work in progress.
+    pub(crate) fn finish(&mut self, first: Option<Event>) {
+        let mut problem = None;
+        self.move_cursor(|session| {
+            let from = session.history.cursor();
+            problem = first.and_then(|event| session.act(&event).err());
+            if problem.is_none() {
+                problem =
+                    completion(session.history.world()).iter().find_map(|event| session.act(event).err());
+            }
+            session.history.came_from(from);
+        });
+        self.problem = problem.map(crate::app::Problem::NotEnabled);
+    }
+
+    /// Takes the routine local steps that an action has enabled, if the user wants that. The action's undo covers them. A
+    /// lesson's script and a prediction take them one by one.
+    pub(crate) fn follow_routine(&mut self) {
+        let is_scripted = matches!(&self.page, Page::Lesson(page) if page.is_on_path());
+        if self.layout().preferences.automatic_steps && !is_scripted && self.guess.is_none() {
+            self.move_cursor(|session| {
+                for event in routine_steps(session.history.world()) {
+                    session.act(&event).expect("a routine step is enabled");
+                }
+            });
+        }
     }
 
     pub(crate) fn round_at(&self, target: Option<Target>) -> Option<Vec<MsgId>> {

@@ -3,6 +3,7 @@
 //! A presentation must work with only a remote. For that reason `?present` opens the page in this mode, the mode
 //! survives a reload, and stepping alone reveals answers and opens the next lesson.
 
+pub(crate) mod frame;
 pub(crate) mod report;
 
 use super::{AppState, Jump, LessonPage, Page, Playback, Request, TimeTab, TimeView, ViewChange};

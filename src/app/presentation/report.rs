@@ -54,7 +54,6 @@ pub struct AudienceQuestion {
 impl Report {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
-        let view = state.view()?;
         let (at, last) = state.step_and_last()?;
         let mut next = vec![state.next_words()];
         let (mut trail, mut notes) = (Vec::new(), Vec::new());
@@ -76,7 +75,7 @@ impl Report {
             at,
             last,
             story: state.narration().into_iter().map(Block::plain).collect::<Vec<_>>().join("\n"),
-            step: scene::spoken(&view),
+            step: state.describe_step(),
             next,
             notes,
             question: prediction_question(state)

@@ -9,6 +9,9 @@ use std::rc::Rc;
 
 impl AppState {
     pub(in crate::app) fn simulate(&mut self, simulation: Simulation) {
+        let origin = self.session().map(|session| session.history.cursor());
+        let is_by_hand =
+            !matches!(simulation, Simulation::Finish(_) | Simulation::Rebuild(_) | Simulation::Climb { .. });
         match simulation {
             Simulation::Do(event) => self.act(&event),
             Simulation::Choose(number) => self.choose(number),
@@ -17,8 +20,12 @@ impl AppState {
             Simulation::Round(fate, target) => {
                 self.apply_fate(fate, &self.round_at(target).unwrap_or_default());
             }
+            Simulation::Finish(first) => self.finish(first),
             Simulation::Rebuild(setup) => self.rebuild(setup),
             Simulation::Climb { is_above } => self.climb(is_above),
+        }
+        if is_by_hand && self.session().map(|session| session.history.cursor()) != origin {
+            self.follow_routine();
         }
     }
 

@@ -6,7 +6,6 @@
 
 use crate::app::{AppState, Guess, LessonPage, Page};
 use crate::lesson::{Block, Consequence, Inline, Item};
-use crate::scene;
 use crate::sim::MomentId;
 use crate::text::{Arg, say};
 
@@ -16,8 +15,8 @@ pub type Announcement = (Option<MomentId>, String);
 impl AppState {
     /// Returns the announcements for the current moment: the step and narration, then the question.
     pub fn aloud(&self) -> Vec<Announcement> {
-        let Some((session, view)) = self.session().zip(self.view()) else { return Vec::new() };
-        let step = scene::spoken(&view);
+        let Some(session) = self.session() else { return Vec::new() };
+        let step = self.describe_step();
         let (text, is_off_path) = match &self.page {
             Page::Lesson(page) => (page.describe_step(step), !page.is_on_path()),
             _ => (step, false),

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "the settings are independent")]
 pub struct Preferences {
     /// Whether the full workbench is shown.
     pub details: bool,
@@ -16,11 +17,14 @@ pub struct Preferences {
     pub by_round: bool,
     /// Whether a deck's lessons label cards and messages with the standard terms.
     pub standard_terms: bool,
+    /// Whether routine local steps follow an action by themselves.
+    pub automatic_steps: bool,
 }
 
 /// The visibility of the page's panels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each belongs to a different panel")]
 pub struct Layout {
     /// The persistent preferences.
     pub preferences: Preferences,
@@ -30,6 +34,8 @@ pub struct Layout {
     pub is_safety_open: bool,
     /// Whether the selected node's menu is closed, so that it does not cover the messages that the node has just sent.
     pub is_menu_closed: bool,
+    /// Whether a presentation shows the run's costs.
+    pub shows_costs: bool,
     /// Whether the companion view is the grid, if the user or the lesson has chosen.
     pub(crate) wants_grid: Option<bool>,
 }
@@ -44,6 +50,10 @@ pub enum LayoutChange {
     ToggleStepSize,
     /// Switches between the deck's terms and the standard ones.
     ToggleTerms,
+    /// Makes routine local steps automatic or manual.
+    ToggleAutomaticSteps,
+    /// Shows or hides the run's costs in a presentation.
+    ToggleCosts,
     /// Opens or closes the sandbox's settings.
     ToggleSetup,
     /// Opens or closes the list of safety properties.
@@ -71,7 +81,8 @@ impl AppState {
     pub fn shows_grid(&self) -> bool {
         let (Some(kind), layout) = (self.grid_kind(), self.layout()) else { return false };
         if self.hall.is_seen() {
-            self.hall.view == PresentationView::Stage && layout.wants_grid.unwrap_or(kind == GridKind::Log)
+            self.hall.view == PresentationView::Stage
+                && layout.wants_grid.unwrap_or_else(|| kind == GridKind::Log && self.presented_slots() > 0)
         } else {
             layout.wants_grid.unwrap_or(!layout.preferences.details)
         }
@@ -90,6 +101,8 @@ impl AppState {
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
             LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
+            LayoutChange::ToggleAutomaticSteps => layout.preferences.automatic_steps ^= true,
+            LayoutChange::ToggleCosts => layout.shows_costs ^= true,
             LayoutChange::ToggleSetup => {
                 layout.is_setup_open = std::mem::take(&mut self.checker.is_open) || !layout.is_setup_open;
             }

@@ -58,6 +58,13 @@ impl ProtocolMessage for Message {
         }
     }
 
+    fn implied_slot(&self) -> Option<u32> {
+        match self {
+            Message::Learn(.., slot) | Message::Commit(.., slot) => Some(*slot).filter(|slot| *slot > 0),
+            _ => None,
+        }
+    }
+
     fn content(&self) -> Content<'_> {
         match self {
             Message::Request(request) => Content::Command(&request.value),

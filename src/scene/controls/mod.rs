@@ -4,3 +4,4 @@ pub(crate) mod offers;
 pub(crate) mod prediction;
 pub(crate) mod rounds;
 pub(crate) mod timeline;
+pub(crate) mod timers;

@@ -1,7 +1,9 @@
 //! The actions available on a message, node or link. Menus, the inspector and shortcuts share this list.
 
-use crate::protocol::{Act, Link, NodeId, Phase};
+use super::timers::timer_label;
+use crate::protocol::{Act, Link, NodeId, Phase, Timer};
 use crate::scene::View;
+use crate::scene::stage::fit::abbreviated;
 use crate::sim::{Event, MsgId};
 use crate::text::say;
 
@@ -141,7 +143,7 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let world = view.world;
     let mut offers: Vec<Offer> = world.offered_acts(node).map(|act| act_offer(view, node, act)).collect();
     let timers = world.timers().iter().filter(|pending| pending.node == node);
-    offers.extend(timers.map(|pending| offer(Verb::Fire, "offer-fire", Event::Fire(node, pending.timer))));
+    offers.extend(timers.map(|pending| timer_offer(view, node, pending.timer)));
     offers.push(if world.is_down(node) {
         offer(Verb::Crash, "offer-restart", Event::Restart(node))
     } else {
@@ -171,6 +173,46 @@ pub fn next_action(view: &View<'_>, node: NodeId) -> Option<Offer> {
     Some(offer)
 }
 
+/// Returns the actions for the buttons on a node's card: its [`next_action`], and a timer that does something else.
+pub fn card_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
+    let timer = card_timer(view, node);
+    // A failure detector that would start phase 1 stands for that step.
+    let is_covered = |offer: &Offer| {
+        timer == Some(Timer::Detector) && matches!(offer.event, Event::Act(_, Act::Prepare { .. }))
+    };
+    let action = next_action(view, node).filter(|offer| !is_covered(offer));
+    action.into_iter().chain(timer.map(|timer| timer_offer(view, node, timer))).collect()
+}
+
+/// Returns an upper bound on the number of [`card_offers`], without formatting them.
+pub(crate) fn button_count(view: &View<'_>, node: NodeId) -> usize {
+    let can_act = view.world.is_down(node) || !view.world.acts(node).is_empty();
+    usize::from(can_act) + usize::from(card_timer(view, node).is_some())
+}
+
+fn card_timer(view: &View<'_>, node: NodeId) -> Option<Timer> {
+    let world = view.world;
+    let is_useful = |timer: &Timer| match timer {
+        // A proposer's retry only prepares again.
+        Timer::Retry => !world.acts(node).iter().any(|act| matches!(act, Act::Prepare { .. })),
+        Timer::Detector => !world.node(node).leads(),
+        Timer::Timeout | Timer::Heartbeat | Timer::Retransmit => true,
+    };
+    let timers = world.timers().iter().filter(|it| it.node == node && !view.is_secret).map(|it| it.timer);
+    timers.filter(is_useful).min_by_key(|&timer| timer == Timer::Detector)
+}
+
+fn timer_offer(view: &View<'_>, node: NodeId, timer: Timer) -> Offer {
+    Offer { verb: Verb::Fire, label: timer_label(view, node, timer), event: Event::Fire(node, timer) }
+}
+
+/// Returns the value that a node would propose now. It is hidden while a question is open.
+fn proposed_value(view: &View<'_>, node: NodeId) -> Option<String> {
+    let (_, step) = view.world.step(&Event::Act(node, Act::SendAccept)).ok().filter(|_| !view.is_secret)?;
+    let proposal = step.sent.iter().chain(&step.lost).find_map(|packet| packet.message.proposal())?;
+    Some(abbreviated(proposal.value.as_str()))
+}
+
 fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
     let notation = view.notation();
     let label = match act {
@@ -183,7 +225,10 @@ fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
             let is_first = view.world.node(node).phase() == Phase::Idle;
             view.terms.say(if is_first { "offer-prepare" } else { "offer-prepare-again" }, &[("n", n.into())])
         }
-        Act::SendAccept => view.terms.say("offer-send-accept", &[]),
+        Act::SendAccept => match proposed_value(view, node) {
+            Some(value) => say("offer-propose-value", &[("value", value.into())]),
+            None => view.terms.say("offer-send-accept", &[]),
+        },
         Act::SendSuccess => say("offer-send-success", &[]),
         Act::SendCheck => say("offer-send-check", &[]),
         Act::Begin => say("offer-begin", &[]),

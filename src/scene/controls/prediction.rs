@@ -126,7 +126,7 @@ fn question_for(world: &World, notation: &Notation<'_>, event: &Event) -> Option
             let packet = world.packet(*id)?;
             let args = [
                 ("node", Arg::from(notation.node(packet.to))),
-                ("message", notation.message(&packet.message).into()),
+                ("message", notation.describe(&packet.message).into()),
                 ("from", notation.node(packet.from).into()),
             ];
             (!world.is_down(packet.to)).then(|| (packet.to, say("predict-message", &args)))
@@ -176,7 +176,7 @@ fn outcome(notation: &Notation<'_>, node: NodeId, before: [&World; 2], after: &W
         let (alike, others) = sent.into_iter().partition(|packet| packet.message == first.message);
         let alike: Vec<&Rc<Packet>> = alike;
         let args = [
-            ("message", Arg::from(notation.message(&first.message))),
+            ("message", Arg::from(notation.describe(&first.message))),
             ("to", notation.nodes(alike.iter().map(|packet| packet.to)).into()),
         ];
         parts.push(say("predict-sends", &args));

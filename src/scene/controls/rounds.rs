@@ -1,6 +1,9 @@
 //! The rounds in flight that the user can deliver.
 
-use crate::protocol::MessageKind;
+use crate::protocol::{MessageKind, Setup};
+use crate::scene::protocols::depiction;
+use crate::scene::stage::label::{Form, labels};
+use crate::scene::stage::tokens::hue;
 use crate::scene::{View, message_slot};
 use crate::sim::{History, MsgId, Packet};
 use crate::text::say;
@@ -18,6 +21,8 @@ pub struct Round {
     pub kind: MessageKind,
     /// The palette index of the ballot's owner.
     pub owner: usize,
+    /// The palette index of the round's tokens, or `None` if they have the neutral colour.
+    pub hue: Option<usize>,
     /// Whether all messages have the same receiver, and are therefore grouped by sender.
     pub is_by_sender: bool,
     /// The messages, grouped by the name of their receiver or sender.
@@ -59,7 +64,7 @@ pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) ->
     };
     let kind = member.message.kind();
     let message = if packets.iter().all(|packet| packet.message == member.message) {
-        notation.message(&member.message)
+        labels(view, &member.message).get(Form::Full).text()
     } else if packets.iter().all(|packet| packet.message.kind() == kind) {
         view.terms.kind(kind)
     } else {
@@ -76,7 +81,13 @@ pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) ->
         label,
         kind,
         owner: message_slot(member),
+        hue: hue(view, member),
         is_by_sender,
         nodes: view.setup().nodes().filter_map(of_node).collect(),
     }
+}
+
+/// Whether the protocol has routine local steps, which the user can make automatic.
+pub fn has_routine_steps(setup: &Setup) -> bool {
+    depiction(setup).style().has_routine_steps
 }

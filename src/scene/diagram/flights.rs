@@ -117,7 +117,7 @@ impl Scope<'_> {
         Some(Flight {
             id: packet.id,
             kind: packet.message.kind(),
-            label: notation.message(&packet.message),
+            label: notation.describe(&packet.message),
             spoken: say("flight-spoken", &args),
             from: lane_of(lanes, packet.from)?,
             to: lane_of(lanes, packet.to)?,

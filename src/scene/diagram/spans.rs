@@ -4,7 +4,7 @@ use super::{Lane, Scope, lane_of};
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};
 use crate::scene::drawing::Sign;
 use crate::scene::narration::choice_text;
-use crate::scene::stage::refusals::refusal;
+use crate::scene::stage::refusals::{Severity, refusal};
 use crate::scene::{event_words, owner_slot, value_slot};
 use crate::sim::{Event, Step, World};
 use crate::text::{Arg, say};
@@ -178,7 +178,9 @@ impl Scope<'_> {
                     let leaves = (sign == Sign::Crash).then(|| self.crash_summary(at, node));
                     Happening { at, lane, sign, label, leaves, value, is_choice: false }
                 }));
-                if let Some(reason) = refusal(&self.notation(), step).filter(|_| sign.is_none()) {
+                let refused = refusal(&self.notation(), step)
+                    .filter(|tag| sign.is_none() && tag.severity == Severity::Refused);
+                if let Some(reason) = refused.map(|tag| tag.text) {
                     let label = say("refusal-label", &[("reason", reason.as_str().into())]);
                     found.push(Happening {
                         at,

@@ -70,7 +70,7 @@ impl Knowledge {
             let is_own = step.place() == Some(knower);
             known.steps.push(is_own);
             let Some(packet) = step.consumed.as_ref().filter(|_| is_own) else { continue };
-            known.last_received[packet.from.index()] = Some(notation.message(&packet.message));
+            known.last_received[packet.from.index()] = Some(notation.describe(&packet.message));
             received.push(packet);
             let cause = sent_at.get(&packet.id).copied();
             if let Some(cause) = cause.filter(|&cause| reveals_cause(packet, run[cause])) {

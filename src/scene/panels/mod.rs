@@ -7,6 +7,7 @@ pub(crate) mod rules;
 pub(crate) mod safety;
 
 use super::controls::offers::{Marks, Offer, Target, offers, step_offers};
+use super::controls::timers::timer_label;
 use super::narration::{lost_text, message_spoken, notice_key, notice_text};
 use super::stage::card::role_key;
 use super::{View, spoken};
@@ -57,6 +58,16 @@ pub struct TimerRow {
     pub event: Event,
 }
 
+impl TimerRow {
+    /// Returns the label of the timer's button, which says what firing it would do.
+    pub fn action(&self, view: &View<'_>) -> String {
+        match self.event {
+            Event::Fire(node, timer) => timer_label(view, node, timer),
+            _ => String::new(),
+        }
+    }
+}
+
 /// The maximum number of messages to list. The rest are only counted.
 const ROWS_MAX: usize = 120;
 
@@ -69,7 +80,7 @@ pub fn in_flight(view: &View<'_>, marks: Marks) -> InFlight {
         MessageRow {
             id: packet.id,
             kind: packet.message.kind(),
-            label: notation.message(&packet.message),
+            label: notation.describe(&packet.message),
             route: format!("{from} → {to}"),
             spoken: message_spoken(&notation, packet),
             is_held: packet.is_held,
@@ -183,7 +194,7 @@ pub fn message_panel(view: &View<'_>, id: MsgId) -> Option<MessagePanel> {
     if packet.copy_of.is_some() {
         fields.push((say("message-copy", &[]), say("message-copy-yes", &[])));
     }
-    Some(MessagePanel { title: notation.message(&packet.message), fields })
+    Some(MessagePanel { title: notation.describe(&packet.message), fields })
 }
 
 /// The last step and its explanation.
@@ -217,8 +228,8 @@ pub fn step_panel(view: &View<'_>) -> StepPanel {
             .rules
             .iter()
             .map(|(node, rule)| Reason { rule: notation.rule(*node, rule), source: notation.source(rule) });
-        let lost =
-            lost_text(step).map(|rule| Reason { rule, source: say("source-notice-lost-across-cut", &[]) });
+        let lost = lost_text(step.lost.len())
+            .map(|rule| Reason { rule, source: say("source-notice-lost-across-cut", &[]) });
         reasons.extend(notice.into_iter().chain(rules).chain(lost));
     }
     StepPanel { sentence: spoken(view), reasons }

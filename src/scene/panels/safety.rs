@@ -2,10 +2,11 @@
 
 use crate::check::{Lack, Property, Verdict, judge, lack, properties};
 use crate::protocol::{NodeId, NodeSet, Outcome, Quorums, Sequence, Value};
+use crate::scene::choices::latest_choice;
 use crate::scene::narration::choice_text;
 use crate::scene::protocols::{Summary, depiction};
 use crate::scene::{ProspectRow, View, no_prospects, outcome_slot, prospects, value_slot};
-use crate::sim::{NumberBreach, SlotBreach};
+use crate::sim::{Choice, NumberBreach, SlotBreach};
 use crate::text::{Arg, Notation, say, state_word};
 
 /// The maximum number of choices to list. The most recent are kept, since they matter most in a log.
@@ -107,10 +108,16 @@ pub fn safety(view: &View<'_>) -> Safety {
     }
 }
 
-/// Summarizes the chosen values. Empty for protocols without voting.
+/// Summarizes the chosen values or, in a log, the latest choice. Empty for protocols without voting.
 fn chosen_summary(view: &View<'_>) -> String {
-    if depiction(view.setup()).style().summary == Summary::Slots {
-        return slots_summary(view);
+    if let Some(Choice { slot: Some(slot), proposal, .. }) = latest_choice(view.world) {
+        return say(
+            "chosen-in-slot",
+            &[("value", proposal.value.as_str().into()), ("slot", slot.to_string().into())],
+        );
+    }
+    if view.setup().first_slot().is_some() && view.setup().quorums().is_some() {
+        return say("chosen-no-slot", &[]);
     }
     let mut values: Vec<&Value> = Vec::new();
     for choice in view.world.ledger().chosen.iter() {
@@ -128,13 +135,6 @@ fn chosen_summary(view: &View<'_>) -> String {
             say("chosen-several", &[("first", first.as_str().into()), ("second", second.as_str().into())])
         }
     }
-}
-
-/// Summarizes how many slots have a chosen value.
-fn slots_summary(view: &View<'_>) -> String {
-    let pages = view.world.ledger().slots.pages();
-    let count = pages.filter(|page| !page.chosen.is_empty()).count();
-    say("chosen-slots", &[("count", u32::try_from(count).unwrap_or(u32::MAX).into())])
 }
 
 /// Summarizes the decisions.
@@ -313,11 +313,14 @@ fn decisions(view: &View<'_>) -> Vec<Choosing> {
 
 fn choices(view: &View<'_>) -> Vec<Choosing> {
     let notation = view.notation();
-    let describe = |choice: &crate::sim::Choice| Choosing {
+    let describe = |choice: &Choice| Choosing {
         words: choice_text(&notation, choice),
         slot: value_slot(view.world, &choice.proposal.value),
     };
     let chosen = &view.world.ledger().chosen;
+    if chosen.is_empty() {
+        return latest_choice(view.world).iter().map(describe).collect();
+    }
     chosen.iter().skip(chosen.len().saturating_sub(CHOICES_MAX)).map(describe).collect()
 }
 

@@ -40,6 +40,7 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
     }
 }
 
+#[expect(clippy::struct_excessive_bools, reason = "the traits are independent")]
 pub(crate) struct Style {
     pub summary: Summary,
     pub entries: Option<LogStyle>,
@@ -47,6 +48,10 @@ pub(crate) struct Style {
     pub has_self_messages: bool,
     /// Whether the acceptors' column title names the lines of cards that are too narrow for labels.
     pub has_acceptor_legend: bool,
+    /// Whether a proposer adopts a reported value, so that its card can mark the winning report.
+    pub adopts_reports: bool,
+    /// Whether ordering, executing and replying are steps of their own.
+    pub has_routine_steps: bool,
     /// The catalogue key for the number of requests served, if costs are shown.
     pub served_key: Option<&'static str>,
     /// The message that informs the learners, if they are separate nodes.

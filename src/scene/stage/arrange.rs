@@ -5,27 +5,39 @@ use super::card::{card_size, role_key};
 use super::frame::Frame;
 use super::measure::count;
 use crate::protocol::{NodeId, Role, Setup};
+use crate::scene::controls::offers::button_count;
 use crate::scene::protocols::depiction;
 use crate::scene::{Column, Point, Rect, Size, View};
 use crate::text::say;
 
-/// The height of the stage's header, which does not scale.
-const HEADER: f32 = 40.0;
+/// The space above the column titles, which does not scale.
+pub(super) const HEADER: f32 = 6.0;
 const MARGIN: f32 = 8.0;
 const COLUMN_TITLE: f32 = 20.0;
 /// The space below a card for its button.
 pub(crate) const BUTTON: f32 = 20.0;
-/// The space above and below a ring for messages that a node sends to itself.
-const LOOP: f32 = 26.0;
+/// The space above a ring for messages that a node sends to itself.
+const LOOP: f32 = 34.0;
 const FLAT_HEIGHT: f32 = 26.0;
 
-/// The units that give 24, 13 and 12 px text.
+/// The units that give 24, 20, 13 and 12 px text.
 const UNIT_PROJECTOR: f32 = 1.85;
+const UNIT_SMALL_PROJECTOR: f32 = 1.54;
 const UNIT_LAPTOP: f32 = 1.0;
 const UNIT_PHONE: f32 = 0.93;
 
-/// A stage this wide uses the projector font size even when a question leaves it little height.
-const PROJECTOR_WIDTH: f32 = 1150.0;
+/// The height from which a projected stage aims for the larger of the projector font sizes.
+const PROJECTOR_HEIGHT: f32 = 600.0;
+
+/// The distance from which the stage is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Medium {
+    /// Messages get room before the text grows.
+    Screen,
+    /// The text is as large as the back row needs, even if that crowds the messages.
+    Projector,
+}
 
 /// One way to lay out the stage.
 #[derive(Clone, Copy)]
@@ -39,21 +51,27 @@ struct Style {
 }
 
 /// Returns the styles to try, best first.
-fn styles(size: Size) -> impl Iterator<Item = Style> {
+fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
     let down = |from: f32, to: f32| {
         std::iter::successors(Some(from), |unit| Some(unit * 0.98)).take_while(move |unit| *unit > to)
     };
     let style = |unit, gap, is_narrow, is_dense| Style { unit, gap, is_narrow, is_dense };
-    let largest = ((size.width * size.height).sqrt() / 390.0 - 0.56).min(4.8);
-    let roomy = move |from, to| down(from, to).map(move |unit| style(unit, 76.0, false, false));
-    // Shrink the gaps before letting the font fall below each of these sizes.
-    let projected = [56.0, 30.0]
-        .map(|gap| style(UNIT_PROJECTOR, gap, false, false))
-        .into_iter()
-        .filter(move |_| largest > 0.9 * UNIT_PROJECTOR || size.width > PROJECTOR_WIDTH);
-    let roomy = roomy(largest, UNIT_PROJECTOR)
-        .chain(projected)
-        .chain(roomy(largest.min(UNIT_PROJECTOR), UNIT_LAPTOP));
+    let largest = ((size.width * size.height).sqrt() / 390.0 - 0.52).min(4.8);
+    // The gaps shrink before the font falls below each of these sizes.
+    let floors: &[f32] = match medium {
+        Medium::Projector if size.height >= PROJECTOR_HEIGHT => &[UNIT_PROJECTOR, UNIT_SMALL_PROJECTOR],
+        Medium::Projector => &[UNIT_SMALL_PROJECTOR],
+        Medium::Screen => &[UNIT_LAPTOP],
+    };
+    let above = down(largest, floors[0]).map(move |unit| style(unit, 110.0, false, false));
+    let at_floors = floors.iter().flat_map(move |&floor| {
+        let lower = floors.iter().copied().find(|&it| it < floor);
+        let gaps = [76.0, 60.0].into_iter().chain((medium == Medium::Projector).then_some(40.0));
+        let below =
+            down(floor, lower.unwrap_or(UNIT_LAPTOP)).map(move |unit| style(unit, 48.0, false, false));
+        gaps.map(move |gap| style(floor, gap, false, false)).chain(below)
+    });
+    let roomy = above.chain(at_floors);
     let tight = [(UNIT_LAPTOP, 56.0, false), (UNIT_LAPTOP, 44.0, true), (UNIT_PHONE, 22.0, true)].into_iter();
     let tight = tight.flat_map(move |(unit, gap, is_narrow)| {
         [false, true].map(|is_dense| style(unit, gap, is_narrow, is_dense))
@@ -87,20 +105,29 @@ impl Group {
 }
 
 impl Frame {
-    pub(crate) fn new(view: &View<'_>, size: Size) -> Self {
+    pub(crate) fn new(view: &View<'_>, size: Size, medium: Medium) -> Self {
         let setup = view.setup();
         let group = |role| Group {
             role,
             nodes: view.shown().filter(|&node| setup.role(node) == role).collect(),
-            wide: card_size(setup, role, false),
-            narrow: card_size(setup, role, true),
+            wide: card_size(view, role, false),
+            narrow: card_size(view, role, true),
         };
         let groups: Vec<Group> =
             setup.cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect();
         let attempt = |style| Arrangement::new(setup, &groups, size, style);
-        let best = styles(size).map(attempt).find(|it| it.fits).or_else(|| styles(size).last().map(attempt));
+        let best = styles(size, medium)
+            .map(attempt)
+            .find(|it| it.fits)
+            .or_else(|| styles(size, medium).last().map(attempt));
         let Arrangement { style, rects, columns, .. } = best.expect("there is at least one style");
+        let buttons: Vec<(NodeId, usize)> =
+            view.shown().map(|node| (node, button_count(view, node))).collect();
+        let with =
+            |least| buttons.iter().filter(|(_, count)| *count >= least).map(|(node, _)| *node).collect();
         Frame {
+            size,
+            top: HEADER + if columns.is_empty() { 0.0 } else { COLUMN_TITLE * style.unit },
             unit: style.unit,
             is_narrow: style.is_narrow,
             is_flat: style.is_dense && groups.iter().any(|group| group.role == Role::Acceptor),
@@ -110,7 +137,8 @@ impl Frame {
                 .map(|(role, x)| Column { title: say(&format!("{}s", role_key(role)), &[]), x })
                 .collect(),
             rects,
-            buttons: view.shown().filter(|&node| !view.world.acts(node).is_empty()).collect(),
+            buttons: with(1),
+            second_buttons: with(2),
         }
     }
 }
@@ -132,11 +160,8 @@ impl Arrangement {
         match groups {
             [servers] => {
                 let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
-                let loops = if has_loops { LOOP.min(style.gap / 2.0) * style.unit } else { margin };
-                this.ring(
-                    servers,
-                    Rect { y: area.y + loops, height: area.height - 2.0 * loops + margin, ..area },
-                );
+                let top = if has_loops { LOOP * style.unit } else { margin };
+                this.ring(servers, Rect { y: area.y + top, height: area.height - top, ..area });
             }
             [clients, servers] if servers.role == Role::Server => {
                 this.column(clients, area);
@@ -146,8 +171,8 @@ impl Arrangement {
                     Rect {
                         x: area.x + used,
                         width: area.width - used,
-                        y: area.y + margin,
-                        height: area.height - margin,
+                        y: area.y + BUTTON * style.unit * 0.7,
+                        height: area.height - BUTTON * style.unit * 0.7,
                     },
                 );
             }
@@ -159,7 +184,7 @@ impl Arrangement {
     fn columns(&mut self, groups: &[Group], area: Rect) {
         let style = self.style;
         // Most messages go to or from the acceptors, so they get a wider gap.
-        let weight = |group: &Group| if group.role == Role::Acceptor && !style.is_narrow { 1.5 } else { 1.0 };
+        let weight = |group: &Group| if group.role == Role::Acceptor && !style.is_narrow { 1.7 } else { 1.0 };
         let weights: f32 = groups.iter().skip(1).map(weight).sum();
         let free = area.width - groups.iter().map(|group| group.card(style).width).sum::<f32>();
         self.fits &= free >= count(groups.len().saturating_sub(1)) * style.gap * style.unit;
@@ -201,7 +226,7 @@ impl Arrangement {
         let points: Vec<Point> = (0..nodes).map(on_circle).collect();
         let (right, bottom) = points.iter().fold((0.5_f32, 0.0_f32), |(x, y), at| (x.max(at.x), y.max(at.y)));
         let depth = area.height - pitch;
-        let reach = ((area.width - width) / 2.0).min(0.5 * depth + width);
+        let reach = ((area.width - width) / 2.0).min(0.7 * depth + 1.3 * width);
         self.fits &= depth >= 0.0 && reach >= 0.0;
         let mut taken: Vec<Rect> = Vec::new();
         for (node, at) in group.nodes.iter().zip(points) {

@@ -3,7 +3,6 @@
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
 use crate::scene::protocols::depiction;
 use crate::scene::{View, node_slot, owner_slot, value_slot};
-use crate::sim::Event;
 use crate::text::say;
 
 pub(crate) use super::card_size::card_size;
@@ -68,7 +67,19 @@ pub struct Dots {
     pub of: u32,
 }
 
-/// Builds a node's card.
+impl Dots {
+    /// The number of dots to draw: one for each reply that is needed or has arrived.
+    pub fn shown(self) -> u32 {
+        self.have.max(self.need)
+    }
+
+    /// Formats the count as "1/2" up to the quorum size, and as a plain number beyond it.
+    pub(crate) fn tally(self) -> String {
+        if self.have > self.need { self.have.to_string() } else { format!("{}/{}", self.have, self.need) }
+    }
+}
+
+/// Builds a node's card. The stage marks it as active.
 pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let (world, notation) = (view.world, view.notation());
     let role = view.setup().role(node);
@@ -98,7 +109,7 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
         lines,
         owner: node_slot(view.setup(), node).or_else(|| world.node(node).promised().map(owner_slot)),
         is_down,
-        is_active: is_active(view, node),
+        is_active: false,
         chose: chose.map(|choice| value_slot(world, &choice.proposal.value)),
         spoken,
     }
@@ -117,13 +128,6 @@ pub(crate) fn role_key(role: Role) -> &'static str {
         Role::Leader => "role-leader",
         Role::Client => "role-client",
     }
-}
-
-fn is_active(view: &View<'_>, node: NodeId) -> bool {
-    view.step.is_some_and(|step| match &step.event {
-        Event::Deliver(_) => step.consumed.as_ref().is_some_and(|packet| packet.to == node),
-        event => event.node() == Some(node),
-    })
 }
 
 pub(crate) struct CardBuilder<'a> {

@@ -1,20 +1,30 @@
-//! The size of a role's cards at unit 1. It depends only on the cluster, so cards never move during a run.
+//! The size of a role's cards at unit 1. It depends only on the cluster and its terms, so the layout stays put during a run.
 
 use super::fit::{LINE_HEIGHT, PADDING_X, PADDING_Y, abbreviated};
 use super::measure::text_width;
-use crate::protocol::{Role, Setup};
-use crate::scene::Size;
+use crate::protocol::{Numbering, Role};
 use crate::scene::protocols::{TextSize, depiction};
+use crate::scene::{Size, View};
+use crate::text::Terms;
 
 /// The maximum width of a value. Longer values are truncated, and the inspector shows them in full.
 const VALUE_WIDTH_MAX: f32 = 90.0;
 
-pub(crate) fn card_size(setup: &Setup, role: Role, is_narrow: bool) -> Size {
+pub(crate) fn card_size(view: &View<'_>, role: Role, is_narrow: bool) -> Size {
+    let setup = view.setup();
     let values = setup.cluster().values().into_iter().map(|value| text_width(&abbreviated(value.as_str())));
     let value = values.fold(22.0, f32::max).min(VALUE_WIDTH_MAX);
     let TextSize { wide, narrow, lines } = depiction(setup).text_size(role, value);
+    let label = |terms: Terms| text_width(&terms.say("card-promised", &[]));
+    let extra = match role {
+        // A deck may have a longer name for an acceptor's fields.
+        Role::Acceptor => (label(view.terms) - label(Terms::Standard)).max(0.0),
+        // Without a third column, there is room to write a report's long ballot in full.
+        Role::Proposer if setup.numbering() == Numbering::Pairs && setup.cluster().roles().len() < 3 => 58.0,
+        _ => 0.0,
+    };
     Size {
-        width: PADDING_X + if is_narrow { narrow } else { wide },
+        width: PADDING_X + if is_narrow { narrow } else { wide + extra },
         height: PADDING_Y + LINE_HEIGHT * f32::from(lines + 1),
     }
 }

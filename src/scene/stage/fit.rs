@@ -1,18 +1,19 @@
-//! Shortens a card's text until it fits. Lengths are pixels at unit 1, and match `stage.css`.
+//! Shortens a card's text until it fits. Lengths are pixels at unit 1, and match `cards.css`.
 
 use super::card::{Card, Line};
 use super::frame::Frame;
 use super::measure::{count, text_width};
 use crate::protocol::Role;
-use crate::scene::{PlacedCard, Stage};
+use crate::scene::{NodeLayout, StageLayout};
 
 pub(crate) const LINE_HEIGHT: f32 = 18.0;
 pub(crate) const PADDING_Y: f32 = 12.0;
 pub(crate) const PADDING_X: f32 = 19.0;
 const GAP: f32 = 4.0;
 const DOT: f32 = 10.0;
-const VALUE_PADDING: f32 = 10.0;
-const BOLD: f32 = 1.08;
+pub(super) const VALUE_PADDING: f32 = 10.0;
+/// The width of bold text, relative to the estimate for regular text.
+pub(super) const BOLD: f32 = 1.12;
 
 /// Abbreviates values first, and then drops labels.
 pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
@@ -27,13 +28,11 @@ pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
         if is_flat || line_width(line) > room {
             line.label.clear();
         }
-        if line_width(line) > room
-            && let Some(dots) = line.dots.take()
-        {
-            line.label = format!("{}/{}", dots.have, dots.of);
+        if let Some(dots) = line.dots.filter(|_| line_width(line) > room) {
+            (line.label, line.dots) = (dots.tally(), None);
         }
         if let Some(dots) = line.dots.filter(|_| line.text.is_empty()) {
-            line.text = format!("{}/{}", dots.have, dots.of);
+            line.text = dots.tally();
             if line_width(line) > room {
                 line.text.clear();
             }
@@ -50,16 +49,17 @@ pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
     card
 }
 
-impl Stage {
+impl StageLayout {
     /// Whether all of a card's text fits, based on estimated text widths.
-    pub fn has_room_for(&self, PlacedCard { card, rect }: &PlacedCard) -> bool {
+    pub fn has_room_for(&self, NodeLayout { card, reports, rect, .. }: &NodeLayout) -> bool {
         let room = rect.width / self.unit - PADDING_X + 0.5;
-        let mut widths = card.lines.iter().map(line_width).chain([head_width(card)]);
+        let lines = card.lines.iter().chain(reports.iter().map(|report| &report.line));
+        let mut widths = lines.map(line_width).chain([head_width(card)]);
         if self.is_flat && card.role == Role::Acceptor {
             return widths.sum::<f32>() + GAP * count(card.lines.len()) <= room;
         }
         widths.all(|width| width <= room)
-            && count(card.lines.len() + 1) * LINE_HEIGHT < rect.height / self.unit
+            && count(card.lines.len() + reports.len() + 1) * LINE_HEIGHT < rect.height / self.unit
     }
 }
 
@@ -67,9 +67,9 @@ fn head_width(card: &Card) -> f32 {
     BOLD * text_width(&card.name) + GAP + text_width(&card.headline)
 }
 
-fn line_width(line: &Line) -> f32 {
+pub(super) fn line_width(line: &Line) -> f32 {
     let value = line.value.as_ref().map_or(0.0, |value| BOLD * text_width(&value.text) + VALUE_PADDING);
-    let dots = line.dots.map_or(0.0, |dots| count(dots.of as usize) * DOT);
+    let dots = line.dots.map_or(0.0, |dots| count(dots.shown() as usize) * DOT);
     let parts = [text_width(&line.label), text_width(&line.text), value, dots];
     parts.into_iter().filter(|width| *width > 0.0).map(|width| width + GAP).sum::<f32>() - GAP
 }

@@ -1,14 +1,18 @@
 //! The routes of links and messages between placed cards.
 
-use super::arrange::BUTTON;
+use super::arrange::{BUTTON, HEADER};
+use super::fit::LINE_HEIGHT;
+use super::measure::{count, text_width};
 use super::place::{Point, Rect};
-use super::{Arrow, Column, Wire};
+use super::route::Route;
+use super::{Column, Size, Wire, edges};
 use crate::protocol::{Link, NodeId, NodeSet};
 use crate::scene::View;
-use crate::sim::Packet;
+use crate::scene::drawing::distance;
 
 /// The positions of the cards.
 pub(crate) struct Frame {
+    pub size: Size,
     pub unit: f32,
     pub is_narrow: bool,
     pub is_flat: bool,
@@ -17,79 +21,133 @@ pub(crate) struct Frame {
     pub is_ring: bool,
     /// The nodes that have a button below their card.
     pub buttons: NodeSet,
+    /// The nodes that also have one above their card.
+    pub second_buttons: NodeSet,
+    /// The highest y coordinate that a card may reach.
+    pub top: f32,
 }
 
+/// The distances by which a detour may leave the straight line, at unit 1, in order of preference.
+const DETOURS: [f32; 8] = [40.0, -40.0, 80.0, -80.0, 130.0, -130.0, 180.0, -180.0];
+/// The size of a typical token, at unit 1.
+const TOKEN: Size = Size { width: 66.0, height: 24.0 };
+/// The distance of a loop's control points from its card, at unit 1.
+const LOOP_REACH: f32 = 30.0;
+
 impl Frame {
-    /// Returns the bounds of a card and its button.
-    pub(crate) fn with_button(&self, node: NodeId) -> Rect {
+    /// Returns the bounds of a card and its buttons.
+    pub(crate) fn with_buttons(&self, node: NodeId) -> Rect {
         let rect = self.rects[node.index()];
-        Rect {
-            height: rect.height + if self.buttons.contains(node) { 0.85 * BUTTON * self.unit } else { 0.0 },
-            ..rect
-        }
+        let [above, below] = [self.second_buttons, self.buttons]
+            .map(|nodes| if nodes.contains(node) { 0.85 * BUTTON * self.unit } else { 0.0 });
+        Rect { y: rect.y - above, height: rect.height + above + below, ..rect }
     }
 
-    /// Returns the end points of a message between two nodes. They lie on the facing edges of the cards, with the two
-    /// directions slightly apart.
-    pub(crate) fn ends(&self, from: NodeId, to: NodeId) -> (Point, Point) {
+    /// Returns the areas other than cards that tokens must avoid: the column titles and everything outside the stage.
+    pub(crate) fn surroundings(&self) -> impl Iterator<Item = Rect> {
+        let title = |column: &Column| {
+            Rect::around(
+                Point { x: column.x, y: HEADER + 8.0 * self.unit },
+                text_width(&column.title) * self.unit,
+                14.0 * self.unit,
+            )
+        };
+        self.columns.iter().map(title).chain(edges(self.size))
+    }
+
+    /// Makes a card taller by up to `wanted` lines, using the free space below it and then above it. Returns the number of
+    /// lines added, which is at least one if any are wanted.
+    pub(crate) fn grow(&mut self, node: NodeId, wanted: usize) -> usize {
+        let (rect, line, button) = (self.rects[node.index()], LINE_HEIGHT * self.unit, BUTTON * self.unit);
+        let stacked =
+            || self.rects.iter().filter(|it| it.x < rect.x + rect.width && rect.x < it.x + it.width);
+        let floor = stacked().map(|it| it.y).filter(|&y| y > rect.y).fold(self.size.height, f32::min);
+        let ceiling =
+            stacked().filter(|it| it.y < rect.y).map(|it| it.bottom() + button).fold(self.top, f32::max);
+        let (below, above) = ((floor - rect.bottom() - button).max(0.0), (rect.y - ceiling).max(0.0));
+        let lines =
+            (1..=wanted).rfind(|&lines| count(lines) * line <= below + above).unwrap_or(wanted.min(1));
+        let added = count(lines) * line;
+        let raised = (added - below).clamp(0.0, above);
+        self.rects[node.index()] = Rect { y: rect.y - raised, height: rect.height + added, ..rect };
+        lines
+    }
+
+    /// Returns the route of a message. The two directions between a pair of cards lie slightly apart.
+    pub(crate) fn route(&self, from: NodeId, to: NodeId) -> Route {
         if from == to {
-            return self.loop_ends(from);
+            return self.loop_route(from);
         }
         let (a, b) = (self.rects[from.index()], self.rects[to.index()]);
-        if self.is_ring {
-            return self.chord(a, self.with_button(to));
-        }
-        if is_column(a, b) {
-            return self.within_column(a, b);
-        }
-        let rightwards = a.centre().x < b.centre().x;
-        let apart = if from < to { -7.0 } else { 7.0 } * self.unit;
-        let edge = |rect: Rect, is_right: bool| Point {
-            x: if is_right { rect.x + rect.width } else { rect.x },
-            y: rect.centre().y + apart,
+        let direct = if self.is_ring || is_column(a, b) { self.chord(a, b) } else { self.across(a, b) };
+        let stage = Rect { x: 0.0, y: 0.0, width: self.size.width, height: self.size.height };
+        let is_clear = |route: &Route| {
+            let mut others = self.rects.iter().filter(|rect| ![a, b].contains(rect));
+            !others.any(|rect| route.crosses(rect)) && stage.contains(route.at(0.5))
         };
-        (edge(a, rightwards), edge(b, !rightwards))
+        let detours = || DETOURS.iter().map(|offset| detour(a, b, offset * self.unit)).filter(is_clear);
+        if !is_clear(&direct) {
+            return detours().next().unwrap_or(direct);
+        }
+        // A line that is too short for a token bends into the free space beside it.
+        let has_room =
+            |route: &Route| [0.5, 0.35, 0.65].iter().any(|&share| self.has_room(route.at(share), TOKEN));
+        if has_room(&direct) { direct } else { detours().take(4).find(has_room).unwrap_or(direct) }
     }
 
-    /// Routes a message within a column: edge to edge between adjacent cards, and otherwise around the cards in
-    /// between.
-    fn within_column(&self, a: Rect, b: Rect) -> (Point, Point) {
-        let down = if a.y < b.y { 1.0 } else { -1.0 };
-        let is_between = |rect: &&Rect| is_column(**rect, a) && (rect.y - a.y) * (rect.y - b.y) < 0.0;
-        let (shift, reach) = if self.rects.iter().any(|rect| is_between(&rect)) {
-            (0.5 * a.width + 5.0 * self.unit, 0.0)
-        } else {
-            (0.26 * a.width, 0.5)
+    /// Whether a box of this size at unit 1 fits at a point, on the stage and clear of the cards.
+    fn has_room(&self, at: Point, size: Size) -> bool {
+        let token = Rect::around(at, size.width * self.unit, size.height * self.unit);
+        self.rects.iter().copied().chain(self.surroundings()).all(|other| token.overlap(&other) <= 0.0)
+    }
+
+    /// Routes a message between the facing edges of cards in different columns. The ends fan out towards the other card, so
+    /// that arrowheads do not pile up.
+    fn across(&self, a: Rect, b: Rect) -> Route {
+        let rightwards = a.centre().x < b.centre().x;
+        let apart = if rightwards { -4.0 } else { 4.0 } * self.unit;
+        let edge = |rect: Rect, other: Rect, is_right: bool| {
+            let reach = 0.3 * rect.height;
+            let fan = (0.1 * (other.centre().y - rect.centre().y) + apart).clamp(-reach, reach);
+            Point { x: if is_right { rect.x + rect.width } else { rect.x }, y: rect.centre().y + fan }
         };
-        let x = a.centre().x - down * shift;
-        let y = |rect: Rect, towards: f32| rect.centre().y + towards * reach * rect.height;
-        (Point { x, y: y(a, down) }, Point { x, y: y(b, -down) })
+        Route::straight(edge(a, b, rightwards), edge(b, a, !rightwards))
     }
 
     /// Routes a message straight from card to card, offset slightly to the left of its direction.
-    fn chord(&self, a: Rect, b: Rect) -> (Point, Point) {
+    fn chord(&self, a: Rect, b: Rect) -> Route {
         let (from, to) = (a.centre(), b.centre());
-        let (dx, dy) = (to.x - from.x, to.y - from.y);
-        let length = (dx * dx + dy * dy).sqrt().max(1.0);
-        let (x, y) = (dy / length * 8.0 * self.unit, -dx / length * 8.0 * self.unit);
-        let shifted = |point: Point| Point { x: point.x + x, y: point.y + y };
+        let shifted = |point| beside(point, from, to, 8.0 * self.unit);
         let (from, to) = (shifted(from), shifted(to));
-        (edge_towards(a, from, to), edge_towards(b, to, from))
+        Route::straight(edge_towards(a, from, to), edge_towards(b, to, from))
     }
 
-    /// Routes a node's message to itself around the outside of the ring.
-    fn loop_ends(&self, node: NodeId) -> (Point, Point) {
-        let rect = self.rects[node.index()];
-        #[expect(clippy::cast_precision_loss, reason = "at most 9 servers")]
-        let middle = self.rects.iter().map(|rect| rect.centre().y).sum::<f32>() / self.rects.len() as f32;
-        let away = 16.0 * self.unit;
-        let y = if rect.centre().y <= middle + 1.0 {
-            rect.y - away
-        } else {
-            rect.y + rect.height + if self.buttons.contains(node) { 1.6 * away } else { away }
+    /// Routes a node's message to itself as a loop on the side of its card that has the most room, preferring the top.
+    fn loop_route(&self, node: NodeId) -> Route {
+        let (rect, reach) = (self.rects[node.index()], LOOP_REACH * self.unit);
+        let Point { x, y } = rect.centre();
+        let (across, down) = (0.3 * rect.width, 0.25 * rect.height);
+        let arc = |from: Point, to: Point, reach: f32| {
+            let out = |point| beside(point, from, to, reach);
+            Route { from, via: Some([out(from), out(to)]), to }
         };
-        let reach = 0.4 * rect.width;
-        (Point { x: rect.centre().x - reach, y }, Point { x: rect.centre().x + reach, y })
+        let (left, right, bottom) = (rect.x, rect.x + rect.width, rect.bottom());
+        let sides = [
+            arc(Point { x: x - across, y: rect.y }, Point { x: x + across, y: rect.y }, reach),
+            arc(Point { x: right, y: y - down }, Point { x: right, y: y + down }, 1.8 * reach),
+            arc(Point { x: left, y: y + down }, Point { x: left, y: y - down }, 1.8 * reach),
+            arc(Point { x: x + across, y: bottom }, Point { x: x - across, y: bottom }, reach),
+        ];
+        let middle = self.rects.iter().map(|rect| rect.centre().x).sum::<f32>() / count(self.rects.len());
+        let is_low = self.rects.iter().any(|other| other.bottom() < rect.y);
+        // Above a card in the lower part of a ring lie the routes to the other cards.
+        let order = match (is_low, x < middle) {
+            (false, _) => [0, 1, 2, 3],
+            (true, true) => [2, 0, 3, 1],
+            (true, false) => [1, 0, 3, 2],
+        };
+        let is_free = |route: &Route| self.has_room(route.at(0.5), Size { width: 78.0, height: 18.0 });
+        order.map(|side| sides[side]).into_iter().find(is_free).unwrap_or(sides[0])
     }
 
     pub(crate) fn wire(&self, view: &View<'_>, link: Link) -> Wire {
@@ -97,16 +155,10 @@ impl Frame {
         let (from, to) = if self.is_ring || is_column(low, high) {
             (edge_towards(low, low.centre(), high.centre()), edge_towards(high, high.centre(), low.centre()))
         } else {
-            let (mut from, mut to) = self.ends(link.low, link.high);
-            (from.y, to.y) = (low.centre().y, high.centre().y);
-            (from, to)
+            let (there, back) = (self.across(low, high), self.across(high, low));
+            (there.from.towards(back.to, 0.5), there.to.towards(back.from, 0.5))
         };
         Wire { link, from, to, is_cut: view.world.cuts().contains(&link) }
-    }
-
-    pub(crate) fn arrow(&self, packet: &Packet) -> Arrow {
-        let (from, to) = self.ends(packet.from, packet.to);
-        Arrow { id: packet.id, kind: packet.message.kind(), from, to }
     }
 }
 
@@ -115,14 +167,26 @@ fn is_column(a: Rect, b: Rect) -> bool {
     (a.x - b.x).abs() < 1.0
 }
 
-/// Returns the point where the line from `from`, inside a card, to `to` leaves the card.
+/// Returns a curve between two cards that bends to the left of its direction, or to the right for a negative offset.
+fn detour(a: Rect, b: Rect, offset: f32) -> Route {
+    let (from, to) = (a.centre(), b.centre());
+    let via = [0.3, 0.7].map(|share| beside(from.towards(to, share), from, to, offset));
+    Route { from: edge_towards(a, from, via[0]), via: Some(via), to: edge_towards(b, to, via[1]) }
+}
+
+/// Moves a point to the left of the direction from `from` to `to`.
+fn beside(point: Point, from: Point, to: Point, offset: f32) -> Point {
+    let scale = offset / distance(from, to).max(1.0);
+    Point { x: point.x + (to.y - from.y) * scale, y: point.y - (to.x - from.x) * scale }
+}
+
+/// Returns the point where the ray from `from`, inside a card, through `to` leaves the card.
 #[expect(clippy::float_cmp, reason = "only an exactly vertical or horizontal line would divide by zero")]
 fn edge_towards(rect: Rect, from: Point, to: Point) -> Point {
     let share = |from: f32, to: f32, begin: f32, length: f32| {
         let edge = if to < from { begin } else { begin + length };
         if to == from { f32::INFINITY } else { (edge - from) / (to - from) }
     };
-    let across = share(from.x, to.x, rect.x, rect.width);
-    let along = share(from.y, to.y, rect.y, rect.height);
-    from.towards(to, across.min(along).min(1.0))
+    let share = share(from.x, to.x, rect.x, rect.width).min(share(from.y, to.y, rect.y, rect.height));
+    if share.is_finite() { from.towards(to, share) } else { from }
 }

@@ -2,7 +2,7 @@
 
 use crate::protocol::{NodeId, Role};
 use crate::scene::drawing::distance;
-use crate::scene::{Point, Size, Stage};
+use crate::scene::{Point, Size, StageLayout};
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,7 +16,7 @@ pub struct Region {
     pub borders: Vec<(Point, Point)>,
 }
 
-impl Stage {
+impl StageLayout {
     /// Returns the sides of the partition. Empty if the network is connected. Clients belong to no side.
     pub fn regions(&self) -> Vec<Region> {
         let sides = self.components(false);
@@ -24,7 +24,7 @@ impl Stage {
             return Vec::new();
         }
         let centres = |nodes: &[NodeId]| -> Vec<Point> {
-            self.cards.iter().filter(|it| nodes.contains(&it.card.node)).map(|it| it.rect.centre()).collect()
+            self.nodes.iter().filter(|it| nodes.contains(&it.card.node)).map(|it| it.rect.centre()).collect()
         };
         let Size { width, height } = self.size;
         let whole = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point { x, y });
@@ -33,7 +33,7 @@ impl Stage {
             let earlier = centres(&sides[..index].concat());
             for centre in centres(nodes) {
                 let cell = self
-                    .cards
+                    .nodes
                     .iter()
                     .fold(whole.to_vec(), |cell, other| clip(&cell, centre, other.rect.centre()));
                 let is_between = |at, other| (distance(at, centre) - distance(at, other)).abs() < 0.5;
@@ -49,7 +49,7 @@ impl Stage {
 
     fn components(&self, with_cut_links: bool) -> Vec<Vec<NodeId>> {
         let mut groups: Vec<Vec<NodeId>> = self
-            .cards
+            .nodes
             .iter()
             .filter(|it| it.card.role != Role::Client)
             .map(|it| vec![it.card.node])

@@ -46,6 +46,20 @@ impl Rect {
         Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
     }
 
+    pub(crate) fn bottom(&self) -> f32 {
+        self.y + self.height
+    }
+
+    /// Whether a point lies strictly inside the rectangle.
+    pub(crate) fn contains(&self, Point { x, y }: Point) -> bool {
+        self.x < x && x < self.x + self.width && self.y < y && y < self.bottom()
+    }
+
+    /// Returns the rectangle with each edge moved inwards.
+    pub(crate) fn inset(&self, by: f32) -> Rect {
+        Rect::around(self.centre(), self.width - 2.0 * by, self.height - 2.0 * by)
+    }
+
     /// Returns the area of the intersection of two rectangles.
     pub fn overlap(&self, other: &Rect) -> f32 {
         let width = (self.x + self.width).min(other.x + other.width) - self.x.max(other.x);
@@ -77,15 +91,12 @@ impl LabelRequest {
 
 /// The positions to try, as fractions of the line's length, best first: the middle, then alternately before and after
 /// it.
-const POSITIONS: [f32; 17] =
+pub(super) const POSITIONS: [f32; 17] =
     [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.46, 0.54, 0.38, 0.62, 0.3, 0.7, 0.22, 0.78, 0.18, 0.82];
 
 /// Offsets, in label heights, that keep a label on its line.
 pub const ON_LINE: &[f32] = &[0.0];
-/// Offsets that also allow a label just above or below a full line, close enough to still belong to it.
-pub const OR_BESIDE: &[f32] = &[0.0, 0.9, -0.9];
-
-/// Larger offsets, for exported pictures, in which the label is the only way to identify a message.
+/// Offsets that also allow a label above or below a full line, for exported pictures, in which the label is the only way to identify a message.
 pub const OR_NEAR: &[f32] = &[0.0, 0.9, -0.9, 1.8, -1.8];
 
 /// Places labels oldest first, so that a new message does not displace them.
@@ -148,7 +159,7 @@ mod tests {
     #[test]
     fn label_moves_off_a_crowded_link() {
         let short = LabelRequest { to: Point { x: 100.0, y: 0.0 }, ..line(0.0) };
-        let places = place(&[short, short], &[], OR_BESIDE);
+        let places = place(&[short, short], &[], OR_NEAR);
         assert_eq!(places[0], Point { x: 50.0, y: 0.0 });
         assert!((14.0..22.0).contains(&places[1].y), "{places:?}");
     }

@@ -1,15 +1,12 @@
 //! Short labels explaining why a node rejected or ignored a message.
 
 use crate::protocol::{Fact, NodeId};
-use crate::scene::View;
 use crate::scene::protocols::depiction;
-use crate::sim::{History, Step};
+use crate::sim::Step;
 use crate::text::{Notation, say};
 use std::cmp::Ordering;
 
-/// The maximum number of steps for which a reason stays on a node. The node's next step also clears it.
-const STEPS_SHOWN: usize = 30;
-
+/// The reason why a rule does not act on a message.
 pub(crate) enum Refusal {
     Outranked,
     Stale,
@@ -20,36 +17,61 @@ pub(crate) enum Refusal {
     NotAdopted,
 }
 
-/// Returns the reason why a node refused the last message it received, such as "8 < 9".
-pub fn last_refusal(history: &History, view: &View<'_>, node: NodeId) -> Option<String> {
-    let recent = history.line()[..=history.position()].iter().rev().take(STEPS_SHOWN);
-    let step =
-        recent.filter_map(|&id| history.moment(id).step.as_ref()).find(|step| step.place() == Some(node))?;
-    refusal(&view.notation(), step)
+/// Whether ignoring a message denies its sender anything.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Severity {
+    /// The message was surplus, such as a reply beyond the quorum or a duplicate.
+    Harmless,
+    /// The node refused a request.
+    Refused,
 }
 
-pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<String> {
+/// The tag on a node that has just ignored or refused a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RefusalTag {
+    /// The reason, such as "8 < 9".
+    pub text: String,
+    /// Only a refusal is shown in red.
+    pub severity: Severity,
+}
+
+/// Returns a node's tag after these steps. A surplus message gets one only if the node did nothing else.
+pub(crate) fn refusal_at(notation: &Notation<'_>, steps: &[&Step], node: NodeId) -> Option<RefusalTag> {
+    let own = steps.iter().rev().filter(|step| step.place() == Some(node));
+    let tags: Vec<Option<RefusalTag>> = own.map(|step| refusal(notation, step)).collect();
+    let refused = tags.iter().flatten().find(|tag| tag.severity == Severity::Refused);
+    refused.or_else(|| tags.first()?.as_ref().filter(|_| tags.iter().all(Option::is_some))).cloned()
+}
+
+pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag> {
     step.rules.iter().find_map(|(_, rule)| {
-        let key = match depiction(notation.setup).refusal(rule)? {
+        let (key, severity) = match depiction(notation.setup).refusal(rule)? {
             Refusal::Outranked => return comparison(notation, &rule.facts()),
-            Refusal::Stale => "refusal-stale",
-            Refusal::Late => "refusal-late",
-            Refusal::Duplicate => "refusal-duplicate",
-            Refusal::Taken => "refusal-taken",
-            Refusal::OutOfOrder => "refusal-out-of-order",
-            Refusal::NotAdopted => "refusal-not-adopted",
+            Refusal::Stale => ("refusal-stale", Severity::Harmless),
+            Refusal::Late => ("refusal-late", Severity::Harmless),
+            Refusal::Duplicate => ("refusal-duplicate", Severity::Harmless),
+            Refusal::Taken => ("refusal-taken", Severity::Refused),
+            Refusal::OutOfOrder => ("refusal-out-of-order", Severity::Refused),
+            Refusal::NotAdopted => ("refusal-not-adopted", Severity::Refused),
         };
-        Some(say(key, &[]))
+        Some(RefusalTag { text: say(key, &[]), severity })
     })
 }
 
-/// Compares a message's ballot with the node's own.
-fn comparison(notation: &Notation<'_>, facts: &[(&str, Fact)]) -> Option<String> {
-    let [(_, Fact::Ballot(theirs)), (_, Fact::Ballot(own))] = facts else { return None };
-    let sign = match notation.setup.numbering().compare(*theirs, *own) {
+/// Compares a message's ballot with the node's own. A repeat of the very ballot that the node has promised is harmless.
+fn comparison(notation: &Notation<'_>, facts: &[(&str, Fact)]) -> Option<RefusalTag> {
+    let mut ballots =
+        facts.iter().filter_map(|(_, fact)| if let Fact::Ballot(it) = fact { Some(*it) } else { None });
+    let (theirs, own) = ballots.next().zip(ballots.next())?;
+    let sign = match notation.setup.numbering().compare(theirs, own) {
         Ordering::Less => '<',
         Ordering::Equal => '=',
         Ordering::Greater => '≠',
     };
-    Some(format!("{} {sign} {}", notation.ballot(*theirs), notation.ballot(*own)))
+    Some(RefusalTag {
+        text: format!("{} {sign} {}", notation.ballot(theirs), notation.ballot(own)),
+        severity: if theirs == own { Severity::Harmless } else { Severity::Refused },
+    })
 }

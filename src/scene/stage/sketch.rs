@@ -1,18 +1,19 @@
 //! The stage as a drawing for export, with fixed coordinates in place of the page's CSS layout.
 
+mod tokens;
+
 use super::card::{Card, Line};
 use super::place::{Point, Rect};
-use super::{Pill, PillState, PlacedCard, Stage, Wire};
-use crate::protocol::Role;
-use crate::scene::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, distance};
-use crate::scene::{Dots, Target};
+use super::{NodeLayout, StageLayout, Wire};
+use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
+use crate::scene::{Dots, Severity, Target, TokenState};
 use crate::text::say;
 
 /// The character widths of a card's fields and name, in pixels at unit 1.
 const FIELD: f32 = 6.95;
 const NAME: f32 = 7.4;
 /// The heights of a card's lines and of its header.
-const LINE: f32 = 18.6;
+const LINE: f32 = 18.0;
 const HEAD: f32 = 19.0;
 /// The maximum length of a node's name, in characters.
 const NAME_CHARS_MAX: f32 = 16.0;
@@ -21,37 +22,29 @@ const TALL_MIN: f32 = 40.0;
 /// The gap between the parts of a line.
 const GAP: f32 = 5.5;
 
-/// Converts the stage to a drawing.
-pub fn stage_sketch(stage: &Stage) -> Drawing {
-    let mut pen = Pen { unit: stage.unit, parts: Vec::new() };
-    for (from, to) in stage.regions().into_iter().flat_map(|region| region.borders) {
-        pen.add(Shape::Line(from, to), Ink::Lost);
+impl StageLayout {
+    /// Converts the stage to a drawing.
+    pub fn sketch(&self) -> Drawing {
+        let mut pen = Pen { unit: self.unit, parts: Vec::new() };
+        for (from, to) in self.regions().into_iter().flat_map(|region| region.borders) {
+            pen.add(Shape::Line(from, to), Ink::Lost);
+        }
+        self.wires.iter().for_each(|wire| pen.wire(wire));
+        let tokens = || self.tokens.iter().filter(|token| token.state != TokenState::Arrived);
+        tokens().for_each(|token| pen.arrow(token));
+        for column in &self.columns {
+            let at = Point { x: column.x, y: super::arrange::HEADER + 13.0 * self.unit };
+            pen.text(at, Anchor::Middle, &column.title, Ink::Quiet);
+        }
+        self.nodes.iter().for_each(|node| pen.card(node));
+        tokens().for_each(|token| pen.token(token));
+        if self.hidden > 0 {
+            let count = u32::try_from(self.hidden).unwrap_or(u32::MAX);
+            let at = Point { x: self.size.width / 2.0, y: self.size.height - 10.0 };
+            pen.text(at, Anchor::Middle, &say("stage-hidden", &[("count", count.into())]), Ink::Quiet);
+        }
+        Drawing { size: self.size, unit: self.unit, window: None, parts: pen.parts }
     }
-    stage.wires.iter().for_each(|wire| pen.wire(wire));
-    for pill in stage.pills.iter().filter(|pill| is_in_flight(pill)) {
-        pen.arrow(stage, pill);
-    }
-    for column in &stage.columns {
-        let at = Point { x: column.x, y: 40.0 + 13.0 * stage.unit };
-        pen.text(at, Anchor::Middle, &column.title, Ink::Quiet);
-    }
-    stage.cards.iter().for_each(|placed| pen.card(placed));
-    stage.pills.iter().filter(|pill| is_in_flight(pill)).for_each(|pill| pen.token(pill));
-    for caption in stage.captions() {
-        let at = Point { y: caption.rect.centre().y + 4.0 * stage.unit, ..caption.rect.centre() };
-        pen.text(at, Anchor::Middle, &caption.text, Ink::Label);
-    }
-    if stage.hidden > 0 {
-        let count = u32::try_from(stage.hidden).unwrap_or(u32::MAX);
-        let at = Point { x: stage.size.width / 2.0, y: stage.size.height - 10.0 };
-        pen.text(at, Anchor::Middle, &say("stage-hidden", &[("count", count.into())]), Ink::Quiet);
-    }
-    Drawing { size: stage.size, unit: stage.unit, window: None, parts: pen.parts }
-}
-
-/// Whether a token is in flight. Delivered and lost tokens exist only for the page's exit animation.
-fn is_in_flight(pill: &Pill) -> bool {
-    matches!(pill.state, PillState::Flying | PillState::Held)
 }
 
 /// Truncates text to `max_chars` characters, ending it with an ellipsis.
@@ -102,64 +95,45 @@ impl Pen {
         }
     }
 
-    fn arrow(&mut self, stage: &Stage, pill: &Pill) {
-        let Some(arrow) = stage.arrows.iter().find(|arrow| arrow.id == pill.id) else { return };
-        let length = distance(arrow.from, arrow.to).max(1.0);
-        let base = arrow.from.towards(arrow.to, 1.0 - 9.0 * self.unit / length);
-        let (ux, uy) = ((arrow.to.x - arrow.from.x) / length, (arrow.to.y - arrow.from.y) / length);
-        let half = 4.5 * self.unit;
-        let wings = [
-            Point { x: base.x - uy * half, y: base.y + ux * half },
-            Point { x: base.x + uy * half, y: base.y - ux * half },
-        ];
-        let course = if pill.state == PillState::Held { Course::Held } else { Course::Done };
-        let part = self.add(Shape::Line(arrow.from, base), Ink::Flight(arrow.kind, course));
-        part.target = Some(Target::Message(arrow.id));
-        part.title.clone_from(&pill.spoken);
-        self.add(Shape::Polygon(vec![arrow.to, wings[0], wings[1]]), Ink::Head(arrow.kind));
-    }
-
-    fn card(&mut self, placed: &PlacedCard) {
+    fn card(&mut self, placed: &NodeLayout) {
         let (card, rect) = (&placed.card, placed.rect);
         let (unit, radius) = (self.unit, 11.0 * self.unit);
         if card.is_active {
             self.add(Shape::Rect(rect, radius), Ink::Active);
         }
-        let frame = if card.is_down {
-            Ink::CardDown
-        } else {
-            Ink::Card(card.owner.filter(|_| card.role == Role::Proposer))
-        };
+        let frame = if card.is_down { Ink::CardDown } else { Ink::Card(card.owner) };
         let part = self.add(Shape::Rect(rect, radius), frame);
         part.target = Some(Target::Node(card.node));
         part.title.clone_from(&card.spoken);
         if card.chose.is_some() && !card.is_down {
             self.add(Shape::Rect(rect, radius), Ink::Approval);
         }
-        if let Some(owner) = card.owner.filter(|_| card.role != Role::Proposer) {
-            let bar = Rect {
-                x: rect.x,
-                y: rect.y + rect.height * 0.16,
-                width: 5.0 * unit,
-                height: rect.height * 0.68,
-            };
-            self.add(Shape::Rect(bar, 1.5 * unit), Ink::Bar(owner));
+        if let Some(tag) = &placed.refusal {
+            let at = Point { x: rect.x + rect.width - 6.0 * unit, y: rect.y - 4.0 * unit };
+            self.text(
+                at,
+                Anchor::End,
+                &tag.text,
+                if tag.severity == Severity::Refused { Ink::DownText } else { Ink::Quiet },
+            );
         }
         let inner = Rect { x: rect.x + 9.0 * unit, width: rect.width - 13.0 * unit, ..rect };
-        if rect.height < TALL_MIN * unit { self.flat(card, inner) } else { self.tall(card, inner) }
+        if rect.height < TALL_MIN * unit { self.flat(card, inner) } else { self.tall(placed, inner) }
     }
 
-    /// Draws a card with its header above its lines.
-    fn tall(&mut self, card: &Card, inner: Rect) {
-        let unit = self.unit;
-        let head = HEAD * unit;
-        #[expect(clippy::cast_precision_loss, reason = "a few lines")]
-        let lines = card.lines.len() as f32 * LINE * unit;
-        let mut y = inner.centre().y - (head + lines) * 0.5;
-        self.head(card, Rect { y, height: head, ..inner }, false);
-        y += head;
-        for line in &card.lines {
-            self.line(card, line, Rect { y, height: LINE * unit, ..inner }, false);
+    /// Draws a card with its header above its lines and reports. The winning report is outlined.
+    fn tall(&mut self, node: &NodeLayout, inner: Rect) {
+        let (card, unit) = (&node.card, self.unit);
+        let mut y = inner.y + 4.0 * unit;
+        self.head(card, Rect { y, height: HEAD * unit, ..inner }, false);
+        y += HEAD * unit;
+        for (line, wins) in node.lines() {
+            let rect = Rect { y, height: LINE * unit, ..inner };
+            if wins {
+                let outline = Rect { x: rect.x - 4.0 * unit, width: rect.width + 6.0 * unit, ..rect };
+                self.add(Shape::Rect(outline, 4.0 * unit), Ink::Card(card.owner));
+            }
+            self.line(card, line, rect, false);
             y += LINE * unit;
         }
     }
@@ -192,7 +166,7 @@ impl Pen {
         x += char_count(&name) * NAME * unit;
         let mut end = rect.x + rect.width;
         if card.is_down {
-            self.text(Point { x: end, y: base }, Anchor::End, &say("card-down", &[]), Ink::DownText);
+            self.text(Point { x: end, y: base }, Anchor::End, &say("card-down", &[]), Ink::CardName);
             return;
         }
         if card.chose.is_some() && !is_flat {
@@ -246,28 +220,16 @@ impl Pen {
         }
     }
 
-    /// Draws a dot for each node that could reply. Returns the x coordinate for the next element.
+    /// Draws a dot for each reply that is needed or has arrived. Returns the x coordinate for the next element.
     fn dots(&mut self, card: &Card, dots: Dots, at: Point) -> f32 {
         let (unit, radius) = (self.unit, 3.8 * self.unit);
         let mut x = at.x + radius;
-        for index in 0..dots.of {
+        for index in 0..dots.shown() {
             let (is_filled, is_needed) = (index < dots.have, index < dots.need);
             let owner = card.owner.unwrap_or(0);
             self.add(Shape::Circle(Point { x, y: at.y }, radius), Ink::Dot { owner, is_filled, is_needed });
             x += radius * 2.0 + 3.0 * unit;
         }
         x - radius - 3.0 * unit + GAP * unit
-    }
-
-    fn token(&mut self, pill: &Pill) {
-        let radius = 10.0 * self.unit;
-        let ink = if pill.state == PillState::Held { Ink::PillHeld(pill.kind) } else { Ink::Pill(pill.kind) };
-        let part = self.add(Shape::Circle(pill.at, radius), ink);
-        part.target = Some(Target::Message(pill.id));
-        part.title.clone_from(&pill.spoken);
-        self.add(Shape::Circle(pill.at, 0.65 * radius), Ink::Badge(pill.owner));
-        if pill.is_copy {
-            self.text(Point { x: pill.at.x + radius, y: pill.at.y + radius }, Anchor::Start, "×2", Ink::Copy);
-        }
     }
 }

@@ -110,7 +110,7 @@ fn line(view: &View<'_>, packet: &crate::sim::Packet) -> MessageLine {
     MessageLine {
         id: packet.id,
         kind: packet.message.kind(),
-        label: notation.message(&packet.message),
+        label: notation.describe(&packet.message),
         from: notation.node(packet.from),
         to: notation.node(packet.to),
         is_held: packet.is_held,

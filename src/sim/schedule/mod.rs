@@ -5,6 +5,7 @@
 
 pub(super) mod duel;
 pub(super) mod random;
+pub(super) mod routine;
 pub(super) mod turn;
 
 use super::{Event, RandomSchedule, World};

@@ -49,7 +49,8 @@ pub fn use_focus_rescue(state: &AppState) {
 
 /// Moves the focus to the next element if the focused one has been removed.
 pub fn rescue() {
-    if !dom::is_focus_lost() {
+    // While messages travel, the element that should get the focus may not exist yet.
+    if !dom::is_focus_lost() || dom::find(".network[data-phase=travel]").is_some() {
         return;
     }
     // Take the value first, because moving the focus updates it immediately.
@@ -114,7 +115,7 @@ fn held_by(event: &Event) -> Held {
         return Held::Before(STEP);
     }
     if dom::is_within(event, ".rounds") {
-        return Held::Before(".round button, .network:not(:has(.round)) .card-action, .next-step");
+        return Held::Before(".rounds > .round button, .network:not(:has(.round)) .card-action, .next-step");
     }
     if !dom::is_within(event, ".network, .side, .grid") {
         return Held::Nothing;

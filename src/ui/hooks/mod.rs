@@ -2,9 +2,13 @@
 
 pub mod address;
 pub mod deferred;
+pub mod fit;
 pub mod focus;
 pub mod keys;
+pub mod motion;
 pub mod playback;
+pub mod pointer;
 pub mod remote;
+pub mod reveal;
 pub mod saving;
 pub mod tools;

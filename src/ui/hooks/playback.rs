@@ -5,6 +5,9 @@ use crate::ui::store::Dispatch;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+/// The delay before the first step of playback, in milliseconds at normal speed.
+const START_MS: u32 = 400;
+
 /// Schedules one tick after each step during playback. No timer runs while playback is paused.
 #[hook]
 pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
@@ -16,8 +19,13 @@ pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
     };
     let cursor = session.map(|session| session.history.cursor());
     let dispatch = dispatch.clone();
-    use_effect_with((is_playing, cursor, place, state.step_ms()), move |(is_playing, _, _, step_ms)| {
-        let timeout = is_playing.then(|| Timeout::new(*step_ms, move || dispatch.dispatch(Playback::Tick)));
+    let was_playing = use_mut_ref(|| false);
+    let dwell_ms = if is_playing { state.dwell_ms() } else { 0 };
+    let start_ms = state.at_speed(START_MS);
+    use_effect_with((is_playing, cursor, place, dwell_ms), move |&(is_playing, ..)| {
+        // The user has already read the moment at which they press Play.
+        let delay = if was_playing.replace(is_playing) { dwell_ms } else { start_ms };
+        let timeout = is_playing.then(|| Timeout::new(delay, move || dispatch.dispatch(Playback::Tick)));
         move || drop(timeout)
     });
 }

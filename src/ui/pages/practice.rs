@@ -60,7 +60,7 @@ pub fn PracticePage(&PracticeProps { role, seed }: &PracticeProps) -> Html {
                     </p>
                 }
             </div>
-            <Replay history={Rc::new(run.clone())} {from} step_ms=1300 has_details=true is_secret={answer.is_none()} />
+            <Replay history={Rc::new(run.clone())} {from} rest_ms=900 has_details=true is_secret={answer.is_none()} />
         </div>
     }
 }

@@ -1,11 +1,11 @@
-//! Presentation mode: a large picture with the current question over it. Short narration appears below the picture, and
-//! long narration beside it.
+//! Presentation mode: a large picture above a band of fixed height, which holds the narration and the current question.
 
 use crate::app::{
     AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresentationState,
-    Quiz, Report, Request, is_enabled,
+    Quiz, Report, Request, StoryPlace, is_enabled,
 };
 use crate::lesson::Item;
+use crate::scene::{self, GridKind};
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
@@ -19,25 +19,43 @@ use crate::ui::components::lesson::quiz;
 use crate::ui::components::stage::network::Network;
 use crate::ui::components::stage::pointer::pointer_overlay;
 use crate::ui::hooks::deferred::RunProps;
+use crate::ui::hooks::fit::use_fitted_text;
 use crate::ui::hooks::focus::skip_links;
+use crate::ui::hooks::pointer::use_pointer_activity;
 use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send, use_dispatch};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// A run in presentation mode.
 #[component]
 pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = &use_dispatch();
-
-    let presentation = state.hall;
-    let Some(report) = Report::of(state) else { return nothing() };
-    let has_slide = story_place(state, &report) == StoryPlace::Slide;
+    use_pointer_activity();
+    let course = state.page.lesson().map(|page| &page.course);
+    let story_place =
+        *use_memo(course.map(Rc::as_ptr), |_| course.map_or(StoryPlace::Caption, |it| it.story_place()));
+    let (presentation, report) = (state.hall, Report::of(state));
+    let answer = state.current_question().zip(state.page.lesson()).map(|(item, page)| page.is_revealed(item));
+    let band = use_fitted_text((
+        report.clone(),
+        answer,
+        state.guess.as_ref().map(|it| it.is_told),
+        state.stage_size,
+    ));
+    let Some(report) = report else { return nothing() };
+    let has_slide = story_place == StoryPlace::Slide;
     let has_grid = state.shows_grid() && !has_slide;
+    let columns = match (state.grid_kind(), state.view().and_then(|view| view.setup().quorums())) {
+        (Some(GridKind::Ballots), Some(quorums)) => quorums.voters.len() as usize,
+        _ => state.presented_slots().max(1),
+    };
     let title = report.trail.last().cloned().unwrap_or_default();
     let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
     html! {
         <>
-            <main class="hall" data-view={presentation.view.key()} data-grid={flag(has_grid)} data-slide={flag(has_slide)} data-pointer={pointer_key(presentation.pointer)}>
+            <main class="hall" data-view={presentation.view.key()} data-grid={flag(has_grid)} data-slide={flag(has_slide)} data-pointer={pointer_key(presentation.pointer)}
+                data-lesson={flag(course.is_some())} style={format!("--slots:{columns}")}>
                 { skip_links() }
                 <header class="hall-head">
                     { leaf("h1", "", title) }
@@ -55,7 +73,10 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                         <div class="hall-slide" tabindex="0">{ story(state) }</div>
                     }
                 </div>
-                { question(dispatch, state) }
+                <div class="hall-band" ref={band}>
+                    { caption(state, &report, story_place) }
+                    { question(dispatch, state) }
+                </div>
                 { pointer_overlay(state) }
             </main>
             { bar(dispatch, state, &report) }
@@ -66,7 +87,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     }
 }
 
-/// Renders the bar below the picture.
+/// Renders the progress and the toolbar, which is visible only while the pointer moves or it has the focus.
 fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
     let presentation = state.hall;
     let toggle = |label: &str, name: &str, is_on: bool, change: LayoutChange| {
@@ -81,7 +102,6 @@ fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
     html! {
         <footer>
             <div class="hall-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
-                { caption(state, report) }
                 { progress(state, report) }
                 <div class="hall-tools">
                     if is_enabled(state, "return") {
@@ -93,31 +113,13 @@ fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
                     if state.grid_kind().is_some() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
                     }
+                    if state.view().is_some_and(|view| !scene::costs(&view).is_empty()) {
+                        { toggle("command-costs", "costs", state.layout().shows_costs, LayoutChange::ToggleCosts) }
+                    }
                     { tools(dispatch, presentation, &report.address) }
                 </div>
             </div>
         </footer>
-    }
-}
-
-/// The maximum length of a caption, in characters. Longer text does not fit below the picture.
-const CAPTION_MAX: usize = 420;
-
-/// The position of the lesson's narration.
-#[derive(Clone, Copy, PartialEq)]
-enum StoryPlace {
-    Caption,
-    /// Long narration appears beside the picture while it is new.
-    Slide,
-    /// There is no narration, or its slide has already been shown.
-    Nowhere,
-}
-
-fn story_place(state: &AppState, report: &Report) -> StoryPlace {
-    match report.story.chars().count() {
-        1..=CAPTION_MAX => StoryPlace::Caption,
-        1.. if state.page.lesson().is_some_and(|page| page.story().1) => StoryPlace::Slide,
-        _ => StoryPlace::Nowhere,
     }
 }
 
@@ -126,8 +128,8 @@ fn story(state: &AppState) -> Html {
 }
 
 /// Renders the lesson's narration and the last step.
-fn caption(state: &AppState, report: &Report) -> Html {
-    let has_caption = story_place(state, report) == StoryPlace::Caption;
+fn caption(state: &AppState, report: &Report, place: StoryPlace) -> Html {
+    let has_caption = place == StoryPlace::Caption && !report.story.is_empty();
     let is_step =
         !matches!(&state.page, Page::Lesson(page) if !report.story.is_empty() && !page.has_stepped());
     html! {
@@ -208,7 +210,7 @@ fn question(dispatch: &Dispatch, state: &AppState) -> Html {
         (quiz::of_lesson(dispatch, page, item, question, &Met::all()), Some(item), counts)
     };
     html! {
-        <div class="hall-question" style={format!("--choices:{}", counts.len())}>
+        <div class="hall-question" style={format!("--choices:{}", counts.len())} data-counted={flag(counts.iter().any(|&count| count > 0))}>
             { card }
             { quiz::hands(dispatch, item, &counts) }
         </div>

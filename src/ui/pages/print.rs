@@ -2,7 +2,7 @@
 
 use crate::app::LessonPage;
 use crate::lesson::Item;
-use crate::scene::{self, Marks, Metrics, Size, Stretch, View};
+use crate::scene::{self, Medium, Metrics, Size, StageLayout, StepGroup, Stretch, View};
 use crate::sim::History;
 use crate::text::Met;
 use crate::ui::components::common::prose;
@@ -91,18 +91,13 @@ const SNAPSHOT_SIZE: Size = Size { width: 720.0, height: 400.0 };
 /// Renders the stage after a step, with a description of the step.
 fn snapshot(run: &History, page: &LessonPage, at: usize) -> Html {
     let view = View::at(run, run.line()[at], page.session.terms);
-    let (stage, safety, mut history) =
-        (&scene::stage(&view, SNAPSHOT_SIZE), &scene::safety(&view), run.clone());
+    let mut history = run.clone();
     history.seek(at);
-    let scene = Scene {
-        history: &history,
-        view: &view,
-        stage,
-        safety,
-        marks: Marks::default(),
-        knowledge: None,
-        has_actions: false,
-    };
+    let (stage, safety) = (
+        &StageLayout::new(&view, &StepGroup::last(&history), SNAPSHOT_SIZE, Medium::Screen),
+        &scene::safety(&view),
+    );
+    let scene = Scene::passive(&view, stage, safety);
     html! {
         <li>
             <div class="canvas" style={format!("--u:{}", stage.unit)} data-flat={flag(stage.is_flat)}>{ contents(&scene) }</div>

@@ -38,7 +38,7 @@ pub fn ReachPage(ReachProps { cells }: &ReachProps) -> Html {
                 </div>
                 <p class="actions">{ link(&Section::Problems(1)) }</p>
             </div>
-            if let Some(run) = run { <Replay history={Rc::new(run)} from=0 step_ms=500 has_details=true /> }
+            if let Some(run) = run { <Replay history={Rc::new(run)} from=0 rest_ms=100 has_details=true /> }
         </div>
     }
 }

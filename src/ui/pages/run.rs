@@ -1,7 +1,7 @@
 //! The page of a lesson or the sandbox. It shows the stage, one companion view and the narration, or the full workbench.
 
 use crate::app::{Page, ViewChange};
-use crate::scene::{self, Target};
+use crate::scene::Target;
 use crate::share::OWN;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
@@ -17,6 +17,7 @@ use crate::ui::components::sandbox::SandboxPanel;
 use crate::ui::components::stage::network::Network;
 use crate::ui::components::transport::{Transport, TransportProps};
 use crate::ui::hooks::deferred::RunProps;
+use crate::ui::hooks::motion::Motion;
 use crate::ui::store::{OpenRun, StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
 use yew::prelude::*;
@@ -29,7 +30,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
     html! {
         <>
             <main class={if has_details { "workbench" } else { "overview" }} data-asked={shows_knowledge.then_some("true")}
-                data-secret={state.keeps_secret().then_some("true")}>
+                data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
                 <Panel state={deferred.clone()} />
                 if has_details {
@@ -47,11 +48,21 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
             if let Some(guess) = &state.guess {
                 <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
             }
-            if let Some(props) = TransportProps::of(deferred) {
-                <Transport ..props />
-            }
+            <Controls />
         </>
     }
+}
+
+/// The transport. It shows the actual state, so that it confirms a press while the stage is still moving.
+#[component]
+fn Controls() -> Html {
+    let actual = use_context::<Motion>().map(|motion| motion.actual);
+    html! { if let Some(state) = actual { <ActualTransport {state} /> } }
+}
+
+#[component]
+fn ActualTransport(StateProps { state }: &StateProps) -> Html {
+    html! { if let Some(props) = TransportProps::of(state) { <Transport ..props /> } }
 }
 
 /// The panel on the left. Outside the workbench it opens only for the settings, the checker, a scenario's notes and the
@@ -105,7 +116,7 @@ fn Lists(StateProps { state }: &StateProps) -> Html {
     let marks = state.marks();
     html! {
         <aside class="side">
-            { in_flight_region(&dispatch, &scene::in_flight(&view, marks), marks, session.knowledge().as_ref(), !has_question) }
+            { in_flight_region(&dispatch, &view, marks, session.knowledge().as_ref(), !has_question) }
             <Inspector run={run.clone()} />
             <SafetyPanel run={run.clone()} />
         </aside>

@@ -52,6 +52,7 @@ lesson-by = nach { $by }
 lesson-place = Teil { $part } von { $parts }
 lesson-steps = Teile
 lesson-print = Drucken
+lesson-table-words = -tabelle -raster -gitter -diagramm
 lesson-off-path = Du hast den Weg der Lektion verlassen. Mach weiter, wie du magst; die Lektion wartet.
 # Figuren der Lektionen.
 figure-majority = eine Mehrheit
@@ -121,7 +122,6 @@ in-flight-hidden = und { $count } weitere
 row-held = zurückgehalten
 row-verb = { $verb }: { $message }
 timer-of = { $timer } von { $node }
-fire-label = Auslösen: { $timer }
 
 inspector-why = Der letzte Schritt, und warum
 node-title = { $name } · { $role }
@@ -242,6 +242,8 @@ command-duplicate = Nachricht verdoppeln
 command-hold = Nachricht zurückhalten oder freigeben
 command-crash = Knoten abstürzen lassen oder neu starten
 command-fire = Timer des Knotens auslösen
+command-finish = Bis zum Ende
+command-costs = Kosten ein- oder ausblenden
 command-undo = Rückgängig
 command-redo = Wiederholen
 command-explore = Von hier aus erkunden

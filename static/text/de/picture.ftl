@@ -49,7 +49,7 @@ why-meets-chosen = Dieses Quorum teilt { $nodes } mit dem Quorum, das Ballot { $
 why-meets-promised = Dieses Quorum teilt { $nodes } mit dem Quorum, das Ballot { $ballot } versprochen hat.
 refusal-label = Nachricht ignoriert oder abgelehnt: { $reason }
 refusal-stale = veraltet
-refusal-late = zu spät
+refusal-late = nicht mehr nötig
 refusal-duplicate = Duplikat
 refusal-taken = schon belegt
 refusal-out-of-order = außer der Reihe
@@ -59,6 +59,15 @@ round-replies = Antworten
 round-from = { $message } von { $node }
 round-to = { $message } an { $node }
 round-deliver = Alle zustellen
+round-more = { $count ->
+    [0] Weitere Möglichkeiten
+    [one] +1 ältere Runde
+   *[other] +{ $count } ältere Runden
+}
+round-automatic = Automatische Schritte
+round-automatic-hint = Server ordnen, führen aus und antworten von selbst
+token-voted = Stimme
+token-votes = { $count } Stimmen
 round-drop = Alle verwerfen
 round-only-to = Nur an …
 round-only-from = Nur von …

@@ -99,6 +99,18 @@ source-learn-contradiction = Lamport, Paxos Made Simple §2.1: Nur ein einziger 
 # Schritte des Netzes, von Abstürzen und von der Person.
 step-start = Noch ist nichts geschehen
 step-deliver = { $to } empfängt { $message } von { $from }
+step-deliver-several = { $to } { $count ->
+    [one] erhält
+   *[other] erhalten
+} { $message } von { $from }
+step-drop-several = { $message } von { $from } an { $to }: verloren
+step-miss-several = { $message } an { $to }: verloren, weil { $count ->
+    [one] der Empfänger ausgefallen ist
+   *[other] die Empfänger ausgefallen sind
+}
+step-messages = { $kind }-Nachrichten
+step-likewise = Dasselbe gilt für { $nodes }
+step-more = Es folgen { $count } weitere Schritte
 notice-lost-at-crashed-node = { $message } erreicht { $to }, aber der Knoten ist aus: verloren
 notice-dropped = { $message } von { $from } an { $to } geht verloren
 notice-duplicated = { $message } von { $from } an { $to } wird verdoppelt
@@ -160,7 +172,17 @@ offer-drop = Verwerfen
 offer-duplicate = Verdoppeln
 offer-hold = Zurückhalten
 offer-release = Freigeben
-offer-fire = Auslösen
+fire-time-out = Timeout auslösen
+fire-retry = Erneut mit { $n }
+fire-resend = Erneut senden
+fire-take-over = Übernehmen
+fire-go-alone = Allein weitermachen
+fire-heartbeat = Heartbeat senden
+fire-abort = Timeout: abbrechen
+fire-commit = Timeout: Commit
+fire-inquire = Die anderen fragen
+offer-finish = { $action } und bis zum Ende ausführen
+offer-propose-value = { $value } vorschlagen
 offer-crash = Abstürzen lassen
 offer-restart = Neu starten
 offer-cut = Verbindung trennen

@@ -31,6 +31,8 @@ lesson-by = based on { $by }
 lesson-place = part { $part } of { $parts }
 lesson-steps = Parts
 lesson-print = Print
+# Words by which a lesson’s text refers to the view beside the stage, in lower case. A hyphen stands for any beginning.
+lesson-table-words = table grid diagram
 lesson-off-path = You have left the lesson’s path. Explore freely; you can return at any time.
 # Lesson figures.
 figure-majority = one majority
@@ -100,7 +102,6 @@ in-flight-hidden = and { $count } more
 row-held = held
 row-verb = { $verb }: { $message }
 timer-of = { $timer } of { $node }
-fire-label = Fire: { $timer }
 
 inspector-why = Last step, and why
 node-title = { $name } · { $role }
@@ -221,6 +222,8 @@ command-duplicate = Duplicate the message
 command-hold = Hold or release the message
 command-crash = Crash or restart the node
 command-fire = Fire the node’s timer
+command-finish = Run to the end
+command-costs = Show or hide the costs
 command-undo = Undo
 command-redo = Redo
 command-explore = Explore from here

@@ -49,7 +49,7 @@ why-meets-chosen = This quorum shares { $nodes } with the quorum that accepted b
 why-meets-promised = This quorum shares { $nodes } with the quorum that promised ballot { $ballot }.
 refusal-label = Message ignored or refused: { $reason }
 refusal-stale = outdated
-refusal-late = too late
+refusal-late = not needed
 refusal-duplicate = duplicate
 refusal-taken = already taken
 refusal-out-of-order = out of order
@@ -59,6 +59,15 @@ round-replies = replies
 round-from = { $message } from { $node }
 round-to = { $message } to { $node }
 round-deliver = Deliver all
+round-more = { $count ->
+    [0] More ways to run
+    [one] +1 older round
+   *[other] +{ $count } older rounds
+}
+round-automatic = Automatic steps
+round-automatic-hint = Servers order, execute and reply by themselves
+token-voted = voted
+token-votes = { $count } votes
 round-drop = Drop all
 round-only-to = Only to…
 round-only-from = Only from…

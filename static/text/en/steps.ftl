@@ -99,6 +99,18 @@ source-learn-contradiction = Lamport, Paxos Made Simple §2.1: only a single val
 # Network events, crashes and user actions.
 step-start = Nothing has happened yet
 step-deliver = { $to } receives { $message } from { $from }
+step-deliver-several = { $to } { $count ->
+    [one] receives
+   *[other] receive
+} { $message } from { $from }
+step-drop-several = { $message } from { $from } to { $to }: lost
+step-miss-several = { $message } to { $to }: lost, because { $count ->
+    [one] the receiver is
+   *[other] the receivers are
+} down
+step-messages = { $kind } messages
+step-likewise = The same holds for { $nodes }
+step-more = { $count } more steps follow
 notice-lost-at-crashed-node = { $message } reaches { $to }, which is down, and is lost
 notice-dropped = { $message } from { $from } to { $to } is lost
 notice-duplicated = { $message } from { $from } to { $to } is duplicated
@@ -160,7 +172,17 @@ offer-drop = Drop
 offer-duplicate = Duplicate
 offer-hold = Hold
 offer-release = Release
-offer-fire = Fire
+fire-time-out = Time out
+fire-retry = Retry with { $n }
+fire-resend = Resend
+fire-take-over = Take over
+fire-go-alone = Go on alone
+fire-heartbeat = Send heartbeat
+fire-abort = Time out and abort
+fire-commit = Time out and commit
+fire-inquire = Ask the others
+offer-finish = { $action } and run it to the end
+offer-propose-value = Propose { $value }
 offer-crash = Crash
 offer-restart = Restart
 offer-cut = Cut link

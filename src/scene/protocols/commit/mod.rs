@@ -14,6 +14,8 @@ impl Depiction for Config {
             entries: None,
             has_self_messages: true,
             has_acceptor_legend: false,
+            adopts_reports: false,
+            has_routine_steps: false,
             served_key: None,
             learner_message: None,
             breaks_agreement: None,

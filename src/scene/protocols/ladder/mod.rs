@@ -16,6 +16,8 @@ impl Depiction for Config {
             entries: Some(LogStyle::Rounds),
             has_self_messages: false,
             has_acceptor_legend: false,
+            adopts_reports: true,
+            has_routine_steps: true,
             served_key: Some("costs-served"),
             learner_message: None,
             breaks_agreement: None,

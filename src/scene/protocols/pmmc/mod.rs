@@ -6,6 +6,7 @@ pub(crate) mod election_chart;
 use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::pmmc::{Config, ElectionPolicy, Rule};
 use crate::protocol::store::Application;
+use crate::protocol::synod::Adoption;
 use crate::protocol::{self, Cluster, FieldKey, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 
@@ -16,6 +17,8 @@ impl Depiction for Config {
             entries: Some(LogStyle::Ballots),
             has_self_messages: true,
             has_acceptor_legend: false,
+            adopts_reports: self.adoption == Adoption::Highest,
+            has_routine_steps: true,
             served_key: Some("costs-commands"),
             learner_message: None,
             breaks_agreement: None,
@@ -63,8 +66,10 @@ impl Depiction for Config {
             | Rule::ScoutGone { .. }
             | Rule::CommanderGone { .. }
             | Rule::KnowCollected { .. } => Some(Refusal::Late),
+            Rule::KnowProposal { .. } => Some(Refusal::Duplicate),
             Rule::SlotTaken { .. } => Some(Refusal::Taken),
-            Rule::RefuseUnadopted { .. } | Rule::LowerP2b { .. } => Some(Refusal::NotAdopted),
+            Rule::RefuseUnadopted { .. } => Some(Refusal::NotAdopted),
+            Rule::LowerP2b { .. } => Some(Refusal::Stale),
             _ => None,
         }
     }

@@ -24,9 +24,7 @@ impl CardBuilder<'_> {
         }];
         let (key, label) = match phase {
             Phase::Idle => return lines,
-            Phase::Preparing => {
-                (FieldKey::Promises, self.view.terms.kind(crate::protocol::MessageKind::Promise))
-            }
+            Phase::Preparing => (FieldKey::Promises, self.view.terms.field(FieldKey::Promises)),
             Phase::Accepting | Phase::Chosen => {
                 (FieldKey::Acceptances, self.view.terms.kind(crate::protocol::MessageKind::Accepted))
             }
@@ -68,7 +66,7 @@ impl CardBuilder<'_> {
         if let (None, Some(FieldValue::Tally(tally))) = (learned, self.field(FieldKey::Votes)) {
             // Show the entry that matters most to the audience: the highest-numbered proposal.
             lines.extend(tally.last().map(|(proposal, count)| Line {
-                text: format!("{}/{}", count.have, count.of),
+                text: format!("{}/{}", count.have, count.need),
                 value: Some(self.pill(&proposal.value)),
                 ..self.line(FieldKey::Votes, notation.ballot(proposal.ballot))
             }));

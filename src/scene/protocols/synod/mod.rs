@@ -6,7 +6,7 @@ pub(crate) mod reach;
 pub(crate) mod specification;
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
-use crate::protocol::synod::{Config, Layout, Learning, Rule};
+use crate::protocol::synod::{Adoption, Config, Layout, Learning, Rule};
 use crate::protocol::{self, Cluster, MessageKind, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 
@@ -18,6 +18,8 @@ impl Depiction for Config {
             entries: None,
             has_self_messages: true,
             has_acceptor_legend: true,
+            adopts_reports: self.adoption != Adoption::Own,
+            has_routine_steps: false,
             served_key: None,
             learner_message: (is_apart && !self.learners.is_empty()).then_some(match self.learning {
                 Learning::Direct => MessageKind::Accepted,
@@ -39,7 +41,7 @@ impl Depiction for Config {
 
     fn text_size(&self, role: Role, value: f32) -> TextSize {
         match role {
-            Role::Proposer => TextSize { wide: 96.0 + value, narrow: 54.0 + value, lines: 2 },
+            Role::Proposer => TextSize { wide: 98.0 + value, narrow: 60.0 + value, lines: 2 },
             Role::Acceptor => TextSize { wide: 116.0 + value, narrow: 54.0 + value, lines: 2 },
             Role::Learner => TextSize { wide: 72.0 + value, narrow: 42.0 + value, lines: 2 },
             Role::Server => TextSize { wide: 112.0 + value, narrow: 76.0 + value, lines: 3 },

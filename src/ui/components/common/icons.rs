@@ -18,6 +18,8 @@ pub fn icon(name: &str) -> Html {
         "hold" => "M5.5 3.5v9M10.5 3.5v9",
         "fire" => "M8 4.5V8l2.5 1.5M8 2a6 6 0 1 0 .01 0",
         "compare" => "M2 5h11M10 2l3 3-3 3M14 11H3M6 8l-3 3 3 3",
+        "star" => "M8 2l1.8 4 4.2.4-3.2 2.9 1 4.2L8 11.3l-3.8 2.2 1-4.2L2 6.4 6.2 6z",
+        "costs" => "M3 13V9M8 13V3M13 13V6",
         "flag" => "M4 14V2.5h8L10 5.5l2 3H4",
         "menu" => "M4 10l4-4 4 4",
         "disk" => "M3 3h8l2 2v8H3zM5.5 3v3.5h4V3M5 13V9.5h6V13",
@@ -43,7 +45,7 @@ pub fn icon(name: &str) -> Html {
         "help" => "M5.5 6a2.5 2.5 0 1 1 3.6 2.2C8.3 8.6 8 9 8 10M8 12.6v.4",
         _ => "",
     };
-    let is_solid = matches!(name, "first" | "back" | "play" | "step" | "last" | "decide");
+    let is_solid = matches!(name, "first" | "back" | "play" | "step" | "last" | "decide" | "star");
     html! {
         <svg class={classes!("glyph", is_solid.then_some("filled"))} viewBox="0 0 16 16" width="16" height="16"
             aria-hidden="true">

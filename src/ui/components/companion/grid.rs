@@ -5,15 +5,22 @@ use crate::scene::{self, CellState, Emphasis, GridCell, GridKind, GridRow, GridW
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
 use crate::ui::components::stage::card::{dots, value_pill};
-use crate::ui::store::{OpenRunProps, send, slot_attribute, use_dispatch, use_language};
+use crate::ui::store::{OpenRun, send, slot_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// With more rows than this, a cell's text shares one line and empty columns shrink.
 const ROOMY_ROWS_MAX: usize = 6;
 
+#[derive(PartialEq, Properties)]
+pub struct GridProps {
+    pub run: OpenRun,
+    /// The number of slots or ballots, if not the usual one.
+    pub length: Option<usize>,
+}
+
 #[component]
-pub fn GridView(OpenRunProps { run }: &OpenRunProps) -> Html {
+pub fn GridView(GridProps { run, length }: &GridProps) -> Html {
     // A selection lasts as long as the run, and a page until the next step.
     let selected = use_state(|| None);
     let page = use_state(|| None);
@@ -22,7 +29,7 @@ pub fn GridView(OpenRunProps { run }: &OpenRunProps) -> Html {
     let window = GridWindow {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
         first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
-        length: None,
+        length: *length,
     };
     let Some(grid) = scene::grid(&session.history, &view, window) else { return nothing() };
     let select = Callback::from(move |ballot| {

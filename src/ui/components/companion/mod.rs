@@ -34,6 +34,7 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let Some(session) = state.session() else { return nothing() };
     let time = state.time_in_sight();
+    let is_presented_log = state.hall.is_seen() && state.grid_kind() == Some(scene::GridKind::Log);
     let toggle = if time.is_open { "time-hide" } else { "time-show" };
     html! {
         <section class="spacetime" aria-label={localized_attr("region-time")} data-open={flag(time.is_open)}>
@@ -51,7 +52,7 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
                 </button>
             </header>
             if let Some(run) = OpenRun::of(state).filter(|_| time.is_open && state.shows_grid()) {
-                <GridView {run} />
+                <GridView {run} length={is_presented_log.then(|| state.presented_slots().max(1))} />
             } else if time.is_open {
                 { page(dispatch, session, &time, state) }
             }

@@ -9,6 +9,7 @@ use crate::share::OWN;
 use crate::text::Met;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, lang_attr, localized, localized_attr, nothing};
+use crate::ui::hooks::reveal::use_reveal;
 use crate::ui::platform::dom;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use yew::prelude::*;
@@ -21,6 +22,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
             column.set_scroll_top(0);
         }
     });
+    use_reveal(state);
     let Some(view) = state.view() else { return nothing() };
     let lesson = match &state.page {
         // The editor's panel already shows the whole lesson.
@@ -36,6 +38,18 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     // Sources cite the decks' slides, which a reader of any other lesson does not have.
     let has_sources = lesson.is_none_or(|page| page.course.lesson.deck.is_some());
     let lang = lesson.and_then(|page| lang_attr(page.course.language));
+    let last_step = html! {
+        <div class="last-step" tabindex="0">
+            <p class="why">{ state.describe_step() }</p>
+            if let Some(reason) = step.reasons.last().filter(|_| has_sources) {
+                <p class="source">{ &reason.source }</p>
+            }
+            { counters(state) }
+            if is_enabled(state, "return") {
+                { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
+            }
+        </div>
+    };
     html! {
         <section class="narration" aria-label={localized_attr("region-narration")}>
             if let Some(page) = lesson {
@@ -55,29 +69,29 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                     if page.course.lesson.slug == OWN {
                         { author_bar(dispatch, &state.author) }
                     }
+                    if question.is_some() {
+                        { last_step.clone() }
+                    }
                 </div>
             }
             if let Some(question) = question {
                 <div class="question" {lang}>{ question }</div>
+            } else {
+                { last_step }
             }
-            <div class="last-step" tabindex="0">
-                <p class="why">{ step.sentence }</p>
-                if let Some(reason) = step.reasons.last().filter(|_| has_sources) {
-                    <p class="source">{ &reason.source }</p>
-                }
-                { counters(state) }
-                if is_enabled(state, "return") {
-                    { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
-                }
-            </div>
         </section>
     }
 }
 
-/// Renders the run's costs so far, in the sandbox and in lessons that request them.
+/// Renders the run's costs so far, in lessons that request them and in the sandbox. A presenter can request them anywhere,
+/// and must do so in the sandbox.
 pub fn counters(state: &AppState) -> Html {
-    let is_wanted =
-        !matches!(&state.page, Page::Lesson(page) if page.course.lesson.beside.as_deref() != Some("costs"));
+    let is_presented = state.hall.is_seen();
+    let is_usual = state
+        .page
+        .lesson()
+        .map_or(!is_presented, |page| page.course.lesson.beside.as_deref() == Some("costs"));
+    let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
     let costs = state
         .view()
         .filter(|view| is_wanted && !view.is_secret)

@@ -1,7 +1,7 @@
 //! Lists local steps, messages in flight and timers, with their actions.
 
 use crate::app::{Simulation, ViewChange};
-use crate::scene::{InFlight, Knowledge, Marks, MessageRow, Target};
+use crate::scene::{self, Knowledge, Marks, MessageRow, Target, View};
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -12,11 +12,12 @@ use yew::prelude::*;
 /// Renders the In flight region with its selection and highlight. Entries unknown to the inspected node are greyed out.
 pub fn in_flight_region(
     dispatch: &Dispatch,
-    list: &InFlight,
+    view: &View<'_>,
     marks: Marks,
     known: Option<&Knowledge>,
     has_digits: bool,
 ) -> Html {
+    let list = &scene::in_flight(view, marks);
     // While a question is open, the digit keys answer it.
     let digit = |at: usize| digit(if has_digits { at } else { usize::MAX });
     // A node cannot know what another node is about to do.
@@ -47,8 +48,8 @@ pub fn in_flight_region(
                         { digit(steps + list.count + index) }
                         { icon("fire") }{ leaf("span", "row-label", &timer.label) }
                         <span class="go">
-                            <button type="button" class="line small" aria-label={say("fire-label", &[("timer", timer.label.as_str().into())])}
-                                onclick={send(dispatch, Simulation::Do(timer.event.clone()))}>{ localized("offer-fire") }</button>
+                            <button type="button" class="line small" aria-label={format!("{}: {}", timer.action(view), timer.label)}
+                                onclick={send(dispatch, Simulation::Do(timer.event.clone()))}>{ timer.action(view) }</button>
                         </span>
                     </li>
                 }

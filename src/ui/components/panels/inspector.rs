@@ -36,7 +36,7 @@ pub fn Inspector(OpenRunProps { run }: &OpenRunProps) -> Html {
         <section class="block" aria-label={localized_attr("region-inspector")}>
             { node }
             { leaf("h3", "", localized("inspector-why")) }
-            <p class="why" data-unknown={is_unknown}>{ marked(&step.sentence, &met) }</p>
+            <p class="why" data-unknown={is_unknown}>{ marked(&run.describe_step(), &met) }</p>
             for reason in &step.reasons {
                 { leaf("p", "source", &reason.source) }
             }

@@ -1,20 +1,23 @@
-//! A node on the stage: its state, its next action, and why it refused its last message.
+//! A node on the stage: its state, its next actions, and why it refused its last message.
 
 use crate::app::Simulation;
 use crate::picture::number as px;
-use crate::scene::{Dots, Line, Marks, Offer, PlacedCard, Target, ValuePill};
+use crate::protocol::Act;
+use crate::scene::{Dots, Effect, Line, Marks, NodeLayout, Offer, Severity, Target, ValuePill, Verb};
+use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, localized};
-use crate::ui::store::{send, slot_attribute, target_attribute, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct CardProps {
-    pub placed: PlacedCard,
+    pub placed: NodeLayout,
     pub marks: Marks,
-    pub action: Option<Offer>,
-    pub refusal: Option<String>,
+    pub actions: Vec<Offer>,
+    /// The fraction of the stage to the left of the card's centre.
+    pub share: f32,
     /// Whether two quorums intersect in this node.
     pub in_intersection: bool,
     /// Whether the stage shows this node's knowledge.
@@ -31,25 +34,27 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let last_message = props.last_message.as_ref();
     let (card, rect, target) = (&placed.card, placed.rect, Target::Node(placed.card.node));
     let [x, y, width, height] = [rect.x, rect.y, rect.width, rect.height].map(px);
-    let style = format!("transform:translate({x}px,{y}px);width:{width}px;height:{height}px");
+    let style = format!("translate:{x}px {y}px;width:{width}px;height:{height}px");
     let role = card.role.key();
     // The inspected node cannot observe another node's state.
     let is_observable = last_message.is_none();
     let (is_down, chose) = (card.is_down && is_observable, card.chose.filter(|_| is_observable));
+    let effect = placed.effect.filter(|_| is_observable);
+    let chose_now = if let Some(Effect::Quorum(value)) = effect { Some(value) } else { None };
     let state = if is_down { "down" } else { "up" };
     html! {
         <li>
             <button type="button" class="card" {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
                 data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
-                data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose.map(slot_attribute)}
-                aria-pressed={flag(marks.selects(target))}>
+                data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
+                data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
                 <span class="visually-hidden">{ last_message.map_or_else(|| card.spoken.clone(), |last_message| [&card.name, ": ", last_message].concat()) }</span>
                 <span class="card-head" aria-hidden="true">
                     <span class="card-name">{ &card.name }</span>
                     if !card.headline.is_empty() {
                         <span class="card-headline">{ &card.headline }</span>
                     }
-                    if chose.is_some() {
+                    if chose.or(chose_now).is_some() {
                         <span class="card-mark" title={say(if *in_intersection { "card-meets" } else { "card-chose" }, &[])}>
                             { icon("check") }
                             if *in_intersection {
@@ -64,24 +69,50 @@ pub fn NodeCard(props: &CardProps) -> Html {
                         <span class="card-down">{ localized("card-down") }</span>
                     }
                 </span>
-                { for card.lines.iter().map(line_html) }
+                { for placed.lines().map(|(line, wins)| line_html(line, wins)) }
             </button>
-            if let Some(reason) = props.refusal.as_ref().filter(|_| is_observable) {
-                <span class="refusal" style={format!("left:{}px;top:{y}px", px(rect.x + rect.width))} role="img"
-                    aria-label={say("refusal-label", &[("reason", reason.as_str().into())])}>{ reason }</span>
+            if effect == Some(Effect::Timeout) {
+                <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>
             }
-            if let Some(action) = props.action.as_ref().filter(|_| is_observable) {
-                <button type="button" class="card-action" aria-label={format!("{}: {}", card.name, action.label)}
-                    style={format!("left:{}px;top:{}px", px(rect.centre().x), px(rect.y + rect.height))}
-                    onclick={send(&dispatch, Simulation::Do(action.event.clone()))}>{ &action.label }</button>
+            if let Some(tag) = placed.refusal.as_ref().filter(|_| is_observable) {
+                <span class="refusal" style={format!("left:{}px;top:{y}px", px(rect.x + rect.width))} role="img"
+                    data-refused={flag(tag.severity == Severity::Refused)}
+                    aria-label={say("refusal-label", &[("reason", tag.text.as_str().into())])}>{ &tag.text }</span>
+            }
+            // The first action's button is below the card, and the second one's above it.
+            for (action, (edge, y)) in props.actions.iter().filter(|_| is_observable).zip([("bottom", rect.bottom()), ("top", rect.y)]) {
+                <span class="card-actions" data-edge={edge} style={format!("left:{x}px;top:{}px;width:{width}px;--share:{}", px(y), px(props.share))}>
+                    <span>{ action_buttons(&dispatch, &card.name, action) }</span>
+                </span>
             }
         </li>
     }
 }
 
-fn line_html(line: &Line) -> Html {
+/// Renders an action's button. A client's request has a second one, which also runs the command to its end.
+fn action_buttons(dispatch: &Dispatch, name: &str, action: &Offer) -> Html {
+    let event = &action.event;
+    let finish = say("offer-finish", &[("action", action.label.as_str().into())]);
     html! {
-        <span class="card-line" aria-hidden="true" data-changed={flag(line.is_changed)}>
+        <>
+            <button type="button" class="card-action" aria-label={format!("{name}: {}", action.label)}
+                data-verb={action.verb.name()} data-primary={flag(matches!(event, Event::Act(_, Act::SendAccept)))}
+                onclick={send(dispatch, Simulation::Do(event.clone()))}>
+                if action.verb == Verb::Fire { { icon("fire") } }
+                { &action.label }
+            </button>
+            if matches!(event, Event::Act(_, Act::Ask)) {
+                <button type="button" class="card-action" data-verb="finish" aria-label={format!("{name}: {finish}")} title={finish}
+                    onclick={send(dispatch, Simulation::Finish(Some(event.clone())))}>{ icon("decide") }</button>
+            }
+        </>
+    }
+}
+
+fn line_html(line: &Line, wins: bool) -> Html {
+    html! {
+        <span class="card-line" aria-hidden="true" data-changed={flag(line.is_changed)} data-wins={wins.then_some("true")}
+            title={wins.then(|| say("card-wins", &[]))}>
             { for line.dots.map(dots) }
             if !line.label.is_empty() {
                 <span class="card-label">{ &line.label }</span>
@@ -90,6 +121,7 @@ fn line_html(line: &Line) -> Html {
                 <span class="card-text">{ &line.text }</span>
             }
             { for line.value.iter().map(value_pill) }
+            if wins { { icon("star") } }
         </span>
     }
 }
@@ -98,11 +130,11 @@ pub fn value_pill(value: &ValuePill) -> Html {
     html! { <span class="value" data-value={slot_attribute(value.slot)}>{ &value.text }</span> }
 }
 
-pub fn dots(Dots { have, need, of }: Dots) -> Html {
+pub fn dots(dots: Dots) -> Html {
     html! {
         <span class="dots">
-            for index in 0..of {
-                <i data-filled={flag(index < have)} data-needed={flag(index < need)}></i>
+            for index in 0..dots.shown() {
+                <i data-filled={flag(index < dots.have)} data-needed={flag(index < dots.need)}></i>
             }
         </span>
     }

@@ -36,7 +36,7 @@ pub fn LiveDuel() -> Html {
     html! {
         <section class="duel" aria-label={localized_attr("duel-label")}>
             <div>
-                <Replay history={Rc::clone(&run)} from=1 step_ms=420 />
+                <Replay history={Rc::clone(&run)} from=1 rest_ms=250 />
                 <button type="button" aria-label={localized_attr(label)} onclick={advance.clone()} />
             </div>
             <p>

@@ -1,18 +1,22 @@
 //! The network panel: the stage with its controls, or the same state as tables.
 
+use super::enlarged::enlarged_state;
 use super::rounds::RoundBar;
 use super::table::{table_region, table_switch};
 use super::{Scene, contents};
 use crate::app::{Page, Simulation, ViewChange};
 use crate::picture::decimal;
-use crate::scene::{self, Knowledge, Safety, Target, Verb};
+use crate::scene::{self, Knowledge, Medium, PhaseKind, Safety, Size, StageLayout, Target, Verb};
 use crate::text::say;
 use crate::ui::components::common::offers::menu;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing, unknown};
+use crate::ui::hooks::focus::rescue;
 use crate::ui::hooks::keys::target_of;
+use crate::ui::hooks::motion::{Motion, Travel, phase_style};
 use crate::ui::platform::geometry;
 use crate::ui::platform::geometry::SizeWatch;
-use crate::ui::store::{Dispatch, StateProps, slot_attribute, use_dispatch};
+use crate::ui::store::{Dispatch, StateProps, Store, slot_attribute, use_dispatch};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -35,8 +39,41 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
     )
 }
 
+/// The stage's frame. Only this component is rendered again when the phase of the motion changes.
 #[component]
 fn StageView(StateProps { state }: &StateProps) -> Html {
+    let dispatch = use_dispatch();
+    let Motion { actual, phase, travel } = use_context::<Motion>().expect("the page provides the motion");
+    use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
+    let changed_rules = state.view().map(|view| scene::changed_rules(view.setup())).unwrap_or_default();
+    // A presented lesson is a slide show until the lecturer leaves its script.
+    let has_actions =
+        !(state.hall.is_seen() && matches!(&actual.page, Page::Lesson(page) if page.is_on_path()));
+    html! {
+        <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
+            style={phase_style(phase, actual.at_speed(1000))}>
+            <h2 class="tag">{ localized("region-network") }</h2>
+            { table_switch(&dispatch, false) }
+            <Canvas state={state.clone()} {travel} {has_actions} />
+            if has_actions {
+                <RoundBar state={actual} />
+            }
+            if !changed_rules.is_empty() {
+                <p class="changed-rules">{ changed_rules }</p>
+            }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CanvasProps {
+    state: Store,
+    travel: Option<Travel>,
+    has_actions: bool,
+}
+
+#[component]
+fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> Html {
     let dispatch = use_dispatch();
     let canvas = use_node_ref();
     use_effect_with(canvas.clone(), {
@@ -49,40 +86,54 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
             move || drop(watch)
         }
     });
+    let layouts = use_mut_ref(Layouts::default);
     let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
-    let (stage, safety, knowledge) =
-        (&scene::stage(view, state.stage_size), &scene::safety(view), session.knowledge());
-    let (history, marks, changed_rules) =
-        (&session.history, state.marks(), scene::changed_rules(view.setup()));
-    // A presented lesson is a slide show until the lecturer leaves its script.
-    let has_actions =
-        !(state.hall.is_seen() && matches!(&state.page, Page::Lesson(page) if page.is_on_path()));
-    let menu = marks.selected.filter(|_| !state.time.has_menu && !state.layout().is_menu_closed).and_then(
-        |target| {
-            let at = stage.menu_place(target)?;
-            Some(menu(&dispatch, at, at.x / stage.size.width, target, &scene::offers(view, target)))
-        },
-    );
+    let Some(mut stage) = layouts.borrow_mut().of(state, state.stage_size) else { return nothing() };
+    if let Some(travel) = travel
+        && let Some(next) = layouts.borrow_mut().of(&travel.next, state.stage_size)
+    {
+        stage = Rc::new(stage.travelling(&next, &travel.messages));
+    }
+    let (stage, safety, knowledge, marks) =
+        (&*stage, &scene::safety(view), session.knowledge(), state.marks());
+    let has_menu = travel.is_none() && !state.time.has_menu && !state.layout().is_menu_closed;
+    let menu = marks.selected.filter(|_| has_menu).and_then(|target| {
+        let at = stage.menu_place(target)?;
+        Some(menu(&dispatch, at, at.x / stage.size.width, target, &scene::offers(view, target)))
+    });
+    let enlarged =
+        stage.nodes.iter().find(|it| state.hall.is_seen() && marks.selects(Target::Node(it.card.node)));
     html! {
-        <section class="network" aria-label={localized_attr("region-network")}>
-            <h2 class="tag">{ localized("region-network") }</h2>
-            { table_switch(&dispatch, false) }
+        <>
             { chips(safety, knowledge.as_ref()) }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
-                { contents(&Scene { history, view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions }) }
+                { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions }) }
                 if stage.hidden > 0 {
                     <p class="hidden-messages">{ say("stage-hidden", &[("count", u32::try_from(stage.hidden).unwrap_or(u32::MAX).into())]) }</p>
                 }
+                { for enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
                 { menu.unwrap_or_default() }
             </div>
-            if has_actions {
-                <RoundBar rounds={if session.is_playing { Vec::new() } else { scene::rounds(history, view) }} />
-            }
-            if !changed_rules.is_empty() {
-                <p class="changed-rules">{ changed_rules }</p>
-            }
-        </section>
+        </>
+    }
+}
+
+/// The layouts of the last two states. A step needs each of them twice: while its messages travel, and at rest.
+#[derive(Default)]
+struct Layouts(Vec<(Store, Rc<StageLayout>)>);
+
+impl Layouts {
+    fn of(&mut self, state: &Store, size: Size) -> Option<Rc<StageLayout>> {
+        if let Some((_, layout)) = self.0.iter().find(|(known, layout)| known == state && layout.size == size)
+        {
+            return Some(Rc::clone(layout));
+        }
+        let medium = if state.hall.is_on { Medium::Projector } else { Medium::Screen };
+        let layout = Rc::new(StageLayout::new(&state.view()?, &state.step_group()?, size, medium));
+        self.0.insert(0, (state.clone(), Rc::clone(&layout)));
+        self.0.truncate(2);
+        Some(layout)
     }
 }
 

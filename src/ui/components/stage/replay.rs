@@ -2,15 +2,17 @@
 
 use super::{Scene, contents};
 use crate::picture::decimal;
-use crate::scene::{self, GridWindow, Marks, Size, View};
+use crate::scene::{self, GridWindow, Medium, PhaseKind, Size, StageLayout, StepGroup, Transition, View};
 use crate::sim::History;
 use crate::text::Terms;
 use crate::ui::components::common::words::{button, flag, localized};
 use crate::ui::components::companion::grid::static_grid;
+use crate::ui::hooks::motion::{phase_style, use_phases};
 use crate::ui::platform::document;
 use crate::ui::platform::geometry::SizeWatch;
 use crate::ui::store::use_language;
 use gloo_timers::callback::Timeout;
+use std::cmp::Ordering;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -21,7 +23,8 @@ pub struct ReplayProps {
     pub history: Rc<History>,
     /// The step that is shown first.
     pub from: usize,
-    pub step_ms: u32,
+    /// The pause after each wave of steps, in milliseconds.
+    pub rest_ms: u32,
     /// Whether to add the ballot table, a description of the last step and a pause button.
     #[prop_or_default]
     pub has_details: bool,
@@ -33,8 +36,8 @@ pub struct ReplayProps {
 impl PartialEq for ReplayProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.history, &other.history)
-            && (self.step_ms, self.has_details, self.is_secret)
-                == (other.step_ms, other.has_details, other.is_secret)
+            && (self.rest_ms, self.has_details, self.is_secret)
+                == (other.rest_ms, other.has_details, other.is_secret)
     }
 }
 
@@ -48,42 +51,98 @@ pub fn Replay(props: &ReplayProps) -> Html {
             canvas.cast::<Element>().and_then(|element| SizeWatch::new(&element, move |new| size.set(new)));
         move || drop(watch)
     });
-    let (position, is_paused, end) =
-        (use_state(|| props.from), use_state(|| false), props.history.position());
-    let at = if document::prefers_reduced_motion() { end } else { end.min(*position) };
-    let step_ms = props.step_ms;
-    use_effect_with((at, at < end && !*is_paused), move |&(at, is_playing)| {
-        position.set(at);
-        let timeout = is_playing.then(|| Timeout::new(step_ms, move || position.set(at + 1)));
-        move || drop(timeout)
-    });
-    let mut history = History::clone(&props.history);
-    history.seek(at);
-    let view = &View { is_secret: props.is_secret, ..View::at(&history, history.cursor(), Terms::Standard) };
-    let (stage, safety) = (&scene::stage(view, *size), &scene::safety(view));
-    let scene = Scene {
-        history: &history,
-        view,
-        stage,
-        safety,
-        marks: Marks::default(),
-        knowledge: None,
-        has_actions: false,
+    let is_paused = use_state(|| false);
+    let Playhead { wave: (start, end), serial } = use_playhead(props, *is_paused);
+    let at = |position| {
+        let mut history = History::clone(&props.history);
+        history.seek(position);
+        history
     };
+    let (before, after) = (at(start), at(end));
+    let transition =
+        if start < end { Transition::of(&StepGroup::since(&after, start)) } else { Transition::default() };
+    let phases = use_phases(serial, &transition, 1000);
+    let travelling = phases.current.as_ref().filter(|phase| phase.kind == PhaseKind::Travel);
+    let history = if travelling.is_some() { &before } else { &after };
+    let group = last_wave(history, props.from);
+    let view_of = |history| View {
+        is_secret: props.is_secret,
+        ..View::at(history, History::cursor(history), Terms::Standard)
+    };
+    let view = &view_of(history);
+    let mut stage = StageLayout::new(view, &group, *size, Medium::Screen);
+    if let Some(phase) = travelling {
+        let next =
+            StageLayout::new(&view_of(&after), &StepGroup::since(&after, start), *size, Medium::Screen);
+        stage = stage.travelling(&next, &phase.messages);
+    }
+    let (stage, safety, phase) =
+        (&stage, &scene::safety(view), phases.current.as_ref().map(|phase| phase.kind));
+    let scene = Scene::passive(view, stage, safety);
     let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {
-        <div class="replay">
+        <div class="replay" data-phase={phase.map(PhaseKind::key)} style={phase_style(phase, 1000)}>
             <div class="canvas" ref={canvas} inert=true style={format!("--u:{}", decimal(stage.unit, 3))}
                 data-narrow={flag(stage.is_narrow)} data-flat={flag(stage.is_flat)}>{ contents(&scene) }</div>
             if props.has_details {
-                { for scene::grid(&history, view, GridWindow::default()).map(static_grid) }
+                { for scene::grid(history, view, GridWindow::default()).map(static_grid) }
                 <p class="replay-step">
-                    if at < end { { button("line small", label, pause) } }
+                    if end < props.history.position() { { button("line small", label, pause) } }
                     <b role="status" data-holds={flag(safety.choice_holds)}>if !props.is_secret { { &safety.chosen_words } }</b>
-                    if at > props.from { <span>{ scene::step_panel(view).sentence }</span> }
+                    if history.position() > props.from { <span>{ scene::summary(view, &group) }</span> }
                 </p>
             }
+            { phases.clock }
         </div>
+    }
+}
+
+/// Returns the wave that leads to a history's cursor, in a replay that starts at position `from`.
+fn last_wave(history: &History, from: usize) -> StepGroup<'_> {
+    StepGroup::since(history, from).waves().pop().unwrap_or_else(|| StepGroup::last(history))
+}
+
+/// The wave that a replay shows.
+#[derive(Clone, Copy, PartialEq)]
+struct Playhead {
+    /// The positions before and after the wave.
+    wave: (usize, usize),
+    /// The number of waves played.
+    serial: u32,
+}
+
+/// Moves on to the next wave once the current one has been animated and read. If the run grows, the replay skips to its
+/// previous end, so that it never lags behind the user's clicks.
+#[hook]
+fn use_playhead(props: &ReplayProps, is_paused: bool) -> Playhead {
+    let (from, last) = (props.from, props.history.position());
+    let playhead = use_state(|| Playhead { wave: (from, from), serial: 0 });
+    let previous_last = use_mut_ref(|| last);
+    let (history, rest_ms, current) = (Rc::clone(&props.history), props.rest_ms, *playhead);
+    use_effect_with((current, last, is_paused), move |_| {
+        let previous_last = previous_last.replace(last);
+        let (start, delay) = match previous_last.cmp(&last) {
+            Ordering::Less => (previous_last, 0),
+            Ordering::Greater => (from, 0),
+            Ordering::Equal => {
+                let mut shown = History::clone(&history);
+                shown.seek(current.wave.1);
+                (
+                    current.wave.1,
+                    Transition::of(&StepGroup::since(&shown, current.wave.0)).duration_ms() + rest_ms,
+                )
+            }
+        };
+        let next = StepGroup::since(&history, start).waves().first().map(|wave| (wave.start(), wave.end()));
+        let advance =
+            |wave| Timeout::new(delay, move || playhead.set(Playhead { wave, serial: current.serial + 1 }));
+        let timeout = next.filter(|_| !is_paused && !document::prefers_reduced_motion()).map(advance);
+        move || drop(timeout)
+    });
+    if document::prefers_reduced_motion() || current.wave.1 > last {
+        Playhead { wave: (last, last), ..current }
+    } else {
+        current
     }
 }

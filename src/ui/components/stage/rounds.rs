@@ -1,25 +1,51 @@
 //! The bar that delivers or drops a broadcast, or its replies, in one gesture.
 
-use crate::app::{Fate, Simulation};
-use crate::scene::Round;
+use crate::app::{Fate, LayoutChange, Simulation};
+use crate::scene::{self, Round};
 use crate::sim::MsgId;
-use crate::ui::components::common::words::{button, flag, localized, localized_attr};
-use crate::ui::store::{send, slot_attribute, use_dispatch, use_language};
+use crate::text::say;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{button, flag, localized, localized_attr, nothing};
+use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub struct RoundBarProps {
-    pub rounds: Vec<Round>,
-}
-
+/// Shows the newest round. A menu holds the older ones, and the controls that take several steps at once.
 #[component]
-pub fn RoundBar(RoundBarProps { rounds }: &RoundBarProps) -> Html {
-    use_language();
+pub fn RoundBar(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let Some((session, view)) = state.session().zip(state.view()) else { return nothing() };
+    let rounds = if session.is_playing { Vec::new() } else { scene::rounds(&session.history, &view) };
+    let controls = |round: &Round| {
+        html! { <RoundControls key={round.messages().last().map_or(0, |id| id.0)} round={round.clone()} /> }
+    };
+    let older = u32::try_from(rounds.len().saturating_sub(1)).unwrap_or(u32::MAX);
+    let shortcuts = html! {
+        <p class="round-shortcuts">
+            if scene::has_routine_steps(view.setup()) {
+                <label title={localized_attr("round-automatic-hint")}>
+                    <input type="checkbox" checked={state.layout().preferences.automatic_steps}
+                        onchange={send(dispatch, LayoutChange::ToggleAutomaticSteps)} />
+                    { localized("round-automatic") }
+                </label>
+            }
+            if !rounds.is_empty() {
+                <button type="button" class="line" onclick={send(dispatch, Simulation::Finish(None))}>{ icon("decide") }{ localized("command-finish") }</button>
+            }
+        </p>
+    };
     html! {
         <div class="rounds" role="group" aria-label={localized_attr("round-list")}>
-            for round in rounds {
-                <RoundControls key={round.messages().last().map_or(0, |id| id.0)} round={round.clone()} />
-            }
+            { for rounds.first().map(controls) }
+            // The key closes the menu after each step.
+            { for [html! {
+                <details class="round-more" key={session.history.cursor().0} data-empty={flag(older == 0)}>
+                    <summary aria-label={say("round-more", &[("count", older.into())])}>
+                        { if older == 0 { "…".to_owned() } else { format!("+{older}") } }
+                    </summary>
+                    <div>{ for rounds.iter().skip(1).map(controls) }{ shortcuts.clone() }</div>
+                </details>
+            }] }
+            { shortcuts }
         </div>
     }
 }
@@ -63,8 +89,9 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
         }
     });
     html! {
-        <div class="round" role="group" aria-label={round.label.clone()} data-kind={round.kind.key()} data-owner={slot_attribute(round.owner)}>
-            <b>{ &round.label }</b>
+        <div class="round" role="group" aria-label={round.label.clone()} data-kind={round.kind.key()} data-owner={round.hue.map(slot_attribute)}
+            data-open={flag(choices.is_some())}>
+            <b title={round.label.clone()}>{ &round.label }</b>
             <span>{ format!("×{}", messages.len()) }</span>
             if choices.is_none() {
                 { all("solid", "round-deliver", Fate::Deliver) }

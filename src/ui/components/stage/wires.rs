@@ -1,14 +1,14 @@
 //! The lines of the stage: partitions, links and arrows.
 
 use crate::picture::number as px;
-use crate::scene::{Knowledge, Marks, Point, Stage, Target};
+use crate::scene::{Knowledge, Marks, Point, Route, StageLayout, Target, TokenState};
 use crate::ui::components::common::words::{flag, unknown};
 use crate::ui::store::{slot_attribute, target_attribute};
 use yew::prelude::*;
 
 /// Renders the links and the message arrows. Links can be clicked, and keyboard users reach them through the inspector.
 /// No node can observe that a link is cut.
-pub fn wires(stage: &Stage, marks: Marks, known: Option<&Knowledge>) -> Html {
+pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Html {
     html! {
         <svg class="wires" aria-hidden="true">
             for (index, region) in stage.regions().iter().enumerate() {
@@ -28,10 +28,14 @@ pub fn wires(stage: &Stage, marks: Marks, known: Option<&Knowledge>) -> Html {
                     }
                 </g>
             }
-            for arrow in &stage.arrows {
-                <g class="arrow" data-unknown={unknown(known, |_| true)} data-kind={arrow.kind.key()} data-lit={flag(marks.lights(Target::Message(arrow.id)))} key={arrow.id.0}>
-                    { line("shaft", arrow.from, arrow.to) }
-                    <path class="head" d={head(arrow.from, arrow.to, 11.0 * stage.unit)} />
+            for token in &stage.tokens {
+                <g class="arrow" data-unknown={unknown(known, |_| true)} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
+                    data-state={token.state.key()} data-dot={flag(token.is_dot)} data-fresh={flag(token.start.is_some())}
+                    data-lit={flag(marks.lights(Target::Message(token.id)))} key={token.id.0}>
+                    { shaft(&token.route) }
+                    if token.state != TokenState::Lost {
+                        <path class="head" d={polygon(&token.route.head(if token.is_dot { 6.0 } else { 10.0 } * stage.unit))} />
+                    }
                 </g>
             }
         </svg>
@@ -49,14 +53,10 @@ fn cross(at: Point) -> Html {
     html! { <path class="cross" {d} /> }
 }
 
-/// Returns the path of a triangular arrowhead with its tip at the end of the line.
-fn head(from: Point, to: Point, size: f32) -> String {
-    let (dx, dy) = (to.x - from.x, to.y - from.y);
-    let length = dx.hypot(dy).max(1.0);
-    let (ux, uy) = (dx / length * size, dy / length * size);
-    let (bx, by) = (to.x - ux, to.y - uy);
-    let points = [to.x, to.y, bx - uy * 0.45, by + ux * 0.45, bx + uy * 0.45, by - ux * 0.45];
-    format!("M{}z", points.map(px).join(" "))
+fn shaft(&Route { from, via, to }: &Route) -> Html {
+    let Some([first, second]) = via else { return line("shaft", from, to) };
+    let [from, first, second, to] = [from, first, second, to].map(|at| format!("{} {}", px(at.x), px(at.y)));
+    html! { <path class="shaft" d={format!("M{from}C{first} {second} {to}")} /> }
 }
 
 fn polygon(corners: &[Point]) -> String {

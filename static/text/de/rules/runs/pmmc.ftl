@@ -142,12 +142,9 @@ diagram-executed = { $node } hat { $commands } ausgeführt
 card-slots = in { $in } · out { $out }
 card-scout = Scout
 card-active = aktiv
-chosen-slots = { $count ->
-    [0] noch kein Slot entschieden
-    [one] ein Slot entschieden
-   *[other] { $count } Slots entschieden
-}
-notice-chosen-slot = Slot { $slot }: { $value } ist gewählt, bei { $ballot } von { $nodes }
+chosen-no-slot = noch kein Slot entschieden
+chosen-in-slot = { $value } in Slot { $slot } gewählt
+notice-chosen-slot = { $value } ist in Slot { $slot } gewählt, von { $nodes }
 broken-slot-agreement = { $chosen } war gewählt, und doch wurde { $accepted } akzeptiert
 broken-logs-agree = { $a } hat { $first } ausgeführt, { $b } { $other }: Keines ist der Anfang des anderen
 broken-linearizable = { $client } hörte { $result } für { $command }, gefragt bei Schritt { $asked }: Keine Reihenfolge der Befehle erklärt das

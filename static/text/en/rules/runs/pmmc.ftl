@@ -142,12 +142,9 @@ diagram-executed = { $node } has executed { $commands }
 card-slots = in { $in } · out { $out }
 card-scout = scout
 card-active = active
-chosen-slots = { $count ->
-    [0] no slot decided yet
-    [one] one slot decided
-   *[other] { $count } slots decided
-}
-notice-chosen-slot = Slot { $slot }: { $value } is chosen in ballot { $ballot } by { $nodes }
+chosen-no-slot = no slot decided yet
+chosen-in-slot = { $value } chosen in slot { $slot }
+notice-chosen-slot = { $value } is chosen in slot { $slot } by { $nodes }
 broken-slot-agreement = { $chosen } was chosen, but { $accepted } was still accepted
 broken-logs-agree = { $a } has executed { $first }, but { $b } has executed { $other }: neither is a prefix of the other
 broken-linearizable = { $client } received { $result } for { $command }, sent at step { $asked }: no order of the commands explains this result

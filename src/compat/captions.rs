@@ -1,15 +1,19 @@
-//! The labels beside message tokens. Tokens with the same text share one label.
+//! The released placement of labels beside tokens. Tokens with the same text share one label.
 
-use super::arrange::BUTTON;
-use super::measure::text_width;
-use super::{TOKEN, edges};
-use crate::scene::{Pill, PillState, Point, Rect, Stage};
+use super::stage::{Pill, PillState, Stage};
+use crate::scene::stage::arrange::BUTTON;
+use crate::scene::stage::edges;
+use crate::scene::stage::measure::text_width;
+use crate::scene::{Point, Rect};
 use crate::sim::MsgId;
 
+/// The width and height of a token at unit 1.
+const TOKEN: f32 = 24.0;
 /// The largest fraction of a label that may be covered before it is omitted. Its token still has a tooltip.
 const COVERED_MAX: f32 = 0.12;
 
 /// The label of one or more tokens.
+#[deprecated(note = "use `Token::label`")]
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Caption {

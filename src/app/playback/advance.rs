@@ -1,0 +1,113 @@
+//! The steps that the last gesture took, which the page animates and narrates together.
+
+use crate::app::{AppState, Page, Playback, Request};
+use crate::protocol::Setup;
+use crate::scene::{self, StepGroup, Transition};
+use crate::sim::MomentId;
+use std::rc::Rc;
+
+/// The maximum number of phases to animate. A longer group of steps is shown at once.
+const PHASES_MAX: usize = 60;
+
+/// A move forward along the history's line.
+#[derive(Clone, Debug)]
+pub(crate) struct Advance {
+    /// Identifies the run, together with the moments.
+    setup: Rc<Setup>,
+    from: MomentId,
+    to: MomentId,
+    /// The position of `from` on the line.
+    start: usize,
+}
+
+impl Request {
+    /// Whether the request takes steps, as opposed to jumping to a moment.
+    pub(in crate::app) fn takes_steps(&self) -> bool {
+        matches!(
+            self,
+            Request::Playback(Playback::Step | Playback::Tick | Playback::Redo) | Request::Simulation(_)
+        )
+    }
+}
+
+impl AppState {
+    /// Returns an advance that starts and ends at the cursor.
+    pub(in crate::app) fn standing(&self) -> Option<Advance> {
+        let history = &self.session()?.history;
+        let (setup, cursor) = (Rc::clone(history.world().setup()), history.cursor());
+        Some(Advance { setup, from: cursor, to: cursor, start: history.position() })
+    }
+
+    /// Records the steps that a request took from `origin`. A jump clears the record, and any other request keeps it.
+    pub(in crate::app) fn record_advance(&mut self, origin: Option<Advance>, takes_steps: bool) {
+        let advance = match origin.zip(self.standing()) {
+            Some((origin, now)) if Rc::ptr_eq(&origin.setup, &now.setup) && origin.to == now.to => return,
+            Some((origin, now)) if takes_steps => Some(Advance { to: now.to, ..origin }),
+            _ => None,
+        };
+        self.extension_mut().advance = advance;
+    }
+
+    /// Returns the recorded advance, if it leads to the current moment.
+    fn advance(&self) -> Option<&Advance> {
+        let history = &self.session()?.history;
+        self.extension().advance.as_ref().filter(|advance| {
+            Rc::ptr_eq(&advance.setup, history.world().setup())
+                && advance.to == history.cursor()
+                && advance.start < history.position()
+                && history.line()[advance.start] == advance.from
+        })
+    }
+
+    /// Returns the steps that led to the current moment together: those of the last gesture, or of the lesson's last
+    /// command, or else the last step alone.
+    pub fn step_group(&self) -> Option<StepGroup<'_>> {
+        let history = &self.session()?.history;
+        let scripted = || match &self.page {
+            Page::Lesson(page) if history.cursor() == page.course.moment(page.stop) => {
+                let earlier = page.course.run.stops[..page.stop].iter().map(|stop| stop.events);
+                earlier.rev().find(|&events| events < history.position())
+            }
+            _ => None,
+        };
+        let start = self.advance().map(|advance| advance.start).or_else(scripted);
+        Some(start.map_or_else(|| StepGroup::last(history), |start| StepGroup::since(history, start)))
+    }
+
+    /// Describes the steps that led to the current moment.
+    pub fn describe_step(&self) -> String {
+        self.view()
+            .zip(self.step_group())
+            .map(|(view, group)| scene::summary(&view, &group))
+            .unwrap_or_default()
+    }
+
+    /// Returns the transition from an earlier state of the application to this one. It is empty unless this state has taken
+    /// steps from there, so going back and jumping are not animated.
+    pub fn transition_from(&self, earlier: &AppState) -> Transition {
+        let origin = earlier.standing();
+        let is_from_there = |advance: &&Advance| {
+            origin.as_ref().is_some_and(|it| Rc::ptr_eq(&it.setup, &advance.setup) && it.to == advance.from)
+        };
+        let group = self.advance().filter(is_from_there).and_then(|_| self.step_group());
+        group
+            .map(|group| Transition::of(&group))
+            .filter(|it| it.phases.len() <= PHASES_MAX)
+            .unwrap_or_default()
+    }
+
+    /// Returns the state to show on the way from `earlier` to this one, after the steps between two positions. The lesson's
+    /// text and questions are still those of `earlier`.
+    #[must_use]
+    pub fn on_the_way_from(&self, earlier: &AppState, start: usize, end: usize) -> AppState {
+        let mut state = earlier.clone();
+        if let Some((shown, actual)) = state.session_mut().zip(self.session()) {
+            shown.history = actual.history.clone();
+            shown.seek(start);
+        }
+        let origin = state.standing();
+        state.with_session(|session| session.seek(end));
+        state.record_advance(origin, true);
+        state
+    }
+}

@@ -1,0 +1,58 @@
+//! The time that playback spends on a step: its motion, and then time to read what it shows.
+
+use crate::app::{AppState, Page};
+use crate::lesson::Block;
+use crate::scene::{self, Severity, StepGroup, Transition};
+use crate::sim::Mark;
+
+/// The pause after any step, in milliseconds at normal speed.
+const REST_MS: u32 = 400;
+/// The reading time per word of a lesson's new text, which amounts to 240 words a minute.
+const WORD_MS: u32 = 250;
+/// The maximum reading time, so that a long text does not look like a stall.
+const READING_MS_MAX: u32 = 20_000;
+/// The extra time for a step that decides something.
+const DECISION_MS: u32 = 1_800;
+/// The extra time for a fault or a refusal.
+const FAILURE_MS: u32 = 1_200;
+
+impl AppState {
+    /// Scales a duration at normal speed to the current speed.
+    pub(crate) fn at_speed(&self, ms: u32) -> u32 {
+        if self.speed < 0 { ms << -self.speed } else { ms >> self.speed }
+    }
+
+    /// The time for which playback stays at the current moment, in milliseconds.
+    pub fn dwell_ms(&self) -> u32 {
+        let Some(group) = self.step_group() else { return self.step_ms() };
+        let (has_stepped, words) = match &self.page {
+            Page::Lesson(page) if page.is_on_path() => {
+                let (story, is_new) = page.story();
+                let words = story
+                    .into_iter()
+                    .filter(|_| is_new)
+                    .map(|it| Block::plain(it).split_whitespace().count());
+                (page.has_stepped(), u32::try_from(words.sum::<usize>()).unwrap_or(u32::MAX))
+            }
+            _ => (true, 0),
+        };
+        let step =
+            if has_stepped { Transition::of(&group).duration_ms() + self.emphasis_ms(&group) } else { 0 };
+        self.at_speed(step + REST_MS + words.saturating_mul(WORD_MS).min(READING_MS_MAX))
+    }
+
+    fn emphasis_ms(&self, group: &StepGroup<'_>) -> u32 {
+        let Some(view) = self.view() else { return 0 };
+        let (before, after) = (group.before(), view.world);
+        let decides = !group.choices().is_empty()
+            || after.ledger().decisions.len() > before.ledger().decisions.len()
+            || after.leaders().iter().any(|node| !before.leaders().contains(node));
+        let fails = group.steps().any(|step| {
+            let tag = scene::stage::refusals::refusal(&view.notation(), step);
+            Mark::of(step) == Mark::Fault
+                || !step.lost.is_empty()
+                || tag.is_some_and(|it| it.severity == Severity::Refused)
+        });
+        u32::from(decides) * DECISION_MS + u32::from(fails) * FAILURE_MS
+    }
+}

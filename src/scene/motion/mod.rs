@@ -1,0 +1,88 @@
+//! The transition between two moments, as a list of phases that shows each cause before its effect.
+//!
+//! This module decides what is shown and for how long. The stage supplies the positions, and CSS moves the tokens.
+
+pub(crate) mod group;
+
+use crate::sim::{Event, MsgId, Step};
+use group::StepGroup;
+
+/// The kind of a phase. A wave of steps passes through them in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum PhaseKind {
+    /// Messages travel, or a timer runs out. No state has changed yet.
+    Travel,
+    /// The cards, the table, the badge and the sentence change.
+    Arrive,
+    /// The messages that the wave sent leave their senders.
+    Reply,
+}
+
+impl PhaseKind {
+    /// The name used in style sheets.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+
+    /// The duration at normal speed, in milliseconds.
+    pub fn duration_ms(self) -> u32 {
+        match self {
+            PhaseKind::Travel | PhaseKind::Reply => 400,
+            PhaseKind::Arrive => 280,
+        }
+    }
+}
+
+/// One phase of a transition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MotionPhase {
+    /// The kind of phase.
+    pub kind: PhaseKind,
+    /// The position on the history's line before the phase's wave.
+    pub start: usize,
+    /// The position after the phase's wave.
+    pub end: usize,
+    /// The messages that travel, arrive or leave.
+    pub messages: Vec<MsgId>,
+}
+
+impl MotionPhase {
+    /// The position whose state the page shows during this phase.
+    pub fn shown(&self) -> usize {
+        if self.kind == PhaseKind::Travel { self.start } else { self.end }
+    }
+}
+
+/// The phases that lead from one moment to a later one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Transition {
+    /// The phases, in order.
+    pub phases: Vec<MotionPhase>,
+}
+
+impl Transition {
+    /// Computes the transition across a group of steps.
+    pub fn of(group: &StepGroup<'_>) -> Self {
+        Transition { phases: group.waves().iter().flat_map(phases).collect() }
+    }
+
+    /// The duration at normal speed, in milliseconds.
+    pub fn duration_ms(&self) -> u32 {
+        self.phases.iter().map(|phase| phase.kind.duration_ms()).sum()
+    }
+}
+
+fn phases(wave: &StepGroup<'_>) -> Vec<MotionPhase> {
+    let consumed: Vec<MsgId> = wave.steps().filter_map(|step| Some(step.consumed.as_ref()?.id)).collect();
+    let sent: Vec<MsgId> =
+        wave.steps().flat_map(|step| step.sent.iter().chain(&step.lost)).map(|packet| packet.id).collect();
+    let has_cause = |step: &Step| step.consumed.is_some() || matches!(step.event, Event::Fire(..));
+    let phase = |kind, messages| MotionPhase { kind, start: wave.start(), end: wave.end(), messages };
+    let travel = wave.steps().any(has_cause).then(|| phase(PhaseKind::Travel, consumed.clone()));
+    let reply = (!sent.is_empty()).then(|| phase(PhaseKind::Reply, sent));
+    travel.into_iter().chain([phase(PhaseKind::Arrive, consumed)]).chain(reply).collect()
+}

@@ -1,0 +1,164 @@
+//! The text on a message's token, in several forms from the fullest to the shortest.
+
+use super::Size;
+use super::card::ValuePill;
+use super::fit::{BOLD, VALUE_PADDING, abbreviated};
+use super::measure::{count, text_width};
+use crate::protocol::{Ballot, Content, Message, Value};
+use crate::scene::{View, value_slot};
+use crate::text::say;
+
+/// The height of a label's row and the paddings around all rows, at unit 1. They match `messages.css`.
+pub(super) const ROW_HEIGHT: f32 = 16.0;
+const PADDING_X: f32 = 17.0;
+const PADDING_Y: f32 = 6.0;
+pub(super) const GAP: f32 = 4.0;
+/// The maximum length of a value, in characters.
+const VALUE_CHARS_MAX: usize = 12;
+
+/// The text on a token.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Label {
+    /// The rows, from top to bottom. The first one starts with the message's kind.
+    pub rows: Vec<LabelRow>,
+}
+
+/// A row of a token's label.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LabelRow {
+    /// The row's words.
+    pub text: String,
+    /// A value, drawn as a pill after the words.
+    pub value: Option<ValuePill>,
+}
+
+impl LabelRow {
+    /// Estimates the widths of the words and of the value, at unit 1. Only a label's first row is bold.
+    pub(super) fn widths(&self, index: usize) -> (f32, f32) {
+        let value = self.value.as_ref().map_or(0.0, |it| GAP + BOLD * text_width(&it.text) + VALUE_PADDING);
+        (text_width(&self.text) * if index == 0 { BOLD } else { 1.0 }, value)
+    }
+}
+
+impl Label {
+    pub(crate) fn plain(text: String) -> Self {
+        Label { rows: vec![LabelRow { text, value: None }] }
+    }
+
+    /// Returns the label as one line of text, such as "accept 2 x".
+    pub fn text(&self) -> String {
+        let words = self.rows.iter().flat_map(|row| [Some(&row.text), row.value.as_ref().map(|it| &it.text)]);
+        words.flatten().filter(|word| !word.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Estimates the size of a token with this label.
+    pub fn size(&self, unit: f32) -> Size {
+        let widths = self.rows.iter().enumerate().map(|(index, row)| row.widths(index));
+        let width = widths.map(|(text, value)| text + value).fold(0.0, f32::max);
+        let height = count(self.rows.len()) * ROW_HEIGHT;
+        Size { width: (width + PADDING_X) * unit, height: (height + PADDING_Y) * unit }
+    }
+}
+
+/// A way to write a label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Form {
+    /// Everything, in as few rows as possible.
+    Full,
+    /// Everything, in narrower rows.
+    Stacked,
+    /// Narrow, and without a log message's ballot and slot.
+    Short,
+    /// Only the message's kind.
+    Kind,
+}
+
+/// All forms of a message's label. Some of them may be equal.
+pub(crate) struct Labels([Label; 4]);
+
+impl Labels {
+    pub fn get(&self, form: Form) -> &Label {
+        &self.0[form as usize]
+    }
+}
+
+pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
+    let notation = view.notation();
+    let kind = view.terms.kind(message.kind());
+    let row = |words: &[&str], value: Option<&Value>| {
+        let words: Vec<&str> = words.iter().copied().filter(|word| !word.is_empty()).collect();
+        LabelRow { text: words.join(" "), value: value.map(|value| pill(view, value)) }
+    };
+    let ballot = message.ballot().map(|ballot| notation.ballot(ballot)).unwrap_or_default();
+    let simple = |detail: &str, value| {
+        let (inline, below) = (vec![row(&[&kind, detail], value)], row(&[detail], value));
+        let stacked = if detail.is_empty() && value.is_none() {
+            inline.clone()
+        } else {
+            vec![row(&[&kind], None), below]
+        };
+        [inline.clone(), inline, stacked]
+    };
+    let with_vote = |slot: &str, voted: Ballot, value| {
+        let (head, voted) = (row(&[&kind, &ballot], None), notation.ballot(voted));
+        let vote = row(&[&say("token-voted", &[]), &voted], Some(value));
+        let whole = if slot.is_empty() {
+            vec![row(&[&kind, &ballot, "·", &voted], Some(value))]
+        } else {
+            vec![head.clone(), row(&[slot, "·", &vote.text], Some(value))]
+        };
+        [whole, vec![head, vote], vec![row(&[&kind], None), row(&[&ballot, "·", &voted], Some(value))]]
+    };
+    let in_log = |value| {
+        let (head, places) = (row(&[&kind], value), notation.places(message));
+        let stacked = places.iter().map(|place| row(&[place], None));
+        let inline = (!places.is_empty()).then(|| row(&[&places.join(" · ")], None));
+        let under = |rows: Vec<LabelRow>| [vec![head.clone()], rows].concat();
+        [under(inline.into_iter().collect()), under(stacked.collect()), under(Vec::new())]
+    };
+    let [full, stacked, short] = match message.content() {
+        Content::Number(_) | Content::Report(_, None) => simple(&ballot, None),
+        Content::Proposal(proposal) => simple(&ballot, Some(&proposal.value)),
+        Content::Found(Some(value)) | Content::Command(value) => simple("", Some(value)),
+        Content::Result(command, result) => {
+            let head = row(&[&kind], Some(command));
+            let whole = vec![head.clone(), row(&[&shortened(result.as_str())], None)];
+            [whole.clone(), whole, vec![head]]
+        }
+        Content::Report(_, Some(vote)) => with_vote("", vote.ballot, &vote.value),
+        Content::Reports(_, votes) => match votes[..] {
+            [] => simple(&ballot, None),
+            [(slot, cast_in, value)] => with_vote(&notation.slot(slot), cast_in, value),
+            _ => {
+                let count = u32::try_from(votes.len()).unwrap_or(u32::MAX);
+                let head = row(&[&kind, &ballot], None);
+                let whole = vec![head.clone(), row(&[&say("token-votes", &[("count", count.into())])], None)];
+                [whole.clone(), whole, vec![head]]
+            }
+        },
+        Content::Order(_, value, _) | Content::Entry(_, value) => in_log(Some(value)),
+        Content::Answered(..) | Content::Slot(_) => in_log(None),
+        Content::Nothing
+        | Content::Refusal(..)
+        | Content::Found(None)
+        | Content::Answer(_)
+        | Content::State(_)
+        | Content::Sequence(..) => simple(&notation.content(message), None),
+    };
+    Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows }))
+}
+
+fn pill(view: &View<'_>, value: &Value) -> ValuePill {
+    ValuePill { text: shortened(value.as_str()), slot: value_slot(view.world, value) }
+}
+
+/// Abbreviates a long value as the cards do, and then truncates it.
+fn shortened(value: &str) -> String {
+    let text = abbreviated(value);
+    if text.chars().count() <= VALUE_CHARS_MAX {
+        return text;
+    }
+    text.chars().take(VALUE_CHARS_MAX - 1).chain(['…']).collect()
+}

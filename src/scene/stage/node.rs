@@ -1,0 +1,102 @@
+//! A node on the stage: its card, and the marks that the current step leaves on it.
+
+use super::Recent;
+use super::card::{Card, Line, card};
+use super::fit::{PADDING_X, fitted};
+use super::frame::Frame;
+use super::place::Rect;
+use super::refusals::{RefusalTag, refusal_at};
+use super::reports::{LINES_MAX, ReportLine, condensed, lines, reports};
+use crate::protocol::NodeId;
+use crate::scene::{View, value_slot};
+use crate::sim::Event;
+use crate::text::say;
+
+/// A node's card and its position.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct NodeLayout {
+    /// The card's content.
+    pub card: Card,
+    /// The reports that a proposer holds.
+    pub reports: Vec<ReportLine>,
+    /// The card's bounds.
+    pub rect: Rect,
+    /// The reason why the node ignored or refused a message in the current step.
+    pub refusal: Option<RefusalTag>,
+    /// What the current step did to the node.
+    pub effect: Option<Effect>,
+}
+
+impl NodeLayout {
+    /// Returns the card's lines from top to bottom, each with whether it is a winning report. The reports follow the line
+    /// that counts their promises.
+    pub fn lines(&self) -> impl Iterator<Item = (&Line, bool)> {
+        let own = &self.card.lines;
+        let (above, below) =
+            own.split_at(own.iter().rposition(|line| line.dots.is_some()).map_or(own.len(), |at| at + 1));
+        let reports = self.reports.iter().map(|report| (&report.line, report.wins));
+        above.iter().map(|line| (line, false)).chain(reports).chain(below.iter().map(|line| (line, false)))
+    }
+}
+
+/// An event at a node that has a motion of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Effect {
+    /// The node crashed.
+    Crash,
+    /// The node restarted.
+    Restart,
+    /// One of the node's timers ran out.
+    Timeout,
+    /// The node belongs to the quorum that has just chosen the value with this palette index.
+    Quorum(usize),
+}
+
+impl Effect {
+    /// The name used in style sheets.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// Lays out the visible nodes. The cards of proposers grow to hold their reports.
+pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> Vec<NodeLayout> {
+    let layout = |node: NodeId| {
+        let reports = reports(view, recent, node);
+        let limit = frame.grow(node, condensed(reports.clone(), LINES_MAX).len());
+        let rect = frame.rects[node.index()];
+        let mut card = fitted(card(view, node), frame);
+        card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
+        for report in lines(view, reports.clone(), LINES_MAX, f32::INFINITY) {
+            card.spoken = format!("{}. {}", card.spoken, spoken(&report));
+        }
+        NodeLayout {
+            card,
+            reports: lines(view, reports, limit, rect.width / frame.unit - PADDING_X),
+            rect,
+            refusal: refusal_at(&view.notation(), &recent.steps, node),
+            effect: effect(view, recent, node),
+        }
+    };
+    view.shown().map(layout).collect()
+}
+
+fn spoken(ReportLine { line, wins }: &ReportLine) -> String {
+    let words = [Some(&line.label), Some(&line.text), line.value.as_ref().map(|value| &value.text)];
+    let text = words.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(" ");
+    if *wins { format!("{text} ({})", say("card-wins", &[])) } else { text }
+}
+
+fn effect(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Option<Effect> {
+    let local = recent.last_wave().iter().rev().find_map(|step| match step.event {
+        Event::Crash(it) if it == node => Some(Effect::Crash),
+        Event::Restart(it) if it == node => Some(Effect::Restart),
+        Event::Fire(it, _) if it == node => Some(Effect::Timeout),
+        _ => None,
+    });
+    let choice = recent.choices.iter().rev().find(|choice| choice.quorum.contains(node) && !view.is_secret);
+    local.or(choice.map(|choice| Effect::Quorum(value_slot(view.world, &choice.proposal.value))))
+}

@@ -1,0 +1,196 @@
+//! Places tokens on their routes, clear of the cards and of each other, with the fullest labels that fit.
+
+use super::Size;
+use super::frame::Frame;
+use super::label::{Form, Labels};
+use super::place::{POSITIONS, Point, Rect};
+use super::route::Route;
+use super::tokens::{Token, TokenState, hue};
+use crate::scene::View;
+use crate::scene::narration::message_spoken;
+use crate::sim::Packet;
+
+/// The size of a dot's touch target, in pixels. It is larger than the visible dot.
+const DOT: f32 = 24.0;
+/// The fractions of the way at which a lost message may stop, best first.
+const STOPS: [f32; 9] = [0.7, 0.64, 0.76, 0.58, 0.82, 0.5, 0.42, 0.34, 0.26];
+/// The displacements that a token may take, as fractions of its size. With each of them it still touches its route.
+const NUDGES: [(f32, f32); 5] = [(0.0, 0.0), (0.0, -0.45), (0.0, 0.45), (0.4, 0.0), (-0.4, 0.0)];
+/// The largest fractions of a label and of a dot's touch target that may cover something else.
+const LABEL_COVERS_MAX: f32 = 0.01;
+const DOT_COVERS_MAX: f32 = 0.17;
+
+pub(super) fn dot_size(unit: f32) -> Size {
+    let side = DOT.max(14.0 * unit);
+    Size { width: side, height: side }
+}
+
+/// The way in which a token comes to rest.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Stop {
+    /// In flight, near the middle of its route.
+    Midway,
+    /// Dropped, or sent across a cut link.
+    Short,
+    /// Touching the receiver's card.
+    AtReceiver,
+}
+
+/// A token that has no place yet.
+pub(super) struct Draft<'a> {
+    pub packet: &'a Packet,
+    pub state: TokenState,
+    pub stop: Stop,
+    pub route: Route,
+    pub labels: Labels,
+}
+
+/// A candidate position for a token.
+#[derive(Clone, Copy)]
+struct Spot {
+    /// `None` for a dot.
+    form: Option<Form>,
+    share: f32,
+    rect: Rect,
+    /// The fraction of the token that would cover something else.
+    covered: f32,
+}
+
+pub(super) struct Placer<'a> {
+    view: &'a View<'a>,
+    unit: f32,
+    /// The cards, the column titles and the surroundings of the stage.
+    obstacles: Vec<Rect>,
+    /// The tokens placed so far.
+    taken: Vec<Rect>,
+}
+
+impl<'a> Placer<'a> {
+    pub fn new(view: &'a View<'a>, frame: &Frame) -> Self {
+        // A token may cover a card's border and padding.
+        let cards = view.shown().map(|node| frame.with_buttons(node).inset(3.0 * frame.unit));
+        Placer {
+            view,
+            unit: frame.unit,
+            obstacles: cards.chain(frame.surroundings()).collect(),
+            taken: Vec::new(),
+        }
+    }
+
+    /// Forgets the tokens placed so far.
+    pub fn clear(&mut self) {
+        self.taken.clear();
+    }
+
+    /// Places the tokens of one exchange, and omits those for which no label fits.
+    pub fn place_labelled(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
+        let spots = self.arrange(drafts);
+        drafts.iter().zip(spots).filter_map(|(draft, spot)| Some(self.token(draft, spot?))).collect()
+    }
+
+    /// Places arrived or lost tokens. One that fits nowhere shows only its kind, in the least covered spot.
+    pub fn place_finished(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
+        let spots = self.arrange(drafts);
+        let forced = |draft| self.best_spot(draft, Some(Form::Kind), &[]);
+        let spots: Vec<Spot> =
+            drafts.iter().zip(spots).map(|(draft, spot)| spot.unwrap_or_else(|| forced(draft))).collect();
+        drafts.iter().zip(spots).map(|(draft, spot)| self.token(draft, spot)).collect()
+    }
+
+    /// Places a token as a dot, if there is room.
+    pub fn place_dot(&mut self, draft: &Draft<'_>) -> Option<Token> {
+        let spot = self.best_spot(draft, None, &[]);
+        (spot.covered <= DOT_COVERS_MAX).then(|| self.token(draft, spot))
+    }
+
+    /// Gives every token its full label if they all fit. Otherwise they get short ones, and of each distinct message one
+    /// token gets a fuller label where there is room.
+    fn arrange(&self, drafts: &[Draft<'_>]) -> Vec<Option<Spot>> {
+        let place_each = |forms: &[Form]| {
+            let mut spots = Vec::new();
+            for draft in drafts {
+                spots.push(self.first_fit(draft, forms, &spots));
+            }
+            spots
+        };
+        let mut spots = place_each(&[Form::Full]);
+        if spots.iter().all(Option::is_some) {
+            return spots;
+        }
+        spots = place_each(&[Form::Short, Form::Full, Form::Kind]);
+        let mut spelled_out = Vec::new();
+        for form in [Form::Full, Form::Stacked] {
+            for (index, draft) in drafts.iter().enumerate() {
+                let message = &draft.packet.message;
+                if !spelled_out.contains(&message) {
+                    let short = spots[index].take();
+                    let fuller = self.first_fit(draft, &[form], &spots);
+                    spelled_out.extend(fuller.map(|_| message));
+                    spots[index] = fuller.or(short);
+                }
+            }
+        }
+        spots
+    }
+
+    fn first_fit(&self, draft: &Draft<'_>, forms: &[Form], others: &[Option<Spot>]) -> Option<Spot> {
+        let mut spots = forms.iter().map(|&form| self.best_spot(draft, Some(form), others));
+        spots.find(|spot| spot.covered <= LABEL_COVERS_MAX)
+    }
+
+    /// Returns the first free spot on a token's route, or else the least covered one.
+    fn best_spot(&self, draft: &Draft<'_>, form: Option<Form>, others: &[Option<Spot>]) -> Spot {
+        let size = form.map_or(dot_size(self.unit), |form| draft.labels.get(form).size(self.unit));
+        let shares: Vec<f32> = match draft.stop {
+            Stop::Midway => POSITIONS.to_vec(),
+            Stop::Short => STOPS.to_vec(),
+            Stop::AtReceiver => (10..25_u8).rev().map(|step| f32::from(step) / 25.0).collect(),
+        };
+        let reach = draft.route.bounds().inset(-size.width.max(size.height));
+        let all =
+            self.obstacles.iter().chain(&self.taken).chain(others.iter().flatten().map(|spot| &spot.rect));
+        let near: Vec<&Rect> = all.filter(|other| reach.overlap(other) > 0.0).collect();
+        let spot = |share: f32, (right, down): (f32, f32)| {
+            let Point { x, y } = draft.route.at(share);
+            let centre = Point { x: x + right * size.width, y: y + down * size.height };
+            let rect = Rect::around(centre, size.width + 2.0, size.height + 2.0);
+            let covered: f32 = near.iter().map(|other| rect.overlap(other)).sum();
+            Spot { form, share, rect, covered: covered / (rect.width * rect.height) }
+        };
+        let mut best = spot(shares[0], NUDGES[0]);
+        for index in 1..shares.len() * NUDGES.len() {
+            if best.covered <= 0.0 {
+                break;
+            }
+            // An arrival keeps close to the receiver, and any other token close to its route.
+            let next = if draft.stop == Stop::AtReceiver {
+                spot(shares[index / NUDGES.len()], NUDGES[index % NUDGES.len()])
+            } else {
+                spot(shares[index % shares.len()], NUDGES[index / shares.len()])
+            };
+            if next.covered < best.covered {
+                best = next;
+            }
+        }
+        best
+    }
+
+    /// Takes a spot for a token.
+    fn token(&mut self, draft: &Draft<'_>, spot: Spot) -> Token {
+        let Draft { packet, state, stop, route, .. } = *draft;
+        self.taken.push(spot.rect);
+        Token {
+            id: packet.id,
+            kind: packet.message.kind(),
+            label: draft.labels.get(spot.form.unwrap_or(Form::Full)).clone(),
+            spoken: message_spoken(&self.view.notation(), packet),
+            route: if stop == Stop::Short { route.until(spot.share) } else { route },
+            at: spot.rect.centre(),
+            start: None,
+            state,
+            owner: hue(self.view, packet),
+            is_dot: spot.form.is_none(),
+            is_copy: packet.copy_of.is_some(),
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! The votes that promises have reported to a proposer, and the one whose value it must adopt.
+//!
+//! A proposer stores only the winning report, so the others are read from the promises in the history.
+
+use super::Recent;
+use super::card::{Line, ValuePill};
+use super::measure::text_width;
+use crate::protocol::{
+    Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
+};
+use crate::scene::protocols::depiction;
+use crate::scene::{StepGroup, View, value_slot};
+use crate::sim::World;
+use crate::text::say;
+
+/// The number of steps searched for a ballot's promises.
+const STEPS_MAX: usize = 500;
+/// The maximum number of report lines on a card.
+pub(super) const LINES_MAX: usize = 5;
+
+/// A line of a proposer's card that shows what one or more promises reported.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ReportLine {
+    /// The line's content, such as "A₁ voted 1 x".
+    pub line: Line,
+    /// Whether the proposer adopts this report's value.
+    pub wins: bool,
+}
+
+/// One acceptor's vote in one slot, or its report that it has none.
+#[derive(Clone)]
+pub(super) struct Report {
+    from: NodeSet,
+    slot: Option<u32>,
+    vote: Option<Proposal>,
+    is_new: bool,
+    wins: bool,
+}
+
+/// Returns the reports that a node holds for its current ballot, oldest first. Empty once phase 2 is under way.
+pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec<Report> {
+    if !view.setup().cluster().owns_numbers(node) || view.world.is_down(node) {
+        return Vec::new();
+    }
+    let fields = view.world.fields(node);
+    let (Some(group), Some(ballot)) = (&recent.group, own_ballot(&fields, node)) else { return Vec::new() };
+    let has_just_counted = (group.start() + 1..=group.end()).any(|at| counts_promise(group, at, node));
+    if !has_just_counted && !is_choosing(view.world, &fields, node) {
+        return Vec::new();
+    }
+    let mut reports = collect(group, node, ballot);
+    // The winner would answer an open question.
+    if depiction(view.setup()).style().adopts_reports && !view.is_secret {
+        let winners: Vec<bool> = reports.iter().map(|report| wins(report, &reports, &fields)).collect();
+        reports.iter_mut().zip(winners).for_each(|(report, wins)| report.wins = wins);
+    }
+    // Once the accepts are on their way, only the origin of their value still matters.
+    if view.world.node(node).phase() == Phase::Accepting
+        && group.before().node(node).phase() == Phase::Accepting
+    {
+        reports.retain(|report| report.wins);
+    }
+    reports
+}
+
+fn value_of(fields: &[Field], key: FieldKey) -> Option<&FieldValue> {
+    fields.iter().find(|field| field.key == key).map(|field| &field.value)
+}
+
+/// Returns the ballot that a node runs, if any.
+fn own_ballot(fields: &[Field], node: NodeId) -> Option<Ballot> {
+    match [FieldKey::Number, FieldKey::Round, FieldKey::Promised]
+        .iter()
+        .find_map(|&key| value_of(fields, key))?
+    {
+        FieldValue::Ballot(ballot) => ballot.filter(|ballot| ballot.proposer == node),
+        _ => None,
+    }
+}
+
+/// Whether a node collects promises, or has yet to hear how its choice of a value fares.
+fn is_choosing(world: &World, fields: &[Field], node: NodeId) -> bool {
+    let count = |key| match value_of(fields, key) {
+        Some(FieldValue::Count(count)) => Some(*count),
+        _ => None,
+    };
+    match world.node(node).phase() {
+        Phase::Preparing => true,
+        Phase::Accepting if let Some(votes) = count(FieldKey::Acceptances) => votes.have == 0,
+        Phase::Chosen => false,
+        Phase::Idle | Phase::Accepting => {
+            count(FieldKey::Promises).is_some_and(|it| (1..it.need).contains(&it.have))
+                || world.acts(node).iter().any(|act| matches!(act, Act::Resend { .. }))
+        }
+    }
+}
+
+/// Whether the step that leads to a position delivered a promise that the node counted.
+fn counts_promise(group: &StepGroup<'_>, position: usize, node: NodeId) -> bool {
+    let tally = |at| {
+        let fields = group.world_at(at).fields(node);
+        [FieldKey::Promises, FieldKey::Scout].map(|key| value_of(&fields, key).cloned())
+    };
+    let promise = group.step_at(position).and_then(|step| step.consumed.as_ref());
+    promise.is_some_and(|it| it.to == node && it.message.kind() == MessageKind::Promise)
+        && tally(position - 1) != tally(position)
+        // A promise of a higher ballot preempts the node instead.
+        && promise.and_then(|it| it.message.ballot()).is_some_and(|ballot| ballot.proposer == node)
+}
+
+/// Reads the counted promises back to the step that started the ballot.
+fn collect(group: &StepGroup<'_>, node: NodeId, ballot: Ballot) -> Vec<Report> {
+    let mut promises: Vec<Vec<Report>> = Vec::new();
+    for position in (1..=group.end()).rev().take(STEPS_MAX) {
+        let Some(step) = group.step_at(position).filter(|step| step.place() == Some(node)) else { continue };
+        let is_new = position > group.start();
+        let prepares = step.sent.iter().chain(&step.lost).any(|it| it.message.kind() == MessageKind::Prepare);
+        if counts_promise(group, position, node)
+            && let Some(packet) = &step.consumed
+        {
+            let votes = match packet.message.content() {
+                Content::Report(_, vote) => vote.map(|vote| (None, vote.clone())).into_iter().collect(),
+                Content::Reports(_, votes) => {
+                    let vote = |(slot, ballot, value): (_, _, &_)| {
+                        (Some(slot), Proposal { ballot, value: Clone::clone(value) })
+                    };
+                    votes.into_iter().map(vote).collect()
+                }
+                // These promises carry no reports.
+                _ => return Vec::new(),
+            };
+            promises.push(reports_of(packet.from, votes, is_new));
+        } else if prepares && starts_ballot(group, position, node, ballot) {
+            let own = own_votes(group.world_at(position), node).filter(|_| !promises.is_empty());
+            promises.extend(own.map(|votes| reports_of(node, votes, false)));
+            break;
+        }
+    }
+    promises.into_iter().rev().flatten().collect()
+}
+
+/// Whether a step that sends prepares starts the ballot, rather than repeating its prepares.
+fn starts_ballot(group: &StepGroup<'_>, position: usize, node: NodeId, ballot: Ballot) -> bool {
+    let before = group.world_at(position - 1);
+    let fields = before.fields(node);
+    own_ballot(&fields, node) != Some(ballot) || !is_choosing(before, &fields, node)
+}
+
+/// Returns the votes of a server that has just prepared, if it counts its own promise without sending it.
+fn own_votes(world: &World, node: NodeId) -> Option<Vec<(Option<u32>, Proposal)>> {
+    let fields = world.fields(node);
+    let FieldValue::Slots(votes) = value_of(&fields, FieldKey::Slots)? else { return None };
+    Some(
+        votes
+            .iter()
+            .map(|it| (Some(it.slot), Proposal { ballot: it.round, value: it.value.clone() }))
+            .collect(),
+    )
+}
+
+fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -> Vec<Report> {
+    let report = |slot, vote| Report { from: [from].into_iter().collect(), slot, vote, is_new, wins: false };
+    if votes.is_empty() {
+        return vec![report(None, None)];
+    }
+    votes.into_iter().map(|(slot, vote)| report(slot, Some(vote))).collect()
+}
+
+/// Whether a report is the one that the proposer has kept or, in a log, the highest one of its slot.
+fn wins(report: &Report, all: &[Report], fields: &[Field]) -> bool {
+    let Some(vote) = &report.vote else { return false };
+    if let Some(FieldValue::Proposal(kept)) = value_of(fields, FieldKey::Reported) {
+        return kept.as_ref() == Some(vote);
+    }
+    let mut rivals =
+        all.iter().filter(|other| other.slot == report.slot).filter_map(|other| other.vote.as_ref());
+    rivals.all(|other| other.ballot <= vote.ballot)
+}
+
+/// Whether the reports concern several slots, in which case a card has a line per slot instead of one per acceptor.
+fn spans_slots(reports: &[Report]) -> bool {
+    let mut slots = reports.iter().filter_map(|report| report.slot);
+    slots.next().is_some_and(|first| slots.any(|slot| slot != first))
+}
+
+/// Reduces the reports to at most `limit`. Equal reports are merged first, and the winners are the last to go.
+pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
+    let is_by_slot = spans_slots(&reports);
+    if is_by_slot {
+        let has_winners = reports.iter().any(|report| report.wins);
+        reports.retain(|report| report.vote.is_some() && (report.wins || !has_winners));
+        reports.sort_by_key(|report| report.slot);
+    } else if reports.len() <= limit {
+        return reports;
+    }
+    let mut merged: Vec<Report> = Vec::new();
+    for report in reports {
+        match merged.iter_mut().find(|it| (it.slot, &it.vote) == (report.slot, &report.vote)) {
+            Some(equal) => {
+                equal.from = equal.from.iter().chain(report.from.iter()).collect();
+                equal.is_new |= report.is_new;
+            }
+            None => merged.push(report),
+        }
+    }
+    while merged.len() > limit {
+        let least = (0..merged.len()).min_by_key(|&at| (merged[at].wins, merged[at].vote.is_some()));
+        merged.remove(least.unwrap_or(0));
+    }
+    merged
+}
+
+/// Formats the reports for a card with this much room for text, at unit 1.
+pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f32) -> Vec<ReportLine> {
+    let (notation, is_by_slot) = (view.notation(), spans_slots(&reports));
+    let format = |report: Report| {
+        let count = report.from.len();
+        let first = notation.nodes(report.from.iter().take(1));
+        let names = [
+            notation.nodes(report.from.iter()),
+            if count > 1 { format!("{first}+{}", count - 1) } else { first },
+        ];
+        let key = if report.vote.is_some() { "card-voted" } else { "card-no-vote" };
+        let mut labels: Vec<String> = match report.slot.filter(|_| is_by_slot) {
+            Some(slot) => vec![notation.slot(slot)],
+            None => names.iter().map(|it| say(key, &[("nodes", it.as_str().into())])).collect(),
+        };
+        if !is_by_slot {
+            labels
+                .extend(names.map(|names| if report.vote.is_some() { names } else { format!("{names} –") }));
+        }
+        let vote = report.vote.as_ref();
+        let pill = |it: &Proposal| ValuePill {
+            text: super::fit::abbreviated(it.value.as_str()),
+            slot: value_slot(view.world, &it.value),
+        };
+        let mut line = Line {
+            label: String::new(),
+            text: vote.filter(|_| !is_by_slot).map(|it| notation.ballot(it.ballot)).unwrap_or_default(),
+            value: vote.map(pill),
+            dots: None,
+            is_changed: report.is_new,
+        };
+        let free = room - super::fit::line_width(&line) - if vote.is_some() { WINNER_MARK } else { 0.0 };
+        let fitting = labels.iter().position(|label| text_width(label) <= free).unwrap_or(labels.len() - 1);
+        line.label = labels.swap_remove(fitting);
+        ReportLine { line, wins: report.wins }
+    };
+    condensed(reports, limit).into_iter().map(format).collect()
+}
+
+/// The width of the winner's mark and the gaps beside the label, at unit 1.
+const WINNER_MARK: f32 = 17.0;

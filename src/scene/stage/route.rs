@@ -1,0 +1,67 @@
+//! The path of a message, from the edge of its sender's card to the edge of its receiver's.
+
+use super::place::{Point, Rect};
+use crate::scene::drawing::distance;
+
+/// A straight line, or a cubic Bézier curve for a loop or a detour around another card.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Route {
+    /// The start, on the sender's card.
+    pub from: Point,
+    /// The control points of a curve.
+    pub via: Option<[Point; 2]>,
+    /// The end, on the receiver's card.
+    pub to: Point,
+}
+
+impl Route {
+    pub(crate) fn straight(from: Point, to: Point) -> Self {
+        Route { from, via: None, to }
+    }
+
+    /// Returns the point at a fraction of the way.
+    pub fn at(&self, share: f32) -> Point {
+        let Some([first, second]) = self.via else { return self.from.towards(self.to, share) };
+        let between = |a: Point, b: Point| a.towards(b, share);
+        let middle = between(first, second);
+        between(between(between(self.from, first), middle), between(middle, between(second, self.to)))
+    }
+
+    /// Returns the part of the route up to a fraction of the way.
+    #[must_use]
+    pub fn until(&self, share: f32) -> Route {
+        let via = self.via.map(|[first, second]| {
+            let near = self.from.towards(first, share);
+            [near, near.towards(first.towards(second, share), share)]
+        });
+        Route { from: self.from, via, to: self.at(share) }
+    }
+
+    /// Returns points that approximate the route, including both ends.
+    pub fn points(&self) -> Vec<Point> {
+        let segments: u8 = if self.via.is_some() { 12 } else { 1 };
+        (0..=segments).map(|index| self.at(f32::from(index) / f32::from(segments))).collect()
+    }
+
+    /// Returns the corners of an arrowhead with its tip at the route's end.
+    pub fn head(&self, length: f32) -> [Point; 3] {
+        let behind = self.at(0.88);
+        let base = self.to.towards(behind, length / distance(behind, self.to).max(0.1));
+        let (x, y) = (0.45 * (self.to.y - base.y), -0.45 * (self.to.x - base.x));
+        [self.to, Point { x: base.x + x, y: base.y + y }, Point { x: base.x - x, y: base.y - y }]
+    }
+
+    /// Returns a rectangle that contains the route.
+    pub(crate) fn bounds(&self) -> Rect {
+        let points = || self.via.into_iter().flatten().chain([self.from, self.to]);
+        let (x, y) = points().fold((f32::MAX, f32::MAX), |(x, y), at| (x.min(at.x), y.min(at.y)));
+        let (right, bottom) = points().fold((x, y), |(x, y), at| (x.max(at.x), y.max(at.y)));
+        Rect { x, y, width: right - x, height: bottom - y }
+    }
+
+    /// Whether the route passes through a rectangle.
+    pub(crate) fn crosses(&self, rect: &Rect) -> bool {
+        (1..16_u8).any(|index| rect.contains(self.at(f32::from(index) / 16.0)))
+    }
+}

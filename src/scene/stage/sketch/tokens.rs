@@ -1,0 +1,77 @@
+//! The arrows and tokens of an exported stage.
+
+use super::Pen;
+use crate::protocol::MessageKind;
+use crate::scene::drawing::{Anchor, Ink, Shape};
+use crate::scene::stage::label::{GAP, ROW_HEIGHT};
+use crate::scene::stage::measure::count;
+use crate::scene::{Point, Rect, Target, Token, TokenState};
+
+/// Returns the ink of a shape that is filled with a message's colour.
+fn solid(token: &Token) -> Ink {
+    token.owner.map_or(Ink::Head(MessageKind::Request), Ink::Badge)
+}
+
+/// Returns the ink of a line or outline in a message's colour.
+fn outline(token: &Token) -> Ink {
+    token.owner.map_or(Ink::Pill(MessageKind::Request), |owner| Ink::Card(Some(owner)))
+}
+
+impl Pen {
+    pub(super) fn arrow(&mut self, token: &Token) {
+        let is_faint = token.is_dot || token.state == TokenState::Lost;
+        for segment in token.route.points().windows(2) {
+            let ink = if is_faint { Ink::Lane } else { outline(token) };
+            self.add(Shape::Line(segment[0], segment[1]), ink).target = Some(Target::Message(token.id));
+        }
+        if token.state != TokenState::Lost {
+            let head = token.route.head(if is_faint { 6.0 } else { 9.0 } * self.unit);
+            self.add(Shape::Polygon(head.to_vec()), solid(token));
+        }
+    }
+
+    pub(super) fn token(&mut self, token: &Token) {
+        let (unit, rect) = (self.unit, token.rect(self.unit));
+        let is_filled = !token.is_reply() && token.state == TokenState::Flying;
+        let shape =
+            if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
+        let ink = match token.state {
+            TokenState::Lost | TokenState::Held => Ink::CardDown,
+            _ if is_filled => solid(token),
+            _ => outline(token),
+        };
+        let part = self.add(shape, ink);
+        part.target = Some(Target::Message(token.id));
+        part.title.clone_from(&token.spoken);
+        if !token.is_dot {
+            self.label(token, if is_filled { Ink::BadgeText } else { Ink::CardName });
+        }
+        if token.state == TokenState::Lost {
+            let (left, right) = (rect.x, rect.x + rect.width);
+            for (from, to) in [(rect.y, rect.bottom()), (rect.bottom(), rect.y)] {
+                self.add(Shape::Line(Point { x: left, y: from }, Point { x: right, y: to }), Ink::Lane);
+            }
+        }
+        if token.is_copy {
+            self.text(Point { x: rect.x + rect.width, y: rect.y }, Anchor::Middle, "×2", Ink::Copy);
+        }
+    }
+
+    fn label(&mut self, token: &Token, ink: Ink) {
+        let (unit, rows) = (self.unit, &token.label.rows);
+        for (index, row) in rows.iter().enumerate() {
+            let y = token.at.y + (count(index) - count(rows.len() - 1) / 2.0) * ROW_HEIGHT * unit;
+            let (words, value) = row.widths(index);
+            let centre = Point { x: token.at.x - value / 2.0 * unit, y: y + 4.5 * unit };
+            if !row.text.is_empty() {
+                self.text(centre, Anchor::Middle, &row.text, ink);
+            }
+            if let Some(pill) = &row.value {
+                let x = token.at.x + words.midpoint(GAP) * unit;
+                let rect = Rect::around(Point { x, y }, (value - GAP) * unit, 15.0 * unit);
+                self.add(Shape::Rect(rect, 7.5 * unit), Ink::Value(pill.slot));
+                self.text(Point { x, y: y + 4.0 * unit }, Anchor::Middle, &pill.text, Ink::ValueText);
+            }
+        }
+    }
+}

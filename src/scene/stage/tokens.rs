@@ -1,0 +1,173 @@
+//! The messages on the stage: which ones are drawn, in what state, and where their movement starts.
+
+use super::emphasis::{Exchange, is_reply, labelled};
+use super::frame::Frame;
+use super::label::{Label, labels};
+use super::place::{Point, Rect};
+use super::placer::{Draft, Placer, Stop, dot_size};
+use super::route::Route;
+use super::{Recent, Size};
+use crate::protocol::MessageKind;
+use crate::scene::{View, node_slot, owner_slot};
+use crate::sim::{Event, MsgId, Notice, Packet};
+
+/// The maximum number of messages in flight to draw. More would be illegible, so the rest are only listed.
+const TOKENS_MAX: usize = 60;
+/// The maximum number of copies of one message to draw.
+const COPIES_MAX: usize = 2;
+
+/// A message on the stage.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Token {
+    /// The message's ID.
+    pub id: MsgId,
+    /// The message's kind.
+    pub kind: MessageKind,
+    /// The text on the token. A dot shows it on hover and focus.
+    pub label: Label,
+    /// A full description for screen readers: kind, content, sender, receiver and state.
+    pub spoken: String,
+    /// The path from the sender to the receiver. A lost message's path ends at its token.
+    pub route: Route,
+    /// The token's centre.
+    pub at: Point,
+    /// The start of the token's movement, if the current step moves it.
+    pub start: Option<Point>,
+    /// The message's delivery state.
+    pub state: TokenState,
+    /// The palette index of the ballot's owner or, without a ballot, of the proposer whose exchange this is.
+    pub owner: Option<usize>,
+    /// Whether the token has shrunk to a dot, because the message is old or its label does not fit.
+    pub is_dot: bool,
+    /// Whether the message is a duplicate.
+    pub is_copy: bool,
+}
+
+/// The delivery state of a message on the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum TokenState {
+    /// In flight.
+    Flying,
+    /// Held.
+    Held,
+    /// Delivered by the current step. The token is visible only while the step is animated.
+    Arrived,
+    /// Lost in the current step. The token stays, crossed out, until the next step.
+    Lost,
+}
+
+impl TokenState {
+    /// The name used in style sheets.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+
+    /// Whether the message can still be delivered.
+    pub fn is_in_flight(self) -> bool {
+        matches!(self, TokenState::Flying | TokenState::Held)
+    }
+}
+
+impl Token {
+    /// Whether the message answers a request. Requests are filled, and replies outlined.
+    pub fn is_reply(&self) -> bool {
+        is_reply(self.kind)
+    }
+
+    /// Estimates the token's bounds.
+    pub fn rect(&self, unit: f32) -> Rect {
+        let Size { width, height } = if self.is_dot { dot_size(unit) } else { self.label.size(unit) };
+        Rect::around(self.at, width, height)
+    }
+}
+
+/// Returns the tokens in the order of their messages' IDs.
+pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<Token> {
+    let draft = |(packet, state, stop)| {
+        let packet: &Packet = packet;
+        let (route, labels) = (frame.route(packet.from, packet.to), labels(view, &packet.message));
+        Draft { packet, state, stop, route, labels }
+    };
+    let exchanges = labelled(view, recent);
+    let (arrived, lost): (Vec<_>, Vec<_>) =
+        finished(view, recent).map(draft).partition(|it| it.state == TokenState::Arrived);
+    let state = |packet: &Packet| if packet.is_held { TokenState::Held } else { TokenState::Flying };
+    let mut waiting: Vec<Draft<'_>> =
+        in_flight(view, &exchanges).into_iter().map(|it| draft((it, state(it), Stop::Midway))).collect();
+
+    let mut placer = Placer::new(view, frame);
+    let mut tokens = placer.place_finished(&arrived);
+    // An arrived token disappears before the others matter.
+    placer.clear();
+    tokens.extend(placer.place_finished(&lost));
+    for exchange in exchanges {
+        let members: Vec<_> = waiting.extract_if(.., |it| Exchange::of(it.packet) == exchange).collect();
+        let fitting = placer.place_labelled(&members);
+        waiting.extend(members.into_iter().filter(|it| fitting.iter().all(|token| token.id != it.packet.id)));
+        tokens.extend(fitting);
+    }
+    waiting.sort_by_key(|draft| draft.packet.id);
+    tokens.extend(waiting.iter().filter_map(|draft| placer.place_dot(draft)));
+    tokens.sort_by_key(|token| token.id);
+    if !view.is_back {
+        mark_departures(&mut tokens, recent);
+    }
+    tokens
+}
+
+/// Selects the messages in flight to draw: those of the labelled exchanges first, and then the oldest.
+fn in_flight<'a>(view: &View<'a>, exchanges: &[Exchange]) -> Vec<&'a Packet> {
+    let visible = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
+    let (current, old): (Vec<_>, Vec<_>) =
+        visible.partition(|packet| exchanges.contains(&Exchange::of(packet)));
+    let mut shown: Vec<&Packet> = Vec::new();
+    for packet in current.into_iter().chain(old) {
+        let is_same =
+            |it: &&&Packet| (it.from, it.to, &it.message) == (packet.from, packet.to, &packet.message);
+        if shown.len() < TOKENS_MAX && shown.iter().filter(is_same).count() < COPIES_MAX {
+            shown.push(packet);
+        }
+    }
+    shown
+}
+
+/// Returns the messages that the last wave delivered, and those that any recent step lost.
+fn finished<'a>(
+    view: &View<'a>,
+    recent: &Recent<'a>,
+) -> impl Iterator<Item = (&'a Packet, TokenState, Stop)> {
+    let delivered = recent.last_wave().iter().filter(|step| step.notice.is_none());
+    let arrived =
+        delivered.filter_map(|step| Some((step.consumed.as_deref()?, TokenState::Arrived, Stop::AtReceiver)));
+    let lost = recent.steps.iter().flat_map(|step| {
+        let stop = match (&step.event, step.notice) {
+            (Event::Drop(_), _) => Some(Stop::Short),
+            (_, Some(Notice::LostAtCrashedNode)) => Some(Stop::AtReceiver),
+            _ => None,
+        };
+        step.consumed.as_deref().zip(stop).into_iter().chain(step.lost.iter().map(|it| (&**it, Stop::Short)))
+    });
+    let all = arrived.chain(lost.map(|(packet, stop)| (packet, TokenState::Lost, stop)));
+    all.filter(|(packet, ..)| view.shows(packet.from, packet.to)).take(TOKENS_MAX)
+}
+
+/// Makes the last wave's messages start at their senders, and a duplicate at its original.
+fn mark_departures(tokens: &mut [Token], recent: &Recent<'_>) {
+    for step in recent.last_wave() {
+        let original =
+            tokens.iter().find(|token| step.event == Event::Duplicate(token.id)).map(|token| token.at);
+        for packet in step.sent.iter().chain(&step.lost) {
+            if let Some(token) = tokens.iter_mut().find(|token| token.id == packet.id) {
+                token.start = Some(original.unwrap_or(token.route.from));
+            }
+        }
+    }
+}
+
+/// Returns the palette index of a message's ballot's owner or, without a ballot, of the proposer whose exchange it is.
+pub(crate) fn hue(view: &View<'_>, packet: &Packet) -> Option<usize> {
+    packet.message.ballot().map(owner_slot).or_else(|| node_slot(view.setup(), Exchange::of(packet).origin))
+}

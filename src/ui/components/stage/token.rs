@@ -1,0 +1,50 @@
+//! A message on the stage.
+
+use super::card::value_pill;
+use crate::picture::number as px;
+use crate::scene::{Marks, Target, Token, TokenState};
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::flag;
+use crate::ui::store::{slot_attribute, target_attribute};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct TokenProps {
+    pub token: Token,
+    pub marks: Marks,
+    /// Whether the message is unknown to the node whose knowledge is shown.
+    pub is_unknown: bool,
+}
+
+#[component]
+pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Html {
+    let start = token.start.map(|at| format!("--x0:{}px;--y0:{}px;", px(at.x), px(at.y))).unwrap_or_default();
+    let style = format!("{start}translate:{}px {}px", px(token.at.x), px(token.at.y));
+    let (target, is_gone) = (Target::Message(token.id), !token.state.is_in_flight());
+    // The accessible name includes the visible label, because voice control users say what they read.
+    let (label, mut name) = (token.label.text(), token.spoken.clone());
+    if !name.contains(&label) {
+        name.extend([", ", &label]);
+    }
+    let mark = match token.state {
+        TokenState::Held => Some("hold"),
+        TokenState::Lost => Some("drop"),
+        TokenState::Flying | TokenState::Arrived => None,
+    };
+    html! {
+        <li>
+            <button type="button" class="pill" {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
+                data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
+                data-reply={flag(token.is_reply())} data-dot={flag(token.is_dot)} data-fresh={flag(token.start.is_some())}
+                data-lit={flag(marks.lights(target))} data-target={target_attribute(target)} aria-pressed={flag(marks.selects(target))}
+                disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.spoken.clone()}>
+                <span class="pill-label">
+                    for row in &token.label.rows {
+                        <span>{ &row.text }{ " " }{ for row.value.iter().map(value_pill) }{ " " }</span>
+                    }
+                </span>
+                { for mark.map(icon) }
+            </button>
+        </li>
+    }
+}

@@ -1,0 +1,145 @@
+//! Plays a step's transition. Until its messages have arrived, the page goes on showing the state before the step.
+//!
+//! The reducer is never delayed: keys, the transport and the live region always work on the actual state.
+
+use super::playback::use_rapid_steps;
+use crate::app::AppState;
+use crate::scene::{MotionPhase, PhaseKind, Transition};
+use crate::sim::MsgId;
+use crate::ui::platform::{document, window};
+use crate::ui::store::Store;
+use gloo_events::{EventListener, EventListenerOptions};
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The highest speed exponent at which steps are animated.
+const SPEED_MAX: i8 = 2;
+
+/// The motion on the page, as a context.
+#[derive(Clone, PartialEq)]
+pub struct Motion {
+    /// The actual state, which may be ahead of the one shown.
+    pub actual: Store,
+    pub phase: Option<PhaseKind>,
+    /// Set during [`PhaseKind::Travel`].
+    pub travel: Option<Travel>,
+}
+
+/// The messages that are travelling, and the state once they have arrived.
+#[derive(Clone, PartialEq)]
+pub struct Travel {
+    pub messages: Vec<MsgId>,
+    pub next: Store,
+}
+
+/// The transition that leads to the actual state.
+struct Playing {
+    /// Counts the transitions, so that each restarts the phases.
+    serial: u32,
+    transition: Transition,
+    earlier: Store,
+    /// The states after each wave but the last, by position.
+    waypoints: Vec<(usize, Store)>,
+}
+
+impl Playing {
+    fn new(serial: u32, earlier: Store, actual: &Store, is_still: bool) -> Self {
+        let transition = if is_still { Transition::default() } else { actual.transition_from(&earlier) };
+        let arrivals: Vec<_> =
+            transition.phases.iter().filter(|phase| phase.kind == PhaseKind::Arrive).collect();
+        let waypoint =
+            |it: &&MotionPhase| (it.end, Store(Rc::new(actual.on_the_way_from(&earlier, it.start, it.end))));
+        let waypoints = arrivals.iter().rev().skip(1).map(waypoint).collect();
+        Playing { serial, transition, earlier, waypoints }
+    }
+
+    fn state_at(&self, position: usize, actual: &Store) -> Store {
+        if self.transition.phases.first().is_some_and(|first| first.start == position) {
+            return self.earlier.clone();
+        }
+        self.waypoints.iter().find(|(at, _)| *at == position).map_or(actual, |(_, state)| state).clone()
+    }
+}
+
+/// Returns the state to show, the motion, and an element that must be rendered because it times the phases.
+#[hook]
+pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
+    let is_rapid = use_rapid_steps(actual.session().map(|session| session.history.cursor()));
+    let previous = use_mut_ref(|| actual.clone()).replace(actual.clone());
+    let playing = use_mut_ref(|| Playing::new(0, actual.clone(), actual, true));
+    let mut playing = playing.borrow_mut();
+    if place(&previous) != place(actual) {
+        let is_still = is_rapid || !can_animate(actual);
+        *playing = Playing::new(playing.serial.wrapping_add(1), previous, actual, is_still);
+    }
+    let phases = use_phases(playing.serial, &playing.transition, actual.at_speed(1000));
+    use_effect_with((playing.serial, phases.current.is_some()), {
+        let finish = phases.finish.clone();
+        move |&(_, is_moving)| {
+            // A key finishes the motion before its handler runs. A click does so afterwards, because it is aimed at what
+            // is on the screen.
+            let listeners = is_moving.then(|| {
+                let (on_key, capture) = (finish.clone(), EventListenerOptions::run_in_capture_phase());
+                [
+                    EventListener::new_with_options(&window(), "keydown", capture, move |_| on_key.emit(())),
+                    EventListener::new_with_options(&window(), "click", capture, move |_| {
+                        let finish = finish.clone();
+                        Timeout::new(0, move || finish.emit(())).forget();
+                    }),
+                ]
+            });
+            move || drop(listeners)
+        }
+    });
+    let phase = phases.current.as_ref();
+    let shown = phase.map_or_else(|| actual.clone(), |phase| playing.state_at(phase.shown(), actual));
+    let travel = phase
+        .filter(|phase| phase.kind == PhaseKind::Travel)
+        .map(|phase| Travel { messages: phase.messages.clone(), next: playing.state_at(phase.end, actual) });
+    (shown, Motion { actual: actual.clone(), phase: phase.map(|phase| phase.kind), travel }, phases.clock)
+}
+
+/// Identifies the run, its moment and the lesson's stop. Any other change to the state leaves the motion running.
+fn place(state: &AppState) -> impl PartialEq + use<> {
+    let moment = state.session().map(|it| (Rc::as_ptr(it.history.world().setup()), it.history.cursor()));
+    (moment, state.page.lesson().map(|page| page.stop))
+}
+
+fn can_animate(state: &AppState) -> bool {
+    let has_stage = !state.progress.reads_tables && (!state.hall.is_seen() || state.hall.has_stage());
+    has_stage && state.speed <= SPEED_MAX && !document::prefers_reduced_motion()
+}
+
+/// The progress through a transition.
+pub struct Phases {
+    /// `None` once the transition is over.
+    pub current: Option<MotionPhase>,
+    /// An invisible element whose CSS animation times the phase, and so stays in step with the tokens.
+    pub clock: Html,
+    /// Ends the transition at once.
+    pub finish: Callback<()>,
+}
+
+/// Steps through a transition's phases, starting again whenever `serial` changes. `second_ms` is the length of a second at
+/// the current speed.
+#[hook]
+pub fn use_phases(serial: u32, transition: &Transition, second_ms: u32) -> Phases {
+    let progress = use_state_eq(|| (serial, 0));
+    let index = if progress.0 == serial { progress.1 } else { 0 };
+    let go_to = |index: usize| {
+        let progress = progress.setter();
+        Callback::from(move |()| progress.set((serial, index)))
+    };
+    let current = transition.phases.get(index).cloned();
+    let clock = current.as_ref().map(|phase| {
+        let style = format!("animation-delay:{}ms", phase.kind.duration_ms() * second_ms / 1000);
+        html! { <i class="motion-clock" key={format!("{serial}.{index}")} {style} onanimationend={go_to(index + 1).reform(|_| ())} /> }
+    });
+    Phases { current, clock: html! { <>{ for clock }</> }, finish: go_to(usize::MAX) }
+}
+
+/// Returns the style that gives a stage's CSS animations the duration of a phase.
+pub fn phase_style(phase: Option<PhaseKind>, second_ms: u32) -> Option<String> {
+    phase.map(|phase| format!("--phase:{}ms", phase.duration_ms() * second_ms / 1000))
+}

@@ -1,0 +1,31 @@
+//! On a phone the regions are stacked, so the page scrolls to whichever one the lesson is about.
+
+use crate::app::{AppState, Focus};
+use crate::ui::platform::{dom, window};
+use yew::prelude::*;
+
+/// The media query of the stacked layout in `overview.css`.
+const STACKED: &str = "(width < 900px)";
+
+/// Scrolls the lesson's current focus into view after a step or an answer.
+#[hook]
+pub fn use_reveal(state: &AppState) {
+    let place = state.page.lesson().map(|page| (page.course.lesson.slug.clone(), page.stop));
+    let previous = use_mut_ref(|| None);
+    use_effect_with((place, state.lesson_focus()), move |(place, focus)| {
+        let lesson = place.as_ref().map(|(slug, _)| slug.clone());
+        // A lesson opens at its top.
+        let is_open = lesson.is_some() && previous.replace(lesson.clone()) == lesson;
+        if is_open && window().match_media(STACKED).ok().flatten().is_some_and(|query| query.matches()) {
+            dom::reveal(match focus {
+                Focus::Stage => ".overview > .network",
+                Focus::Question => ".question .quiz",
+                Focus::Feedback => ".question .explanation",
+                Focus::Table => ".beside :is(.grid table, .spacetime:not(:has(.grid)))",
+            });
+            if *focus == Focus::Feedback {
+                dom::reveal(".question .explanation:last-child");
+            }
+        }
+    });
+}
