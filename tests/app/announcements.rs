@@ -2,7 +2,7 @@
 
 use paxoscope::app::{Action, Announcement, AppState, LessonPage, Page, Progress};
 use paxoscope::lesson::{Block, Item, index};
-use paxoscope::scene::{Safety, Size, safety, stage};
+use paxoscope::scene::{Medium, Safety, Size, StageLayout, safety};
 use paxoscope::share::parse_route;
 
 fn opened(hash: &str) -> AppState {
@@ -121,8 +121,13 @@ fn chosen_value_is_hidden_while_a_question_is_open() {
     assert!(state.keeps_secret());
     let view = state.view().expect("a run");
     assert_eq!(safety(&view), Safety::default());
-    let drawn = stage(&view, Size { width: 800.0, height: 450.0 });
-    assert!(drawn.cards.iter().all(|placed| placed.card.chose.is_none()));
+    let drawn = StageLayout::new(
+        &view,
+        &state.step_group().expect("a run"),
+        Size { width: 800.0, height: 450.0 },
+        Medium::Screen,
+    );
+    assert!(drawn.nodes.iter().all(|placed| placed.card.chose.is_none() && placed.effect.is_none()));
     state.reduce(Action::Choose(2));
     state.reduce(Action::Step);
     let view = state.view().expect("a run");

@@ -8,6 +8,7 @@ mod presentation;
 mod announcements;
 mod course;
 mod home;
+mod motion;
 mod opening;
 mod reducer;
 mod run_to;

@@ -118,7 +118,8 @@ fn random_requests_keep_the_state_consistent() {
 fn every_command_has_the_same_effect_as_its_released_intent() {
     let mut start = AppState::new(Progress::default());
     start.handle(Navigation::Arrive("#/lesson/duel/3".into()));
-    for chord in commands().iter().flat_map(|command| command.keys) {
+    // A command that was added after the release has no intent.
+    for chord in commands().iter().filter(|command| command.id != "finish").flat_map(|command| command.keys) {
         let press = key_press(chord);
         let request = paxoscope::app::request_for(&start, &press, None);
         let intent = paxoscope::app::intent_for(&start, &press, None);

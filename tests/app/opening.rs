@@ -94,7 +94,13 @@ fn every_lesson_plays_to_its_end_with_no_message_missing() {
 fn assert_no_message_is_missing(state: &AppState) {
     let view = state.view().expect("a run");
     let panels = (scene::safety(&view), scene::in_flight(&view, state.marks()), scene::costs(&view));
-    let shown = format!("{:?}", (Report::of(state), scene::stage(&view, state.stage_size), panels));
+    let layout = scene::StageLayout::new(
+        &view,
+        &state.step_group().expect("a run"),
+        state.stage_size,
+        scene::Medium::Screen,
+    );
+    let shown = format!("{:?}", (Report::of(state), layout, panels));
     let is_key =
         |text: &str| text.contains('-') && text.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
     let key = shown.split('[').filter_map(|rest| rest.split_once(']')).find(|(inside, _)| is_key(inside));

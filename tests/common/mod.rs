@@ -7,6 +7,7 @@
 
 pub mod cases;
 pub mod lessons;
+pub mod stage;
 pub mod pmmc;
 pub mod readers;
 pub mod runs;

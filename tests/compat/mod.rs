@@ -3,3 +3,4 @@
 mod deprecated;
 mod runs;
 mod storage;
+mod stage;

@@ -3,10 +3,13 @@
 //! The golden files in `tests/picture/golden/` show one small run. `UPDATE_GOLDENS=1 cargo test picture::` regenerates
 //! them. `cargo xtask test --only pictures` tests the output with `pdflatex` and Mermaid.
 
+use crate::common::stage::last;
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::lesson::{self, Lesson, library};
 use paxoscope::picture::{FONTS, Form, Motif, Palette, STAGE_SIZE, Subject, Theme, Wanted, export, svg};
-use paxoscope::scene::{Drawing, Lanes, Shape, Stretch, View, diagram, figure, stage, stage_sketch};
+use paxoscope::scene::{
+    Drawing, Lanes, Medium, Shape, StageLayout, StepGroup, Stretch, View, diagram, figure,
+};
 use paxoscope::share::parse_link;
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
@@ -139,8 +142,13 @@ fn every_lesson_exports_valid_and_complete_svg() {
         let mut history = lesson_history(lesson);
         for at in 0..history.line().len() {
             history.seek(at);
-            let stage = stage(&View::of(&history, lesson.terms), STAGE_SIZE);
-            check(&stage_sketch(&stage), &format!("{} {at}", lesson.slug));
+            let stage = StageLayout::new(
+                &View::of(&history, lesson.terms),
+                &StepGroup::last(&history),
+                STAGE_SIZE,
+                Medium::Screen,
+            );
+            check(&stage.sketch(), &format!("{} {at}", lesson.slug));
         }
         let end = history.line().len() - 1;
         for stretch in [Stretch::all(&history), Stretch { from: end / 3, to: end / 2 }] {
@@ -155,15 +163,17 @@ fn stage_picture_shows_every_card_and_message() {
     let mut history = small();
     for at in 0..history.line().len() {
         history.seek(at);
-        let stage = stage(&View::of(&history, Terms::Standard), STAGE_SIZE);
-        let drawing = stage_sketch(&stage);
+        let stage = last(&history, STAGE_SIZE);
+        let drawing = stage.sketch();
         let shown = drawing_texts(&drawing);
-        for placed in &stage.cards {
+        for placed in &stage.nodes {
             assert!(shown.contains(&placed.card.name.as_str()), "{at}: {shown:?}");
         }
-        for pill in stage.pills.iter().filter(|pill| stage.arrows.iter().any(|arrow| arrow.id == pill.id)) {
-            let label = [pill.label.as_str(), pill.short.as_str()];
-            assert!(label.iter().any(|label| shown.contains(label)), "{at}: {label:?} in {shown:?}");
+        for token in stage.tokens.iter().filter(|token| token.state.is_in_flight() && !token.is_dot) {
+            assert!(
+                token.label.rows.iter().all(|row| shown.contains(&row.text.as_str())),
+                "{at}: {token:?} in {shown:?}"
+            );
         }
     }
 }
@@ -180,7 +190,7 @@ fn hostile_values_are_escaped() {
         let mut history = history(&run);
         for at in 0..history.line().len() {
             history.seek(at);
-            check(&stage_sketch(&stage(&View::of(&history, Terms::Standard), STAGE_SIZE)), value);
+            check(&last(&history, STAGE_SIZE).sketch(), value);
         }
         let drawing = figure(&diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history)));
         assert!(drawing_texts(&drawing).iter().any(|text| text.contains(value)), "{value}");

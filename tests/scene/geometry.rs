@@ -1,24 +1,22 @@
 //! The geometry of the stage, at every step of every built-in lesson.
 
 use crate::common::lessons::{for_every_step, played};
+use crate::common::stage::{DUEL, LAPTOP, after};
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::{Lanes, Rect, Size, Stretch, View, diagram, last_refusal, stage};
+use paxoscope::scene::{Lanes, Medium, Rect, Size, StageLayout, StepGroup, Stretch, diagram};
 use paxoscope::text::Terms;
 use std::collections::BTreeMap;
 
-const LAPTOP: Size = Size { width: 860.0, height: 500.0 };
-const DUEL: &str = "proposers: A wants foo; B wants bar\nacceptors: X Y Z\nnumbers: plain";
-
-fn assert_legible(size: Size, min_font_size: f32) {
+fn assert_legible(size: Size, medium: Medium, min_font_size: f32) {
     let mut faults = BTreeMap::new();
     let whole = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
-    for_every_step(|slug, _, view| {
-        let stage = stage(view, size);
-        for (at, placed) in stage.cards.iter().enumerate() {
+    for_every_step(|slug, history, view| {
+        let stage = StageLayout::new(view, &StepGroup::last(history), size, medium);
+        for (at, placed) in stage.nodes.iter().enumerate() {
             let (card, rect) = (&placed.card, placed.rect);
             let checks = [
                 ("small", 13.0 * stage.unit < min_font_size && at == 0),
-                ("overlap", stage.cards[..at].iter().any(|other| rect.overlap(&other.rect) > 0.0)),
+                ("overlap", stage.nodes[..at].iter().any(|other| rect.overlap(&other.rect) > 0.0)),
                 ("outside", rect.overlap(&whole) < rect.width * rect.height - 1.0),
                 ("cut off", !stage.has_room_for(placed)),
                 ("notation", card.lines.iter().any(|line| line.text.contains(['{', '[', '<', '…']))),
@@ -41,43 +39,30 @@ fn assert_legible(size: Size, min_font_size: f32) {
 
 #[test]
 fn cards_are_legible_on_a_laptop() {
-    assert_legible(LAPTOP, 13.0);
+    assert_legible(LAPTOP, Medium::Screen, 13.0);
 }
 
 #[test]
 fn cards_are_legible_on_a_phone() {
-    assert_legible(Size { width: 390.0, height: 420.0 }, 12.0);
+    assert_legible(Size { width: 390.0, height: 400.0 }, Medium::Screen, 12.0);
 }
 
 #[test]
 fn cards_are_legible_beside_a_presented_grid() {
-    assert_legible(Size { width: 1190.0, height: 830.0 }, 24.0);
+    assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Projector, 24.0);
 }
 
 #[test]
-fn broadcast_has_a_token_per_message_and_one_label() {
-    let history = played(DUEL, "A prepares 8; B prepares 9");
-    let stage = stage(&View::of(&history, Terms::Standard), LAPTOP);
-    assert_eq!(stage.pills.iter().map(|pill| pill.owner).collect::<Vec<_>>(), [0, 0, 0, 1, 1, 1]);
-    assert_eq!(
-        stage.captions().into_iter().map(|it| it.text).collect::<Vec<_>>(),
-        ["prepare 9", "prepare 8"]
-    );
-}
-
-#[test]
-fn refusal_is_shown_on_the_node_and_in_the_diagram() {
+fn refusal_is_shown_in_the_diagram() {
     let history =
         played(DUEL, "B prepares 9; deliver prepare B -> X; A prepares 8; deliver prepare A -> X, Y");
-    let reason = |node| last_refusal(&history, &View::of(&history, Terms::Standard), NodeId(node));
-    assert_eq!([reason(2), reason(3)], [Some("8 < 9".to_owned()), None]);
     let diagram = diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history));
-    assert!(diagram.happenings.iter().any(|it| it.at == 4 && it.leaves == reason(2)));
+    assert!(diagram.happenings.iter().any(|it| it.at == 4 && it.leaves.as_deref() == Some("8 < 9")));
 }
 
 #[test]
 fn partition_has_a_region_per_side_and_a_cut_link_has_none() {
-    let regions = |script| stage(&View::of(&played(DUEL, script), Terms::Standard), LAPTOP).regions();
+    let regions = |script| after(DUEL, script).regions();
     assert_eq!(regions("cut A - X"), []);
     let sides = regions("partition A X | B Y Z");
     assert_eq!(sides[0].nodes, [NodeId(0), NodeId(2)]);

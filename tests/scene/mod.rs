@@ -1,14 +1,17 @@
 //! View models.
 
+mod cards;
 mod diagram;
 mod figures;
 mod knowledge;
 mod ladder;
+mod motion;
 mod predictions;
 mod prospects;
 mod specification;
 mod stability;
 mod stage;
 mod table;
+mod tokens;
 mod geometry;
 mod grid;

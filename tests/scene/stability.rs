@@ -1,9 +1,10 @@
 //! Tests that the view model stays consistent as a run progresses.
 
+use crate::common::stage::last;
 use crate::common::{ALL, Run, pmmc, two};
 use paxoscope::app::{Action, AppState, Progress};
 use paxoscope::protocol::{Act, NodeId, Role, Value};
-use paxoscope::scene::{Marks, PillState, Size, Stretch, Target, View, journal, stage, timeline, value_slot};
+use paxoscope::scene::{Marks, Size, Stretch, Target, TokenState, journal, timeline, value_slot};
 use paxoscope::sim::{Event, History, MsgId};
 use paxoscope::text::Terms;
 use std::rc::Rc;
@@ -25,7 +26,7 @@ fn value_keeps_its_colour_when_others_are_proposed() {
 fn values(route: &str, width: f32) -> Vec<String> {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Arrive(route.to_owned()));
-    let cards = stage(&state.session().expect(route).view(), Size { width, height: 800.0 }).cards;
+    let cards = last(&state.session().expect(route).history, Size { width, height: 800.0 }).nodes;
     let lines = cards.into_iter().flat_map(|placed| placed.card.lines);
     lines.filter_map(|line| Some(line.value?.text)).collect()
 }
@@ -68,15 +69,15 @@ fn message_to_a_crashed_node_is_shown_as_lost() {
     let (prepare, crash) = (Event::Act(NodeId(0), Act::Prepare { round: 1 }), Event::Crash(NodeId(2)));
     for (event, state, tick) in [
         (&prepare, None, "act"),
-        (&Event::Deliver(MsgId(1)), Some(PillState::Arrived), "prepare"),
+        (&Event::Deliver(MsgId(1)), Some(TokenState::Arrived), "prepare"),
         (&crash, None, "fault"),
-        (&Event::Deliver(MsgId(0)), Some(PillState::Lost), "fault"),
-        (&Event::Drop(MsgId(2)), Some(PillState::Lost), "fault"),
+        (&Event::Deliver(MsgId(0)), Some(TokenState::Lost), "fault"),
+        (&Event::Drop(MsgId(2)), Some(TokenState::Lost), "fault"),
     ] {
         history.act(event).expect("the event is enabled");
         let size = Size { width: 844.0, height: 450.0 };
-        let pills = stage(&View::of(&history, Terms::Standard), size).pills;
-        let gone = pills.iter().map(|pill| pill.state).find(|state| !matches!(state, PillState::Flying));
+        let tokens = last(&history, size).tokens;
+        let gone = tokens.iter().map(|token| token.state).find(|state| !matches!(state, TokenState::Flying));
         assert_eq!(gone, state, "{event:?}");
         let ticks = timeline(&history, Terms::Standard).ticks;
         assert_eq!(ticks.last().map(|tick| tick.kind), Some(tick), "{event:?}");
@@ -88,8 +89,8 @@ fn message_to_a_crashed_node_is_shown_as_lost() {
 fn messages_animate_only_when_stepping_forward() {
     let mut history = History::new(Rc::clone(Run::new(two()).world.setup()));
     let animated = |history: &History| {
-        let pills = stage(&View::of(history, Terms::Standard), Size { width: 844.0, height: 450.0 }).pills;
-        pills.iter().filter(|pill| pill.start.is_some()).count()
+        let tokens = last(history, Size { width: 844.0, height: 450.0 }).tokens;
+        tokens.iter().filter(|token| token.start.is_some()).count()
     };
     let answer = Event::Deliver(MsgId(0));
     history.act(&Event::Act(NodeId(0), Act::Prepare { round: 1 })).expect("the event is enabled");
@@ -136,17 +137,17 @@ fn crowded_stage_omits_overlapping_tokens() {
     for request in requests {
         history.act(&Event::Deliver(request)).expect("the message is in flight");
     }
-    let stage = stage(&View::of(&history, Terms::Standard), Size { width: 844.0, height: 450.0 });
-    let flying: Vec<_> = stage.pills.iter().filter(|pill| pill.state == PillState::Flying).collect();
-    assert_eq!((flying.len() + stage.hidden, stage.arrows.len()), (60, flying.len()));
+    let stage = last(&history, Size { width: 844.0, height: 450.0 });
+    let flying: Vec<_> = stage.tokens.iter().filter(|token| token.state == TokenState::Flying).collect();
+    assert_eq!(flying.len() + stage.hidden, 60);
     assert!(flying.len() > 12, "{}", flying.len());
     let (width, height) = (24.7 * stage.unit, 22.0 * stage.unit);
-    for (index, pill) in flying.iter().enumerate() {
+    for (index, token) in flying.iter().enumerate() {
         for older in &flying[..index] {
-            let (x, y) = ((pill.at.x - older.at.x).abs(), (pill.at.y - older.at.y).abs());
+            let (x, y) = ((token.at.x - older.at.x).abs(), (token.at.y - older.at.y).abs());
             assert!(
                 (width - x).max(0.0) * (height - y).max(0.0) <= 0.2 * width * height,
-                "{pill:?} {older:?}"
+                "{token:?} {older:?}"
             );
         }
     }

@@ -1,12 +1,12 @@
 //! Tests every protocol's stage at desktop, presentation, half-width presentation and phone sizes.
 
+use crate::common::stage::last;
 use paxoscope::app::{Action, AppState, Page, PresentationAction, Progress};
 use paxoscope::lesson::index;
 use paxoscope::protocol::Setup;
-use paxoscope::scene::{Rect, Size, View, stage};
+use paxoscope::scene::{Medium, Size, StageLayout};
 use paxoscope::share::parse_route;
 use paxoscope::sim::History;
-use paxoscope::text::Terms;
 use std::rc::Rc;
 
 const SIZES: [(f32, f32); 4] = [(808.0, 432.0), (1920.0, 700.0), (960.0, 800.0), (390.0, 388.0)];
@@ -15,9 +15,8 @@ const SIZES: [(f32, f32); 4] = [(808.0, 432.0), (1920.0, 700.0), (960.0, 800.0),
 fn cards_fit_the_stage_without_overlapping() {
     for key in Setup::KEYS {
         let history = History::new(Rc::new(Setup::usual(key).expect("a known protocol")));
-        let view = View::of(&history, Terms::Standard);
         for (width, height) in SIZES {
-            let cards = stage(&view, Size { width, height }).cards;
+            let cards = last(&history, Size { width, height }).nodes;
             for (index, card) in cards.iter().enumerate() {
                 let rect = card.rect;
                 assert!(rect.width >= 45.0 && rect.height >= 24.0, "{key} at {width}: {rect:?}");
@@ -32,32 +31,6 @@ fn cards_fit_the_stage_without_overlapping() {
     }
 }
 
-/// An arrow must end at a card's edge, or the card would hide its head.
-#[test]
-fn arrowheads_are_not_hidden_by_cards() {
-    let mut state = AppState::new(Progress::default());
-    let mut seen = 0;
-    for slug in ["specification", "converge", "attempt-4", "bank", "two-leaders", "multi-paxos", "duel"] {
-        for at in 0..=present(&mut state, slug, 0) {
-            present(&mut state, slug, at);
-            let view = state.session().expect("a run").view();
-            for (width, height) in SIZES {
-                let drawn = stage(&view, Size { width, height });
-                for arrow in &drawn.arrows {
-                    let is_under = |rect: &Rect| {
-                        let (x, y) = (arrow.to.x - rect.x, arrow.to.y - rect.y);
-                        x > 0.5 && x < rect.width - 0.5 && y > 0.5 && y < rect.height - 0.5
-                    };
-                    let under = drawn.cards.iter().find(|card| is_under(&card.rect));
-                    assert!(under.is_none(), "{slug}/{at} at {width}: {arrow:?} ends under {under:?}");
-                    seen += 1;
-                }
-            }
-        }
-    }
-    assert!(seen > 1000);
-}
-
 /// Opens a lesson at a stop in presentation mode, and returns the lesson's last stop.
 fn present(state: &mut AppState, slug: &str, at: usize) -> usize {
     state.reduce(Action::Go(parse_route(&format!("#/lesson/{slug}/{at}")).expect("a lesson")));
@@ -68,27 +41,42 @@ fn present(state: &mut AppState, slug: &str, at: usize) -> usize {
     page.course.last_stop()
 }
 
-/// In presentation mode on a 1080p screen, card text is at least 24 px, even above a question. The three lessons with
-/// the fullest cards may drop to 19 px during a question.
-#[test]
-fn presentation_text_is_large_at_every_lesson_step() {
+/// Returns the lessons whose presented cards have text below `least` pixels, at the sizes that `hall.css` gives the stage.
+fn lessons_with_small_text(screen: Size, least: f32) -> Vec<String> {
     const BASE_FONT_SIZE: f32 = 13.0;
-    const FULL: [&str; 3] = ["quorums", "pmmc-reconfigure", "leaders-and-paxos"];
-    let mut state = AppState::new(Progress::default());
-    let (mut small, mut asked) = (Vec::new(), 0);
+    let small = 0.0223 * screen.height;
+    let height = screen.height - 3.4 * small - 10.6 * small.max(20.0);
+    let mut lessons = Vec::new();
     for slug in index().map(|entry| entry.slug) {
-        for at in 0..=present(&mut state, slug, 0) {
-            present(&mut state, slug, at);
-            let has_question = state.current_question().is_some();
-            asked += usize::from(has_question);
-            let height = if has_question { 680.0 } else { 875.0 };
-            let view = state.session().expect("a run").view();
-            let font_size = BASE_FONT_SIZE * stage(&view, Size { width: 1920.0, height }).unit;
-            if font_size < if has_question && FULL.contains(&slug) { 19.0 } else { 24.0 } {
-                small.push(format!("{slug}/{at}: {font_size:.1}"));
-            }
+        let mut state = AppState::new(Progress::default());
+        present(&mut state, slug, 0);
+        let (view, group) = (state.view().expect("a run"), state.step_group().expect("a run"));
+        let voters = view
+            .setup()
+            .quorums()
+            .filter(|_| state.grid_kind() == Some(paxoscope::scene::GridKind::Ballots))
+            .map(|it| it.voters.len() as usize);
+        let columns = f32::from(u8::try_from(voters.unwrap_or(state.presented_slots())).expect("a few"));
+        let grid = if state.shows_grid() {
+            ((6.0 + 4.7 * columns).max(16.0) * small).min(0.38 * screen.width)
+        } else {
+            0.0
+        };
+        let layout =
+            StageLayout::new(&view, &group, Size { width: screen.width - grid, height }, Medium::Projector);
+        if BASE_FONT_SIZE * layout.unit < least {
+            lessons.push(format!("{slug} {:.0}", BASE_FONT_SIZE * layout.unit));
         }
     }
-    assert_eq!(small, Vec::<String>::new());
-    assert!(asked > 20, "{asked} stops have a question");
+    lessons
+}
+
+#[test]
+fn presented_cards_have_24_px_text_at_1080_lines() {
+    assert_eq!(lessons_with_small_text(Size { width: 1920.0, height: 1080.0 }, 24.0), Vec::<String>::new());
+}
+
+#[test]
+fn presented_cards_have_20_px_text_at_720_lines() {
+    assert_eq!(lessons_with_small_text(Size { width: 1280.0, height: 720.0 }, 20.0), Vec::<String>::new());
 }

@@ -33,6 +33,8 @@ pub enum Task {
     Release(Release),
     /// Take screenshots
     Shots(Shots),
+    /// Record the README's animation
+    Animation(Animation),
     /// Run benchmarks
     Bench(Bench),
     /// Retired Trunk hooks
@@ -129,6 +131,16 @@ pub struct Shots {
     /// The screens to take, if no folder is given
     #[arg(last = true, value_name = "SCREENS")]
     pub more_screens: Vec<OsString>,
+    /// Use a page that is already built
+    #[arg(long, value_name = "DIR")]
+    pub page: Option<PathBuf>,
+}
+
+#[derive(Args)]
+pub struct Animation {
+    /// The animated PNG to write
+    #[arg(default_value = "docs/images/duel-animation.png")]
+    pub out: PathBuf,
     /// Use a page that is already built
     #[arg(long, value_name = "DIR")]
     pub page: Option<PathBuf>,

@@ -35,6 +35,7 @@ fn run(task: Option<Task>) -> anyhow::Result<ExitCode> {
         Some(Task::Dist(options)) => page::dist(&workspace, &options)?,
         Some(Task::Test(options)) => return suite::run(&workspace, &options),
         Some(Task::Shots(options)) => page::shots(&workspace, &options)?,
+        Some(Task::Animation(options)) => page::animation(&workspace, &options)?,
         Some(Task::Release(options)) => release::run(&workspace, &options)?,
         Some(Task::Bench(options)) => bench::run(&workspace, &options)?,
         Some(Task::Lessons(_) | Task::Export(_) | Task::Reach(_)) => return forward(&workspace, "dev"),

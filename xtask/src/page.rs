@@ -1,6 +1,6 @@
-//! Builds the page and takes screenshots of it.
+//! Builds the page and takes pictures of it.
 
-use crate::arguments::{Dist, Shots};
+use crate::arguments::{Animation, Dist, Shots};
 use crate::browsers::Browser;
 use crate::process::run;
 use crate::tools;
@@ -9,6 +9,7 @@ use anyhow::{Result, bail};
 use paxoscope_site::Site;
 use paxoscope_site::build::{self, Profile};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// `cargo xtask dist`.
 pub fn dist(workspace: &Workspace, options: &Dist) -> Result<()> {
@@ -45,16 +46,24 @@ pub fn browsers_folder(workspace: &Workspace) -> PathBuf {
 
 /// `cargo xtask shots`.
 pub fn shots(workspace: &Workspace, options: &Shots) -> Result<()> {
-    let page = given_or_built(workspace, options.page.as_deref())?;
-    let browsers = Browser::Chromium.environment(workspace)?;
-    let out = std::path::absolute(&options.out)?;
-    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", "shots", "--"]);
-    run(command
-        .arg(out)
-        .args(&options.screens)
-        .args(&options.more_screens)
-        .envs(browsers)
-        .env("PAXOSCOPE_DIST", page))
+    let mut command = camera(workspace, "shots", options.page.as_deref(), &options.out)?;
+    run(command.args(&options.screens).args(&options.more_screens))
+}
+
+/// `cargo xtask animation`.
+pub fn animation(workspace: &Workspace, options: &Animation) -> Result<()> {
+    run(&mut camera(workspace, "animation", options.page.as_deref(), &options.out)?)
+}
+
+/// Returns the command for a program that opens the page in Chromium and writes pictures to `out`.
+fn camera(workspace: &Workspace, program: &str, page: Option<&Path>, out: &Path) -> Result<Command> {
+    let page = given_or_built(workspace, page)?;
+    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser", "--bin", program, "--"]);
+    command
+        .arg(std::path::absolute(out)?)
+        .envs(Browser::Chromium.environment(workspace)?)
+        .env("PAXOSCOPE_DIST", page);
+    Ok(command)
 }
 
 /// Returns the given page folder, or else builds the page and returns its folder.

@@ -210,8 +210,18 @@ impl Arrangement {
         self.columns.push((group.role, area.x + width / 2.0));
     }
 
-    /// Places a group clockwise from the top, stretched to fill an area.
+    /// Places a group clockwise from the top, stretched to fill an area. If the ring is too low, its upper cards move up.
     fn ring(&mut self, group: &Group, area: Rect) {
+        let fitted = self.fits;
+        self.warped_ring(group, area, |down| down);
+        if fitted && !self.fits {
+            self.fits = true;
+            self.warped_ring(group, area, |down| down * down.sqrt());
+        }
+    }
+
+    /// `warp` maps a card's depth in a regular ring, from 0 to 1, to its actual depth.
+    fn warped_ring(&mut self, group: &Group, area: Rect, warp: fn(f32) -> f32) {
         let (Style { unit, gap, is_dense, .. }, nodes) = (self.style, group.nodes.len());
         let (Size { width, height }, pitch) = (group.card(self.style), group.pitch(self.style));
         let on_circle = |index: usize| {
@@ -230,7 +240,7 @@ impl Arrangement {
         self.fits &= depth >= 0.0 && reach >= 0.0;
         let mut taken: Vec<Rect> = Vec::new();
         for (node, at) in group.nodes.iter().zip(points) {
-            let down = if nodes == 1 { 0.5 } else { at.y / bottom };
+            let down = if nodes == 1 { 0.5 } else { warp(at.y / bottom) };
             let centre =
                 Point { x: area.centre().x + reach * at.x / right, y: area.y + height / 2.0 + depth * down };
             let space = Rect::around(centre, width + 0.6 * gap * unit, pitch + 0.2 * gap * unit);

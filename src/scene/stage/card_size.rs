@@ -18,7 +18,7 @@ pub(crate) fn card_size(view: &View<'_>, role: Role, is_narrow: bool) -> Size {
     let label = |terms: Terms| text_width(&terms.say("card-promised", &[]));
     let extra = match role {
         // A deck may have a longer name for an acceptor's fields.
-        Role::Acceptor => (label(view.terms) - label(Terms::Standard)).max(0.0),
+        Role::Acceptor => 1.2 * (label(view.terms) - label(Terms::Standard)).max(0.0),
         // Without a third column, there is room to write a report's long ballot in full.
         Role::Proposer if setup.numbering() == Numbering::Pairs && setup.cluster().roles().len() < 3 => 58.0,
         _ => 0.0,

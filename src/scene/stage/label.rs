@@ -139,7 +139,8 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
             }
         },
         Content::Order(_, value, _) | Content::Entry(_, value) => in_log(Some(value)),
-        Content::Answered(..) | Content::Slot(_) => in_log(None),
+        Content::Answered(..) => in_log(None),
+        Content::Slot(slot) => simple(&say("token-below", &[("slot", slot.to_string().into())]), None),
         Content::Nothing
         | Content::Refusal(..)
         | Content::Found(None)

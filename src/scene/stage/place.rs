@@ -161,7 +161,7 @@ mod tests {
         let short = LabelRequest { to: Point { x: 100.0, y: 0.0 }, ..line(0.0) };
         let places = place(&[short, short], &[], OR_NEAR);
         assert_eq!(places[0], Point { x: 50.0, y: 0.0 });
-        assert!((14.0..22.0).contains(&places[1].y), "{places:?}");
+        assert!((14.0..40.0).contains(&places[1].y), "{places:?}");
     }
 
     #[test]

@@ -56,6 +56,7 @@ struct Spot {
     covered: f32,
 }
 
+#[derive(Clone)]
 pub(super) struct Placer<'a> {
     view: &'a View<'a>,
     unit: f32,
@@ -77,20 +78,16 @@ impl<'a> Placer<'a> {
         }
     }
 
-    /// Forgets the tokens placed so far.
-    pub fn clear(&mut self) {
-        self.taken.clear();
-    }
-
     /// Places the tokens of one exchange, and omits those for which no label fits.
-    pub fn place_labelled(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
-        let spots = self.arrange(drafts);
+    pub fn place_labelled(&mut self, drafts: &[&Draft<'_>], is_terse: bool) -> Vec<Token> {
+        let spots =
+            if is_terse { self.place_each(drafts, &[Form::Short, Form::Kind]) } else { self.arrange(drafts) };
         drafts.iter().zip(spots).filter_map(|(draft, spot)| Some(self.token(draft, spot?))).collect()
     }
 
     /// Places arrived or lost tokens. One that fits nowhere shows only its kind, in the least covered spot.
     pub fn place_finished(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
-        let spots = self.arrange(drafts);
+        let spots = self.arrange(&drafts.iter().collect::<Vec<_>>());
         let forced = |draft| self.best_spot(draft, Some(Form::Kind), &[]);
         let spots: Vec<Spot> =
             drafts.iter().zip(spots).map(|(draft, spot)| spot.unwrap_or_else(|| forced(draft))).collect();
@@ -105,19 +102,12 @@ impl<'a> Placer<'a> {
 
     /// Gives every token its full label if they all fit. Otherwise they get short ones, and of each distinct message one
     /// token gets a fuller label where there is room.
-    fn arrange(&self, drafts: &[Draft<'_>]) -> Vec<Option<Spot>> {
-        let place_each = |forms: &[Form]| {
-            let mut spots = Vec::new();
-            for draft in drafts {
-                spots.push(self.first_fit(draft, forms, &spots));
-            }
-            spots
-        };
-        let mut spots = place_each(&[Form::Full]);
+    fn arrange(&self, drafts: &[&Draft<'_>]) -> Vec<Option<Spot>> {
+        let mut spots = self.place_each(drafts, &[Form::Full]);
         if spots.iter().all(Option::is_some) {
             return spots;
         }
-        spots = place_each(&[Form::Short, Form::Full, Form::Kind]);
+        spots = self.place_each(drafts, &[Form::Short, Form::Full, Form::Kind]);
         let mut spelled_out = Vec::new();
         for form in [Form::Full, Form::Stacked] {
             for (index, draft) in drafts.iter().enumerate() {
@@ -133,6 +123,15 @@ impl<'a> Placer<'a> {
         spots
     }
 
+    /// Gives each token in turn the first of these forms that fits.
+    fn place_each(&self, drafts: &[&Draft<'_>], forms: &[Form]) -> Vec<Option<Spot>> {
+        let mut spots = Vec::new();
+        for draft in drafts {
+            spots.push(self.first_fit(draft, forms, &spots));
+        }
+        spots
+    }
+
     fn first_fit(&self, draft: &Draft<'_>, forms: &[Form], others: &[Option<Spot>]) -> Option<Spot> {
         let mut spots = forms.iter().map(|&form| self.best_spot(draft, Some(form), others));
         spots.find(|spot| spot.covered <= LABEL_COVERS_MAX)
@@ -142,6 +141,8 @@ impl<'a> Placer<'a> {
     fn best_spot(&self, draft: &Draft<'_>, form: Option<Form>, others: &[Option<Spot>]) -> Spot {
         let size = form.map_or(dot_size(self.unit), |form| draft.labels.get(form).size(self.unit));
         let shares: Vec<f32> = match draft.stop {
+            // A dot may also lie close to a card.
+            Stop::Midway if form.is_none() => [&POSITIONS[..], &[0.13, 0.87, 0.08, 0.92]].concat(),
             Stop::Midway => POSITIONS.to_vec(),
             Stop::Short => STOPS.to_vec(),
             Stop::AtReceiver => (10..25_u8).rev().map(|step| f32::from(step) / 25.0).collect(),

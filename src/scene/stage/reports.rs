@@ -4,7 +4,8 @@
 
 use super::Recent;
 use super::card::{Line, ValuePill};
-use super::measure::text_width;
+use super::fit::{abbreviated, line_width};
+use crate::protocol::log_entry::Status;
 use crate::protocol::{
     Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
 };
@@ -36,6 +37,8 @@ pub(super) struct Report {
     vote: Option<Proposal>,
     is_new: bool,
     wins: bool,
+    /// Whether the node already knows the slot's decision, and so will not propose the value again.
+    is_decided: bool,
 }
 
 /// Returns the reports that a node holds for its current ballot, oldest first. Empty once phase 2 is under way.
@@ -50,6 +53,10 @@ pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec
         return Vec::new();
     }
     let mut reports = collect(group, node, ballot);
+    for report in &mut reports {
+        let entry = report.slot.and_then(|slot| view.world.node(node).log_entry(view.setup(), node, slot));
+        report.is_decided = entry.is_some_and(|entry| entry.status >= Status::Learned);
+    }
     // The winner would answer an open question.
     if depiction(view.setup()).style().adopts_reports && !view.is_secret {
         let winners: Vec<bool> = reports.iter().map(|report| wins(report, &reports, &fields)).collect();
@@ -85,6 +92,9 @@ fn is_choosing(world: &World, fields: &[Field], node: NodeId) -> bool {
         Some(FieldValue::Count(count)) => Some(*count),
         _ => None,
     };
+    if let Some(FieldValue::Nodes(scout)) = value_of(fields, FieldKey::Scout) {
+        return scout.is_some();
+    }
     match world.node(node).phase() {
         Phase::Preparing => true,
         Phase::Accepting if let Some(votes) = count(FieldKey::Acceptances) => votes.have == 0,
@@ -160,7 +170,14 @@ fn own_votes(world: &World, node: NodeId) -> Option<Vec<(Option<u32>, Proposal)>
 }
 
 fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -> Vec<Report> {
-    let report = |slot, vote| Report { from: [from].into_iter().collect(), slot, vote, is_new, wins: false };
+    let report = |slot, vote| Report {
+        from: [from].into_iter().collect(),
+        slot,
+        vote,
+        is_new,
+        wins: false,
+        is_decided: false,
+    };
     if votes.is_empty() {
         return vec![report(None, None)];
     }
@@ -178,10 +195,11 @@ fn wins(report: &Report, all: &[Report], fields: &[Field]) -> bool {
     rivals.all(|other| other.ballot <= vote.ballot)
 }
 
-/// Whether the reports concern several slots, in which case a card has a line per slot instead of one per acceptor.
+/// Whether the reports concern several slots or a decided one, in which case a card has a line per slot instead of one per acceptor.
 fn spans_slots(reports: &[Report]) -> bool {
     let mut slots = reports.iter().filter_map(|report| report.slot);
     slots.next().is_some_and(|first| slots.any(|slot| slot != first))
+        || reports.iter().any(|report| report.is_decided)
 }
 
 /// Reduces the reports to at most `limit`. Equal reports are merged first, and the winners are the last to go.
@@ -211,44 +229,47 @@ pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
     merged
 }
 
+/// The width of the winner's star and the gap before it, at unit 1.
+const STAR_WIDTH: f32 = 13.0;
+
 /// Formats the reports for a card with this much room for text, at unit 1.
 pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f32) -> Vec<ReportLine> {
-    let (notation, is_by_slot) = (view.notation(), spans_slots(&reports));
+    let is_by_slot = spans_slots(&reports);
     let format = |report: Report| {
-        let count = report.from.len();
-        let first = notation.nodes(report.from.iter().take(1));
-        let names = [
-            notation.nodes(report.from.iter()),
-            if count > 1 { format!("{first}+{}", count - 1) } else { first },
-        ];
-        let key = if report.vote.is_some() { "card-voted" } else { "card-no-vote" };
-        let mut labels: Vec<String> = match report.slot.filter(|_| is_by_slot) {
-            Some(slot) => vec![notation.slot(slot)],
-            None => names.iter().map(|it| say(key, &[("nodes", it.as_str().into())])).collect(),
-        };
-        if !is_by_slot {
-            labels
-                .extend(names.map(|names| if report.vote.is_some() { names } else { format!("{names} –") }));
-        }
-        let vote = report.vote.as_ref();
-        let pill = |it: &Proposal| ValuePill {
-            text: super::fit::abbreviated(it.value.as_str()),
-            slot: value_slot(view.world, &it.value),
-        };
-        let mut line = Line {
-            label: String::new(),
-            text: vote.filter(|_| !is_by_slot).map(|it| notation.ballot(it.ballot)).unwrap_or_default(),
-            value: vote.map(pill),
+        let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
+        let mut forms = wordings(view, &report, is_by_slot).into_iter().map(|(label, text)| Line {
+            label,
+            text,
+            value: report.vote.as_ref().map(|vote| ValuePill {
+                text: abbreviated(vote.value.as_str()),
+                slot: value_slot(view.world, &vote.value),
+            }),
             dots: None,
             is_changed: report.is_new,
-        };
-        let free = room - super::fit::line_width(&line) - if vote.is_some() { WINNER_MARK } else { 0.0 };
-        let fitting = labels.iter().position(|label| text_width(label) <= free).unwrap_or(labels.len() - 1);
-        line.label = labels.swap_remove(fitting);
-        ReportLine { line, wins: report.wins }
+        });
+        let shortest = forms.next_back()?;
+        Some(ReportLine {
+            line: forms.find(|line| line_width(line) <= room).unwrap_or(shortest),
+            wins: report.wins,
+        })
     };
-    condensed(reports, limit).into_iter().map(format).collect()
+    condensed(reports, limit).into_iter().filter_map(format).collect()
 }
 
-/// The width of the winner's mark and the gaps beside the label, at unit 1.
-const WINNER_MARK: f32 = 17.0;
+/// Returns the labels and texts that can precede a report's value, longest first.
+fn wordings(view: &View<'_>, report: &Report, is_by_slot: bool) -> Vec<(String, String)> {
+    let (notation, none) = (view.notation(), String::new);
+    if let Some(slot) = report.slot.filter(|_| is_by_slot) {
+        return vec![(notation.slot(slot), none()), (format!("{slot}:"), none())];
+    }
+    let (all, first) = (notation.nodes(report.from.iter()), notation.nodes(report.from.iter().take(1)));
+    let few = if report.from.len() > 1 { format!("{first}+{}", report.from.len() - 1) } else { first };
+    let with = |key, names: &str| say(key, &[("nodes", names.into())]);
+    let Some(vote) = &report.vote else {
+        let labels =
+            [with("card-no-vote", &all), with("card-no-vote", &few), format!("{all} –"), format!("{few} –")];
+        return labels.map(|label| (label, none())).to_vec();
+    };
+    let labels = [with("card-voted", &all), with("card-voted", &few), all, few, none()];
+    labels.map(|label| (label, notation.ballot(vote.ballot))).into_iter().chain([(none(), none())]).collect()
+}

@@ -95,26 +95,43 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec
     let (arrived, lost): (Vec<_>, Vec<_>) =
         finished(view, recent).map(draft).partition(|it| it.state == TokenState::Arrived);
     let state = |packet: &Packet| if packet.is_held { TokenState::Held } else { TokenState::Flying };
-    let mut waiting: Vec<Draft<'_>> =
+    let waiting: Vec<Draft<'_>> =
         in_flight(view, &exchanges).into_iter().map(|it| draft((it, state(it), Stop::Midway))).collect();
 
     let mut placer = Placer::new(view, frame);
-    let mut tokens = placer.place_finished(&arrived);
-    // An arrived token disappears before the others matter.
-    placer.clear();
+    // An arrived token disappears before the others matter, so it takes no room from them.
+    let mut tokens = placer.clone().place_finished(&arrived);
     tokens.extend(placer.place_finished(&lost));
-    for exchange in exchanges {
-        let members: Vec<_> = waiting.extract_if(.., |it| Exchange::of(it.packet) == exchange).collect();
-        let fitting = placer.place_labelled(&members);
-        waiting.extend(members.into_iter().filter(|it| fitting.iter().all(|token| token.id != it.packet.id)));
-        tokens.extend(fitting);
+    let mut flying = place_waiting(placer.clone(), &waiting, &exchanges, false);
+    // A message that is not drawn cannot be clicked, so labels give way if that makes room for all.
+    if flying.len() < waiting.len() {
+        let terse = place_waiting(placer, &waiting, &exchanges[..exchanges.len().min(1)], true);
+        flying = if terse.len() == waiting.len() { terse } else { flying };
     }
-    waiting.sort_by_key(|draft| draft.packet.id);
-    tokens.extend(waiting.iter().filter_map(|draft| placer.place_dot(draft)));
+    tokens.extend(flying);
     tokens.sort_by_key(|token| token.id);
     if !view.is_back {
         mark_departures(&mut tokens, recent);
     }
+    tokens
+}
+
+/// Places the messages of these exchanges with labels, and all others as dots.
+fn place_waiting(
+    mut placer: Placer<'_>,
+    drafts: &[Draft<'_>],
+    exchanges: &[Exchange],
+    is_terse: bool,
+) -> Vec<Token> {
+    let mut tokens = Vec::new();
+    for exchange in exchanges {
+        let members: Vec<_> = drafts.iter().filter(|it| Exchange::of(it.packet) == *exchange).collect();
+        tokens.extend(placer.place_labelled(&members, is_terse));
+    }
+    let mut rest: Vec<_> =
+        drafts.iter().filter(|it| tokens.iter().all(|token| token.id != it.packet.id)).collect();
+    rest.sort_by_key(|draft| draft.packet.id);
+    tokens.extend(rest.into_iter().filter_map(|draft| placer.place_dot(draft)));
     tokens
 }
 

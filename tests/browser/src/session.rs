@@ -142,7 +142,8 @@ impl Session {
         }
     }
 
-    /// Waits until the page has handled a new address, is reading no file, and has drawn two frames.
+    /// Waits until the page has handled a new address, is reading no file, and has drawn two frames. A step's
+    /// motion is finished at once, as any key would do.
     ///
     /// The browser reports a new address in a task of its own, and the page draws its deferred regions from a timer, so
     /// our timers queue behind both. A headless browser may stop producing frames, so each wait has its own deadline,
@@ -156,7 +157,10 @@ impl Session {
             }, 3000);
             const draw = () => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(() => setTimeout(check))));
             const check = () => deadline && isFetching() ? draw() : (clearTimeout(deadline), done(null));
-            setTimeout(draw);";
+            setTimeout(() => {
+                if (document.querySelector('.network[data-phase]')) dispatchEvent(new KeyboardEvent('keydown'));
+                draw();
+            });";
         const ATTEMPTS: usize = 10;
         let mut obstacle = Value::Null;
         for _ in 0..ATTEMPTS {

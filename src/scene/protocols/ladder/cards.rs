@@ -1,11 +1,18 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
-use crate::protocol::{FieldKey, FieldValue, NodeState};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::protocol::ladder::{Config, Takeover};
+use crate::protocol::{FieldKey, FieldValue, NodeState, Setup};
+use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::{say, state_word};
+use std::cmp::Reverse;
 
 /// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;
+
+/// Whether servers count replies towards a majority, for which their cards have a third line.
+pub(super) fn counts_votes(config: &Config) -> bool {
+    config.has_learns && config.servers > 2 || config.takeover == Takeover::Prepare
+}
 
 impl CardBuilder<'_> {
     /// Returns a server's role, or an empty string for a follower.
@@ -16,7 +23,7 @@ impl CardBuilder<'_> {
         }
     }
 
-    /// Returns a server's round (or its state, if there are no rounds), followed by its promises or pending requests.
+    /// Returns a server's round (or its state, if there are no rounds), its pending requests, and the replies that it counts.
     pub(crate) fn ladder_lines(&self) -> Vec<Line> {
         let state = || match self.field(FieldKey::Sigma)? {
             state @ FieldValue::Sequence(it) if it.len() <= COMMANDS_SHOWN => {
@@ -24,15 +31,36 @@ impl CardBuilder<'_> {
             }
             _ => None,
         };
-        let is_campaigning =
-            self.dots(FieldKey::Promises).is_some_and(|dots| (1..dots.need).contains(&dots.have))
-                && !self.role_headline().is_empty();
-        let waiting = if is_campaigning {
-            self.labelled(FieldKey::Promises, "card-promises")
-        } else {
-            self.pending_line()
+        let first = self.labelled(FieldKey::Round, "card-round").or_else(state);
+        [first, self.pending_line(), self.promises_line().or_else(|| self.learns_line())]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+
+    /// Returns the count of promises, up to and including the step that completes the quorum.
+    fn promises_line(&self) -> Option<Line> {
+        let dots =
+            self.dots(FieldKey::Promises).filter(|dots| dots.have > 0 && !self.role_headline().is_empty())?;
+        self.labelled(FieldKey::Promises, "card-promises")
+            .filter(|line| dots.have < dots.need || line.is_changed)
+    }
+
+    /// Returns the count of votes for the oldest slot that the server has not executed.
+    fn learns_line(&self) -> Option<Line> {
+        let (FieldValue::Learns(learns), Setup::Ladder(config)) =
+            (self.field(FieldKey::Learns)?, self.view.setup())
+        else {
+            return None;
         };
-        self.labelled(FieldKey::Round, "card-round").or_else(state).into_iter().chain(waiting).collect()
+        let done = match self.field(FieldKey::Sigma)? {
+            FieldValue::Sequence(executed) if counts_votes(config) => executed.len(),
+            _ => return None,
+        };
+        let entry =
+            learns.iter().filter(|it| it.slot > done).min_by_key(|it| (it.slot, Reverse(it.round)))?;
+        let dots = Dots { have: entry.by.len(), need: config.majority(), of: u32::from(config.servers) };
+        Some(Line { dots: Some(dots), ..self.line(FieldKey::Learns, self.view.notation().slot(entry.slot)) })
     }
 
     fn pending_line(&self) -> Option<Line> {

@@ -35,7 +35,9 @@ impl Depiction for Config {
     fn text_size(&self, role: Role, _: f32) -> TextSize {
         match role {
             Role::Client => TextSize { wide: 94.0, narrow: 70.0, lines: 2 },
-            Role::Server => TextSize { wide: 108.0, narrow: 86.0, lines: 2 },
+            Role::Server => {
+                TextSize { wide: 108.0, narrow: 86.0, lines: 2 + u8::from(cards::counts_votes(self)) }
+            }
             _ => unreachable!("this protocol has no {role:?}"),
         }
     }

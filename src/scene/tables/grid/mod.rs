@@ -44,6 +44,8 @@ pub struct GridWindow {
     pub selected: Option<usize>,
     /// The number of slots or ballots to show.
     pub length: Option<usize>,
+    /// Whether a log grid omits the empty slot after the last used one.
+    pub is_tight: bool,
 }
 
 /// A log grid or a ballot table.

@@ -17,8 +17,9 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     let setup = view.setup();
     let nodes: Vec<NodeId> = view.shown().filter(|&node| setup.role(node) != Role::Client).collect();
     let (start, length) = (setup.first_slot()? as usize, window.length.unwrap_or(SLOTS_SHOWN));
-    // Also show the slot after the last used one.
-    let end = nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 2).max().unwrap_or(0);
+    let spare = usize::from(!window.is_tight);
+    let end =
+        nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 1 + spare).max().unwrap_or(0);
     let first = window.first.or(active_slot(view)).unwrap_or(end).min(end.saturating_sub(length)).max(start);
     let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();
     let cells = Cells { history, view };

@@ -15,7 +15,7 @@ const ROOMY_ROWS_MAX: usize = 6;
 #[derive(PartialEq, Properties)]
 pub struct GridProps {
     pub run: OpenRun,
-    /// The number of slots or ballots, if not the usual one.
+    /// The number of slots, if the grid is to be no wider than necessary.
     pub length: Option<usize>,
 }
 
@@ -30,6 +30,7 @@ pub fn GridView(GridProps { run, length }: &GridProps) -> Html {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
         first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
         length: *length,
+        is_tight: length.is_some(),
     };
     let Some(grid) = scene::grid(&session.history, &view, window) else { return nothing() };
     let select = Callback::from(move |ballot| {

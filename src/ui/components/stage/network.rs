@@ -146,6 +146,11 @@ fn chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
     let is_unobservable = unknown(knowledge, |_| true);
     html! {
         <p class="chips">
+            if let Some(row) = safety.properties.iter().find(|row| !row.holds) {
+                <span class="chip violated" data-unknown={is_unobservable} data-state="broken" title={row.reason.clone()}>
+                    { localized("property-broken") }{ " " }{ &row.label }
+                </span>
+            }
             if let Some(leaders) = &safety.leaders_words {
                 <span class="chip" data-unknown={is_unobservable} data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
             }

@@ -212,6 +212,7 @@ const SCREENS: &[Screen<'static>] = &[
 
 const VIEWPORTS: &[Viewport] = &[
     Viewport { width: 1366, height: 768 },
+    Viewport { width: 1280, height: 720 },
     Viewport { width: 1920, height: 1080 },
     Viewport { width: 390, height: 844 },
 ];

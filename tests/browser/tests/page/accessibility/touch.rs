@@ -124,7 +124,7 @@ const BUTTON_LABELS: [(&str, &str); 17] = [
     ("drop-round", "Drop all"),
     ("details", "Details"),
     ("crash", "Crash"),
-    ("fire", "Fire"),
+    ("fire", "Retry with"),
     ("time", "Hide the diagram"),
     ("search", "Search lessons and scenarios"),
     ("play", "Play"),
@@ -162,6 +162,9 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         ensure!(!page.holds(cut).await?, "a transport button is cut off");
         tap(page, &more).await?;
         tap_in(page, "In flight", "A prepares (1,A)").await?;
+        tap(page, &page.wait_for(".round-more > summary").await?).await?;
+        names.extend(control_names(page).await?);
+        tap(page, &page.wait_for(".round-more > summary").await?).await?;
         tap_in(page, "Network", "prepare (1,A), A to A₁").await?;
         names.extend(control_names(page).await?);
         let card = page.card("acceptor A₃").await?;
@@ -173,6 +176,8 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         names.extend(control_names(page).await?);
         tap(page, &page.by_role("button", "Predict what the selected message or the next step will do").await?).await?;
         page.wait_for(".hall-question").await?;
+        names.extend(control_names(page).await?);
+        page.goto_route("#/lesson/multi-paxos/20").await?;
         names.extend(control_names(page).await?);
         let is_missing = |command: &&paxoscope::app::Command| {
             let button = BUTTON_LABELS.iter().find(|(id, _)| *id == command.id);

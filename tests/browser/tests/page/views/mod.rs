@@ -3,4 +3,5 @@
 pub mod motion;
 pub mod overview;
 pub mod presentation;
+pub mod projector;
 pub mod spacetime;

@@ -1,147 +1,108 @@
-//! Animations are short and synchronized, and none run with reduced motion or while the page is idle.
+//! A step shows its cause before its effect, any key finishes it, and nothing moves with reduced motion or while idle.
 
 use anyhow::{Result, ensure};
-use paxoscope::protocol::{Act, Link, NodeId};
-use paxoscope::share::{Run, default_cluster, write_link};
-use paxoscope::sim::{Event, History, MsgId};
-use paxoscope::text::Terms;
-use std::rc::Rc;
 
-use crate::support::{Visit, visit};
+use crate::support::{Visit, first_visit, visit};
 
-/// Records every animation and transition with a duration, except `appear`, which only delays an element's appearance.
-const WATCH: &str = "window.moved = [];
-    for (const kind of ['animationstart', 'transitionrun']) {
-        addEventListener(kind, event => {
-            for (const animation of event.target.getAnimations()) {
-                const { duration } = animation.effect.getComputedTiming();
-                if (duration > 0 && animation.animationName !== 'appear') moved.push(`${event.target.className}: ${duration} ms`);
-            }
-        }, true);
-    }";
+/// Records each change of the phase, with the number of acceptors that have promised, of promises in the ballot table, and of
+/// tokens that are animated.
+const WATCH_PHASES: &str = "window.phases = [];
+    const count = (selector, text) => [...document.querySelectorAll(selector)].filter(it => text.test(it.textContent)).length;
+    new MutationObserver(() => {
+        const moving = document.getAnimations().filter(it => ['travel', 'leave'].includes(it.animationName)).length;
+        const promised = count('.card[data-role=acceptor] .card-line', /promised.*1/);
+        const phase = document.querySelector('.network').dataset.phase;
+        const table = phase === 'arrive' ? '' : ` table ${count('.grid td', /promised/)}`;
+        phases.push(`${phase ?? 'rest'}: cards ${promised}${table} moving ${moving}`);
+    }).observe(document.querySelector('.network'), { attributeFilter: ['data-phase'] });";
 
-async fn record_animations(page: &Visit) -> Result<Vec<String>> {
-    page.client.execute(WATCH, Vec::new()).await?;
-    page.keys(&["1", "2", "ArrowRight", "ArrowRight", "ArrowLeft", "?", "Escape"]).await?;
-    page.list("moved").await
+/// Stops the clock that times the phases, so that a step stays in its first phase.
+const FREEZE: &str = "const sheet = new CSSStyleSheet();
+    sheet.replaceSync('.motion-clock { animation-play-state: paused !important; }');
+    document.adoptedStyleSheets = [sheet];";
+
+/// Sends a prepare, and lets enough time pass that the next step does not count as rapid.
+async fn prepare(page: &Visit) -> Result<()> {
+    page.key("1").await?;
+    tokio::time::sleep(std::time::Duration::from_millis(200)).await;
+    Ok(())
+}
+
+#[tokio::test]
+async fn round_travels_together_before_cards_and_table_change() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        prepare(page).await?;
+        page.client.execute(WATCH_PHASES, Vec::new()).await?;
+        page.press("Shift+d").await?;
+        page.wait_until("phases.length === 4").await?;
+        let expected = [
+            "travel: cards 0 table 0 moving 3",
+            "arrive: cards 3 moving 0",
+            "reply: cards 3 table 3 moving 3",
+            "rest: cards 3 table 3 moving 0",
+        ];
+        assert_eq!(page.list("phases").await?, expected);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn screen_reader_hears_the_result_while_the_round_still_travels() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        prepare(page).await?;
+        page.client.execute(FREEZE, Vec::new()).await?;
+        page.press("Shift+d").await?;
+        page.wait_for_status("A₁, A₂ and A₃ receive prepare").await?;
+        page.wait_for(".network[data-phase=travel]").await?;
+        page.shows("Narration", "A prepares").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn key_during_motion_finishes_it_and_takes_effect() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        prepare(page).await?;
+        page.client.execute(FREEZE, Vec::new()).await?;
+        page.evaluate("document.querySelector('.pill').focus()").await?;
+        for position in ["2 / 2", "3 / 3"] {
+            // The second press acts on the token that has the focus once the first one's motion is over.
+            page.press("d").await?;
+            page.wait_until(&format!("document.querySelector('.place').textContent === '{position}'"))
+                .await?;
+        }
+        page.press("Shift").await?;
+        page.wait_until("!document.querySelector('[data-phase]')").await?;
+        ensure!(page.card("acceptor A₂").await?.contains("promised = (1,A)"));
+        Ok(())
+    })
+    .await
 }
 
 #[tokio::test]
 async fn nothing_moves_with_reduced_motion() -> Result<()> {
-    visit("#/sandbox", async |page| {
-        ensure!(!record_animations(page).await?.is_empty(), "messages should be animated by default");
+    first_visit("#/", async |page| {
         page.prefer_reduced_motion().await?;
         page.open(&page.server.url("/#/sandbox")).await?;
-        page.wait_until("matchMedia('(prefers-reduced-motion: reduce)').matches").await?;
-        assert_eq!(record_animations(page).await?, Vec::<String>::new());
+        prepare(page).await?;
+        page.client.execute(WATCH_PHASES, Vec::new()).await?;
+        page.press("Shift+d").await?;
+        page.wait_until("document.querySelector('.last-step').textContent.includes('receive prepare')")
+            .await?;
+        assert_eq!(page.list("phases.concat(document.getAnimations().map(it => it.id))").await?, [""; 0]);
         Ok(())
     })
     .await
 }
 
 #[tokio::test]
-async fn animations_last_at_most_400_ms() -> Result<()> {
-    visit("#/sandbox", async |page| {
-        page.client.execute(WATCH, Vec::new()).await?;
-        page.keys(&["1", "2", "ArrowRight", "ArrowRight", "ArrowLeft"]).await?;
-        page.click_in("In flight", "button", "prepare (2,B), B to A₁").await?;
-        page.key("x").await?;
-        let long = page.list("moved.filter(moved => Number(moved.match(/([0-9.]+) ms/)[1]) > 400)").await?;
-        assert_eq!(long, Vec::<String>::new());
-        Ok(())
-    })
-    .await
-}
-
-/// Stretches a step's animation to a minute, and advances the clock so that steps never count as rapid, which would
-/// disable animation.
-const SLOW_MOTION: &str = "document.documentElement.style.setProperty('--tween', '60s');
-    let clock = Date.now();
-    window.Date.now = () => clock += 1000;";
-
-/// Pauses the animations at a quarter, a half and three quarters of the minute. Lists each moving element's state and
-/// the fraction of its path covered at those times.
-const SAMPLE_PROGRESS: &str = "const all = document.getAnimations();
-    const things = [...new Set(all.map(animation => animation.effect.target))].filter(thing => thing.matches('.now, .pill'));
-    const places = time => {
-        for (const animation of all) {
-            animation.pause();
-            animation.currentTime = time ?? animation.effect.getComputedTiming().endTime;
-        }
-        return things.map(thing => thing.getBoundingClientRect()).map(box => [box.x + box.width / 2, box.y + box.height / 2]);
-    };
-    const far = (a, b) => Math.hypot(a[0] - b[0], a[1] - b[1]);
-    const [from, to] = [places(0), places()];
-    const held = [15000, 30000, 45000].map(places);
-    const moved = things.map((thing, at) => {
-        const shares = held.map(now => (far(from[at], now[at]) / far(from[at], to[at])).toFixed(2));
-        return `${thing.dataset.state ?? 'now'} ${shares.join(' ')}`;
-    });
-    all.forEach(animation => animation.finish());
-    return moved.filter((_, at) => far(from[at], to[at]) > 5);";
-
-/// Parses the fractions in one entry of the result of `SAMPLE_PROGRESS`.
-fn fractions(moved: &str) -> Vec<f64> {
-    moved.split(' ').filter_map(|word| word.parse().ok()).collect()
-}
-
-/// Whether two samples are equal, allowing for rounding to whole pixels.
-fn are_near(one: &[f64], other: &[f64]) -> bool {
-    one.len() == 3 && other.len() == 3 && one.iter().zip(other).all(|(one, other)| (one - other).abs() < 0.04)
-}
-
-#[tokio::test]
-async fn stage_and_diagram_animations_progress_equally() -> Result<()> {
-    let mut history = History::new(Rc::new(default_cluster()));
-    for event in [
-        Event::Cut(Link::new(NodeId(0), NodeId(2))),
-        Event::Act(NodeId(0), Act::Prepare { round: 1 }),
-        Event::Deliver(MsgId(1)),
-        Event::Drop(MsgId(2)),
-    ] {
-        history.act(&event).expect("the event is enabled");
-    }
-    let link = write_link(&Run::of(&history, Terms::Standard, None)).expect("short");
-    visit(&link, async |page| {
-        page.keys(&["ArrowLeft", "ArrowLeft", "ArrowLeft"]).await?;
-        page.client.execute(SLOW_MOTION, Vec::new()).await?;
-        for expected in [["flying", "lost"], ["arrived", "flying"], ["lost", "now"]] {
-            page.key("ArrowRight").await?;
-            // The diagram is drawn after the stage.
-            page.wait_until("document.querySelector('.now').getAnimations().length > 0").await?;
-            let moved = page.client.execute(SAMPLE_PROGRESS, Vec::new()).await?;
-            let moved: Vec<String> = serde_json::from_value(moved)?;
-            for state in expected {
-                ensure!(moved.iter().any(|moved| moved.starts_with(state)), "nothing is {state}: {moved:?}");
-            }
-            let now = moved.iter().find(|moved| moved.starts_with("now")).map(|now| fractions(now));
-            let is_in_sync =
-                |moved: &String| now.as_ref().is_some_and(|now| are_near(now, &fractions(moved)));
-            ensure!(moved.iter().all(is_in_sync), "{moved:?}");
-        }
-        Ok(())
-    })
-    .await
-}
-
-/// The diagram renders one frame after the stage, but later frames must show both at the same elapsed time.
-#[tokio::test]
-async fn stage_and_diagram_animations_have_equal_elapsed_time() -> Result<()> {
-    const ELAPSED: &str = "const moving = document.getAnimations();
-        const past = place => Math.min(...moving.filter(({ effect }) => effect.target.closest(place))
-            .map(({ currentTime, effect }) => currentTime - effect.getTiming().delay));
-        return [past('.canvas'), past('.time-plot')];";
-    visit("#/lesson/duel/5", async |page| {
-        for _ in 0..4 {
-            page.client
-                .execute("document.documentElement.style.setProperty('--tween', '9s')", Vec::new())
-                .await?;
-            page.key("ArrowRight").await?;
-            tokio::time::sleep(std::time::Duration::from_millis(1200)).await;
-            let elapsed: [f64; 2] = serde_json::from_value(page.client.execute(ELAPSED, Vec::new()).await?)?;
-            ensure!(elapsed[0] > 0.0 && (elapsed[0] - elapsed[1]).abs() < 2.0, "{elapsed:?} ms");
-        }
-        Ok(())
+async fn home_page_moves_a_round_together() -> Result<()> {
+    first_visit("#/", async |page| {
+        page.wait_until(
+            "document.querySelectorAll('.duel [data-phase=travel] .pill[data-fresh=true]').length === 3",
+        )
+        .await
     })
     .await
 }
@@ -166,6 +127,7 @@ async fn idle_page_runs_no_frames_timers_or_animations() -> Result<()> {
         page.wait_for_status("promise").await?;
         page.key("Space").await?;
         page.by_role("button", "Play").await?;
+        page.wait_until("!document.querySelector('[data-phase]')").await?;
         page.wait_until("document.getAnimations().every(animation => animation.playState !== 'running')")
             .await?;
         let counts = page.client.execute_async(COUNT_ACTIVITY, Vec::new()).await?;

@@ -27,12 +27,12 @@ async fn three_ballots_of_a_duel_take_thirteen_clicks() -> Result<()> {
             "B: Prepare 2",
             ALL,
             ALL,
-            "A: Send accept",
+            "A: Propose foo",
             ALL,
             "A: Prepare 3",
             ALL,
             ALL,
-            "B: Send accept",
+            "B: Propose bar",
             ALL,
         ];
         for button in clicks {
@@ -43,6 +43,26 @@ async fn three_ballots_of_a_duel_take_thirteen_clicks() -> Result<()> {
         page.key("Control+z").await?;
         assert_eq!(page.messages().await?.len(), 3);
         page.check_light_and_dark("a duel").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn two_commands_with_a_leader_change_take_five_clicks() -> Result<()> {
+    first_visit("#/", async |page| {
+        for (protocol, leader, successor, client, [first, second]) in [
+            ("multi-paxos", "server S₁", "S₂", "C₂", ["m1", "m2"]),
+            ("pmmc", "leader L₀", "L₁", "C₁", ["A", "B"]),
+        ] {
+            page.goto_route(&format!("#/sandbox?protocol={protocol}")).await?;
+            page.click_on_stage(&format!("C₁: Send {first} and run it to the end")).await?;
+            page.click_on_stage(&page.card(leader).await?).await?;
+            page.choose("Crash").await?;
+            page.click_on_stage(&format!("{successor}: Take over")).await?;
+            page.click_on_stage(&format!("{client}: Send {second} and run it to the end")).await?;
+            wait_for_text(page, ".badge", &format!("{second} chosen in slot 2")).await?;
+        }
+        Ok(())
     })
     .await
 }

@@ -1,0 +1,109 @@
+//! The layout on a small projector and on a phone.
+
+use anyhow::{Result, ensure};
+use paxoscope_browser::{Pointer, Viewport};
+use serde_json::json;
+
+use super::overview::{LAPTOP, press, wait_for_text};
+use crate::support::{PHONE, Visit, first_visit};
+
+const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
+const STAGE_SIZE: &str =
+    "(stage => `${stage.clientWidth} × ${stage.clientHeight}`)(document.querySelector('.canvas'))";
+
+/// Steps through the open lesson, and returns the distinct sizes of the stage. Fails unless a question is answered.
+async fn stage_sizes(page: &Visit, presses: usize) -> Result<Vec<String>> {
+    let (mut sizes, mut has_feedback) = (Vec::new(), false);
+    for _ in 0..presses {
+        sizes.push(page.eval_text(STAGE_SIZE).await?);
+        has_feedback |= page.holds("document.querySelector('.explanation')").await?;
+        page.key("PageDown").await?;
+    }
+    ensure!(has_feedback, "these steps have no question");
+    sizes.dedup();
+    Ok(sizes)
+}
+
+#[tokio::test]
+async fn stage_keeps_its_size_through_questions() -> Result<()> {
+    first_visit("#/lesson/course-adoption/17", async |page| {
+        page.resize(LAPTOP).await?;
+        assert_eq!(stage_sizes(page, 6).await?.len(), 1, "in the default layout");
+        page.resize(PROJECTOR).await?;
+        page.goto_route("#/lesson/course-adoption/17").await?;
+        page.key("f").await?;
+        assert_eq!(stage_sizes(page, 6).await?.len(), 1, "in a presentation");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn log_lesson_has_20_px_text_and_a_narrow_grid() -> Result<()> {
+    const MEASURE: &str = "['.card', '.hall-story'].map(it => parseFloat(getComputedStyle(document.querySelector(it)).fontSize))
+        .concat(document.querySelector('.spacetime').clientWidth / innerWidth)";
+    first_visit("#/lesson/pmmc-store/3", async |page| {
+        page.resize(PROJECTOR).await?;
+        page.key("f").await?;
+        let [card, story, grid]: [f64; 3] = serde_json::from_value(page.evaluate(MEASURE).await?)?;
+        ensure!(card >= 20.0 && story >= 20.0 && grid < 0.28, "{card} px, {story} px, {grid} of the width");
+        ensure!(!page.holds("document.querySelector('.refusal')").await?, "the winning leader has a tag");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn toolbar_costs_and_full_state_appear_only_on_request() -> Result<()> {
+    const TOOLS_OPACITY: &str = "getComputedStyle(document.querySelector('.hall-tools')).opacity";
+    first_visit("#/sandbox?protocol=multi-paxos", async |page| {
+        page.resize(PROJECTOR).await?;
+        page.keys(&["1", "Shift+End", "f"]).await?;
+        wait_for_text(page, ".chips", "m1 chosen in slot 1").await?;
+        page.wait_until(&format!("{TOOLS_OPACITY} === '0' && !document.querySelector('.counters')")).await?;
+        page.key("y").await?;
+        wait_for_text(page, ".counters", "One request served").await?;
+        press(page, ".card[data-role=server]").await?;
+        assert_eq!(page.evaluate(TOOLS_OPACITY).await?, json!("1"));
+        wait_for_text(page, ".enlarged", "{1:(1,m1)}").await?;
+        page.check_light_and_dark("an enlarged node").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn round_bar_folds_older_rounds_and_stays_above_the_stage() -> Result<()> {
+    const FITS: &str = "(bar => bar.scrollWidth <= bar.clientWidth
+        && bar.getBoundingClientRect().bottom <= document.querySelector('.column').getBoundingClientRect().top)(document.querySelector('.rounds'))";
+    first_visit("#/lesson/course-crashes/25", async |page| {
+        for viewport in [LAPTOP, PHONE] {
+            page.resize(viewport).await?;
+            ensure!(page.holds(FITS).await?, "at {} px", viewport.width);
+        }
+        let before = page.messages().await?;
+        press(page, ".round-more > summary").await?;
+        press(page, ".round-more .round:nth-child(2) button").await?;
+        ensure!(page.messages().await? != before, "an older round was not delivered");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn phone_scrolls_to_the_feedback_and_to_the_named_table() -> Result<()> {
+    let is_in_view = |selector: &str| {
+        format!(
+            "(box => box && box.top >= 0 && box.bottom <= document.querySelector('.transport').getBoundingClientRect().top)
+            (document.querySelector('{selector}')?.getBoundingClientRect())"
+        )
+    };
+    first_visit("#/lesson/course-adoption/20", async |page| {
+        page.resize(PHONE).await?;
+        page.press_on(Pointer::Finger, &page.wait_for(".quiz button").await?).await?;
+        page.key("PageDown").await?;
+        page.wait_until(&is_in_view(".explanation:last-child")).await?;
+        page.key("End").await?;
+        page.wait_until(&is_in_view(".grid table")).await
+    })
+    .await
+}

@@ -1,0 +1,177 @@
+//! The reports, counters, buttons and refusal tags on cards.
+
+use crate::common::lessons::{for_every_step, played};
+use crate::common::stage::{DUEL, LAPTOP, after, layout};
+use paxoscope::protocol::{Act, MessageKind, NodeId};
+use paxoscope::scene::{Medium, NodeLayout, Severity, Size, StageLayout, StepGroup, View, card_offers};
+use paxoscope::sim::{Event, History};
+use paxoscope::text::Terms;
+
+/// X has voted for foo in ballot 1, and Y for bar in ballot 2. A has prepared ballot 3.
+const SPLIT: &str = "A prepares 1; deliver prepare A -> X, Y; deliver promise X, Y -> A; A sends accept; deliver accept A -> X; \
+    B prepares 2; deliver prepare B -> Y, Z; deliver promise Y, Z -> B; B sends accept; deliver accept B -> Y; \
+    A prepares 3; deliver prepare 3 A -> X, Y, Z";
+
+/// Formats a card's reports, with a star on the winners.
+fn reports(node: &NodeLayout) -> Vec<String> {
+    let text = |report: &paxoscope::scene::ReportLine| {
+        let value = report.line.value.as_ref().map_or("", |value| &value.text);
+        let words = [&*report.line.label, &report.line.text, value, if report.wins { "*" } else { "" }];
+        words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    };
+    node.reports.iter().map(text).collect()
+}
+
+fn buttons(history: &History, node: u8) -> Vec<String> {
+    card_offers(&View::of(history, Terms::Standard), NodeId(node))
+        .into_iter()
+        .map(|offer| offer.label)
+        .collect()
+}
+
+#[test]
+fn proposer_shows_its_reports_and_which_one_wins() {
+    let first = after(DUEL, &format!("{SPLIT}; deliver promise X -> A"));
+    assert_eq!(reports(&first.nodes[0]), ["X voted 1 foo *"]);
+    assert_eq!(first.nodes[0].card.lines[1].text, "1/2");
+    let script = format!("{SPLIT}; deliver promise X, Z, Y -> A");
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo", "Z no vote", "Y voted 2 bar *"]);
+    assert_eq!(buttons(&played(DUEL, &script), 0), ["Propose bar"]);
+}
+
+#[test]
+fn winner_follows_the_adoption_rule_in_force() {
+    for (rule, expected, button) in [
+        ("first", ["X voted 1 foo *", "Y voted 2 bar"], "Propose foo"),
+        ("own", ["X voted 1 foo", "Y voted 2 bar"], "Propose foo"),
+    ] {
+        let (settings, script) =
+            (format!("{DUEL}\nadoption: {rule}"), format!("{SPLIT}; deliver promise X, Y -> A"));
+        assert_eq!(reports(&after(&settings, &script).nodes[0]), expected);
+        assert_eq!(buttons(&played(&settings, &script), 0), [button]);
+    }
+}
+
+#[test]
+fn reports_exclude_duplicates_and_earlier_ballots() {
+    let script =
+        format!("{SPLIT}; duplicate promise X -> A; deliver promise X -> A; deliver copy promise X -> A");
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo *"]);
+    assert_eq!(reports(&after(DUEL, &format!("{script}; A prepares 5")).nodes[0]), Vec::<String>::new());
+}
+
+#[test]
+fn open_question_hides_the_winner_but_not_the_reports() {
+    let history = played(DUEL, &format!("{SPLIT}; deliver promise X, Y -> A"));
+    let view = View { is_secret: true, ..View::of(&history, Terms::Standard) };
+    let stage = StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Screen);
+    assert_eq!(reports(&stage.nodes[0]), ["X voted 1 foo", "Y voted 2 bar"]);
+    assert_eq!(card_offers(&view, NodeId(0)), []);
+}
+
+/// Compares the card with what the simulator then does, in every protocol that has reports.
+#[test]
+fn starred_report_is_the_value_that_is_proposed_in_every_lesson() {
+    let mut protocols = std::collections::BTreeSet::new();
+    for_every_step(|slug, history, view| {
+        let stage = StageLayout::new(
+            view,
+            &StepGroup::last(history),
+            Size { width: 1900.0, height: 1000.0 },
+            Medium::Screen,
+        );
+        for node in &stage.nodes {
+            let winners: Vec<_> = node
+                .reports
+                .iter()
+                .filter(|it| it.wins && !it.line.label.starts_with("slot"))
+                .filter_map(|it| it.line.value.as_ref())
+                .collect();
+            let id = node.card.node;
+            let next = [Act::SendAccept, Act::Resend { place: 0 }]
+                .into_iter()
+                .find_map(|act| view.world.step(&Event::Act(id, act)).ok());
+            let step =
+                next.as_ref().map(|(_, step)| step).or(view.step.filter(|step| step.place() == Some(id)));
+            let accept = step
+                .into_iter()
+                .flat_map(|step| &step.sent)
+                .find(|it| it.message.kind() == MessageKind::Accept);
+            let value =
+                accept.and_then(|it| it.message.request().or(it.message.proposal().map(|it| &it.value)));
+            if let Some(value) = value.filter(|_| !winners.is_empty()) {
+                let initial = |text: &str| (text.chars().next(), text.chars().last());
+                let is_starred = winners.iter().any(|it| initial(&it.text) == initial(value.as_str()));
+                assert!(
+                    is_starred,
+                    "{slug} after {} events: {value} is not among {winners:?}",
+                    history.position()
+                );
+                protocols.insert(format!("{:?}", std::mem::discriminant(view.setup())));
+            }
+        }
+    });
+    assert!(protocols.len() >= 3, "{protocols:?}");
+}
+
+#[test]
+fn preempted_leader_shows_no_reports_and_a_decided_slot_is_named() {
+    let mut named = 0;
+    for_every_step(|slug, history, view| {
+        if slug.starts_with("pmmc") {
+            let stage = StageLayout::new(view, &StepGroup::last(history), LAPTOP, Medium::Screen);
+            for node in stage.nodes.iter().filter(|node| !node.reports.is_empty()) {
+                let has_scout = node.card.lines.iter().any(|line| line.dots.is_some());
+                assert!(has_scout || node.card.is_active, "{slug} after {} events", history.position());
+                named += usize::from(node.reports[0].line.label == "slot 1");
+            }
+        }
+    });
+    assert!(named > 0);
+}
+
+#[test]
+fn log_server_counts_votes_against_the_majority() {
+    let history = played("protocol: five-servers", "C1 asks; deliver request C1 -> S1; S1 proposes m1");
+    let stage = crate::common::stage::last(&history, LAPTOP);
+    let leader = stage.nodes.iter().find(|node| node.card.name == "S₁").expect("a card");
+    assert_eq!(leader.card.lines.last().map(|line| (&*line.label, &*line.text)), Some(("slot 1", "1/3")));
+}
+
+#[test]
+fn timer_buttons_say_what_they_do() {
+    let history = played("protocol: multi-paxos", "C1 asks; deliver request C1 -> S1; S1 proposes m1");
+    let on = |name| {
+        buttons(
+            &history,
+            history
+                .world()
+                .setup()
+                .nodes()
+                .find(|&it| history.world().setup().name(it) == name)
+                .expect("a node")
+                .0,
+        )
+    };
+    assert_eq!([on("C1"), on("S1"), on("S2")], [["Resend"], ["Resend"], ["Take over"]]);
+}
+
+#[test]
+fn only_a_real_refusal_is_red_and_it_clears_at_the_next_step() {
+    let tag = |script: &str, node: usize| {
+        after(DUEL, script).nodes[node].refusal.clone().map(|it| (it.text, it.severity))
+    };
+    let refused = "B prepares 9; deliver prepare B -> X; A prepares 8; deliver prepare A -> X";
+    assert_eq!(tag(refused, 2), Some(("8 < 9".to_owned(), Severity::Refused)));
+    assert_eq!(tag(&format!("{refused}; deliver prepare A -> Y"), 2), None);
+    let surplus = "A prepares 1; deliver prepare A -> X, Y, Z; deliver promise X, Y -> A; A sends accept; deliver promise Z -> A";
+    assert_eq!(tag(surplus, 0), Some(("not needed".to_owned(), Severity::Harmless)));
+    let repeated =
+        "A prepares 1; duplicate prepare A -> X; deliver prepare A -> X; deliver copy prepare A -> X";
+    assert_eq!(tag(repeated, 2).map(|it| it.1), Some(Severity::Harmless));
+    assert_eq!(
+        layout(&played(DUEL, surplus), 4, LAPTOP).nodes[0].refusal,
+        None,
+        "the node did more than ignore"
+    );
+}
