@@ -4,6 +4,8 @@
 mod language;
 #[path = "build/lessons.rs"]
 mod lessons;
+#[path = "build/texts.rs"]
+mod texts;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
@@ -14,9 +16,9 @@ fn main() -> io::Result<()> {
     let files =
         PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets this variable")).join("static");
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets this variable"));
-    write_languages(&files.join("text"), &out)?;
+    let translations = write_languages(&files.join("text"), &out)?;
     write_fonts(&files.join("fonts"), &out)?;
-    if let Err(problem) = write_lessons(&files, &out) {
+    if let Err(problem) = write_lessons(&files, &translations, &out) {
         println!("cargo::error={problem}");
     }
     Ok(())
@@ -38,13 +40,13 @@ fn write_fonts(fonts: &Path, out: &Path) -> io::Result<()> {
     fs::write(out.join("fonts.css"), sheet)
 }
 
-/// Writes the table of languages, English first, and the table of translated lessons.
-fn write_languages(languages: &Path, out: &Path) -> io::Result<()> {
+/// Writes the table of languages, English first. Returns the translated lessons with their language tags.
+fn write_languages(languages: &Path, out: &Path) -> io::Result<Vec<(String, lessons::Lesson)>> {
     rerun_if_changed(languages);
     let mut directories = entries(languages)?;
     directories.retain(|path| path.is_dir());
     directories.sort_by_key(|path| name(path) != "en");
-    let (mut sources, mut translations) = (String::new(), String::new());
+    let (mut sources, mut translations) = (String::new(), Vec::new());
     for directory in directories {
         let (tag, messages) = (name(&directory), read_messages(&directory)?);
         let name = messages.lines().find_map(|line| line.strip_prefix("language-name = ")).unwrap_or(&tag);
@@ -54,21 +56,15 @@ fn write_languages(languages: &Path, out: &Path) -> io::Result<()> {
             sources,
             "Source {{ tag: {tag:?}, name: {name:?}, messages: {messages:?}, phrases: &{phrases:?} }},"
         );
-        for (lesson, path) in translated {
-            let (slug, path) = (lesson.slug, path.display().to_string());
-            let _ = writeln!(translations, "({tag:?}, {slug:?}, include_str!({path:?})),");
-        }
+        translations.extend(translated.into_iter().map(|lesson| (tag.clone(), lesson)));
     }
     fs::write(out.join("languages.rs"), format!("&[{sources}]"))?;
-    fs::write(out.join("translations.rs"), format!("&[{translations}]"))
+    Ok(translations)
 }
 
 /// Reads a language's lesson titles from `titles.txt` and from the front matter of its translated lessons, and its
-/// pseudo-code and specification comments from `code.txt`. Also returns the translated lessons with their paths.
-fn read_translations(
-    directory: &Path,
-    tag: &str,
-) -> io::Result<(language::Lessons, Vec<(lessons::Lesson, PathBuf)>)> {
+/// pseudo-code and specification comments from `code.txt`. Also returns the translated lessons.
+fn read_translations(directory: &Path, tag: &str) -> io::Result<(language::Lessons, Vec<lessons::Lesson>)> {
     let titles = directory.join("titles.txt");
     let source = if titles.exists() { fs::read_to_string(&titles)? } else { String::new() };
     let mut translations = language::titles(&source).map_err(io::Error::other)?;
@@ -88,20 +84,21 @@ fn read_translations(
         translations
             .titles
             .insert(lesson.slug.clone(), [heading[0].to_owned(), heading[1].to_owned(), tag.to_owned()]);
-        translated.push((lesson, path));
+        translated.push(lesson);
     }
     Ok((translations, translated))
 }
 
-/// Writes the indexes of lessons, scenarios and decks that the page embeds.
-fn write_lessons(files: &Path, out: &Path) -> Result<(), String> {
+/// Writes the sources of lessons and scenarios, and the indexes of them and of the decks.
+fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: &Path) -> Result<(), String> {
     let write =
         |name: &str, text: &str| fs::write(out.join(name), text).map_err(|error| format!("{name}: {error}"));
     let list = read_file(files, "lessons.txt")?;
     let names: Vec<&str> = lessons::names(&list).collect();
     let lessons = read_lessons(files, "lessons", &names)?;
     write("lessons.txt", &lessons::index(&lessons)?)?;
-    write("library.rs", &lessons::library("lessons", &lessons))?;
+    let mut pack = texts::Pack::default();
+    write("library.rs", &pack.add(&lessons, translations))?;
     let list = read_file(files, "starts.txt")?;
     let (groups, slugs): (Vec<&str>, Vec<&str>) = lessons::groups(&list)?.into_iter().unzip();
     // Lessons and scenarios are looked up by slug in the same tables, so slugs must be unique across both.
@@ -113,7 +110,14 @@ fn write_lessons(files: &Path, out: &Path) -> Result<(), String> {
     let lines: Vec<String> =
         groups.iter().zip(index.lines()).map(|(group, line)| format!("{group}\t{line}")).collect();
     write("starts.txt", &lines.join("\n"))?;
-    write("start_library.rs", &lessons::library("starts", &scenarios))?;
+    write("start_library.rs", &pack.add(&scenarios, translations))?;
+    if let Some((tag, stray)) =
+        translations.iter().find(|(_, it)| !names.contains(&&*it.slug) && !slugs.contains(&&*it.slug))
+    {
+        return Err(format!("static/text/{tag}/lessons/{}.md translates no lesson", stray.slug));
+    }
+    write("translations.rs", &pack.translations())?;
+    write("sources.txt", &pack.text)?;
     let contents = lessons::contents(lessons.iter().chain(&scenarios))?;
     write("contents.txt", &contents)?;
     let [decks, scenes] = lessons::deck_lines(&read_file(files, "scenes.txt")?, &lessons)?;

@@ -141,19 +141,6 @@ fn front_matter_value<'a>(source: &'a str, key: &str) -> Option<&'a str> {
     Some(value.split(" # ").next()?.trim()).filter(|value| !value.is_empty())
 }
 
-/// Returns a Rust expression for the slugs and sources of the lessons in a folder of `static/`.
-pub fn library(folder: &str, lessons: &[Lesson]) -> String {
-    let mut table = "&[\n".to_owned();
-    for Lesson { slug, .. } in lessons {
-        let _ = writeln!(
-            table,
-            "    ({slug:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/static/{folder}/{slug}.md\"))),"
-        );
-    }
-    table.push(']');
-    table
-}
-
 /// A deck in the list of scenes: its key, title, author and scene ids.
 type Deck<'a> = (&'a str, &'a str, &'a str, Vec<&'a str>);
 

@@ -107,7 +107,7 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
             let view = View { hidden: lanes.hidden(), ..View::of(&history, terms) };
             let size = Size { height: STAGE_SIZE.height - SUMMARY_HEIGHT, ..STAGE_SIZE };
             with_summary(
-                StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Screen).sketch(),
+                StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Picture).sketch(),
                 &view,
             )
         }

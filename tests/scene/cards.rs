@@ -135,7 +135,7 @@ fn log_server_counts_votes_against_the_majority() {
     let history = played("protocol: five-servers", "C1 asks; deliver request C1 -> S1; S1 proposes m1");
     let stage = crate::common::stage::last(&history, LAPTOP);
     let leader = stage.nodes.iter().find(|node| node.card.name == "S₁").expect("a card");
-    assert_eq!(leader.card.lines.last().map(|line| (&*line.label, &*line.text)), Some(("slot 1", "1/3")));
+    assert_eq!(leader.card.lines.last().map(|line| (&*line.label, &*line.text)), Some(("slot 1:", "1/3")));
 }
 
 #[test]

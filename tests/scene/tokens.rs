@@ -63,7 +63,7 @@ fn arrows_touch_both_cards_and_labels_cover_nothing_at_every_lesson_step() {
     let sizes = [
         (LAPTOP, Medium::Screen),
         (Size { width: 390.0, height: 400.0 }, Medium::Screen),
-        (Size { width: 950.0, height: 452.0 }, Medium::Projector),
+        (Size { width: 950.0, height: 452.0 }, Medium::Slide),
     ];
     let (mut loops, mut arrows, mut hidden) = (0, 0, 0);
     for_every_step(|slug, history, view| {

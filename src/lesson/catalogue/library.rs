@@ -1,4 +1,5 @@
 //! The embedded lessons, and the scenes of the decks.
+#![expect(clippy::unreadable_literal, reason = "the generated tables contain offsets")]
 
 use crate::lesson::{Lesson, parse_current};
 use std::rc::Rc;
@@ -21,6 +22,14 @@ pub enum SceneKind {
     Executable,
     /// The scene only explains a concept.
     Concept,
+}
+
+/// The sources of all lessons, scenarios and translations, as `build/texts.rs` packs them.
+static SOURCES: &str = include_str!(concat!(env!("OUT_DIR"), "/sources.txt"));
+
+/// Returns one source. The generated tables call this at compile time.
+const fn packed(start: usize, length: usize) -> &'static str {
+    SOURCES.split_at(start).1.split_at(length).0
 }
 
 /// The slug and source of each lesson, in the teaching order of `static/lessons.txt`.

@@ -29,14 +29,28 @@ const UNIT_PHONE: f32 = 0.93;
 /// The height from which a projected stage aims for the larger of the projector font sizes.
 const PROJECTOR_HEIGHT: f32 = 600.0;
 
-/// The distance from which the stage is read.
+/// The place where the stage is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Medium {
-    /// Messages get room before the text grows.
+    /// The user's own screen. Messages get room before the text grows.
     Screen,
-    /// The text is as large as the back row needs, even if that crowds the messages.
+    /// Like a screen, but the cards have no buttons.
+    Picture,
+    /// A presentation. The text is as large as the back row needs, even if that crowds the messages.
     Projector,
+    /// Like a projector, but the cards have no buttons.
+    Slide,
+}
+
+impl Medium {
+    fn is_projected(self) -> bool {
+        matches!(self, Medium::Projector | Medium::Slide)
+    }
+
+    fn has_buttons(self) -> bool {
+        matches!(self, Medium::Screen | Medium::Projector)
+    }
 }
 
 /// One way to lay out the stage.
@@ -58,15 +72,15 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
     let style = |unit, gap, is_narrow, is_dense| Style { unit, gap, is_narrow, is_dense };
     let largest = ((size.width * size.height).sqrt() / 390.0 - 0.52).min(4.8);
     // The gaps shrink before the font falls below each of these sizes.
-    let floors: &[f32] = match medium {
-        Medium::Projector if size.height >= PROJECTOR_HEIGHT => &[UNIT_PROJECTOR, UNIT_SMALL_PROJECTOR],
-        Medium::Projector => &[UNIT_SMALL_PROJECTOR],
-        Medium::Screen => &[UNIT_LAPTOP],
+    let floors: &[f32] = match (medium.is_projected(), size.height >= PROJECTOR_HEIGHT) {
+        (true, true) => &[UNIT_PROJECTOR, UNIT_SMALL_PROJECTOR],
+        (true, false) => &[UNIT_SMALL_PROJECTOR],
+        (false, _) => &[UNIT_LAPTOP],
     };
     let above = down(largest, floors[0]).map(move |unit| style(unit, 110.0, false, false));
     let at_floors = floors.iter().flat_map(move |&floor| {
         let lower = floors.iter().copied().find(|&it| it < floor);
-        let gaps = [76.0, 60.0].into_iter().chain((medium == Medium::Projector).then_some(40.0));
+        let gaps = [76.0, 60.0].into_iter().chain(medium.is_projected().then_some(40.0));
         let below =
             down(floor, lower.unwrap_or(UNIT_LAPTOP)).map(move |unit| style(unit, 48.0, false, false));
         gaps.map(move |gap| style(floor, gap, false, false)).chain(below)
@@ -121,8 +135,11 @@ impl Frame {
             .find(|it| it.fits)
             .or_else(|| styles(size, medium).last().map(attempt));
         let Arrangement { style, rects, columns, .. } = best.expect("there is at least one style");
-        let buttons: Vec<(NodeId, usize)> =
-            view.shown().map(|node| (node, button_count(view, node))).collect();
+        let buttons: Vec<(NodeId, usize)> = view
+            .shown()
+            .filter(|_| medium.has_buttons())
+            .map(|node| (node, button_count(view, node)))
+            .collect();
         let with =
             |least| buttons.iter().filter(|(_, count)| *count >= least).map(|(node, _)| *node).collect();
         Frame {

@@ -10,6 +10,7 @@ pub(crate) const LINE_HEIGHT: f32 = 18.0;
 pub(crate) const PADDING_Y: f32 = 12.0;
 pub(crate) const PADDING_X: f32 = 19.0;
 const GAP: f32 = 4.0;
+const CHECK_MARK: f32 = 16.0;
 const DOT: f32 = 10.0;
 pub(super) const VALUE_PADDING: f32 = 10.0;
 /// The width of bold text, relative to the estimate for regular text.
@@ -64,7 +65,9 @@ impl StageLayout {
 }
 
 fn head_width(card: &Card) -> f32 {
-    BOLD * text_width(&card.name) + GAP + text_width(&card.headline)
+    // Only a value can give way to the check mark.
+    let mark = if card.chose.is_some() && card.headline.matches(' ').count() > 1 { CHECK_MARK } else { 0.0 };
+    BOLD * text_width(&card.name) + GAP + text_width(&card.headline) + mark
 }
 
 pub(super) fn line_width(line: &Line) -> f32 {

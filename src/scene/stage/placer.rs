@@ -15,7 +15,17 @@ const DOT: f32 = 24.0;
 /// The fractions of the way at which a lost message may stop, best first.
 const STOPS: [f32; 9] = [0.7, 0.64, 0.76, 0.58, 0.82, 0.5, 0.42, 0.34, 0.26];
 /// The displacements that a token may take, as fractions of its size. With each of them it still touches its route.
-const NUDGES: [(f32, f32); 5] = [(0.0, 0.0), (0.0, -0.45), (0.0, 0.45), (0.4, 0.0), (-0.4, 0.0)];
+const NUDGES: [(f32, f32); 9] = [
+    (0.0, 0.0),
+    (0.0, -0.45),
+    (0.0, 0.45),
+    (0.4, 0.0),
+    (-0.4, 0.0),
+    (0.4, 0.4),
+    (-0.4, 0.4),
+    (0.4, -0.4),
+    (-0.4, -0.4),
+];
 /// The largest fractions of a label and of a dot's touch target that may cover something else.
 const LABEL_COVERS_MAX: f32 = 0.01;
 const DOT_COVERS_MAX: f32 = 0.17;
@@ -100,14 +110,20 @@ impl<'a> Placer<'a> {
         (spot.covered <= DOT_COVERS_MAX).then(|| self.token(draft, spot))
     }
 
-    /// Gives every token its full label if they all fit. Otherwise they get short ones, and of each distinct message one
+    /// Gives every token its full label if they all fit. Otherwise some get short ones, and of each distinct message one
     /// token gets a fuller label where there is room.
     fn arrange(&self, drafts: &[&Draft<'_>]) -> Vec<Option<Spot>> {
         let mut spots = self.place_each(drafts, &[Form::Full]);
         if spots.iter().all(Option::is_some) {
             return spots;
         }
-        spots = self.place_each(drafts, &[Form::Short, Form::Full, Form::Kind]);
+        let is_one_row = |draft: &&Draft<'_>| draft.labels.get(Form::Full).rows.len() == 1;
+        let forms = if drafts.iter().all(is_one_row) {
+            [Form::Full, Form::Short, Form::Kind]
+        } else {
+            [Form::Short, Form::Full, Form::Kind]
+        };
+        spots = self.place_each(drafts, &forms);
         let mut spelled_out = Vec::new();
         for form in [Form::Full, Form::Stacked] {
             for (index, draft) in drafts.iter().enumerate() {

@@ -230,7 +230,7 @@ pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
 }
 
 /// The width of the winner's star and the gap before it, at unit 1.
-const STAR_WIDTH: f32 = 13.0;
+const STAR_WIDTH: f32 = 16.0;
 
 /// Formats the reports for a card with this much room for text, at unit 1.
 pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f32) -> Vec<ReportLine> {

@@ -94,7 +94,7 @@ fn snapshot(run: &History, page: &LessonPage, at: usize) -> Html {
     let mut history = run.clone();
     history.seek(at);
     let (stage, safety) = (
-        &StageLayout::new(&view, &StepGroup::last(&history), SNAPSHOT_SIZE, Medium::Screen),
+        &StageLayout::new(&view, &StepGroup::last(&history), SNAPSHOT_SIZE, Medium::Picture),
         &scene::safety(&view),
     );
     let scene = Scene::passive(&view, stage, safety);

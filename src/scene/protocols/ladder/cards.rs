@@ -60,7 +60,10 @@ impl CardBuilder<'_> {
         let entry =
             learns.iter().filter(|it| it.slot > done).min_by_key(|it| (it.slot, Reverse(it.round)))?;
         let dots = Dots { have: entry.by.len(), need: config.majority(), of: u32::from(config.servers) };
-        Some(Line { dots: Some(dots), ..self.line(FieldKey::Learns, self.view.notation().slot(entry.slot)) })
+        Some(Line {
+            dots: Some(dots),
+            ..self.line(FieldKey::Learns, format!("{}:", self.view.notation().slot(entry.slot)))
+        })
     }
 
     fn pending_line(&self) -> Option<Line> {

@@ -56,7 +56,7 @@ impl CardBuilder<'_> {
         }
         let FieldValue::Learns(commanders) = self.field(FieldKey::Commanders)? else { return None };
         let oldest = commanders.first()?;
-        let label = say("grid-slot", &[("slot", oldest.slot.to_string().into())]);
+        let label = format!("{}:", self.view.notation().slot(oldest.slot));
         Some(line(FieldKey::Commanders, label, oldest.by, self.view.setup().quorums()?.accept))
     }
 }

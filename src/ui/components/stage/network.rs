@@ -4,7 +4,7 @@ use super::enlarged::enlarged_state;
 use super::rounds::RoundBar;
 use super::table::{table_region, table_switch};
 use super::{Scene, contents};
-use crate::app::{Page, Simulation, ViewChange};
+use crate::app::{AppState, Page, Simulation, ViewChange};
 use crate::picture::decimal;
 use crate::scene::{self, Knowledge, Medium, PhaseKind, Safety, Size, StageLayout, Target, Verb};
 use crate::text::say;
@@ -46,9 +46,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     let Motion { actual, phase, travel } = use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
     let changed_rules = state.view().map(|view| scene::changed_rules(view.setup())).unwrap_or_default();
-    // A presented lesson is a slide show until the lecturer leaves its script.
-    let has_actions =
-        !(state.hall.is_seen() && matches!(&actual.page, Page::Lesson(page) if page.is_on_path()));
+    let has_actions = has_actions(&actual);
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
             style={phase_style(phase, actual.at_speed(1000))}>
@@ -63,6 +61,11 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
             }
         </section>
     }
+}
+
+/// A presented lesson is a slide show until the lecturer leaves its script.
+fn has_actions(state: &AppState) -> bool {
+    !(state.hall.is_seen() && matches!(&state.page, Page::Lesson(page) if page.is_on_path()))
 }
 
 #[derive(PartialEq, Properties)]
@@ -129,7 +132,12 @@ impl Layouts {
         {
             return Some(Rc::clone(layout));
         }
-        let medium = if state.hall.is_on { Medium::Projector } else { Medium::Screen };
+        let medium = match (state.hall.is_on, has_actions(state)) {
+            (true, true) => Medium::Projector,
+            (true, false) => Medium::Slide,
+            (false, true) => Medium::Screen,
+            (false, false) => Medium::Picture,
+        };
         let layout = Rc::new(StageLayout::new(&state.view()?, &state.step_group()?, size, medium));
         self.0.insert(0, (state.clone(), Rc::clone(&layout)));
         self.0.truncate(2);

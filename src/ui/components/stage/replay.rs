@@ -70,10 +70,10 @@ pub fn Replay(props: &ReplayProps) -> Html {
         ..View::at(history, History::cursor(history), Terms::Standard)
     };
     let view = &view_of(history);
-    let mut stage = StageLayout::new(view, &group, *size, Medium::Screen);
+    let mut stage = StageLayout::new(view, &group, *size, Medium::Picture);
     if let Some(phase) = travelling {
         let next =
-            StageLayout::new(&view_of(&after), &StepGroup::since(&after, start), *size, Medium::Screen);
+            StageLayout::new(&view_of(&after), &StepGroup::since(&after, start), *size, Medium::Picture);
         stage = stage.travelling(&next, &phase.messages);
     }
     let (stage, safety, phase) =

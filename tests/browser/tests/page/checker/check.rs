@@ -15,10 +15,12 @@ async fn shortest_counterexample_is_found_and_played() -> Result<()> {
         // The counterexample plays automatically, and again on request.
         let is_at_end = "document.querySelector('[aria-label=\"Transport\"]').textContent.includes('6 / 6')";
         page.wait_until(is_at_end).await?;
+        page.settle().await?;
         page.shows("Safety", "Both Withdraw $20 and Deposit $10 were chosen").await?;
         page.click("button", "Play it").await?;
         page.wait_until(&format!("!{is_at_end}")).await?;
         page.wait_until(is_at_end).await?;
+        page.settle().await?;
         page.shows("Safety", "Both Withdraw $20 and Deposit $10 were chosen").await
     })
     .await

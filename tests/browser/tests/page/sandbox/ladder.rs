@@ -29,7 +29,7 @@ async fn manual_reordering_gives_two_clients_conflicting_results() -> Result<()>
             let Some(name) = name else {
                 anyhow::bail!("{message} is not in flight to {server}: {in_flight:?}")
             };
-            page.click_on_stage(name).await?;
+            page.press_on(Pointer::Mouse, &page.wait_for(&format!(".pill[title='{name}']")).await?).await?;
             page.choose("Deliver").await?;
         }
         for act in ["S₁ executes m1", "S₂ executes m2", "S₁ replies to m1", "S₂ replies to m2"] {
@@ -40,7 +40,7 @@ async fn manual_reordering_gives_two_clients_conflicting_results() -> Result<()>
             let Some(name) = in_flight.iter().find(|name| name.contains(&format!("to {client}"))) else {
                 anyhow::bail!("no message is in flight to {client}: {in_flight:?}")
             };
-            page.click_on_stage(name).await?;
+            page.press_on(Pointer::Mouse, &page.wait_for(&format!(".pill[title='{name}']")).await?).await?;
             page.choose("Deliver").await?;
         }
         let violations = page.eval_text(VIOLATIONS).await?;

@@ -196,7 +196,7 @@ const CLIPPED: &str = "(words => {
     const first = words.firstElementChild.getBoundingClientRect().top;
     const { top, bottom } = words.getBoundingClientRect();
     return Math.max(top - first, last - bottom, words.scrollWidth - words.clientWidth);
-})(document.querySelector('.hall-slide'))";
+})(document.querySelector('.hall-slide, .hall-words'))";
 
 /// An audience cannot scroll, so even the longest stories must fit, in a font that the back row can read.
 #[tokio::test]
@@ -215,7 +215,7 @@ async fn whole_story_fits_on_the_slide() -> Result<()> {
                     page.wait_until(&format!("{CLIPPED} <= 1")).await.context(route.clone())?;
                     let fits = "(words => words.scrollHeight <= words.clientHeight \
                         && parseFloat(getComputedStyle(words.firstElementChild).fontSize) >= 0.017 * innerHeight)\
-                        (document.querySelector('.hall-slide'))";
+                        (document.querySelector('.hall-slide, .hall-words'))";
                     page.wait_until(fits).await.with_context(|| format!("{route}, {width} px wide"))?;
                 }
             }
