@@ -137,7 +137,7 @@ pub(super) fn paint(ink: Ink, palette: Palette) -> Paint {
             ..stroked(owner(slot), 1.5)
         },
         Ink::Wire => stroked("line", 1.5),
-        Ink::WireCut => Paint { dash: vec![3.0, 7.0], ..stroked("bad", 1.5) },
+        Ink::WireCut => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
     }
 }
 

@@ -89,6 +89,14 @@ impl Node {
         }
     }
 
+    /// Whether the node knows the decision for a slot.
+    pub(crate) fn knows_decision(&self, setup: &Setup, me: NodeId, slot: u32) -> bool {
+        if let Node::Pmmc(pmmc::Node::Leader(leader)) = self {
+            return leader.proposals.get(slot).is_some_and(|proposal| proposal.is_decided);
+        }
+        self.log_entry(setup, me, slot).is_some_and(|entry| entry.status >= Status::Learned)
+    }
+
     pub(crate) fn log_entry(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<Entry> {
         let decided = |is_executed, command| {
             Entry::new(if is_executed { Status::Executed } else { Status::Learned }, command)

@@ -92,11 +92,16 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<String> {
             }
         }
     }
-    let describe = |&(rule, first, others): &(&Rule, NodeId, NodeSet)| {
-        let args = [("nodes", Arg::from(names(notation, others)))];
-        [Some(notation.rule(first, rule)), (!others.is_empty()).then(|| say("step-likewise", &args))]
-    };
-    applied.iter().take(RULES_MAX).flat_map(describe).flatten().collect()
+    applied.truncate(RULES_MAX);
+    let mut sentences = Vec::new();
+    for run in applied.chunk_by(|a, b| (a.1, a.2) == (b.1, b.2)) {
+        let others = run[0].2;
+        sentences.extend(run.iter().map(|&(rule, first, _)| notation.rule(first, rule)));
+        sentences.extend(
+            (!others.is_empty()).then(|| say("step-likewise", &[("nodes", names(notation, others).into())])),
+        );
+    }
+    sentences
 }
 
 /// Whether another step of the wave says all that matters about this one. A later count replaces an earlier one, and a

@@ -32,11 +32,20 @@ fn buttons(history: &History, node: u8) -> Vec<String> {
 #[test]
 fn proposer_shows_its_reports_and_which_one_wins() {
     let first = after(DUEL, &format!("{SPLIT}; deliver promise X -> A"));
-    assert_eq!(reports(&first.nodes[0]), ["X voted 1 foo *"]);
+    assert_eq!(reports(&first.nodes[0]), ["X voted 1 foo"], "no report wins before there is a quorum");
     assert_eq!(first.nodes[0].card.lines[1].text, "1/2");
     let script = format!("{SPLIT}; deliver promise X, Z, Y -> A");
     assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo", "Z no vote", "Y voted 2 bar *"]);
     assert_eq!(buttons(&played(DUEL, &script), 0), ["Propose bar"]);
+}
+
+#[test]
+fn only_one_of_two_equal_reports_is_starred() {
+    let script = format!(
+        "{SPLIT}; deliver accept B -> Z; A prepares 5; deliver prepare 5 A -> Y, Z; deliver promise Y, Z -> A"
+    );
+    let script = script.replace("deliver prepare 3 A -> X, Y, Z; ", "");
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y voted 2 bar *", "Z voted 2 bar"]);
 }
 
 #[test]
@@ -56,7 +65,7 @@ fn winner_follows_the_adoption_rule_in_force() {
 fn reports_exclude_duplicates_and_earlier_ballots() {
     let script =
         format!("{SPLIT}; duplicate promise X -> A; deliver promise X -> A; deliver copy promise X -> A");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo *"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo"]);
     assert_eq!(reports(&after(DUEL, &format!("{script}; A prepares 5")).nodes[0]), Vec::<String>::new());
 }
 

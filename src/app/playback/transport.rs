@@ -1,6 +1,6 @@
 //! Stepping, playing and jumping.
 
-use crate::app::{AppState, Jump, Page, Playback, Problem, Session};
+use crate::app::{AppState, Jump, LessonPage, Page, Playback, Problem, Session};
 use crate::sim::Schedule;
 
 impl AppState {
@@ -81,6 +81,10 @@ impl AppState {
             if self.open_adjacent_lesson(true) {
                 return;
             }
+        }
+        // An enlarged node would hide the step from the audience.
+        if self.hall.is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
+            self.with_session(|session| session.selection = None);
         }
         if self.guess.is_some()
             && let Some(event) = self.prediction_event()

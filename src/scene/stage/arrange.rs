@@ -201,7 +201,13 @@ impl Arrangement {
     fn columns(&mut self, groups: &[Group], area: Rect) {
         let style = self.style;
         // Most messages go to or from the acceptors, so they get a wider gap.
-        let weight = |group: &Group| if group.role == Role::Acceptor && !style.is_narrow { 1.7 } else { 1.0 };
+        let weight = |group: &Group| {
+            if group.role == Role::Acceptor && !style.is_narrow {
+                if groups.len() == 3 { 2.3 } else { 1.7 }
+            } else {
+                1.0
+            }
+        };
         let weights: f32 = groups.iter().skip(1).map(weight).sum();
         let free = area.width - groups.iter().map(|group| group.card(style).width).sum::<f32>();
         self.fits &= free >= count(groups.len().saturating_sub(1)) * style.gap * style.unit;

@@ -85,10 +85,13 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let role = view.setup().role(node);
     let fields = world.fields(node);
     let before = view.before.map(|before| before.fields(node)).unwrap_or_default();
-    let builder = CardBuilder { view, fields: &fields, before: &before };
+    let builder = CardBuilder { view, node, fields: &fields, before: &before };
     let (headline, lines) = depiction(view.setup()).card(&builder, role);
+    // In a log, only the latest choice is marked.
+    let choices =
+        world.ledger().chosen.iter().rev().enumerate().take_while(|(age, it)| *age == 0 || it.slot.is_none());
     let chose =
-        world.ledger().chosen.iter().rev().find(|choice| choice.quorum.contains(node) && !view.is_secret);
+        choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && !view.is_secret);
     let name = notation.node(node);
     let state = fields.iter().map(|field| notation.field(field)).collect::<Vec<_>>().join(", ");
     let is_down = world.is_down(node);
@@ -132,6 +135,7 @@ pub(crate) fn role_key(role: Role) -> &'static str {
 
 pub(crate) struct CardBuilder<'a> {
     pub view: &'a View<'a>,
+    pub node: NodeId,
     fields: &'a [Field],
     before: &'a [Field],
 }

@@ -15,12 +15,16 @@ pub(crate) fn card_size(view: &View<'_>, role: Role, is_narrow: bool) -> Size {
     let values = setup.cluster().values().into_iter().map(|value| text_width(&abbreviated(value.as_str())));
     let value = values.fold(22.0, f32::max).min(VALUE_WIDTH_MAX);
     let TextSize { wide, narrow, lines } = depiction(setup).text_size(role, value);
-    let label = |terms: Terms| text_width(&terms.say("card-promised", &[]));
+    // A deck may have longer names for fields and messages.
+    let excess = |key| {
+        let [own, usual] = [view.terms, Terms::Standard].map(|terms| text_width(&terms.say(key, &[])));
+        (own - usual).max(0.0)
+    };
     let extra = match role {
-        // A deck may have a longer name for an acceptor's fields.
-        Role::Acceptor => 1.2 * (label(view.terms) - label(Terms::Standard)).max(0.0),
+        Role::Acceptor => 1.2 * excess("card-promised"),
         // Without a third column, there is room to write a report's long ballot in full.
-        Role::Proposer if setup.numbering() == Numbering::Pairs && setup.cluster().roles().len() < 3 => 58.0,
+        Role::Proposer if setup.numbering() == Numbering::Pairs && setup.cluster().roles().len() < 3 => 62.0,
+        Role::Proposer => excess("kind-accepted"),
         _ => 0.0,
     };
     Size {

@@ -91,6 +91,7 @@ pub struct Wire {
 pub(crate) struct Recent<'a> {
     /// `None` if only the last step is known.
     group: Option<StepGroup<'a>>,
+    /// The steps of the last two waves.
     steps: Vec<&'a Step>,
     /// The number of steps in the last wave.
     wave_length: usize,
@@ -112,9 +113,12 @@ impl<'a> Recent<'a> {
 impl StageLayout {
     /// Lays out the stage after a group of steps that ends at the view's moment.
     pub fn new(view: &View<'_>, group: &StepGroup<'_>, size: Size, medium: Medium) -> Self {
-        let wave_length = group.waves().last().map_or(0, |wave| wave.end() - wave.start());
+        let waves = group.waves();
+        let wave_length = waves.last().map_or(0, |wave| wave.end() - wave.start());
         let view = View { before: view.before.map(|_| group.before()), ..*view };
-        let (steps, choices) = (group.steps().collect(), group.choices());
+        // The refusals and losses of a long group's earlier waves have been shown, and are cleared.
+        let steps = waves[waves.len().saturating_sub(2)..].iter().flat_map(StepGroup::steps).collect();
+        let choices = group.choices();
         Self::after(&view, &Recent { group: Some(*group), steps, wave_length, choices }, size, medium)
     }
 

@@ -5,7 +5,6 @@
 use super::Recent;
 use super::card::{Line, ValuePill};
 use super::fit::{abbreviated, line_width};
-use crate::protocol::log_entry::Status;
 use crate::protocol::{
     Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
 };
@@ -54,19 +53,25 @@ pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec
     }
     let mut reports = collect(group, node, ballot);
     for report in &mut reports {
-        let entry = report.slot.and_then(|slot| view.world.node(node).log_entry(view.setup(), node, slot));
-        report.is_decided = entry.is_some_and(|entry| entry.status >= Status::Learned);
+        report.is_decided =
+            report.slot.is_some_and(|slot| view.world.node(node).knows_decision(view.setup(), node, slot));
     }
-    // The winner would answer an open question.
-    if depiction(view.setup()).style().adopts_reports && !view.is_secret {
-        let winners: Vec<bool> = reports.iter().map(|report| wins(report, &reports, &fields)).collect();
-        reports.iter_mut().zip(winners).for_each(|(report, wins)| report.wins = wins);
+    // No report wins before the quorum is complete, and the winner would answer an open question.
+    if depiction(view.setup()).style().adopts_reports
+        && !lacks_quorum(view.world, &fields, node)
+        && !view.is_secret
+    {
+        for index in 0..reports.len() {
+            // Of equal reports only the first is marked, so that the choice does not look like a majority vote.
+            let is_repeat = reports[..index].iter().any(|it| it.wins && it.slot == reports[index].slot);
+            reports[index].wins = !is_repeat && wins(&reports[index], &reports, &fields);
+        }
     }
-    // Once the accepts are on their way, only the origin of their value still matters.
+    // Once the accepts are on their way, only the votes still matter.
     if view.world.node(node).phase() == Phase::Accepting
         && group.before().node(node).phase() == Phase::Accepting
     {
-        reports.retain(|report| report.wins);
+        reports.retain(|report| report.vote.is_some());
     }
     reports
 }
@@ -103,6 +108,18 @@ fn is_choosing(world: &World, fields: &[Field], node: NodeId) -> bool {
             count(FieldKey::Promises).is_some_and(|it| (1..it.need).contains(&it.have))
                 || world.acts(node).iter().any(|act| matches!(act, Act::Resend { .. }))
         }
+    }
+}
+
+/// Whether a node needs more promises before it can propose.
+fn lacks_quorum(world: &World, fields: &[Field], node: NodeId) -> bool {
+    match (value_of(fields, FieldKey::Scout), value_of(fields, FieldKey::Promises)) {
+        (Some(FieldValue::Nodes(scout)), _) => scout.is_some(),
+        (_, Some(FieldValue::Count(count))) => {
+            let has_proposed = world.node(node).phase() == Phase::Accepting;
+            count.have < count.need && !has_proposed && !world.acts(node).contains(&Act::SendAccept)
+        }
+        _ => false,
     }
 }
 
@@ -218,6 +235,7 @@ pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
             Some(equal) => {
                 equal.from = equal.from.iter().chain(report.from.iter()).collect();
                 equal.is_new |= report.is_new;
+                equal.wins |= report.wins;
             }
             None => merged.push(report),
         }
@@ -230,7 +248,7 @@ pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
 }
 
 /// The width of the winner's star and the gap before it, at unit 1.
-const STAR_WIDTH: f32 = 16.0;
+const STAR_WIDTH: f32 = 21.0;
 
 /// Formats the reports for a card with this much room for text, at unit 1.
 pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f32) -> Vec<ReportLine> {

@@ -27,7 +27,7 @@ impl StageLayout {
     pub fn sketch(&self) -> Drawing {
         let mut pen = Pen { unit: self.unit, parts: Vec::new() };
         for (from, to) in self.regions().into_iter().flat_map(|region| region.borders) {
-            pen.add(Shape::Line(from, to), Ink::Lost);
+            pen.add(Shape::Line(from, to), Ink::WireCut);
         }
         self.wires.iter().for_each(|wire| pen.wire(wire));
         let tokens = || self.tokens.iter().filter(|token| token.state != TokenState::Arrived);
@@ -90,7 +90,7 @@ impl Pen {
             let arm = 7.0 * self.unit;
             for side in [-arm, arm] {
                 let ends = (Point { x: x - arm, y: y - side }, Point { x: x + arm, y: y + side });
-                self.add(Shape::Line(ends.0, ends.1), Ink::Lost);
+                self.add(Shape::Line(ends.0, ends.1), Ink::Lane);
             }
         }
     }

@@ -24,6 +24,8 @@ pub struct Motion {
     pub phase: Option<PhaseKind>,
     /// Set during [`PhaseKind::Travel`].
     pub travel: Option<Travel>,
+    /// Whether the state shown lies between two waves, where the user cannot act.
+    pub is_waypoint: bool,
 }
 
 /// The messages that are travelling, and the state once they have arrived.
@@ -97,7 +99,12 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
     let travel = phase
         .filter(|phase| phase.kind == PhaseKind::Travel)
         .map(|phase| Travel { messages: phase.messages.clone(), next: playing.state_at(phase.end, actual) });
-    (shown, Motion { actual: actual.clone(), phase: phase.map(|phase| phase.kind), travel }, phases.clock)
+    let is_waypoint = playing.waypoints.iter().any(|(_, state)| *state == shown);
+    (
+        shown,
+        Motion { actual: actual.clone(), phase: phase.map(|phase| phase.kind), travel, is_waypoint },
+        phases.clock,
+    )
 }
 
 /// Identifies the run, its moment and the lesson's stop. Any other change to the state leaves the motion running.

@@ -42,6 +42,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
         answer,
         state.guess.as_ref().map(|it| it.is_told),
         state.stage_size,
+        state.layout(),
     ));
     let Some(report) = report else { return nothing() };
     let has_slide = story_place == StoryPlace::Slide;
@@ -60,7 +61,6 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                 <header class="hall-head">
                     { leaf("h1", "", title) }
                     { leaf("p", "quiet", above) }
-                    { counters(state) }
                 </header>
                 <div class="middle" data-time={flag(presentation.has_diagram())}>
                     if presentation.has_stage() {
@@ -140,6 +140,7 @@ fn caption(state: &AppState, report: &Report, place: StoryPlace) -> Html {
             if is_step {
                 { leaf("p", if has_caption { "quiet" } else { "hall-story" }, &report.step) }
             }
+            { counters(state) }
         </div>
     }
 }

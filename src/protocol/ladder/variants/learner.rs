@@ -52,3 +52,16 @@ pub fn learned_entry(server: &Server, ctx: Context<'_>, slot: u32) -> Option<Acc
     let own = server.accepted.get(slot).filter(|vote| counts_own && vote.by == ctx.me);
     chosen(server, ctx, slot).or_else(|| own.filter(|vote| is_confirmed(server, ctx, slot, vote)).cloned())
 }
+
+impl Server {
+    /// Returns the number of votes that the server knows of for its next slot, if it is waiting for a majority there.
+    pub(crate) fn next_tally(&self, ctx: Context<'_>) -> Option<u32> {
+        let slot = self.done + 1;
+        if ctx.config.learns_from_all() {
+            return self.learns.get(slot)?.iter().max_by_key(|tally| tally.round).map(|tally| tally.by.len());
+        }
+        // The leader's own vote is implicit.
+        let own = self.accepted.get(slot).filter(|vote| ctx.config.waits_for_learn && vote.by == ctx.me)?;
+        Some(self.other_votes(ctx, slot, own.round) + 1)
+    }
+}

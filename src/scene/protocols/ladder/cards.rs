@@ -1,17 +1,16 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
 use crate::protocol::ladder::{Config, Takeover};
-use crate::protocol::{FieldKey, FieldValue, NodeState, Setup};
+use crate::protocol::{Context, FieldKey, FieldValue, NodeState, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::{say, state_word};
-use std::cmp::Reverse;
 
 /// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;
 
 /// Whether servers count replies towards a majority, for which their cards have a third line.
 pub(super) fn counts_votes(config: &Config) -> bool {
-    config.has_learns && config.servers > 2 || config.takeover == Takeover::Prepare
+    config.waits_for_learn && config.servers > 2 || config.takeover == Takeover::Prepare
 }
 
 impl CardBuilder<'_> {
@@ -46,24 +45,15 @@ impl CardBuilder<'_> {
             .filter(|line| dots.have < dots.need || line.is_changed)
     }
 
-    /// Returns the count of votes for the oldest slot that the server has not executed.
+    /// Returns the count of votes for the server's next slot.
     fn learns_line(&self) -> Option<Line> {
-        let (FieldValue::Learns(learns), Setup::Ladder(config)) =
-            (self.field(FieldKey::Learns)?, self.view.setup())
-        else {
-            return None;
-        };
-        let done = match self.field(FieldKey::Sigma)? {
-            FieldValue::Sequence(executed) if counts_votes(config) => executed.len(),
-            _ => return None,
-        };
-        let entry =
-            learns.iter().filter(|it| it.slot > done).min_by_key(|it| (it.slot, Reverse(it.round)))?;
-        let dots = Dots { have: entry.by.len(), need: config.majority(), of: u32::from(config.servers) };
-        Some(Line {
-            dots: Some(dots),
-            ..self.line(FieldKey::Learns, format!("{}:", self.view.notation().slot(entry.slot)))
-        })
+        let Setup::Ladder(config) = self.view.setup() else { return None };
+        let context = Context { config, me: self.node };
+        let server = self.view.world.node(self.node).server().filter(|_| counts_votes(config))?;
+        let (slot, have) = (server.done + 1, server.next_tally(context)?);
+        let dots = Dots { have, need: config.majority(), of: u32::from(config.servers) };
+        let label = format!("{}:", self.view.notation().slot(slot));
+        Some(Line { dots: Some(dots), ..self.line(FieldKey::Learns, label) })
     }
 
     fn pending_line(&self) -> Option<Line> {

@@ -1,7 +1,7 @@
 //! The cards of proposers, acceptors, learners, and servers that combine these roles.
 
 use crate::protocol::{FieldKey, FieldValue, Phase};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::{Arg, say};
 
 impl CardBuilder<'_> {
@@ -66,9 +66,10 @@ impl CardBuilder<'_> {
         if let (None, Some(FieldValue::Tally(tally))) = (learned, self.field(FieldKey::Votes)) {
             // Show the entry that matters most to the audience: the highest-numbered proposal.
             lines.extend(tally.last().map(|(proposal, count)| Line {
-                text: format!("{}/{}", count.have, count.need),
+                text: notation.ballot(proposal.ballot),
+                dots: Some(Dots { have: count.have, need: count.need, of: count.of }),
                 value: Some(self.pill(&proposal.value)),
-                ..self.line(FieldKey::Votes, notation.ballot(proposal.ballot))
+                ..self.line(FieldKey::Votes, String::new())
             }));
         }
         lines

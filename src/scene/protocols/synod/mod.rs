@@ -41,7 +41,7 @@ impl Depiction for Config {
 
     fn text_size(&self, role: Role, value: f32) -> TextSize {
         match role {
-            Role::Proposer => TextSize { wide: 98.0 + value, narrow: 60.0 + value, lines: 2 },
+            Role::Proposer => TextSize { wide: 100.0 + value, narrow: 60.0 + value, lines: 2 },
             Role::Acceptor => TextSize { wide: 116.0 + value, narrow: 54.0 + value, lines: 2 },
             Role::Learner => TextSize { wide: 72.0 + value, narrow: 42.0 + value, lines: 2 },
             Role::Server => TextSize { wide: 112.0 + value, narrow: 76.0 + value, lines: 3 },

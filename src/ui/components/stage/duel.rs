@@ -17,26 +17,24 @@ pub fn LiveDuel() -> Html {
         let run = run.clone();
         Callback::from(move |_: MouseEvent| run.set(Rc::new(change(History::clone(&run)))))
     };
-    let world = run.world();
-    let ballot = world
-        .setup()
-        .proposers()
-        .filter_map(|id| world.node(id).last_ballot(id))
-        .max()
-        .map_or(0, |it| it.round);
-    let chosen = world.ledger().chosen_value();
-    let (status, label, advance) = match chosen {
-        Some(value) => (
-            say("duel-over", &[("value", value.as_str().into())]),
-            "duel-again",
-            change(|_| preempt(start())),
-        ),
-        None => (say("duel-status", &[("ballot", ballot.into())]), "duel-preempt", change(preempt)),
+    // The caption describes the stage, which takes some seconds to reach the end of the run.
+    let shown = use_state_eq(|| 1);
+    let world = &run.moment(run.line()[run.position().min(*shown)]).world;
+    let ballots = world.setup().proposers().filter_map(|id| world.node(id).last_ballot(id));
+    let status = match world.ledger().chosen_value() {
+        Some(value) => say("duel-over", &[("value", value.as_str().into())]),
+        None => say("duel-status", &[("ballot", ballots.max().map_or(0, |it| it.round).into())]),
     };
+    let chosen = run.world().ledger().chosen_value();
+    let (label, advance) = match chosen {
+        Some(_) => ("duel-again", change(|_| preempt(start()))),
+        None => ("duel-preempt", change(preempt)),
+    };
+    let on_shown = Callback::from(move |position| shown.set(position));
     html! {
         <section class="duel" aria-label={localized_attr("duel-label")}>
             <div>
-                <Replay history={Rc::clone(&run)} from=1 rest_ms=250 />
+                <Replay history={Rc::clone(&run)} from=1 rest_ms=150 {on_shown} />
                 <button type="button" aria-label={localized_attr(label)} onclick={advance.clone()} />
             </div>
             <p>

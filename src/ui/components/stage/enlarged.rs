@@ -21,6 +21,7 @@ pub fn enlarged_state(dispatch: &Dispatch, view: &View<'_>, node: &NodeLayout, s
                     <div data-changed={flag(field.is_changed)}>{ leaf("dt", "", &field.label) }{ leaf("dd", "", &field.value) }</div>
                 }
             </dl>
+            { leaf("p", "quiet", &panel.storage) }
         </section>
     }
 }

@@ -43,7 +43,8 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
 #[component]
 fn StageView(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
-    let Motion { actual, phase, travel } = use_context::<Motion>().expect("the page provides the motion");
+    let Motion { actual, phase, travel, is_waypoint } =
+        use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
     let changed_rules = state.view().map(|view| scene::changed_rules(view.setup())).unwrap_or_default();
     let has_actions = has_actions(&actual);
@@ -52,7 +53,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
             style={phase_style(phase, actual.at_speed(1000))}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
-            <Canvas state={state.clone()} {travel} {has_actions} />
+            <Canvas state={state.clone()} {travel} has_actions={has_actions && !is_waypoint} />
             if has_actions {
                 <RoundBar state={actual} />
             }
@@ -147,7 +148,7 @@ impl Layouts {
 
 /// Renders status chips for the leaders, the chosen value and the quorum sizes.
 fn chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
-    let chosen = safety.chosen.first().map(|choice| slot_attribute(choice.slot));
+    let chosen = safety.chosen.last().map(|choice| slot_attribute(choice.slot));
     let state = if safety.choice_holds { "sound" } else { "broken" };
     let is_choice_unknown = unknown(knowledge, |known| !known.knows_chosen);
     // Leadership and connectivity are visible only to an outside observer.

@@ -31,6 +31,9 @@ pub struct ReplayProps {
     /// Whether to hide the chosen value.
     #[prop_or_default]
     pub is_secret: bool,
+    /// Receives the position whose state is shown.
+    #[prop_or_default]
+    pub on_shown: Callback<usize>,
 }
 
 impl PartialEq for ReplayProps {
@@ -64,6 +67,8 @@ pub fn Replay(props: &ReplayProps) -> Html {
     let phases = use_phases(serial, &transition, 1000);
     let travelling = phases.current.as_ref().filter(|phase| phase.kind == PhaseKind::Travel);
     let history = if travelling.is_some() { &before } else { &after };
+    let on_shown = props.on_shown.clone();
+    use_effect_with(history.position(), move |position| on_shown.emit(*position));
     let group = last_wave(history, props.from);
     let view_of = |history| View {
         is_secret: props.is_secret,
