@@ -7,6 +7,9 @@ use crate::text::say;
 
 /// Returns the label of a timer's button, such as "Take over". It reveals nothing while a question is open.
 pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String {
+    if timer == Timer::Retransmit && !view.is_secret {
+        return say("fire-resend", &[]);
+    }
     let Some((after, step)) = view.world.step(&Event::Fire(node, timer)).ok().filter(|_| !view.is_secret)
     else {
         return say("fire-time-out", &[]);

@@ -13,6 +13,8 @@ use crate::sim::{Event, MsgId, Notice, Packet};
 
 /// The maximum number of messages in flight to draw. More would be illegible, so the rest are only listed.
 const TOKENS_MAX: usize = 60;
+/// The number of messages beyond which even the shortest labels cannot make room for all.
+const TERSE_MAX: usize = 24;
 /// The maximum number of copies of one message to draw.
 const COPIES_MAX: usize = 2;
 
@@ -104,7 +106,7 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec
     tokens.extend(placer.place_finished(&lost));
     let mut flying = place_waiting(placer.clone(), &waiting, &exchanges, false);
     // A message that is not drawn cannot be clicked, so labels give way if that makes room for all.
-    if flying.len() < waiting.len() {
+    if flying.len() < waiting.len() && waiting.len() <= TERSE_MAX {
         let terse = place_waiting(placer, &waiting, &exchanges[..exchanges.len().min(1)], true);
         flying = if terse.len() == waiting.len() { terse } else { flying };
     }

@@ -146,7 +146,8 @@ pub fn use_phases(serial: u32, transition: &Transition, second_ms: u32) -> Phase
     Phases { current, clock: html! { <>{ for clock }</> }, finish: go_to(usize::MAX) }
 }
 
-/// Returns the style that gives a stage's CSS animations the duration of a phase.
-pub fn phase_style(phase: Option<PhaseKind>, second_ms: u32) -> Option<String> {
-    phase.map(|phase| format!("--phase:{}ms", phase.duration_ms() * second_ms / 1000))
+/// Returns the style that gives a stage's CSS animations the durations of the phases.
+pub fn phase_style(second_ms: u32) -> String {
+    let duration = |kind: PhaseKind| format!("--{}:{}ms", kind.key(), kind.duration_ms() * second_ms / 1000);
+    [PhaseKind::Travel, PhaseKind::Arrive, PhaseKind::Reply].map(duration).join(";")
 }

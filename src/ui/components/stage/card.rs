@@ -44,7 +44,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let state = if is_down { "down" } else { "up" };
     html! {
         <li>
-            <button type="button" class="card" {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
+            <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
                 data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
                 data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
                 data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
@@ -76,7 +76,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
             }
             if let Some(tag) = placed.refusal.as_ref().filter(|_| is_observable) {
                 <span class="refusal" style={format!("left:{}px;top:{y}px", px(rect.x + rect.width))} role="img"
-                    data-refused={flag(tag.severity == Severity::Refused)}
+                    data-aside={flag(props.actions.len() > 1)} data-refused={flag(tag.severity == Severity::Refused)}
                     aria-label={say("refusal-label", &[("reason", tag.text.as_str().into())])}>{ &tag.text }</span>
             }
             // The first action's button is below the card, and the second one's above it.

@@ -50,7 +50,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     let has_actions = has_actions(&actual);
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
-            style={phase_style(phase, actual.at_speed(1000))}>
+            style={phase_style(actual.at_speed(1000))}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
             <Canvas state={state.clone()} {travel} has_actions={has_actions && !is_waypoint} />
@@ -114,7 +114,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
                 { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions }) }
                 if stage.hidden > 0 {
-                    <p class="hidden-messages">{ say("stage-hidden", &[("count", u32::try_from(stage.hidden).unwrap_or(u32::MAX).into())]) }</p>
+                    <p class="hidden-messages" data-ring={flag(stage.columns.len() < 2)}>{ say("stage-hidden", &[("count", u32::try_from(stage.hidden).unwrap_or(u32::MAX).into())]) }</p>
                 }
                 { for enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
                 { menu.unwrap_or_default() }

@@ -87,7 +87,7 @@ pub fn Replay(props: &ReplayProps) -> Html {
     let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {
-        <div class="replay" data-phase={phase.map(PhaseKind::key)} style={phase_style(phase, 1000)}>
+        <div class="replay" data-phase={phase.map(PhaseKind::key)} style={phase_style(1000)}>
             <div class="canvas" ref={canvas} inert=true style={format!("--u:{}", decimal(stage.unit, 3))}
                 data-narrow={flag(stage.is_narrow)} data-flat={flag(stage.is_flat)}>{ contents(&scene) }</div>
             if props.has_details {

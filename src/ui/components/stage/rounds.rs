@@ -91,8 +91,8 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
     html! {
         <div class="round" role="group" aria-label={round.label.clone()} data-kind={round.kind.key()} data-owner={round.hue.map(slot_attribute)}
             data-open={flag(choices.is_some())}>
-            <b title={round.label.clone()}>{ &round.label }</b>
-            <span>{ format!("×{}", messages.len()) }</span>
+            <b class="round-name" title={round.label.clone()}>{ &round.label }</b>
+            <span class="round-name">{ format!("×{}", messages.len()) }</span>
             if choices.is_none() {
                 { all("solid", "round-deliver", Fate::Deliver) }
             }

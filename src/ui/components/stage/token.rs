@@ -27,15 +27,15 @@ pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Htm
         name.extend([", ", &label]);
     }
     let mark = match token.state {
-        TokenState::Held => Some("hold"),
-        TokenState::Lost => Some("drop"),
+        TokenState::Held => Some(icon("hold")),
+        TokenState::Lost => Some(html! { <span class="cross-out">{ icon("drop") }</span> }),
         TokenState::Flying | TokenState::Arrived => None,
     };
     html! {
         <li>
-            <button type="button" class="pill" {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
+            <button type="button" class={classes!("pill", motion_classes(token))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
                 data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
-                data-reply={flag(token.is_reply())} data-dot={flag(token.is_dot)} data-fresh={flag(token.start.is_some())}
+                data-reply={flag(token.is_reply())} data-dot={flag(token.is_dot)}
                 data-lit={flag(marks.lights(target))} data-target={target_attribute(target)} aria-pressed={flag(marks.selects(target))}
                 disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.spoken.clone()}>
                 <span class="pill-label">
@@ -43,8 +43,13 @@ pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Htm
                         <span>{ &row.text }{ " " }{ for row.value.iter().map(value_pill) }{ " " }</span>
                     }
                 </span>
-                { for mark.map(icon) }
+                { for mark }
             </button>
         </li>
     }
+}
+
+/// Returns the classes by which `motion.css` finds a token and its arrow.
+pub fn motion_classes(token: &Token) -> Classes {
+    classes!(token.start.map(|_| "moving"), (token.state == TokenState::Arrived).then_some("arriving"))
 }

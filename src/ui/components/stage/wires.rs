@@ -1,5 +1,6 @@
 //! The lines of the stage: partitions, links and arrows.
 
+use super::token::motion_classes;
 use crate::picture::number as px;
 use crate::scene::{Knowledge, Marks, Point, Route, StageLayout, Target, TokenState};
 use crate::ui::components::common::words::{flag, unknown};
@@ -10,7 +11,7 @@ use yew::prelude::*;
 /// No node can observe that a link is cut.
 pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Html {
     html! {
-        <svg class="wires" aria-hidden="true">
+        <svg class="wires" aria-hidden="true" data-busy={flag(stage.tokens.iter().any(|it| it.state.is_in_flight()))}>
             for (index, region) in stage.regions().iter().enumerate() {
                 <g class="region" data-value={slot_attribute(index)} data-unknown={unknown(known, |_| true)}>
                     <path d={region.cells.iter().map(|cell| polygon(cell)).collect::<String>()} />
@@ -29,8 +30,8 @@ pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Ht
                 </g>
             }
             for token in &stage.tokens {
-                <g class="arrow" data-unknown={unknown(known, |_| true)} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
-                    data-state={token.state.key()} data-dot={flag(token.is_dot)} data-fresh={flag(token.start.is_some())}
+                <g class={classes!("arrow", motion_classes(token))} data-unknown={unknown(known, |_| true)} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
+                    data-state={token.state.key()} data-dot={flag(token.is_dot)}
                     data-lit={flag(marks.lights(Target::Message(token.id)))} key={token.id.0}>
                     { shaft(&token.route) }
                     if token.state != TokenState::Lost {

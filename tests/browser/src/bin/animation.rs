@@ -52,6 +52,8 @@ async fn main() -> Result<()> {
     session.client.execute(PAUSE, Vec::new()).await?;
     let mut frames = Vec::new();
     for button in BUTTONS {
+        // The page does not animate a step that follows another at once.
+        tokio::time::sleep(std::time::Duration::from_millis(200)).await;
         session
             .client
             .execute(PRESS, vec![json!(button)])
@@ -69,7 +71,7 @@ async fn main() -> Result<()> {
 }
 
 async fn capture(session: &Session, ms: u16) -> Result<Frame> {
-    let mut reader = png::Decoder::new(Cursor::new(session.screenshot().await?)).read_info()?;
+    let mut reader = png::Decoder::new(Cursor::new(session.client.screenshot().await?)).read_info()?;
     let mut bytes = vec![0; reader.output_buffer_size().context("the screenshot is too large")?];
     let channels = reader.next_frame(&mut bytes)?.color_type.samples();
     Ok(Frame { pixels: bytes.chunks(channels).map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect(), ms })

@@ -99,10 +99,8 @@ async fn nothing_moves_with_reduced_motion() -> Result<()> {
 #[tokio::test]
 async fn home_page_moves_a_round_together() -> Result<()> {
     first_visit("#/", async |page| {
-        page.wait_until(
-            "document.querySelectorAll('.duel [data-phase=travel] .pill[data-fresh=true]').length === 3",
-        )
-        .await
+        page.wait_until("document.querySelectorAll('.duel [data-phase=travel] .pill.moving').length === 3")
+            .await
     })
     .await
 }
