@@ -32,6 +32,12 @@ impl Pen {
 
     pub(super) fn token(&mut self, token: &Token) {
         let (unit, rect) = (self.unit, token.rect(self.unit));
+        // A picture sets every row in bold, so a label with several needs a little more width.
+        let rect = if token.label.rows.len() > 1 {
+            Rect::around(token.at, 1.08 * rect.width, rect.height)
+        } else {
+            rect
+        };
         let is_filled = !token.is_reply() && token.state == TokenState::Flying;
         let shape =
             if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
