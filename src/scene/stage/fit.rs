@@ -30,7 +30,11 @@ pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
             line.label.clear();
         }
         if let Some(dots) = line.dots.filter(|_| line_width(line) > room) {
-            (line.label, line.dots) = (dots.tally() + if line.text.is_empty() { "" } else { " ·" }, None);
+            (line.label, line.dots) = (dots.tally(), None);
+            // A line this full has no room for a ballot as well as a value.
+            if line.value.is_some() {
+                line.text.clear();
+            }
         }
         if let Some(dots) = line.dots.filter(|_| line.text.is_empty()) {
             line.text = dots.tally();

@@ -36,8 +36,8 @@ pub(super) struct Report {
     vote: Option<Proposal>,
     is_new: bool,
     wins: bool,
-    /// Whether the node already knows the slot's decision, and so will not propose the value again.
-    is_decided: bool,
+    /// Whether the vote would mislead without its slot, because the leader's next accept may be for another one.
+    needs_slot: bool,
 }
 
 /// Returns the reports that a node holds for its current ballot, oldest first. Empty once phase 2 is under way.
@@ -53,8 +53,10 @@ pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec
     }
     let mut reports = collect(group, node, ballot);
     for report in &mut reports {
-        report.is_decided =
-            report.slot.is_some_and(|slot| view.world.node(node).knows_decision(view.setup(), node, slot));
+        report.needs_slot = report.slot.is_some_and(|slot| {
+            Some(slot) != view.setup().first_slot()
+                || view.world.node(node).knows_decision(view.setup(), node, slot)
+        });
     }
     // No report wins before the quorum is complete, and the winner would answer an open question.
     if depiction(view.setup()).style().adopts_reports
@@ -193,7 +195,7 @@ fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -
         vote,
         is_new,
         wins: false,
-        is_decided: false,
+        needs_slot: false,
     };
     if votes.is_empty() {
         return vec![report(None, None)];
@@ -212,16 +214,14 @@ fn wins(report: &Report, all: &[Report], fields: &[Field]) -> bool {
     rivals.all(|other| other.ballot <= vote.ballot)
 }
 
-/// Whether the reports concern several slots or a decided one, in which case a card has a line per slot instead of one per acceptor.
-fn spans_slots(reports: &[Report]) -> bool {
-    let mut slots = reports.iter().filter_map(|report| report.slot);
-    slots.next().is_some_and(|first| slots.any(|slot| slot != first))
-        || reports.iter().any(|report| report.is_decided)
+/// Whether a card has a line per slot instead of one per acceptor.
+fn lists_slots(reports: &[Report]) -> bool {
+    reports.iter().any(|report| report.needs_slot)
 }
 
 /// Reduces the reports to at most `limit`. Equal reports are merged first, and the winners are the last to go.
 pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
-    let is_by_slot = spans_slots(&reports);
+    let is_by_slot = lists_slots(&reports);
     if is_by_slot {
         let has_winners = reports.iter().any(|report| report.wins);
         reports.retain(|report| report.vote.is_some() && (report.wins || !has_winners));
@@ -252,7 +252,7 @@ const STAR_WIDTH: f32 = 21.0;
 
 /// Formats the reports for a card with this much room for text, at unit 1.
 pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f32) -> Vec<ReportLine> {
-    let is_by_slot = spans_slots(&reports);
+    let is_by_slot = lists_slots(&reports);
     let format = |report: Report| {
         let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
         let mut forms = wordings(view, &report, is_by_slot).into_iter().map(|(label, text)| Line {
