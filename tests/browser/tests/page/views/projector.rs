@@ -101,7 +101,7 @@ async fn phone_scrolls_to_the_feedback_and_to_the_named_table() -> Result<()> {
         page.resize(PHONE).await?;
         page.press_on(Pointer::Finger, &page.wait_for(".quiz button").await?).await?;
         page.wait_until(&is_in_view(".explanation:last-child")).await?;
-        page.key("End").await?;
+        page.key("PageDown").await?;
         page.wait_until(&is_in_view(".grid table")).await
     })
     .await
