@@ -49,13 +49,19 @@ impl Session {
     async fn one_by_role(&self, parent: Option<&Element>, role: &str, name: &str) -> Result<Element> {
         // On a busy machine, the effect of the last key press or tap may be slightly delayed.
         const TRIES: usize = 60;
-        let mut matching = self.all_named(parent, role, name).await?;
+        // A candidate goes stale if the page changes during the search, which then starts again.
+        let is_stale = |error: &anyhow::Error| format!("{error:#}").contains("stale element");
+        let search = async || match self.all_named(parent, role, name).await {
+            Err(error) if is_stale(&error) => Ok(Vec::new()),
+            result => result,
+        };
+        let mut matching = search().await?;
         for _ in 0..TRIES {
             if !matching.is_empty() {
                 break;
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
-            matching = self.all_named(parent, role, name).await?;
+            matching = search().await?;
         }
         match matching.len() {
             0 => {
