@@ -94,8 +94,11 @@ fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: 
     let write =
         |name: &str, text: &str| fs::write(out.join(name), text).map_err(|error| format!("{name}: {error}"));
     let list = read_file(files, "lessons.txt")?;
-    let names: Vec<&str> = lessons::names(&list).collect();
-    let lessons = read_lessons(files, "lessons", &names)?;
+    let (names, gated) = lessons::names_and_gated(&list);
+    let mut lessons = read_lessons(files, "lessons", &names)?;
+    if env::var_os("CARGO_FEATURE_FULL").is_none() {
+        lessons.retain(|lesson| !gated.contains(&&*lesson.slug));
+    }
     write("lessons.txt", &lessons::index(&lessons)?)?;
     let mut pack = texts::Pack::default();
     write("library.rs", &pack.add(&lessons, translations))?;

@@ -94,6 +94,7 @@ static COMMANDS: &[Command] = &[
     command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Playback::Undo.into()),
     command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Playback::Redo.into()),
     command("explore", &["e"], "E", is_lesson, |_, _| Navigation::Explore.into()),
+    command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),
     command("lessons", &["o"], "O", always, |_, _| Navigation::Go(Location::Route(Route::Home)).into()),
     command("search", &["/"], "/", is_home, |_, _| ViewChange::FocusSearch.into()),
@@ -163,7 +164,7 @@ fn can_redo(state: &AppState) -> bool {
 
 fn can_return(state: &AppState) -> bool {
     match &state.page {
-        Page::Lesson(page) => !page.is_on_path(),
+        Page::Lesson(page) => !page.follows_script(),
         Page::Sandbox(sandbox) => sandbox.origin.is_some(),
         _ => false,
     }
@@ -190,6 +191,9 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
         DialogKind::Share => "l",
     };
     if state.sheet.is_some_and(|dialog| !["Escape", closes(dialog)].contains(&press.key.as_str())) {
+        return None;
+    }
+    if state.layout().shows_rules && !["Escape", "R"].contains(&press.key.as_str()) {
         return None;
     }
     let command = COMMANDS.iter().find(|command| command.keys.iter().any(|key| matches_key(key, press)))?;

@@ -6,6 +6,7 @@
 mod catalogue;
 mod checker;
 mod command;
+mod course;
 mod lesson;
 mod location;
 mod navigation;
@@ -21,19 +22,23 @@ mod view;
 mod worker;
 
 pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
-pub use catalogue::path::{PathLesson, learning_path};
 pub use catalogue::section::Section;
 #[cfg(feature = "ui")]
 pub(crate) use catalogue::{duel, home::SERVERS};
-pub use checker::challenges::{CHALLENGES, Challenge, ChallengeView, TakenUp};
+pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
 pub use command::{Command, KeyPress, commands, is_enabled, request_for};
+pub use course::CourseAction;
+pub use course::exam::{ExamProblem, exam};
+pub use course::path::{CoursePart, PathLesson, learning_path};
+pub use course::scores::{Score, Scores, Sitting};
 pub use lesson::cache::LessonCache;
 pub use lesson::course::Course;
 pub use lesson::editor::{Author, AuthorAction};
 pub use lesson::focus::Focus;
 pub use lesson::page::LessonPage;
+pub use lesson::task::{TaskAction, TaskStatus, TaskView};
 pub use lesson::tour::TourStop;
 pub use location::Location;
 pub use playback::branches::RunsAction;
@@ -55,14 +60,14 @@ pub use storage::packed_progress::merge_progress;
 pub use storage::progress::{Progress, Theme};
 pub use storage::runs::{Saved, merge_changed, merge_runs};
 pub use view::announcement::Announcement;
-pub(crate) use view::announcement::feedback;
-#[cfg(feature = "ui")]
-pub(crate) use view::announcement::introduce_supposition;
+pub(crate) use view::announcement::Feedback;
 pub use view::dialog::{DialogKind, ExportFormat};
 pub use view::layout::{Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
+#[cfg(feature = "ui")]
+pub(crate) use {sandbox::restrictions::describe_restrictions, view::announcement::task_feedback};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};

@@ -42,6 +42,7 @@ impl AppState {
             page.go(*stop);
             return;
         }
+        let is_consequence = self.is_consequence(route);
         match self.restore_page(route).map_or_else(|| self.open(route), Ok) {
             Ok(page) => {
                 self.save_open_run();
@@ -59,6 +60,10 @@ impl AppState {
                 self.problem = notice.map(|notice| Problem::Refused(notice.into()));
                 self.sheet = None;
                 self.guess = None;
+                self.extension_mut().consequence_end = None;
+                if is_consequence {
+                    self.watch_consequence();
+                }
             }
             Err(problem) => self.problem = Some(problem),
         }

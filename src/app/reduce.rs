@@ -6,8 +6,10 @@ impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
         let request = request.into();
-        let (origin, takes_steps) = (self.standing(), request.takes_steps());
+        let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
         self.route_request(request);
+        self.update_attempt(mover, origin.as_ref().map(|origin| origin.to));
+        self.update_review();
         self.record_advance(origin, takes_steps);
     }
 
@@ -32,6 +34,8 @@ impl AppState {
             Request::Simulation(simulation) => self.simulate(simulation),
             Request::Runs(change) => self.change_runs(&change),
             Request::Quiz(quiz) => self.handle_quiz(quiz),
+            Request::Task(action) => self.act_on_task(action),
+            Request::Course(action) => self.handle_course_action(action),
             Request::View(change) => self.change_view(change),
             Request::Layout(change) => self.change_layout(change),
             Request::Time(change) => self.change_time_view(change),

@@ -1,8 +1,8 @@
 //! The requests that components, the playback clock and the address bar send to the reducer.
 
 use super::{
-    AuthorAction, CheckAction, DialogKind, ExportFormat, Goal, LayoutChange, LocaleSource, Location,
-    PresentationAction, Problem, Progress, RunsAction, TimeChange, ToolsAction,
+    AuthorAction, CheckAction, CourseAction, DialogKind, ExportFormat, Goal, LayoutChange, LocaleSource,
+    Location, PresentationAction, Problem, Progress, RunsAction, TaskAction, TimeChange, ToolsAction,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
@@ -25,6 +25,10 @@ pub enum Request {
     Runs(RunsAction),
     /// Ask or answer a question.
     Quiz(Quiz),
+    /// Work on the lesson's task.
+    Task(TaskAction),
+    /// Review missed questions, or record a score.
+    Course(CourseAction),
     /// Change what is shown.
     View(ViewChange),
     /// Change the layout.
@@ -246,6 +250,7 @@ impl Request {
             | Request::Simulation(_)
             | Request::Runs(_)
             | Request::Quiz(_)
+            | Request::Task(_)
             | Request::StandardCheck
             | Request::Author(_) => true,
             Request::Playback(playback) => *playback != Playback::Tick,
@@ -259,6 +264,7 @@ impl Request {
                     | ViewChange::Resize(_)
             ),
             Request::Layout(_)
+            | Request::Course(_)
             | Request::Time(_)
             | Request::Preference(_)
             | Request::Tools(_)

@@ -3,14 +3,16 @@
 //! Navigation preserves work: a page that the user leaves stays in [`AppState::kept`] with all its branches, and a new
 //! sandbox run keeps the previous one for undo.
 
+use super::course::review::Review;
+use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
 use super::{
     Author, Checker, Course, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PresentationState,
-    Problem, Progress, RequestQueue, Saved, Section, Session, TimeView,
+    Problem, Progress, RequestQueue, Saved, Scores, Section, Session, TimeView,
 };
 use crate::scene::{Marks, Size, Target, View};
 use crate::share::{Route, Run, default_cluster};
-use crate::sim::History;
+use crate::sim::{History, MomentId};
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -80,6 +82,13 @@ pub(super) struct Extension {
     pub draft_error_line: Option<usize>,
     /// The steps that the last gesture took.
     pub advance: Option<Advance>,
+    /// The attempt at the lesson's current task.
+    pub attempt: Option<Attempt>,
+    /// The results in the course.
+    pub scores: Rc<Scores>,
+    pub review: Option<Review>,
+    /// The moment at which playback of a wrong answer's consequence ends.
+    pub consequence_end: Option<MomentId>,
 }
 
 /// A page of the application.
@@ -159,6 +168,11 @@ impl Page {
             Page::Sandbox(Sandbox { link: Some(run), .. }) => Route::Run(run.clone()),
             Page::Sandbox(sandbox) => Route::Sandbox((**sandbox.session.history.world().setup()).clone()),
         }
+    }
+
+    /// The lesson that is shown. Unlike [`Page::lesson`], it is `None` in a sandbox that was opened from a lesson.
+    pub(crate) fn shown_lesson(&self) -> Option<&LessonPage> {
+        if let Page::Lesson(page) = self { Some(page) } else { None }
     }
 
     /// The open run. Only lessons and the sandbox have one.

@@ -11,5 +11,5 @@ pub fn numbered(choice: usize) -> (&'static str, Arg) {
 /// Returns feedback on the given answer, naming the correct answer if they differ.
 #[deprecated(note = "feedback quotes the answer; see `AppState::aloud`")]
 pub fn outcome(given: Option<usize>, right: Option<usize>) -> String {
-    crate::app::feedback(given, right, |choice| format!("#{}", choice + 1))
+    crate::app::Feedback::new(given, right, |choice| format!("#{}", choice + 1)).spoken(None, None)
 }

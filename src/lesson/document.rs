@@ -1,7 +1,7 @@
 //! The data types of a parsed lesson.
 
 use super::source::Place;
-use super::{Deck, Expectation, Figure, Line, Trial};
+use super::{Deck, Expectation, Figure, Line, Order, Trial};
 use crate::protocol::Setup;
 use crate::text::Terms;
 use std::rc::Rc;
@@ -46,6 +46,7 @@ pub struct Part {
 
 /// An element of a part.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Item {
     /// A block of prose.
     Prose(Block),
@@ -55,6 +56,25 @@ pub enum Item {
     Ask(Question),
     /// An illustration.
     Figure(Figure),
+    /// A goal for the reader to reach by hand.
+    #[cfg(feature = "full")]
+    Task(super::Task),
+}
+
+impl Item {
+    /// The lines of the item's script. Only a `run` block has any.
+    pub(crate) fn lines(&self) -> &[Line] {
+        if let Item::Run(lines) = self { lines } else { &[] }
+    }
+
+    /// The number of stops that the item adds to its lesson.
+    pub(crate) fn stop_count(&self) -> usize {
+        let commands = |line: &Line| match &line.order {
+            Order::Do(commands) if line.order.is_step() => commands.len(),
+            _ => 0,
+        };
+        self.lines().iter().map(commands).sum()
+    }
 }
 
 /// A multiple-choice question with one correct answer.

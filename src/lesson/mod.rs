@@ -1,7 +1,7 @@
 //! Lessons: Markdown files that read like lecture notes and run like tests.
 //!
-//! A lesson is prose with three kinds of fenced block: `run` drives the cluster and states expectations, `ask` poses a
-//! question, and `figure` draws an illustration. A scenario is a one-part lesson that opens at its end in the sandbox.
+//! A lesson is prose with four kinds of fenced block: `run` drives the cluster and states expectations, `ask` poses a
+//! question, `task` sets a goal, and `figure` draws an illustration. A scenario is a one-part lesson that opens at its end in the sandbox.
 //! `docs/lessons.md` is the reference for authors.
 //!
 //! [`parse()`] turns a file into plain data, [`run()`] plays it and checks every expectation, and [`report`] formats
@@ -20,6 +20,7 @@ pub(crate) mod prose;
 pub mod report;
 mod script;
 mod source;
+pub(crate) mod task;
 
 pub use catalogue::index::{Deck, Entry, decks, index, starts};
 pub use catalogue::library::{
@@ -38,6 +39,8 @@ pub use playing::trial::{Trial, Tried};
 pub use playing::verdict::Verdict;
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
 pub use script::command::{Command, Verb};
+#[cfg(feature = "full")]
+pub use script::expect::Claim;
 pub use script::expect::{Expectation, FieldWish, Wish};
 pub use script::given::AcceptorStates;
 pub use script::line::{Line, Order};
@@ -45,6 +48,7 @@ pub use script::pattern::{Number, Pattern};
 pub use script::predicate::{Comparison, Predicate};
 pub use script::record::record;
 pub use source::{LessonError, Place};
+pub use task::{DeadEnd, Task};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::lesson::{CONTENTS_FINGERPRINT, CONTENTS_TEXT, learn_contents};

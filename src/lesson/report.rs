@@ -31,7 +31,7 @@ pub fn check_starts(starts: &[(&str, &str)]) -> Report {
         let has = |predicate: fn(&Item) -> bool| part.items.iter().any(predicate);
         has(|item| matches!(item, Item::Run(_)))
             && has(|item| matches!(item, Item::Prose(_)))
-            && !has(|item| matches!(item, Item::Ask(_) | Item::Figure(_)))
+            && !has(|item| item.is_graded() || matches!(item, Item::Figure(_)))
     };
     for (name, source) in starts {
         if parse(name, source).is_ok_and(|scenario| !is_scenario(&scenario)) {
@@ -107,10 +107,7 @@ fn parts_of<'a>(lesson: &'a Lesson, scene: &str) -> Vec<(usize, &'a Part)> {
 }
 
 fn expectations_of(part: &Part) -> usize {
-    let lines = part.items.iter().flat_map(|item| match item {
-        Item::Run(lines) => &lines[..],
-        Item::Prose(_) | Item::Ask(_) | Item::Figure(_) => &[],
-    });
+    let lines = part.items.iter().flat_map(Item::lines);
     lines.filter(|line| matches!(line.order, Order::Expect(_))).count()
 }
 

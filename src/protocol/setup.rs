@@ -25,7 +25,7 @@ impl Setup {
         self.cluster().settings().into_iter().filter(|setting| !usual.contains(setting)).collect()
     }
 
-    /// The nodes that a partition can separate: all except clients.
+    /// The nodes that a partition must assign to a group: all except clients.
     pub fn splittable(&self) -> impl Iterator<Item = NodeId> {
         self.nodes().filter(|&node| self.role(node) != Role::Client)
     }

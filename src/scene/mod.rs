@@ -40,6 +40,7 @@ pub use protocols::ladder::neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neigh
 pub use protocols::ladder::rungs::{CodeChange, RungRow, rungs};
 pub use protocols::pmmc::election_chart::{ELECTION_BOUNDS, ELECTION_COUNTS, election_chart};
 pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
+pub(crate) use protocols::synod::reach::quorum_reports;
 pub use protocols::synod::reach::{ReachView, reach_view};
 pub use protocols::synod::specification::{SpecLine, SpecSheet, spec_sheet};
 pub use stage::arrange::Medium;

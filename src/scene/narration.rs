@@ -60,6 +60,8 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         }
         Event::Crash(id) => say("event-crash", &[("node", node(*id))]),
         Event::Restart(id) => say("event-restart", &[("node", node(*id))]),
+        #[cfg(feature = "full")]
+        Event::Wipe(id) => say("event-wipe", &[("node", node(*id))]),
         Event::Cut(link) => say("event-cut", &[("a", node(link.low)), ("b", node(link.high))]),
         Event::Mend(link) => say("event-mend", &[("a", node(link.low)), ("b", node(link.high))]),
         Event::Partition(groups) => {
@@ -95,6 +97,7 @@ fn act_text(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> S
             notation.terms.say("event-prepare", &[("node", Arg::Text(notation.node(node))), ("n", n.into())])
         }
         Act::SendAccept => notation.terms.say("event-send-accept", &args),
+        Act::SendSuccess if world.setup().role(node) == Role::Server => say("event-announce", &args),
         Act::SendSuccess => say("event-send-success", &args),
         Act::SendCheck => say("event-send-check", &args),
         Act::Begin => say("event-begin", &args),
@@ -181,7 +184,7 @@ pub(super) fn notice_text(view: &View<'_>, notice: Notice) -> String {
     let step = view.step.expect("a notice belongs to a step");
     let node = |id| Arg::Text(notation.node(id));
     let args: Vec<(&str, Arg)> = match &step.event {
-        Event::Crash(id) | Event::Restart(id) => vec![("node", node(*id))],
+        event if let Some(id) = event.node() => vec![("node", node(id))],
         Event::Cut(link) | Event::Mend(link) => vec![("a", node(link.low)), ("b", node(link.high))],
         Event::Partition(groups) => vec![("groups", groups_text(&notation, groups).into())],
         event => {
@@ -207,5 +210,7 @@ pub(super) fn notice_key(notice: Notice) -> &'static str {
         Notice::Mended => "notice-mended",
         Notice::Partitioned => "notice-partitioned",
         Notice::Healed => "notice-healed",
+        #[cfg(feature = "full")]
+        Notice::Wiped => "notice-wiped",
     }
 }

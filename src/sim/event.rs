@@ -12,6 +12,7 @@ pub struct MsgId(pub u32);
 
 /// A state transition. Only events change a [`World`](super::World).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Event {
     /// The user or a client asks a node to propose a value.
     Request(NodeId, Value),
@@ -37,13 +38,26 @@ pub enum Event {
     Cut(Link),
     /// A cut link is healed.
     Mend(Link),
-    /// The nodes are split into groups. Links between groups are cut, and all others are healed.
+    /// The nodes are split into groups. Links between groups are cut, and all others are healed. A client that is in no
+    /// group keeps all its links.
     Partition(Vec<NodeSet>),
     /// All links are healed.
     Heal,
+    /// A crashed node loses its stable storage. This is outside the fault model of Paxos, so no scheduler or search does it.
+    #[cfg(feature = "full")]
+    Wipe(NodeId),
 }
 
 impl Event {
+    /// Returns the event that wipes a node's disk. It exists only with the feature `full`.
+    #[allow(clippy::unnecessary_wraps, unused_variables, reason = "depends on the feature")]
+    pub(crate) fn wipe(node: NodeId) -> Option<Event> {
+        #[cfg(feature = "full")]
+        return Some(Event::Wipe(node));
+        #[cfg(not(feature = "full"))]
+        None
+    }
+
     /// Returns the message that the event applies to, if any.
     pub fn message(&self) -> Option<MsgId> {
         match self {
@@ -76,6 +90,8 @@ impl Event {
             | Event::Fire(node, _)
             | Event::Crash(node)
             | Event::Restart(node) => Some(*node),
+            #[cfg(feature = "full")]
+            Event::Wipe(node) => Some(*node),
             _ => None,
         }
     }
@@ -130,7 +146,7 @@ pub enum NotEnabled {
     /// The message is not held.
     #[error("the message is not held")]
     IsNotHeld,
-    /// The groups are not a partition. There must be at least two, with each node in exactly one.
+    /// The groups are not a partition. There must be at least two, with each node in exactly one. Clients may be left out.
     #[error("each node must be in exactly one of at least two groups")]
     BadGroups,
 }

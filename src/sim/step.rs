@@ -51,6 +51,7 @@ impl Step {
 
 /// An effect of the network or of a crash, rather than of a protocol rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Notice {
     /// The message reached a crashed node and was lost.
     LostAtCrashedNode,
@@ -74,4 +75,7 @@ pub enum Notice {
     Partitioned,
     /// All links were healed.
     Healed,
+    /// A node lost its stable storage.
+    #[cfg(feature = "full")]
+    Wiped,
 }

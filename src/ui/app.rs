@@ -2,13 +2,15 @@
 
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
-use crate::app::{AppState, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange};
+use crate::app::{AppState, CourseAction, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange};
+use crate::sim::Restrictions;
 use crate::text::spoken;
 use crate::ui::components::shell::announcement::LiveRegion;
 use crate::ui::components::shell::banner::{Banner, BannerProps};
 use crate::ui::components::shell::help::{HelpDialog, HelpProps};
 use crate::ui::components::shell::offline::update_note;
 use crate::ui::components::shell::problem::problem_bar;
+use crate::ui::components::shell::rules::RulesCard;
 use crate::ui::components::shell::share::ShareDialog;
 use crate::ui::components::shell::tour::TourHint;
 use crate::ui::hooks::address::{open_current_url, use_address};
@@ -67,6 +69,7 @@ pub fn App() -> Html {
         }
     });
     use_effect_with(state.progress.clone(), saved::save_progress);
+    use_effect_with(Rc::clone(state.scores()), |scores| saved::save_scores(scores));
     let draft_warning = use_drafts(state, &dispatch);
     use_effect_with(state.tab_state(), |tab| save_tab(tab));
     use_effect_with(state.progress.lacks_letters, |lacks| {
@@ -110,6 +113,7 @@ pub fn App() -> Html {
 
 fn initial_state() -> Store {
     let mut state = AppState::new(saved::load_progress());
+    state.handle(CourseAction::Restore(saved::load_scores()));
     state.author.kept = Rc::from(saved::load_drafts());
     if let Some(saved) = saved::load_runs() {
         state.take_up(&saved);
@@ -150,7 +154,9 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
     // The live region outlives the pages, because screen readers ignore one that has just appeared.
     html! {
         <>
-            <ContextProvider<Motion> context={motion.clone()}>{ page }</ContextProvider<Motion>>
+            <ContextProvider<Motion> context={motion.clone()}>
+                <ContextProvider<Restrictions> context={actual.restrictions()}>{ page }</ContextProvider<Restrictions>>
+            </ContextProvider<Motion>>
             <Announcements state={actual.clone()} />
             { clock.clone() }
         </>
@@ -182,6 +188,7 @@ fn dialog_html(state: &Store) -> Html {
             let (preparing, problem) = (state.errands.words(), state.problem.clone());
             html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
         }
+        _ if state.layout().shows_rules => html! { <RulesCard /> },
         _ => Html::default(),
     }
 }

@@ -76,7 +76,9 @@ fn question_is_announced_with_its_choices_then_its_outcome() {
     let outcome = announce(&mut state, Action::Choose(1));
     assert!(outcome.contains("mid ignores accept (8,A)"), "the step is announced: {outcome}");
     assert!(
-        outcome.contains("Not quite. The answer is “It ignores the message: it promised (9,B)”. top and mid would choose foo"),
+        outcome.contains(
+            "Not quite. You answered “It accepts: ballot 8 was prepared first”. top and mid would choose foo"
+        ),
         "the feedback is announced: {outcome}"
     );
     let next = announce(&mut state, Action::Step);
@@ -101,9 +103,9 @@ fn leaving_the_path_is_announced_once() {
     let mut state = opened("#/lesson/duel/2");
     let event = state.session().expect("a run").history.world().enabled().pop().expect("an enabled event");
     let announced = announce(&mut state, Action::Do(event));
-    assert!(announced.contains("You have left the lesson’s path."), "{announced}");
+    assert!(announced.contains("The lesson makes a different move here."), "{announced}");
     let announced = announce(&mut state, Action::Step);
-    assert!(!announced.is_empty() && !announced.contains("path"), "{announced}");
+    assert!(!announced.is_empty() && !announced.contains("different move"), "{announced}");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The "Break it" challenges: each par is the shortest solution, impossible goals are unreachable, hints lead to par,
 //! and runs that exceed the limits do not count.
 
-use paxoscope::app::{Action, AppState, CHALLENGES, ChallengeView, CheckAction, Progress};
+use paxoscope::app::{Action, AppState, CHALLENGES, ChallengeView, CheckAction, Problem, Progress};
 use paxoscope::check::{Bounds, Finder, Goal, Outcome};
 use paxoscope::lesson::{decks, index};
 use paxoscope::protocol::{Role, Value};
@@ -101,7 +101,7 @@ fn following_hints_solves_in_par() {
             state.reduce(Action::Do(events[taken as usize].clone()));
         }
         assert_eq!(state.progress.solved.get(challenge.key), Some(&par));
-        assert_eq!(active(&state).status, format!("Reached in {par} steps."));
+        assert_eq!(active(&state).status, format!("Solved in {par} steps. No solution is shorter."));
         assert_eq!(Progress::from_text(&state.progress.to_text()), Some(state.progress.clone()));
     }
 }
@@ -173,33 +173,42 @@ fn do_all(state: &mut AppState, events: &[Event]) {
 
 /// A partition blocks a participant in fewer steps, but the challenge allows no partitions.
 #[test]
-fn run_beyond_the_limits_does_not_count() {
+fn moves_beyond_the_limits_are_refused() {
     let mut state = start_challenge("left-waiting");
-    assert_eq!(active(&state).allowed, "Allowed: one crash, 2 timers.");
-    let world = World::clone(state.session().expect("a run").history.world());
-    let (challenge, bounds) = (active(&state).key, Bounds::parse("partitions=1 timers=1").expect("bounds"));
+    assert!(active(&state).allowed.starts_with("Allowed: any delay, one crash, 2 timers. No other faults."));
+    let setup = Rc::clone(state.session().expect("a run").history.world().setup());
+    let [first, second] = ["P1", "P2"].map(|name| setup.node_named(name).expect("a participant"));
+    do_all(&mut state, &[Event::Crash(first)]);
+    let no = Event::Request(second, Value::new("no"));
+    for event in [Event::Cut(setup.links()[0]), no, Event::Crash(second), Event::Restart(first)] {
+        state.reduce(Action::Do(event));
+        assert!(matches!(&state.problem, Some(Problem::Refused(text)) if text.starts_with("Not allowed")));
+        assert_eq!(state.session().expect("a run").history.position(), 1);
+    }
+    state.reduce(Action::Undo);
+    do_all(&mut state, &[Event::Crash(second)]);
+}
+
+/// A run can get beyond the limits before the challenge is restored, as in another tab.
+#[test]
+fn run_beyond_the_limits_does_not_count() {
+    let taken = start_challenge("left-waiting");
+    let world = World::clone(taken.session().expect("a run").history.world());
+    let mut state = AppState::new(Progress::default());
+    state.reduce(Action::Go(Route::Sandbox((**world.setup()).clone())));
+    let bounds = Bounds::parse("partitions=1 timers=1").expect("bounds");
     let goal = Goal::parse("non-blocking").expect("a goal");
     let (Outcome::Found(_, events), _) = Finder::new(world, bounds, vec![goal]).run() else {
         panic!("no run found")
     };
     assert_eq!(events.len(), 4);
     do_all(&mut state, &events);
-    let beyond = |what: &str| format!("This run does not count: more {what} than the challenge allows.");
-    assert_eq!(active(&state).status, beyond("partitions"));
-    assert_eq!(state.progress.solved.get(challenge), None);
+    state.restore_tab(&taken.tab_state());
+    assert_eq!(active(&state).status, "This run does not count: more partitions than the challenge allows.");
     act(&mut state, CheckAction::Hint);
     assert!(state.checker.waiting().is_none(), "no search is started");
     assert!(active(&state).hint.expect("a hint").ends_with("Step back."));
-
-    let mut state = start_challenge("left-waiting");
-    let setup = Rc::clone(state.session().expect("a run").history.world().setup());
-    let link = setup.links()[0];
-    do_all(&mut state, &[Event::Cut(link)]);
-    assert_eq!(active(&state).status, beyond("partitions"));
-    state.reduce(Action::Undo);
-    let no = Event::Request(setup.node_named("P1").expect("a participant"), Value::new("no"));
-    do_all(&mut state, &[no]);
-    assert_eq!(active(&state).status, beyond("manual requests"));
+    assert_eq!(state.progress.solved.get("left-waiting"), None);
 }
 
 /// The interface states these limits for all challenges.

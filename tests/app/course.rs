@@ -1,20 +1,19 @@
 //! The pages under the home page, the Learn Paxos course and search.
 
-use paxoscope::app::{Action, AppState, LayoutChange, Progress, Reading, Section, home, learning_path};
-use paxoscope::lesson::{Block, Inline, Item, library, start_library};
-use paxoscope::text::Terms;
-
-fn at(address: &str) -> AppState {
-    let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Arrive(address.to_owned()));
-    state
-}
+use crate::common::student::{at, page};
+use paxoscope::app::{
+    Action, Course, LayoutChange, PathLesson, Progress, Scores, Section, home, learning_path,
+};
+use paxoscope::lesson::{Block, Inline, Item, index, library, start_library};
+use paxoscope::text::{Terms, speak};
+use std::rc::Rc;
 
 #[test]
 fn sections_keep_their_addresses() {
     for path in [
         "learn",
         "learn/raft",
+        "learn/test/7",
         "deck/meling",
         "deck/none",
         "scenarios",
@@ -38,17 +37,99 @@ fn challenges_and_experiments_have_addresses() {
     assert_eq!(at("#/experiments/adopt-first").experiment().unwrap().key, "adopt-first");
 }
 
-#[test]
-fn stepping_leads_through_the_course_to_the_raft_table() {
-    let mut state = at("#/lesson/course-problem");
-    while let Some(session) = state.session() {
-        assert_eq!(session.terms, Terms::Standard);
-        state.reduce(Action::Step);
+/// Returns the lessons of the course in the current language.
+fn course() -> Vec<Rc<Course>> {
+    let open = |lesson: &PathLesson| Rc::clone(&page(&at(&format!("#/lesson/{}", lesson.entry.slug))).course);
+    learning_path(&Progress::default()).iter().map(open).collect()
+}
+
+/// Returns the texts of each question's answers, and the index of the correct one.
+fn questions(course: &Course) -> Vec<(Vec<String>, usize)> {
+    let mut questions = Vec::new();
+    for (part, content) in course.lesson.parts.iter().enumerate() {
+        for (item, content) in content.items.iter().enumerate() {
+            let Item::Ask(question) = content else { continue };
+            let marked = question.choices.iter().position(|choice| choice.is_right);
+            let right = course.run.verdict(part, item).map(|verdict| verdict.choice).or(marked);
+            questions
+                .push((question.choices.iter().map(|it| Inline::plain(&it.text)).collect(), right.unwrap()));
+        }
     }
-    assert_eq!(state.section(), Some(&Section::Raft));
-    let path = learning_path(&state.progress);
-    assert_eq!((path.len(), state.progress.lessons.len()), (10, 10));
-    assert!(path.iter().all(|lesson| lesson.reading == Reading::Done));
+    questions
+}
+
+#[test]
+fn every_lesson_has_a_task_and_three_questions_with_three_answers() {
+    let (path, order) = (learning_path(&Progress::default()), index().skip(1));
+    assert!(path.iter().zip(order).all(|(lesson, entry)| lesson.entry.slug == entry.slug));
+    for (listed, course) in path.iter().zip(course()) {
+        let tasks = course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(Item::task).count();
+        let questions = questions(&course);
+        assert!(tasks >= 1 && questions.len() >= 3, "{}", course.lesson.slug);
+        assert!(questions.iter().all(|(answers, _)| answers.len() >= 3), "{}", course.lesson.slug);
+        assert_eq!(listed.score(&Scores::default()).total as usize, tasks + questions.len());
+    }
+}
+
+#[test]
+fn neither_position_nor_length_nor_no_gives_the_answer_away() {
+    for (tag, yes, no) in [("en", "Yes", "No"), ("de", "Ja", "Nein")] {
+        speak(tag);
+        let questions: Vec<_> = course().iter().flat_map(|course| questions(course)).collect();
+        let starts = |answer: &str, word: &str| answer.split([',', ':', '.']).next() == Some(word);
+        let by_length = |answers: &[String]| {
+            let mut order: Vec<usize> = (0..answers.len()).collect();
+            order.sort_by_key(|&index| answers[index].chars().count());
+            order
+        };
+        let mut rates = Vec::new();
+        for rank in 0..3 {
+            rates.push(questions.iter().filter(|(_, right)| *right == rank).count());
+            rates
+                .push(questions.iter().filter(|(answers, right)| by_length(answers)[rank] == *right).count());
+        }
+        rates.push(
+            questions.iter().filter(|(answers, right)| by_length(answers).last() == Some(right)).count(),
+        );
+        rates.push(questions.iter().filter(|(answers, right)| answers.len() == right + 1).count());
+        assert!(rates.iter().all(|&right| right * 100 <= questions.len() * 42), "{tag}: {rates:?}");
+        let count = |word| questions.iter().filter(|(answers, right)| starts(&answers[*right], word)).count();
+        assert!(
+            count(yes).abs_diff(count(no)) * 4 <= count(yes) + count(no),
+            "{tag}: {} {}",
+            count(yes),
+            count(no)
+        );
+        // Where two answers say "No" and one "Yes", or the reverse, the odd one must not always be correct.
+        let is_odd = |(answers, right): &&(Vec<String>, usize)| {
+            let same = |word| {
+                answers.iter().filter(|it| starts(it, word)).count() == 1 && starts(&answers[*right], word)
+            };
+            same(yes) || same(no)
+        };
+        let odd = questions.iter().filter(is_odd).count();
+        assert!(odd * 2 <= count(yes) + count(no), "{tag}: {odd} of {}", count(yes) + count(no));
+    }
+}
+
+/// The numbers of stops and events of the released lessons.
+#[test]
+fn released_course_lessons_keep_their_steps() {
+    for (name, stops, events) in [
+        ("problem", 20, 16),
+        ("attempts", 22, 22),
+        ("quorums", 24, 22),
+        ("phases", 24, 20),
+        ("adoption", 25, 29),
+        ("learning", 23, 26),
+        ("crashes", 31, 30),
+        ("livelock", 27, 53),
+        ("multi-paxos", 24, 27),
+        ("leader-change", 27, 32),
+    ] {
+        let run = &page(&at(&format!("#/lesson/course-{name}"))).course.run.clone();
+        assert_eq!((run.stops.len(), run.events.len()), (stops, events), "{name}");
+    }
 }
 
 #[test]
@@ -65,7 +146,7 @@ fn search_matches_prose_synonyms_and_spellings() {
         ("3PC", "three-phase-commit"),
         ("reconfiguration", "pmmc-reconfigure"),
         ("membership change", "pmmc-reconfigure"),
-        ("FLP", "course-livelock"),
+        ("FLP", "course-duel"),
         ("dueling", "duel"),
     ] {
         assert!(found(text).iter().any(|it| it == slug), "{text}");
@@ -100,7 +181,7 @@ fn every_section_has_prose_that_needs_no_slides() {
                 Item::Ask(question) => {
                     Some(Inline::plain(&question.text) + &Inline::plain(&question.explanation))
                 }
-                Item::Run(_) | Item::Figure(_) => None,
+                _ => None,
             }));
         }
         assert_eq!(texts.iter().find(|text| text.to_lowercase().contains("slide")), None, "{}", lesson.slug);

@@ -1,6 +1,8 @@
 //! Opening built-in lessons.
 
-use paxoscope::app::{Action, AppState, LessonCache, Page, Problem, Progress, Reading, Report, home};
+use paxoscope::app::{
+    Action, AppState, LessonCache, Page, Problem, Progress, Reading, Report, home, learning_path,
+};
 use paxoscope::lesson::{Entry, index};
 use paxoscope::scene;
 use paxoscope::share::Route;
@@ -87,7 +89,11 @@ fn every_lesson_plays_to_its_end_with_no_message_missing() {
     assert!(questions > index().count() / 2, "{questions}");
     let done =
         home(&state.progress, "").entries().filter(|entry| entry.reading == Some(Reading::Done)).count();
-    assert_eq!(done, index().count());
+    assert_eq!(
+        done,
+        index().count() - learning_path(&state.progress).len(),
+        "the course needs its tasks solved"
+    );
 }
 
 /// A missing message shows as `[some-key]`, and a missing argument as `{$name}`.

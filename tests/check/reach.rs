@@ -14,7 +14,7 @@ fn is_reachable(table: &str) -> bool {
 #[test]
 fn exam_questions_have_the_expected_answers_and_reasons() {
     for (table, is_possible, reason) in [
-        ("1:x 2:y 3:x", true, "Ballot 3: promises from A₁, A₃"),
+        ("1:x 2:y 3:x", true, "Ballot 3: A₁ reports 1:x, A₃ reports no vote, so the proposer must send x"),
         ("20:x - 22:y 20:x 18:x", true, "Ballot 19, which leaves no trace"),
         ("1:x 1:x 2:y", false, "2:y of A₃ is impossible. A majority accepted 1:x"),
         ("1:x 2:y 3:z", false, "3:z of A₃ is impossible. However"),

@@ -8,6 +8,7 @@
 pub mod cases;
 pub mod lessons;
 pub mod stage;
+pub mod student;
 pub mod pmmc;
 pub mod readers;
 pub mod runs;

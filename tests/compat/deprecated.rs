@@ -35,6 +35,7 @@ fn packed_lesson_round_trips() {
                         };
                         assert_eq!(choices(new), choices(old));
                     }
+                    (Item::Task(new), Item::Task(old)) => assert_eq!(new.text, old.text),
                     (new, old) => assert_eq!(new, old),
                 }
             }

@@ -44,11 +44,11 @@ fn every_wrong_answer_in_built_in_lessons_has_a_consequence() {
     assert_eq!(wrong, Vec::<String>::new());
 }
 
-/// All other questions ask what will happen, and the run answers them.
+/// All other questions of the decks ask what will happen, and the run answers them. The course also asks for reasons.
 #[test]
 fn only_questions_about_reasons_are_answered_by_their_author() {
     let mut found = Vec::new();
-    for lesson in library().iter() {
+    for lesson in library().iter().filter(|lesson| !lesson.slug.starts_with("course-")) {
         let by_author = questions(lesson).filter(|(_, _, question)| !question.is_computed());
         found.extend(by_author.map(|(_, _, question)| Inline::plain(&question.text)));
     }
@@ -64,7 +64,8 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
     );
 }
 
-/// A trial's address opens a run, in a cluster with a changed rule, that ends where the claim holds.
+/// A trial's address opens a run, in a cluster with a changed rule, that starts at the question and ends where
+/// the claim holds.
 #[test]
 fn trial_address_opens_its_run() {
     let (cache, mut trials) = (paxoscope::app::LessonCache::full(), 0);
@@ -82,14 +83,14 @@ fn trial_address_opens_its_run() {
                 let Ok(Route::Run(run)) = parse_route(address) else { panic!("{}: {address}", lesson.slug) };
                 assert_eq!(run.setup, trial.setup, "{}", lesson.slug);
                 assert_ne!(run.setup, lesson.setup);
-                assert!(run.position() > 0);
+                assert!(run.cursor < run.end, "{}", lesson.slug);
                 let invitation = invitation(&lesson.setup, &old.consequence.change);
                 assert!(invitation.starts_with("Watch") && !invitation.contains('['), "{invitation}");
                 trials += 1;
             }
         }
     }
-    assert_eq!(trials, 51);
+    assert_eq!(trials, 57);
 }
 
 /// Plays a lesson in which A proposes foo, with `consequence` after the wrong answer.

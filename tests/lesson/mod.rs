@@ -2,6 +2,7 @@
 
 mod consequences;
 mod errors;
+mod exams;
 mod files;
 mod lessons;
 mod markdown;
@@ -9,4 +10,5 @@ mod practice;
 mod record;
 mod starts;
 mod starts_tried;
+mod tasks;
 mod verdicts;

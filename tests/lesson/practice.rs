@@ -1,7 +1,7 @@
 //! "Play a role": every generated exercise is judged correctly.
 
 use paxoscope::check::{Property, judge};
-use paxoscope::lesson::{Judgement, PracticeRole, exercise};
+use paxoscope::lesson::{Exercise, Judgement, PracticeRole, exercise};
 use paxoscope::share::{Run, parse_link, write_link};
 use paxoscope::text::Terms;
 use std::collections::BTreeSet;
@@ -40,17 +40,82 @@ fn one_answer_is_correct_and_every_unsafe_one_has_a_counterexample() {
     }
 }
 
+/// Asserts that a shortcut, which picks an answer by its text, fails in at least a third of the exercises it applies to.
+#[track_caller]
+fn assert_often_wrong(exercises: &[Exercise], shortcut: impl Fn(&Exercise) -> Option<String>) {
+    let picks: Vec<bool> = exercises
+        .iter()
+        .filter_map(|it| Some(it.answers[it.correct()].text.ends_with(&shortcut(it)?)))
+        .collect();
+    let wrong = picks.iter().filter(|is_right| !**is_right).count();
+    assert!(picks.len() >= 20 && wrong * 3 >= picks.len(), "wrong in {wrong} of {}", picks.len());
+}
+
+fn exercises(role: PracticeRole) -> Vec<Exercise> {
+    let exercises: Vec<_> = (1..=160).map(|seed| exercise(role, seed)).collect();
+    assert_often_wrong(&exercises, |it| Some(it.answers[0].text.clone()));
+    assert_often_wrong(&exercises, |it| Some(it.answers.last()?.text.clone()));
+    exercises
+}
+
+/// Returns the values of the proposals in a question, in order, if there are different ones.
+fn conflicting_values(exercise: &Exercise) -> Option<Vec<String>> {
+    let values: Vec<String> = exercise
+        .question
+        .split(')')
+        .filter_map(|it| Some(it.rsplit_once(", ")?.1.to_owned()))
+        .filter(|it| it.len() == 1)
+        .collect();
+    values.iter().any(|value| *value != values[0]).then_some(values)
+}
+
+#[test]
+fn proposer_shortcuts_fail_often() {
+    let exercises = exercises(PracticeRole::Proposer);
+    let send = |value: &String| format!("with {value}");
+    assert_often_wrong(&exercises, |it| conflicting_values(it)?.first().map(send));
+    assert_often_wrong(&exercises, |it| conflicting_values(it)?.last().map(send));
+    assert_often_wrong(&exercises, |it| {
+        let values = conflicting_values(it)?;
+        values.iter().max_by_key(|value| values.iter().filter(|other| other == value).count()).map(send)
+    });
+    assert_often_wrong(&exercises, |it| Some(send(&it.question.split_once("want ")?.1[..1].to_owned())));
+    assert_often_wrong(&exercises, |_| Some("Wait for more promises".to_owned()));
+}
+
+#[test]
+fn acceptor_shortcuts_fail_often() {
+    let exercises = exercises(PracticeRole::Acceptor);
+    assert_often_wrong(&exercises, |_| Some("Refuse".to_owned()));
+    assert_often_wrong(&exercises, |it| {
+        (it.answers.len() == 2).then(|| "Refuse".to_owned()).filter(|_| it.question.contains("“prepare"))
+    });
+    assert_often_wrong(&exercises, |it| it.question.contains("“accept").then(|| "Accept".to_owned()));
+}
+
+#[test]
+fn learner_shortcuts_fail_often_and_its_card_does_not_tell() {
+    let exercises = exercises(PracticeRole::Learner);
+    assert_often_wrong(&exercises, |_| Some("Yes, announce it".to_owned()));
+    assert_often_wrong(&exercises, |_| Some("Not yet".to_owned()));
+    for exercise in &exercises {
+        let world = exercise.history.world();
+        assert_eq!(world.setup().role(exercise.node), paxoscope::protocol::Role::Learner);
+        assert!(world.ledger().learned.is_empty(), "{}", exercise.question);
+    }
+}
+
 #[test]
 fn seed_always_gives_the_same_question() {
     let questions: Vec<_> = PracticeRole::ALL.iter().map(|&role| exercise(role, 1).question).collect();
     assert_eq!(
         questions,
         [
-            "You are A₂. Promised ballot: 5. Last accepted proposal: (5, x). Now “prepare 9” arrives from \
-             P₃. What do you do?",
+            "You are A₂. Promised ballot: 3. Last accepted proposal: none. Now “prepare 6” arrives from \
+             P₂. What do you do?",
             "You are P₂ and want z. There are 5 acceptors. Your promises so far: A₁ reports no vote; \
-             A₄ reports no vote; A₂ reports no vote. What do you do?",
-            "You have heard every vote of the 5 acceptors: (1, x) from A₄; (6, y) from A₃; \
+             A₂ reports no vote; A₄ reports no vote. What do you do?",
+            "You are L. With the message that is arriving, you have heard every vote of the 5 acceptors: (1, x) from A₄; (6, y) from A₃; \
              (7, y) from A₁, A₃, A₅. Is y chosen?",
         ]
     );

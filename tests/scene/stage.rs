@@ -82,6 +82,12 @@ fn presented_cards_have_20_px_text_at_720_lines() {
     // These have the most nodes or the fullest cards.
     assert_eq!(
         lessons_with_small_text(screen, 20.0),
-        ["quorums 15", "leaders-and-paxos 17", "converge 17", "pmmc-reconfigure 17"]
+        [
+            "course-reconfiguration 17",
+            "quorums 15",
+            "leaders-and-paxos 17",
+            "converge 17",
+            "pmmc-reconfigure 17"
+        ]
     );
 }

@@ -157,6 +157,10 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
             lines.iter().map(|line| without_positions(&format!("{:?}\n", line.order))).collect()
         }
         Item::Figure(figure) => figure.words(),
+        Item::Task(task) => {
+            let dead_ends: Vec<_> = task.dead_ends.iter().map(|it| &it.facts).collect();
+            without_positions(&format!("{:?}", (&task.goal, &task.restrictions, task.hints.len(), dead_ends)))
+        }
         Item::Ask(question) => {
             let consequence = |choice: &Choice| {
                 (!choice.consequence.text.is_empty()).then(|| choice.consequence.trial.clone())
@@ -165,6 +169,7 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
                 question.choices.iter().map(|choice| (choice.is_right, &choice.facts, consequence(choice)));
             without_positions(&format!("{:?}", choices.collect::<Vec<_>>()))
         }
+        other => panic!("{other:?}"),
     };
     let parts = lesson.parts.iter();
     parts

@@ -44,7 +44,7 @@ fn assert_exactly(prefix: &str, names: impl IntoIterator<Item = &'static str>) {
 }
 
 /// The notices for network events, crashes and manual actions.
-const NOTICES: [&str; 12] = [
+const NOTICES: [&str; 13] = [
     "notice-lost-at-crashed-node",
     "notice-dropped",
     "notice-duplicated",
@@ -52,6 +52,7 @@ const NOTICES: [&str; 12] = [
     "notice-released",
     "notice-crashed",
     "notice-restarted",
+    "notice-wiped",
     "notice-cut",
     "notice-mended",
     "notice-partitioned",
@@ -143,10 +144,10 @@ fn scanner_finds_literal_keys() {
 
 #[test]
 fn every_used_key_exists() {
-    let keys = keys();
     let mut violations = Vec::new();
     for file in sources().iter().filter(|file| file.path != "src/text/catalogue.rs") {
-        let missing = used_keys(&file.text).into_iter().filter(|key| !keys.contains(key));
+        let missing =
+            used_keys(&file.text).into_iter().filter(|key| text::say(key, &[]) == format!("[{key}]"));
         violations.extend(missing.map(|key| format!("{}: {key}", file.path)));
     }
     assert_none(&violations);

@@ -215,7 +215,7 @@ fn start_groups(search: &Search) -> Vec<StartGroup> {
     groups
 }
 
-pub(super) fn reading(reached: Reached) -> Reading {
+pub(in crate::app) fn reading(reached: Reached) -> Reading {
     match reached {
         Reached { is_done: true, .. } => Reading::Done,
         Reached { stop: 0, .. } => Reading::New,

@@ -3,6 +3,5 @@
 #[cfg(feature = "ui")]
 pub(crate) mod duel;
 pub(crate) mod home;
-pub(crate) mod path;
 pub(crate) mod search;
 pub(crate) mod section;

@@ -14,8 +14,10 @@ pub enum Section {
     Front,
     /// The Learn Paxos course.
     Learn,
-    /// The course's last page, which maps its terms to Raft's.
+    /// The table that maps the course's terms to Raft's.
     Raft,
+    /// The course's final test, with its seed.
+    Test(u32),
     /// The lessons of a lecture deck, or the remaining lessons that follow no deck.
     Deck(Option<&'static Deck>),
     /// Prepared runs and clusters for the sandbox.
@@ -45,6 +47,8 @@ impl Section {
         Some(match segments(&repaired(hash))[..] {
             ["learn"] => Section::Learn,
             ["learn", "raft"] => Section::Raft,
+            ["learn", "test"] => Section::Test(1),
+            ["learn", "test", seed] => Section::Test(seed.parse().ok()?),
             ["deck", "none"] => Section::Deck(None),
             ["deck", key] => Section::Deck(Some(decks().iter().find(|deck| deck.key == key)?)),
             ["scenarios"] => Section::Scenarios,
@@ -69,6 +73,7 @@ impl Section {
             Section::Front => "#/".to_owned(),
             Section::Learn => "#/learn".to_owned(),
             Section::Raft => "#/learn/raft".to_owned(),
+            Section::Test(seed) => format!("#/learn/test/{seed}"),
             Section::Deck(deck) => format!("#/deck/{}", deck.map_or("none", |deck| deck.key)),
             Section::Scenarios => "#/scenarios".to_owned(),
             Section::Challenges => "#/challenges".to_owned(),
@@ -89,6 +94,7 @@ impl Section {
             Section::Front => "home-title",
             Section::Learn => "learn-title",
             Section::Raft => "raft-title",
+            Section::Test(_) => "test-title",
             Section::Deck(Some(deck)) => return deck.title.to_owned(),
             Section::Deck(None) => "deck-none",
             Section::Scenarios => "what-if-title",

@@ -6,8 +6,9 @@
 
 use crate::app::AppState;
 use crate::check::{Bounds, Goal, Spent};
-use crate::protocol::{Role, Setup};
-use crate::sim::Event;
+use crate::protocol::synod::Layout;
+use crate::protocol::{Numbering, Role, Setup, Value};
+use crate::sim::{Ban, Event, MoveKind, Restrictions};
 use crate::text::say;
 use std::rc::Rc;
 
@@ -39,24 +40,34 @@ const fn challenge(
     Challenge { key, protocol, settings, bounds, goal, par }
 }
 
+/// Three servers, two of which have the course's values.
+const RIVALS: (&str, &str) = ("servers", "S1 wants x; S2; S3 wants y");
+
 /// The settings for two replicas, two leaders and no clients.
 const LOG: &[(&str, &str)] =
     &[("replicas", "2"), ("clients", "0"), ("application", "none"), ("quorum", "one-less")];
 
 /// All challenges, with the easiest of each deck first.
 pub static CHALLENGES: &[Challenge] = &[
-    challenge("underdog", "synod", &[], "proposals=1", "chosen bar", Some(8)),
+    challenge("underdog", "synod", &[], "proposals=1", "chosen y", Some(8)),
     challenge(
         "split-vote",
         "attempt-1",
-        &[("servers", "S1 wants a; S2 wants b; S3 wants c")],
+        &[("servers", "S1 wants x; S2 wants y; S3 wants z")],
         "proposals=1",
         "durability",
         Some(6),
     ),
-    challenge("two-truths", "attempt-2", &[], "proposals=1", "consistency", Some(6)),
-    challenge("look-first", "attempt-3", &[], "proposals=1", "consistency", Some(16)),
-    challenge("stubborn", "attempt-4", &[("eager", "yes")], "proposals=1", "consistency", Some(14)),
+    challenge("two-truths", "attempt-2", &[RIVALS], "proposals=1", "consistency", Some(6)),
+    challenge("look-first", "attempt-3", &[RIVALS], "proposals=1", "consistency", Some(16)),
+    challenge(
+        "stubborn",
+        "attempt-4",
+        &[RIVALS, ("eager", "yes"), ("notation", "round.server")],
+        "proposals=1",
+        "consistency",
+        Some(14),
+    ),
     challenge("two-kings", "election", &[], "timers=6", "one-leader", Some(4)),
     challenge("left-waiting", "two-phase-commit", &[], "crashes=1 timers=2", "non-blocking", Some(7)),
     challenge("half-married", "three-phase-commit", &[], "crashes=1 timers=3", "same-decision", Some(7)),
@@ -70,11 +81,20 @@ pub static CHALLENGES: &[Challenge] = &[
 ];
 
 impl Challenge {
-    /// Builds the challenge's cluster.
+    /// Builds the challenge's cluster, with the names, values and ballots of the course.
     pub fn setup(&self) -> Option<Setup> {
         let mut setup = Setup::usual(self.protocol)?;
         for (key, value) in self.settings {
             setup.cluster_mut().set(key, value).ok()?;
+        }
+        if let Setup::Synod(config) = &mut setup
+            && config.layout == Layout::Apart
+        {
+            config.numbering = Numbering::Plain;
+            config.number_proposers();
+            for (proposer, value) in config.proposers.iter_mut().zip(["x", "y"]) {
+                proposer.wants = Some(Value::new(value));
+            }
         }
         Some(setup)
     }
@@ -97,7 +117,7 @@ impl Challenge {
             && self.goal().is_some_and(|goal| goals.contains(&goal))
     }
 
-    /// Describes the allowed faults. Returns an empty string if there are none.
+    /// Describes the rules: the allowed faults, and the limit on proposals.
     fn allowed(&self) -> String {
         let bounds = self.bounds();
         // Every challenge allows one proposal per node, so that bound is not listed.
@@ -106,11 +126,8 @@ impl Challenge {
             Some(say(&format!("challenge-{key}"), &[("count", count.into())]))
         });
         let faults = faults.collect::<Vec<_>>().join(", ");
-        if faults.is_empty() {
-            faults
-        } else {
-            say("challenge-allowed", &[("faults", faults.as_str().into())])
-        }
+        let key = if faults.is_empty() { "challenge-no-faults" } else { "challenge-allowed" };
+        [say(key, &[("faults", faults.into())]), say("challenge-once", &[])].join(" ")
     }
 }
 
@@ -136,7 +153,7 @@ pub struct ChallengeView {
     pub lead: String,
     /// A description of the shortest solution's length.
     pub par: String,
-    /// A description of the allowed faults, or an empty string if there are none.
+    /// A description of the allowed moves.
     pub allowed: String,
     /// Whether the challenge is in progress.
     pub is_taken_up: bool,
@@ -146,7 +163,73 @@ pub struct ChallengeView {
     pub hint: Option<String>,
 }
 
+/// The way in which a challenge has been completed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ChallengeOutcome {
+    /// The user has reached the goal.
+    Solved,
+    /// The search has found the run on screen.
+    Shown,
+    /// The search has proved the goal unreachable.
+    Refuted,
+}
+
 impl AppState {
+    /// The outcome of the challenge in progress, if it has one.
+    pub fn challenge_outcome(&self) -> Option<ChallengeOutcome> {
+        let challenge = self.active_challenge()?.challenge;
+        if challenge.par.is_none() {
+            return self.progress.solved.get(challenge.key).map(|_| ChallengeOutcome::Refuted);
+        }
+        let is_valid = self.is_reached(challenge) && self.challenge_excess().is_none();
+        is_valid
+            .then(|| if self.is_on_found_run() { ChallengeOutcome::Shown } else { ChallengeOutcome::Solved })
+    }
+
+    /// Whether the run passes through the end of one that the search found.
+    pub(in crate::app) fn is_on_found_run(&self) -> bool {
+        self.checker.finding.as_ref().zip(self.session()).is_some_and(|(finding, session)| {
+            finding.setup == *session.history.world().setup()
+                && finding.end.is_some_and(|(end, _)| session.history.line().contains(&end))
+        })
+    }
+
+    /// The moves for which the challenge in progress has no budget left.
+    pub(in crate::app) fn challenge_restrictions(&self) -> Option<Restrictions> {
+        let (active, session) = self.active_challenge().zip(self.session())?;
+        let (spent, bounds) = (Spent::by(session.history.events()), active.challenge.bounds());
+        let is_used_up = |kind: &MoveKind| {
+            let limit = match kind {
+                MoveKind::Crash => bounds.crashes,
+                MoveKind::Restart => bounds.restarts,
+                MoveKind::Drop => bounds.drops,
+                MoveKind::Duplicate => bounds.duplicates,
+                MoveKind::Fire => bounds.timers,
+                MoveKind::Cut => bounds.partitions,
+                _ => 0,
+            };
+            session.history.events().filter(|event| kind.covers(event)).count() >= limit.into()
+        };
+        let faults = [
+            MoveKind::Crash,
+            MoveKind::Restart,
+            MoveKind::Wipe,
+            MoveKind::Drop,
+            MoveKind::Duplicate,
+            MoveKind::Fire,
+            MoveKind::Cut,
+        ];
+        let mut bans: Vec<Ban> = faults.into_iter().filter(is_used_up).map(Ban::from).collect();
+        for node in active.setup.nodes() {
+            let has_proposed = spent.proposals(node) >= bounds.proposals;
+            let takes_request = !has_proposed && active.setup.role(node) == Role::Replica;
+            bans.extend(has_proposed.then_some(Ban { kind: MoveKind::Start, node: Some(node) }));
+            bans.extend((!takes_request).then_some(Ban { kind: MoveKind::Wants, node: Some(node) }));
+        }
+        Some(Restrictions(bans))
+    }
+
     /// Returns the view models of all challenges.
     pub fn challenges(&self) -> Vec<ChallengeView> {
         CHALLENGES.iter().map(|challenge| self.challenge_view(challenge)).collect()
@@ -177,8 +260,12 @@ impl AppState {
         }
         if is_taken_up && challenge.par.is_some() {
             let steps = self.steps_taken();
-            let is_reached = self.is_reached(challenge);
-            return count(if is_reached { "challenge-reached" } else { "challenge-so-far" }, steps);
+            return match (self.challenge_outcome(), challenge.par) {
+                (Some(ChallengeOutcome::Shown), Some(par)) => count("challenge-shown", par),
+                (Some(_), par) if par >= Some(steps) => count("challenge-shortest", steps),
+                (Some(_), _) => count("challenge-reached", steps),
+                (None, _) => count("challenge-so-far", steps),
+            };
         }
         match self.progress.solved.get(challenge.key) {
             Some(0) => say("challenge-certified", &[]),
@@ -220,6 +307,7 @@ impl AppState {
         let Some(challenge) = CHALLENGES.iter().find(|challenge| challenge.key == key) else { return };
         let Some(setup) = challenge.setup() else { return };
         self.start_over(setup.clone());
+        self.checker.finding = None;
         self.set_challenge(challenge, setup);
     }
 
@@ -234,15 +322,7 @@ impl AppState {
     pub(crate) fn update_challenge(&mut self, was_searching: bool) {
         let Some(active) = self.active_challenge() else { return };
         let challenge = active.challenge;
-        // A solution that the search found does not count.
-        let found = self.checker.finding.as_ref().and_then(|finding| finding.end).map(|(end, _)| end);
-        let is_found = self.session().is_some_and(|session| Some(session.history.cursor()) == found);
-        if challenge.par.is_none()
-            || was_searching
-            || is_found
-            || !self.is_reached(challenge)
-            || self.challenge_excess().is_some()
-        {
+        if was_searching || self.challenge_outcome() != Some(ChallengeOutcome::Solved) {
             return;
         }
         self.record_solution(challenge, self.steps_taken());

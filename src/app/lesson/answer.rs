@@ -12,9 +12,10 @@ impl AppState {
             return;
         }
         let part = page.at().part;
+        page.rejoin();
         page.answers.get_or_insert((part, item), choice);
         // The run decides whether the answer is correct, so play until it does.
-        if page.is_undecided(item) && page.is_on_path() {
+        if page.is_undecided(item) && page.follows_script() {
             page.session.history.remember();
             page.step();
             page.session.is_playing = page.is_undecided(item);

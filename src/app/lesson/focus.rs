@@ -1,6 +1,6 @@
 //! The part of the page that a lesson's current stop is about.
 
-use crate::app::AppState;
+use crate::app::{AppState, TaskStatus, TaskView};
 use crate::text::say;
 
 /// A part of a lesson's page.
@@ -9,9 +9,9 @@ use crate::text::say;
 pub enum Focus {
     /// The network.
     Stage,
-    /// A question that awaits an answer.
+    /// A question that awaits an answer, or a new task.
     Question,
-    /// The feedback on an answer.
+    /// The feedback on an answer or a task.
     Feedback,
     /// The table or diagram that the text names.
     Table,
@@ -21,6 +21,12 @@ impl AppState {
     /// Returns the part of the page that the reader needs to see now.
     pub fn lesson_focus(&self) -> Focus {
         let Some(page) = self.page.lesson() else { return Focus::Stage };
+        match self.task().filter(|_| self.current_question().is_none()) {
+            Some(TaskView { status: TaskStatus::New, .. }) => return Focus::Question,
+            Some(TaskView { status: TaskStatus::Begun | TaskStatus::Showing, .. }) => return Focus::Stage,
+            Some(_) => return Focus::Feedback,
+            None => {}
+        }
         match self.current_question() {
             Some(item) if page.is_revealed(item) => Focus::Feedback,
             _ if page.waits_for_answer() => Focus::Question,

@@ -3,8 +3,11 @@
 mod answer;
 pub(crate) mod cache;
 pub(crate) mod course;
+mod detour;
 pub(crate) mod editor;
 pub(crate) mod focus;
 pub(crate) mod navigation;
 pub(crate) mod page;
+pub(crate) mod task;
 pub(crate) mod tour;
+mod watch;

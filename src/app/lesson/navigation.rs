@@ -1,16 +1,16 @@
 //! Navigation between lessons: stepping past the end of one opens the next.
 
-use crate::app::catalogue::path::PATH;
+use crate::app::course::path::PATH;
 use crate::app::{AppState, Page, Section};
 use crate::lesson::Entry;
 use crate::lesson::index;
 use crate::share::Route;
 
 impl AppState {
-    /// Whether the next step leads from the last lesson of Learn Paxos to its closing page.
+    /// Whether the next step leads from the last lesson of the course to its test.
     pub(crate) fn ends_course(&self) -> bool {
-        let (Page::Lesson(page), [.., (last, _)]) = (&self.page, PATH) else { return false };
-        page.course.lesson.slug == last
+        let (Page::Lesson(page), [.., last]) = (&self.page, PATH) else { return false };
+        page.course.lesson.slug == last.slug
             && page.stop == page.course.last_stop()
             && page.is_on_path()
             && !page.is_to_be_told()
@@ -35,10 +35,10 @@ impl AppState {
         index().nth(if is_ahead { at + 1 } else { at.checked_sub(1)? })
     }
 
-    /// Opens the next or previous lesson, or the course's closing page. Returns whether anything was opened.
+    /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
     pub(crate) fn open_adjacent_lesson(&mut self, is_ahead: bool) -> bool {
         if is_ahead && self.ends_course() {
-            self.open_section(Section::Raft);
+            self.open_section(Section::Test(self.scores().next_test()));
             return true;
         }
         let neighbour = self.neighbour(is_ahead);

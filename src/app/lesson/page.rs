@@ -1,6 +1,7 @@
 //! The state of an open lesson, including the user's side branches.
 
 use crate::app::{Course, Session};
+use crate::lesson::task::Ending;
 use crate::lesson::{Item, Part, Question, Stop, Verdict};
 use crate::protocol::Map;
 use crate::sim::{Event, NotEnabled};
@@ -21,6 +22,16 @@ pub struct LessonPage {
     pub hands: Map<(usize, usize, usize), u16>,
     /// Whether this stop's correct answer was revealed without the user answering.
     pub is_told: bool,
+}
+
+/// A step from the user's own branch towards the scripted run.
+pub(in crate::app) enum WayBack {
+    /// Makes a scripted move that the user has skipped.
+    Move(Event),
+    /// Gives up a task, and goes to this stop of its solution.
+    Solution(usize),
+    /// Goes to this stop, which follows a task that the user has solved.
+    AfterTask(usize),
 }
 
 impl LessonPage {
@@ -49,6 +60,14 @@ impl LessonPage {
         &part.items[..self.at().items.min(part.items.len())]
     }
 
+    /// The visible items, without the text after an open question that no event decides. It may give the answer away.
+    pub(crate) fn readable(&self) -> &[Item] {
+        let items = self.visible();
+        let asked = self.open_question().filter(|_| self.is_to_be_told());
+        let is_last = |&(index, _): &(usize, _)| !items[index + 1..].iter().any(Item::is_graded);
+        asked.filter(is_last).map_or(items, |(index, _)| &items[..=index])
+    }
+
     /// Whether the cursor is on the lesson's scripted run.
     pub fn is_on_path(&self) -> bool {
         self.course.is_on_path(self.session.history.cursor())
@@ -67,8 +86,15 @@ impl LessonPage {
     /// If the run does not answer a question, revealing the answer takes an extra step, so that the user cannot miss
     /// it.
     pub fn step(&mut self) -> bool {
-        if !self.is_on_path() {
-            return self.session.step();
+        self.rejoin();
+        match self.way_back() {
+            Some(WayBack::Move(event)) => return self.act(&event).is_ok(),
+            Some(WayBack::Solution(stop) | WayBack::AfterTask(stop)) => {
+                self.go(stop);
+                return true;
+            }
+            None if !self.is_on_path() => return self.session.step(),
+            None => {}
         }
         if self.is_to_be_told() {
             self.is_told = true;
@@ -79,6 +105,16 @@ impl LessonPage {
             self.go(self.stop + 1);
         }
         has_next
+    }
+
+    /// Returns the next step from a branch that still follows the script.
+    pub(in crate::app) fn way_back(&self) -> Option<WayBack> {
+        match self.task().filter(|task| self.stop < task.end) {
+            _ if self.is_on_path() => None,
+            Some(task) if self.ending(task) == Some(Ending::Solved) => Some(WayBack::AfterTask(task.end)),
+            Some(task) => Some(WayBack::Solution(task.start + 1)),
+            None => self.skipped_move().map(WayBack::Move),
+        }
     }
 
     /// Steps back. From a moment between two stops, this goes to the earlier stop. From a revealed answer, it returns
@@ -113,14 +149,14 @@ impl LessonPage {
         Ok(())
     }
 
-    /// Updates the stop to match the cursor after the cursor has moved, if it is on the lesson's path.
+    /// Updates the stop after the cursor has moved, to match the scripted events that have happened.
     pub fn follow_cursor(&mut self) {
-        let cursor = self.session.history.cursor();
-        if !self.course.is_on_path(cursor) || self.course.moment(self.stop) == cursor {
+        let events = self.detour().map_or(self.session.history.cursor().index(), |detour| detour.done);
+        if self.at().events == events {
             return;
         }
         // The end of one part and the start of the next share a moment, so choose the nearest stop.
-        let (stops, events) = (&self.course.run.stops, cursor.0 as usize);
+        let stops = &self.course.run.stops;
         let same = (0..stops.len()).filter(|&stop| stops[stop].events == events);
         let nearest = same.min_by_key(|stop| stop.abs_diff(self.stop));
         (self.stop, self.is_told) = (nearest.unwrap_or_else(|| self.stop_after(events)), false);
@@ -130,13 +166,14 @@ impl LessonPage {
     ///
     /// A question stays open until the correct answer is shown, which can take several steps if the run decides it.
     pub fn open_question(&self) -> Option<(usize, &Question)> {
-        let last_first = self.visible().iter().enumerate().rev();
-        last_first.filter(|_| self.is_on_path()).find_map(|(index, item)| match item {
+        let mut last_first = self.visible().iter().enumerate().rev();
+        let open = last_first.find_map(|(index, item)| match item {
             Item::Ask(question) if self.answer(index).is_none() && !self.is_settled(index) => {
                 Some((index, question))
             }
             _ => None,
-        })
+        });
+        open.filter(|_| self.follows_script())
     }
 
     /// Whether the current stop asks a question that is still open.
@@ -144,15 +181,17 @@ impl LessonPage {
         self.open_question().is_some_and(|(index, _)| self.is_news(index))
     }
 
-    /// Returns the last event that may be previewed without giving away the next unanswered question.
+    /// Returns the last event that may be previewed without giving away a task's solution or the next unanswered question.
     pub fn open_until(&self) -> usize {
+        if self.is_on_path() && self.task().is_some_and(|task| self.stop < task.end) {
+            return self.session.history.position();
+        }
         let at = self.at();
         let asks = |stop: &&Stop| {
             let seen = if stop.part == at.part { at.items } else { 0 };
             let items = &self.course.lesson.parts[stop.part].items;
             (seen..stop.items).any(|item| {
-                matches!(items.get(item), Some(Item::Ask(_)))
-                    && self.answers.get(&(stop.part, item)).is_none()
+                items.get(item).is_some_and(Item::is_graded) && self.answers.get(&(stop.part, item)).is_none()
             })
         };
         let next = self.course.run.stops[self.stop..].iter().find(asks);

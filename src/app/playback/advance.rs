@@ -1,6 +1,7 @@
 //! The steps that the last gesture took, which the page animates and narrates together.
 
-use crate::app::{AppState, Page, Playback, Request};
+use crate::app::lesson::task::Mover;
+use crate::app::{AppState, Jump, Page, Playback, Request, Simulation, TaskAction};
 use crate::protocol::Setup;
 use crate::scene::{self, StepGroup, Transition};
 use crate::sim::MomentId;
@@ -15,7 +16,7 @@ pub(crate) struct Advance {
     /// Identifies the run, together with the moments.
     setup: Rc<Setup>,
     from: MomentId,
-    to: MomentId,
+    pub(in crate::app) to: MomentId,
     /// The position of `from` on the line.
     start: usize,
 }
@@ -25,8 +26,20 @@ impl Request {
     pub(in crate::app) fn takes_steps(&self) -> bool {
         matches!(
             self,
-            Request::Playback(Playback::Step | Playback::Tick | Playback::Redo) | Request::Simulation(_)
+            Request::Playback(Playback::Step | Playback::Tick | Playback::Redo)
+                | Request::Simulation(_)
+                | Request::Task(TaskAction::Show)
         )
+    }
+
+    /// Who makes the request's moves, for the purpose of crediting a task.
+    pub(in crate::app) fn mover(&self) -> Mover {
+        match self {
+            Request::Simulation(Simulation::Finish(_)) => Mover::Page,
+            Request::Simulation(_) => Mover::User,
+            Request::Playback(Playback::Undo | Playback::Redo) | Request::Jump(Jump::Back) => Mover::Nobody,
+            _ => Mover::Page,
+        }
     }
 }
 

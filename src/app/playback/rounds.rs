@@ -9,6 +9,9 @@ use crate::text::say;
 
 impl AppState {
     pub(crate) fn apply_fate(&mut self, fate: Fate, messages: &[MsgId]) {
+        if messages.first().is_some_and(|&id| self.refuses(&fate.event(id))) {
+            return;
+        }
         let mut problem = None;
         self.move_cursor(|session| {
             let from = session.history.cursor();
@@ -27,13 +30,17 @@ impl AppState {
 
     /// Applies an event, if any, and then finishes the work in progress.
     pub(crate) fn finish(&mut self, first: Option<Event>) {
-        let mut problem = None;
+        if first.as_ref().is_some_and(|event| self.refuses(event)) {
+            return;
+        }
+        let (mut problem, restrictions) = (None, self.restrictions());
         self.move_cursor(|session| {
             let from = session.history.cursor();
             problem = first.and_then(|event| session.act(&event).err());
             if problem.is_none() {
-                problem =
-                    completion(session.history.world()).iter().find_map(|event| session.act(event).err());
+                let events = completion(session.history.world());
+                let mut allowed = events.iter().take_while(|event| !restrictions.forbid(event));
+                problem = allowed.find_map(|event| session.act(event).err());
             }
             session.history.came_from(from);
         });
@@ -43,7 +50,8 @@ impl AppState {
     /// Takes the routine local steps that an action has enabled, if the user wants that. The action's undo covers them. A
     /// lesson's script and a prediction take them one by one.
     pub(crate) fn follow_routine(&mut self) {
-        let is_scripted = matches!(&self.page, Page::Lesson(page) if page.is_on_path());
+        let is_scripted =
+            matches!(&self.page, Page::Lesson(page) if page.follows_script() && self.task().is_none());
         if self.layout().preferences.automatic_steps && !is_scripted && self.guess.is_none() {
             self.move_cursor(|session| {
                 for event in routine_steps(session.history.world()) {
@@ -99,7 +107,8 @@ impl Page {
                 .any(|(at, item)| page.is_news(at) && !matches!(item, Item::Run(_)));
             let ends_part =
                 page.course.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
-            if has_news || ends_part || !page.has_stepped() || page.has_just_decided() {
+            let ends_task = page.task().is_some_and(|task| task.end == page.stop);
+            if has_news || ends_part || ends_task || !page.has_stepped() || page.has_just_decided() {
                 return false;
             }
         }

@@ -63,9 +63,9 @@ impl AppState {
                 let is_at_start = page.stop == start && page.is_on_path();
                 page.go(if is_at_start { page.first_stop(page.at().part.saturating_sub(1)) } else { start });
             }
-            (Page::Lesson(page), Jump::First) if page.is_on_path() => page.go(0),
-            (Page::Lesson(page), Jump::Last) if page.is_on_path() => page.go(usize::MAX),
-            (Page::Lesson(page), Jump::Seek(stop)) if page.is_on_path() => page.go(stop),
+            (Page::Lesson(page), Jump::First) if page.follows_script() => page.go(0),
+            (Page::Lesson(page), Jump::Last) if page.follows_script() => page.go(usize::MAX),
+            (Page::Lesson(page), Jump::Seek(stop)) if page.follows_script() => page.go(stop),
             (_, Jump::Back) => self.seek(|position, _| position.saturating_sub(1)),
             (_, Jump::First) => self.seek(|_, _| 0),
             (_, Jump::Last) => self.seek(|_, length| length),
@@ -76,11 +76,20 @@ impl AppState {
     }
 
     fn step(&mut self, is_tick: bool) {
+        if let Page::Lesson(page) = &mut self.page {
+            page.rejoin();
+        }
         if !is_tick {
             self.pause();
-            if self.open_adjacent_lesson(true) {
+            if self.continue_review() || self.open_adjacent_lesson(true) {
                 return;
             }
+        }
+        // The scheduler must keep to a challenge's bounds.
+        if self.active_challenge().is_some()
+            && self.session().and_then(Session::next_event).is_some_and(|event| self.refuses(&event))
+        {
+            return;
         }
         // An enlarged node would hide the step from the audience.
         if self.hall.is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
@@ -95,9 +104,14 @@ impl AppState {
         let waits = matches!(&self.page, Page::Lesson(page) if is_tick && page.waits_for_answer());
         let has_stepped = !waits && self.page.step();
         while has_stepped && self.is_inside_round() && self.page.step() {}
-        // Playback pauses at the step that decides a question, so that the user sees it.
-        let has_decided = matches!(&self.page, Page::Lesson(page) if is_tick && page.has_just_decided());
-        if !has_stepped || has_decided || is_tick && self.is_at_finding() {
+        // Playback pauses where a question is decided, and before and after a task.
+        let needs_attention = |page: &LessonPage| {
+            page.has_just_decided()
+                || page.task().is_some_and(|task| [task.start, task.end].contains(&page.stop))
+        };
+        let is_at_result = self.is_at_finding() || self.is_at_consequence_end();
+        if !has_stepped || is_tick && (is_at_result || self.page.shown_lesson().is_some_and(needs_attention))
+        {
             self.pause();
         }
     }

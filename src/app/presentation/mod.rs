@@ -191,7 +191,7 @@ impl AppState {
     /// Returns the narration at this moment. It is empty when off the lesson's path.
     pub fn narration(&self) -> Vec<&Block> {
         match &self.page {
-            Page::Lesson(page) if page.is_on_path() => page.story().0,
+            Page::Lesson(page) if page.follows_script() => page.story().0,
             _ => Vec::new(),
         }
     }
@@ -202,7 +202,10 @@ impl AppState {
         let items = page.visible();
         let last = items.iter().rposition(|item| matches!(item, Item::Ask(_)))?;
         let is_news = page.is_news(last) || page.is_undecided(last) || page.has_just_decided();
-        (is_news && page.is_on_path()).then_some(last)
+        (is_news
+            && page.follows_script()
+            && page.task().is_none_or(|task| task.item < last || page.stop == task.start))
+        .then_some(last)
     }
 
     /// Adds `by` to the count of raised hands for an answer.
@@ -218,12 +221,12 @@ impl LessonPage {
     /// The most recently revealed group of narration blocks, and whether this stop revealed it.
     pub fn story(&self) -> (Vec<&Block>, bool) {
         let part = self.at().part;
-        let last = self.visible().iter().rposition(|item| prose(item).is_some());
+        let last = self.readable().iter().rposition(|item| prose(item).is_some());
         let earlier = self.course.run.stops[..self.stop].iter().rev().take_while(|stop| stop.part == part);
         let before = last.and_then(|last| earlier.map(|stop| stop.items).find(|&items| items <= last));
         // The introduction appears together with the beginning of the first part.
         let intro = if part == 0 && before.is_none() { &self.course.lesson.intro[..] } else { &[] };
-        let blocks = self.visible()[before.unwrap_or(0)..].iter().filter_map(prose);
+        let blocks = self.readable()[before.unwrap_or(0)..].iter().filter_map(prose);
         let is_new = last.map_or(self.stop == 0, |last| self.is_news(last));
         (intro.iter().chain(blocks).collect(), is_new)
     }

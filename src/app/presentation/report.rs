@@ -3,9 +3,10 @@
 //! After its first request, a listener receives a report on every step. Only the application's own windows may send key
 //! presses. See `docs/embedding.md`.
 
+use crate::app::lesson::page::WayBack;
 use crate::app::{
-    AppState, Jump, KeyPress, LessonPage, Page, Playback, PresentationAction, Request, is_enabled,
-    request_for,
+    AppState, Jump, KeyPress, LessonPage, Page, Playback, PresentationAction, Request, TaskStatus,
+    is_enabled, request_for,
 };
 use crate::lesson::{Block, Inline, Item};
 use crate::scene;
@@ -63,6 +64,12 @@ impl Report {
                 trail.extend(lesson.deck.map(|deck| deck.title.to_owned()));
                 trail.extend([page.course.title().to_owned(), page.part().title.clone()]);
                 notes.extend(page.part().notes.lines().map(str::to_owned));
+                let task = page.task().and_then(|place| page.course.task(place));
+                notes.extend(
+                    task.into_iter()
+                        .flat_map(|it| [&it.text].into_iter().chain(&it.hints))
+                        .map(|it| Inline::plain(it)),
+                );
                 next.extend(lesson.parts.get(page.at().part + 1).map(|part| part.title.clone()));
             }
             _ => trail.push(say("nav-sandbox", &[])),
@@ -123,7 +130,7 @@ impl AppState {
     /// Returns the current and last step: of the lesson while on its path, and otherwise of the current branch.
     pub fn step_and_last(&self) -> Option<(usize, usize)> {
         match &self.page {
-            Page::Lesson(page) if page.is_on_path() => Some((page.stop, page.course.last_stop())),
+            Page::Lesson(page) if page.follows_script() => Some((page.stop, page.course.last_stop())),
             _ => {
                 let history = &self.session()?.history;
                 Some((history.position(), history.line().len() - 1))
@@ -133,7 +140,7 @@ impl AppState {
 
     /// Describes the next step.
     pub fn next_words(&self) -> String {
-        if let Some(description) = self.describe_next_round() {
+        if let Some(description) = self.describe_way_on().or_else(|| self.describe_next_round()) {
             return description;
         }
         let nothing = || say("next-nothing", &[]);
@@ -146,7 +153,7 @@ impl AppState {
             }
             if page.is_on_path() {
                 if self.ends_course() {
-                    return say("raft-title", &[]);
+                    return say("test-title", &[]);
                 }
                 if let Some(lesson) = self.neighbour(true) {
                     return say("next-lesson", &[("title", lesson.title.into())]);
@@ -165,6 +172,31 @@ impl AppState {
             }
         }
         event.as_ref().map_or_else(nothing, event_words)
+    }
+
+    /// Describes the next step of a review, a task, or scripted moves that were made in another order.
+    fn describe_way_on(&self) -> Option<String> {
+        let page = self.page.lesson()?;
+        if let Some(words) = self.describe_review_step() {
+            return Some(words);
+        }
+        let mut rejoined = page.clone();
+        rejoined.rejoin();
+        match (self.task().map(|task| task.status), page.way_back()) {
+            (Some(TaskStatus::New | TaskStatus::Begun), _) | (_, Some(WayBack::Solution(_)))
+                if !page.waits_for_answer() =>
+            {
+                Some(say("next-solution", &[]))
+            }
+            _ if rejoined.is_on_path() && !page.is_on_path() => {
+                Some(AppState { page: Page::Lesson(rejoined), ..self.clone() }.next_words())
+            }
+            (_, Some(WayBack::AfterTask(_))) => Some(say("next-after-task", &[])),
+            (_, Some(WayBack::Move(event))) => {
+                Some(scene::event_words(page.session.history.world(), page.session.terms, &event))
+            }
+            _ => None,
+        }
     }
 
     /// Returns the request for an external command: `next`, `prev`, `first`, `last`, `blank`, or `goto` with a step.

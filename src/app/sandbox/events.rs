@@ -36,6 +36,9 @@ impl AppState {
             self.problem = Some(Problem::NotEnabled(reason));
             return;
         }
+        if self.refuses(event) {
+            return;
+        }
         self.with_session(|session| session.history.remember());
         let result = match &mut self.page {
             Page::Lesson(page) => page.act(event),

@@ -4,3 +4,4 @@ pub(crate) mod draft;
 mod events;
 pub(crate) mod ladder;
 pub(crate) mod prediction;
+pub(crate) mod restrictions;

@@ -64,8 +64,11 @@ impl AppState {
             self.act(&event);
             if let Some((session, guess)) = self.session().zip(self.guess.as_ref()) {
                 let answer = &guess.prediction.answers[choice];
-                let run = consequence(&session.history, session.terms, answer)
-                    .map(|history| Run::of_line(&history, session.terms, None));
+                let run = consequence(&session.history, session.terms, answer).map(|mut history| {
+                    // The link opens just before the step in question.
+                    history.seek(session.history.position().saturating_sub(1));
+                    Run::of_line(&history, session.terms, None)
+                });
                 let (at, consequence) = (session.history.cursor(), run.and_then(|run| write_link(&run).ok()));
                 self.guess = Some(Guess { consequence, at, ..guess.clone() });
             }

@@ -1,6 +1,6 @@
 //! Persistent reading progress and preferences, such as the theme.
 
-use crate::app::{AppState, Page};
+use crate::app::{AppState, Page, Score};
 use crate::protocol::Map;
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +32,7 @@ pub struct Progress {
 pub struct Reached {
     /// The furthest stop reached.
     pub stop: usize,
-    /// Whether the last stop was reached.
+    /// Whether the last stop was reached. A lesson of the course also needs all its questions and tasks passed.
     #[serde(rename = "done")]
     pub is_done: bool,
 }
@@ -90,11 +90,11 @@ impl Progress {
         }
     }
 
-    /// Records that a lesson's stop has been shown.
+    /// Records that a lesson's stop has been shown. The lesson is finished once the stop `last` has been reached.
     pub(crate) fn record(&mut self, slug: &str, stop: usize, last: usize) {
         let reached = self.lessons.get_or_insert(slug.to_owned(), Reached::default());
         reached.stop = reached.stop.max(stop);
-        reached.is_done |= stop == last;
+        reached.is_done |= reached.stop == last;
         self.latest = Some((slug.to_owned(), stop));
     }
 }
@@ -118,9 +118,11 @@ impl Theme {
 
 impl AppState {
     pub(crate) fn record_progress(&mut self) {
+        self.record_answers();
         if let Page::Lesson(page) = &self.page {
             let (slug, last) = (page.course.lesson.slug.clone(), page.course.last_stop());
-            self.progress.record(&slug, page.stop, last);
+            let is_passed = self.lesson_score().is_none_or(Score::is_complete);
+            self.progress.record(&slug, page.stop, if is_passed { last } else { usize::MAX });
         }
     }
 }

@@ -61,13 +61,8 @@ impl AppState {
             hands: guess.hands.clone(),
         });
         // After a reload, a solution that the search found would count as the student's own.
-        let is_given_away =
-            self.checker.finding.as_ref().zip(self.session()).is_some_and(|(finding, session)| {
-                finding.setup == *session.history.world().setup()
-                    && finding.end.is_some_and(|(end, _)| session.history.line().contains(&end))
-            });
         let challenge =
-            self.active_challenge().filter(|_| !is_given_away).map(|it| it.challenge.key.to_owned());
+            self.active_challenge().filter(|_| !self.is_on_found_run()).map(|it| it.challenge.key.to_owned());
         serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge })
             .expect("the tab state is serializable")
     }
@@ -96,6 +91,7 @@ impl AppState {
             && setup == **sandbox.session.history.world().setup()
         {
             self.set_challenge(challenge, setup);
+            self.apply_terms();
         }
     }
 

@@ -4,8 +4,9 @@
 //! announces the parts that changed. Anything that a step or key press reveals belongs here rather than in a view's own
 //! live region.
 
-use crate::app::{AppState, Guess, LessonPage, Page};
-use crate::lesson::{Block, Consequence, Inline, Item};
+use crate::app::sandbox::restrictions::describe_restrictions;
+use crate::app::{AppState, Guess, LessonPage, Page, TaskStatus};
+use crate::lesson::{Block, Consequence, Inline, Item, Question, Task};
 use crate::sim::MomentId;
 use crate::text::{Arg, say};
 
@@ -18,7 +19,7 @@ impl AppState {
         let Some(session) = self.session() else { return Vec::new() };
         let step = self.describe_step();
         let (text, is_off_path) = match &self.page {
-            Page::Lesson(page) => (page.describe_step(step), !page.is_on_path()),
+            Page::Lesson(page) => (page.describe_step(step), !page.follows_script()),
             _ => (step, false),
         };
         let mut announcements = vec![(Some(session.history.cursor()), text)];
@@ -32,16 +33,31 @@ impl AppState {
             }
             _ => None,
         };
-        announcements.extend(question.map(|text| (None, text)));
+        announcements.extend(question.into_iter().chain(self.describe_task()).map(|text| (None, text)));
         announcements
+    }
+
+    /// Describes the current task with its latest hint, or the way in which it ended.
+    fn describe_task(&self) -> Option<String> {
+        let (view, page) = self.task().zip(self.page.shown_lesson())?;
+        let task = page.part().items[view.item].task()?;
+        let parts = match (task_feedback(task, view.status), task.hints[..view.hints].last()) {
+            (Some((verdict, text)), _) => [verdict, Inline::plain(text), String::new()],
+            (None, Some(hint)) => [say("task-hint-label", &[]), Inline::plain(hint), String::new()],
+            (None, None) => {
+                let restrictions = describe_restrictions(&page.session.view().notation(), &task.restrictions);
+                [say("task-label", &[]), Inline::plain(&task.text), restrictions]
+            }
+        };
+        Some(parts.join(" ").trim_end().to_owned())
     }
 }
 
 impl LessonPage {
     /// Returns the title of a new part, the last step and its narration.
     fn describe_step(&self, step: String) -> String {
-        let is_at_stop = self.session.history.cursor() == self.course.moment(self.stop);
-        if !self.is_on_path() || !is_at_stop {
+        let is_at_stop = self.session.history.position() == self.at().events;
+        if !is_at_stop || !self.follows_script() {
             return step;
         }
         let mut parts = Vec::new();
@@ -63,15 +79,17 @@ impl LessonPage {
             let answers = question.choices.iter().map(|choice| Inline::plain(&choice.text));
             return Some(format_question(&Inline::plain(&question.text), answers));
         }
-        let mut parts = vec![feedback(self.answer(item), self.right_answer(item), |choice| {
-            Inline::plain(&question.choices[choice].text)
-        })];
-        if let Some((supposed, consequence)) = self.consequence(item) {
-            parts.extend(supposed.map(|choice| introduce_supposition(&question.choices[choice].text)));
-            parts.push(Inline::plain(&consequence.text));
-        }
-        parts.push(Inline::plain(&question.explanation));
-        Some(parts.join(" "))
+        let feedback = self.feedback(item, question);
+        let consequence = self.consequence(item).map(|(_, consequence)| Inline::plain(&consequence.text));
+        Some(feedback.spoken(consequence, Some(Inline::plain(&question.explanation))))
+    }
+
+    pub(crate) fn feedback(&self, item: usize, question: &Question) -> Feedback {
+        let text = |choice: usize| Inline::plain(&question.choices[choice].text);
+        let supposed = self.consequence(item).and_then(|(supposed, _)| supposed);
+        let feedback = Feedback::new(self.answer(item), self.right_answer(item), text);
+        let supposition = supposed.map(|choice| say("quiz-suppose", &[quoted(&text(choice))]));
+        Feedback { mistake: feedback.mistake.or(supposition), ..feedback }
     }
 
     /// Whether the correct answer may be shown.
@@ -102,12 +120,11 @@ impl Guess {
         }
         let missed = self.given.map(|given| prediction.answers[given].missed.clone());
         let why = Some(prediction.why.clone()).filter(|why| !step.contains(&**why));
-        let parts = [
-            Some(feedback(self.given, Some(prediction.right), |at| prediction.answers[at].words.clone())),
-            missed,
-            why,
-        ];
-        parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+        self.feedback().spoken(missed, why)
+    }
+
+    pub(crate) fn feedback(&self) -> Feedback {
+        Feedback::new(self.given, Some(self.prediction.right), |at| self.prediction.answers[at].words.clone())
     }
 }
 
@@ -126,19 +143,43 @@ fn format_question(question: &str, answers: impl Iterator<Item = String>) -> Str
     parts.concat()
 }
 
-/// Returns whether the given answer was correct as a sentence, and quotes the correct answer if it was not.
-pub(crate) fn feedback(given: Option<usize>, right: Option<usize>, text: impl Fn(usize) -> String) -> String {
-    if given.is_some() && given == right {
-        return say("quiz-right", &[]);
-    }
-    let wrong = given.map(|_| say("quiz-wrong", &[]));
-    let shown = right.map(|right| say("quiz-shown", &[quoted(&text(right))]));
-    wrong.into_iter().chain(shown).collect::<Vec<_>>().join(" ")
+/// The sentences that introduce the two parts of the feedback on an answer. The mistake comes first, so that its
+/// explanation cannot be read as a remark on the correct answer.
+pub(crate) struct Feedback {
+    /// Introduces the consequence of a wrong answer, if one was given.
+    pub mistake: Option<String>,
+    /// Introduces the explanation of the correct answer.
+    pub solution: String,
 }
 
-/// Introduces the consequence of a wrong answer that the user did not give.
-pub(crate) fn introduce_supposition(answer: &[Inline]) -> String {
-    say("quiz-suppose", &[quoted(&Inline::plain(answer))])
+impl Feedback {
+    pub fn new(given: Option<usize>, right: Option<usize>, text: impl Fn(usize) -> String) -> Self {
+        if given.is_some() && given == right {
+            return Feedback { mistake: None, solution: say("quiz-right", &[]) };
+        }
+        let quote = |key, choice| say(key, &[quoted(&text(choice))]);
+        Feedback {
+            mistake: given.map(|given| quote("quiz-wrong", given)),
+            solution: right.map(|right| quote("quiz-shown", right)).unwrap_or_default(),
+        }
+    }
+
+    pub fn spoken(self, consequence: Option<String>, explanation: Option<String>) -> String {
+        let parts = [self.mistake, consequence, Some(self.solution), explanation];
+        parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Returns the verdict on an attempt that has ended, and the lesson's comment on it.
+pub(crate) fn task_feedback(task: &Task, status: TaskStatus) -> Option<(String, &[Inline])> {
+    let (key, text) = match status {
+        TaskStatus::New | TaskStatus::Begun | TaskStatus::Showing => return None,
+        TaskStatus::Solved => ("task-solved", &task.explanation[..]),
+        TaskStatus::Shown => ("task-shown", &task.explanation[..]),
+        TaskStatus::DeadEnd(index) => ("task-failed", &task.dead_ends[index].text[..]),
+        TaskStatus::Forbidden => ("task-forbidden", &[][..]),
+    };
+    Some((say(key, &[]), text))
 }
 
 fn quoted(answer: &str) -> (&'static str, Arg) {

@@ -30,6 +30,8 @@ impl AppState {
     fn close(&mut self) {
         if self.sheet.is_some() {
             self.sheet = None;
+        } else if self.layout().shows_rules {
+            self.extension_mut().layout.shows_rules = false;
         } else if self.tour().is_some() {
             self.set_tour(false);
         } else if self.problem.is_some() {

@@ -36,6 +36,8 @@ pub struct Layout {
     pub is_menu_closed: bool,
     /// Whether a presentation shows the run's costs.
     pub shows_costs: bool,
+    /// Whether the card with the rules of Paxos is open.
+    pub shows_rules: bool,
     /// Whether the companion view is the grid, if the user or the lesson has chosen.
     pub(crate) wants_grid: Option<bool>,
 }
@@ -54,6 +56,8 @@ pub enum LayoutChange {
     ToggleAutomaticSteps,
     /// Shows or hides the run's costs in a presentation.
     ToggleCosts,
+    /// Opens or closes the card with the rules of Paxos.
+    ToggleRules,
     /// Opens or closes the sandbox's settings.
     ToggleSetup,
     /// Opens or closes the list of safety properties.
@@ -93,6 +97,9 @@ impl AppState {
         if let Page::Lesson(page) = &mut self.page {
             page.session.terms = if is_standard { Terms::Standard } else { page.course.lesson.terms };
         }
+        if self.active_challenge().is_some() {
+            self.with_session(|session| session.terms = Terms::Standard);
+        }
     }
 
     pub(crate) fn change_layout(&mut self, change: LayoutChange) {
@@ -103,6 +110,7 @@ impl AppState {
             LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
             LayoutChange::ToggleAutomaticSteps => layout.preferences.automatic_steps ^= true,
             LayoutChange::ToggleCosts => layout.shows_costs ^= true,
+            LayoutChange::ToggleRules => layout.shows_rules ^= true,
             LayoutChange::ToggleSetup => {
                 layout.is_setup_open = std::mem::take(&mut self.checker.is_open) || !layout.is_setup_open;
             }

@@ -6,7 +6,6 @@
 
 use super::path::{Move, Path};
 use super::workload::Workload;
-use crate::check::search::starts_proposal;
 use crate::protocol::{Act, MessageKind, NodeId, Value};
 use crate::sim::{Event, MsgId, Packet, SeededRng, Step, World};
 
@@ -139,7 +138,7 @@ impl<'a> Walk<'a> {
 
     fn add_acts(&mut self, world: &World, node: NodeId) {
         if self.delays.slow_nodes & (1 << node.0) == 0 {
-            let acts = world.acts(node).into_iter().filter(|act| !starts_proposal(*act));
+            let acts = world.acts(node).into_iter().filter(|act| !act.starts_proposal());
             self.prompt.extend(acts.map(|act| Event::Act(node, act)));
         }
     }
@@ -177,7 +176,7 @@ impl<'a> Walk<'a> {
         let choices: Vec<Event> = match disturbance {
             Disturbance::Initiative => {
                 let timers = world.timers().iter().map(|it| Event::Fire(it.node, it.timer));
-                timers.chain(acts(starts_proposal)).collect()
+                timers.chain(acts(Act::starts_proposal)).collect()
             }
             Disturbance::Request => {
                 let commands = self.workload.commands(world);
@@ -186,7 +185,7 @@ impl<'a> Walk<'a> {
                 recipients.map(|node| Event::Request(node, command.clone())).collect()
             }
             Disturbance::Straggler if self.delays.slow_nodes != 0 && rng.up_to(3) == 0 => {
-                acts(|act| !starts_proposal(act)).collect()
+                acts(|act| !act.starts_proposal()).collect()
             }
             Disturbance::Straggler => vec![Event::Deliver(message(rng)?)],
             Disturbance::Crash if world.down().len() >= DOWN_MAX => return None,

@@ -56,7 +56,7 @@ pub(crate) trait Reduction {
 }
 
 pub(super) fn reduction(root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Rc<dyn Reduction>> {
-    checks(root.setup()).reduction?.reduction(root, bounds, goals)
+    checks(root.setup()).reduction.filter(|_| !root.has_lost_disk())?.reduction(root, bounds, goals)
 }
 
 pub(crate) fn hash_of(value: &impl Hash) -> u64 {

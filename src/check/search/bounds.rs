@@ -3,7 +3,7 @@
 //! Identical messages to one node count as one move. Deliveries to crashed nodes are skipped, because leaving a message
 //! in flight allows everything that losing it does.
 
-use crate::protocol::{Act, NodeId, NodeSet, Role, Setup};
+use crate::protocol::{NodeId, NodeSet, Role, Setup};
 use crate::sim::{Event, MsgId, Packet, World};
 use std::rc::Rc;
 
@@ -199,7 +199,7 @@ impl Spent {
     /// Returns the budget spent after an event, or `None` if the event exceeds a bound.
     pub(super) fn after(mut self, event: &Event, bounds: &Bounds) -> Option<Spent> {
         let (count, limit) = match event {
-            Event::Act(node, act) if starts_proposal(*act) => {
+            Event::Act(node, act) if act.starts_proposal() => {
                 (&mut self.proposals[node.index()], bounds.proposals)
             }
             // A request counts as a proposal.
@@ -216,11 +216,6 @@ impl Spent {
         *count = count.saturating_add(1);
         (*count <= limit).then_some(self)
     }
-}
-
-/// Whether an action counts against the proposal bound.
-pub(in crate::check) fn starts_proposal(act: Act) -> bool {
-    matches!(act, Act::Prepare { .. } | Act::SendCheck | Act::Begin | Act::Ask)
 }
 
 /// Returns the events that a search considers in a state, in a fixed order. Deliveries to crashed nodes are omitted,

@@ -24,7 +24,6 @@ mod strategy;
 pub(crate) mod stuck;
 pub(crate) mod visited;
 
-pub(super) use bounds::starts_proposal;
 pub use bounds::{Bounds, BoundsError, Spent};
 pub use canonical::fingerprint as canonical_fingerprint;
 pub use engine::Search;

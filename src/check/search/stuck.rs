@@ -5,7 +5,7 @@
 //! work. All continuations are searched only if those fail. Two simplifications keep that search finite: identical
 //! messages in flight count once, and no higher ballot is prepared if none can succeed.
 
-use super::bounds::{Bounds, Spent, starts_proposal};
+use super::bounds::{Bounds, Spent};
 use super::code::{EncodedState, Frontier};
 use super::goal::Goal;
 use super::interner::{Cause, Interner, Kind};
@@ -156,7 +156,7 @@ impl Continuation<'_> {
     }
 
     fn is_initiative(&self, cause: Cause) -> bool {
-        self.event(cause).is_some_and(|event| !matches!(event, Event::Act(_, act) if !starts_proposal(*act)))
+        self.event(cause).is_some_and(|event| !matches!(event, Event::Act(_, act) if !act.starts_proposal()))
     }
 
     fn event(&self, cause: Cause) -> Option<&Event> {

@@ -142,6 +142,11 @@ impl Entry {
         sources.find(|(slug, _)| *slug == self.slug).map(|(_, source)| source)
     }
 
+    /// The number of questions and tasks in the lesson, counted without parsing it.
+    pub(crate) fn graded_count(&self) -> usize {
+        self.source().unwrap_or_default().lines().filter(|line| ["```ask", "```task"].contains(line)).count()
+    }
+
     /// Returns this entry with a different text language.
     #[must_use]
     pub fn with_text_in(self, tag: &'static str) -> Self {

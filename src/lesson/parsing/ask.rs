@@ -1,10 +1,9 @@
 //! Parses `ask` blocks, which ask the reader to predict a step.
 
-use super::markdown;
+use super::draft::{self, Draft};
 use crate::lesson::playing::trial;
-use crate::lesson::script::expect;
-use crate::lesson::source::{Place, Span};
-use crate::lesson::{Choice, Consequence, Expectation, Inline, LessonError, Question};
+use crate::lesson::source::Span;
+use crate::lesson::{Choice, Consequence, LessonError, Question};
 use crate::text::Notation;
 
 /// Parses an `ask` block: the question, then `- wrong`, `+ right` and `= explanation`. An unmarked line continues the
@@ -56,10 +55,7 @@ fn check(block: Span<'_>, choices: &[Choice]) -> Result<(), LessonError> {
 }
 
 fn choice(notation: &Notation<'_>, block: Span<'_>, mut answer: Answer<'_>) -> Result<Choice, LessonError> {
-    let facts = match answer.text.take_facts() {
-        Some(facts) => facts.split(';').into_iter().map(|fact| expect::parse(notation, fact)).collect(),
-        None => Ok(Vec::<Expectation>::new()),
-    };
+    let facts = answer.text.take_facts().map_or(Ok(Vec::new()), |facts| draft::facts(notation, facts));
     let trial = answer.consequence.take_facts().map(|facts| trial::parse(notation, facts)).transpose()?;
     let consequence = match &answer.consequence.lines[..] {
         [] => Consequence::default(),
@@ -84,37 +80,5 @@ impl<'a> Answer<'a> {
     /// Returns the text that an unmarked line continues.
     fn last_draft(&mut self) -> &mut Draft<'a> {
         if self.consequence.lines.is_empty() { &mut self.text } else { &mut self.consequence }
-    }
-}
-
-/// Text that may span several lines.
-#[derive(Default)]
-struct Draft<'a> {
-    lines: Vec<Span<'a>>,
-}
-
-impl<'a> Draft<'a> {
-    /// Removes and returns the facts in braces at the end of the text.
-    fn take_facts(&mut self) -> Option<Span<'a>> {
-        let is_alone = self.lines.len() == 1;
-        let last = self.lines.last_mut()?;
-        let (text, facts) = last.strip_suffix("}")?.split_before_open('{', '}')?;
-        // A set such as `{top, mid}` is text. Every expectation contains an operator or two consecutive words.
-        let is_set =
-            !facts.text.contains([':', '=']) && facts.split(',').iter().all(|it| it.word().1.text.is_empty());
-        if is_set || (is_alone && text.text.trim().is_empty() && !facts.text.contains([':', '='])) {
-            return None;
-        }
-        *last = text;
-        Some(facts)
-    }
-
-    fn read(&self, block: Span<'_>) -> Result<Vec<Inline>, LessonError> {
-        let place: Place = self.lines.first().map_or(block.place, |line| line.place);
-        let lines: Vec<&str> = self.lines.iter().map(|line| line.text).collect();
-        match lines.join(" ").trim() {
-            "" => Err(place.error("lesson-paragraph", &[])),
-            text => Ok(markdown::paragraph(Span { text, place })),
-        }
     }
 }

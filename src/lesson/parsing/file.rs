@@ -1,10 +1,10 @@
 //! Parses a lesson's source text.
 
 use super::markdown::{Fence, Piece};
-use super::{ask, front, markdown};
+use super::{ask, front, markdown, task};
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
-use crate::lesson::{Deck, Item, Lesson, LessonError, Part, figure, run_stored};
+use crate::lesson::{Deck, Item, Lesson, LessonError, Part, figure, prose, run_stored};
 use crate::protocol::Setup;
 use crate::text::{Notation, say};
 use std::rc::Rc;
@@ -79,6 +79,13 @@ fn read(
         || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
     let (mut intro, mut parts) = (Vec::new(), Vec::new());
     for piece in markdown::parse(Span::within(source, front.end..source.len()), warnings)? {
+        let piece = match piece {
+            Piece::Fence(content, Fence::Task) if !task::has_goal(content) => {
+                warnings.push(content.error("lesson-task-no-goal", &[]));
+                Piece::Prose(prose::Block::Code(content.text.to_owned()))
+            }
+            piece => piece,
+        };
         match piece {
             Piece::Heading(place, text) => {
                 parts.push(heading(untitled(), place, &text, front.deck, warnings));
@@ -92,6 +99,7 @@ fn read(
                 match fence {
                     Fence::Run => part.items.push(Item::Run(line::parse(&notation, content)?)),
                     Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content)?)),
+                    Fence::Task => part.items.push(task::parse(&notation, content)?.into()),
                     Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),
                     Fence::Notes => part.notes.extend([content.text.trim(), "\n"]),
                 }

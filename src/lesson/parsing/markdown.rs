@@ -26,6 +26,7 @@ pub(in crate::lesson) enum Piece<'a> {
 pub(in crate::lesson) enum Fence {
     Run,
     Ask,
+    Task,
     Figure,
     Notes,
 }

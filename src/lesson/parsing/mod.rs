@@ -1,8 +1,10 @@
-//! Parses a lesson file: its front matter, prose and questions.
+//! Parses a lesson file: its front matter, prose, questions and tasks.
 
 pub(super) mod ask;
 pub(super) mod dollars;
+mod draft;
 pub(super) mod file;
 pub(super) mod front;
 pub(super) mod markdown;
+mod task;
 pub(super) mod yaml;

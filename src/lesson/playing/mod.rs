@@ -2,5 +2,6 @@
 
 pub(super) mod refusal;
 pub(super) mod run;
+mod tasks;
 pub(super) mod trial;
 pub(super) mod verdict;

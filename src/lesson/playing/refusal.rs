@@ -1,6 +1,6 @@
 //! Explains why a step of a script is not enabled.
 
-use crate::protocol::{Act, Node, NodeId, Phase, Setup};
+use crate::protocol::{Act, Node, NodeId, Phase, Role, Setup};
 use crate::sim::{Event, NotEnabled, World};
 use crate::text::{Notation, say, state_word};
 
@@ -24,8 +24,10 @@ fn failed_condition(notation: &Notation<'_>, world: &World, node: NodeId, act: A
         _ => None,
     });
     let proposer = if let Node::Synod(node) = state { node.proposer() } else { None };
+    let is_server = notation.setup.role(node) == Role::Server;
     let key = match (act, proposer, state) {
-        (Act::Prepare { .. } | Act::SendAccept, Some(proposer), _) if proposer.wants.is_none() => {
+        (Act::Prepare { .. }, Some(proposer), _) if proposer.wants.is_none() && !is_server => "unmet-value",
+        (Act::SendAccept, Some(proposer), _) if proposer.wants.is_none() && proposer.reported.is_none() => {
             "unmet-value"
         }
         (Act::Prepare { round }, Some(proposer), _) if proposer.last >= Some(round) => {
@@ -64,7 +66,6 @@ fn failed_condition(notation: &Notation<'_>, world: &World, node: NodeId, act: A
 }
 
 fn has_role(setup: &Setup, node: NodeId, act: Act) -> bool {
-    use crate::protocol::Role;
     match act {
         Act::Ask => setup.role(node) == Role::Client,
         Act::Begin | Act::SendCommit | Act::SendAbort => setup.role(node) == Role::Coordinator,

@@ -5,7 +5,7 @@
 //! reader's own steps become branches.
 
 use super::verdict::{LineId, decided_at, judge};
-use super::{refusal, trial};
+use super::{refusal, tasks, trial};
 use crate::lesson::script::expect::Evidence;
 use crate::lesson::script::line::Order;
 use crate::lesson::source::Place;
@@ -35,6 +35,11 @@ pub struct Run {
 }
 
 impl Run {
+    /// Returns the first stop at which an item is visible.
+    pub(crate) fn stop_showing(&self, part: usize, item: usize) -> Option<usize> {
+        self.stops.iter().position(|stop| stop.part == part && stop.items > item)
+    }
+
     /// Returns the correct answer to a question that the simulator decides.
     pub fn verdict(&self, part: usize, item: usize) -> Option<Verdict> {
         self.verdicts.iter().copied().find(|verdict| (verdict.part, verdict.item) == (part, item))
@@ -62,7 +67,7 @@ pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
 /// Like [`run()`], but an expectation that format version 1 did not check is only a warning, so stored lessons still open.
 pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), LessonError> {
     let items = lesson.parts.iter().flat_map(|part| &part.items);
-    let lines = items.flat_map(|item| if let Item::Run(lines) = item { &lines[..] } else { &[] });
+    let lines = items.flat_map(Item::lines);
     let was_unchecked =
         |line: &&Line| matches!(&line.order, Order::Expect(it) if it.was_unchecked(&lesson.setup));
     let unchecked: Vec<usize> = lines.filter(was_unchecked).map(|line| line.place.line).collect();
@@ -93,6 +98,7 @@ pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
     let (trials, failures) = trial::play(lesson, &player.run);
     player.run.trials = trials;
     player.failures.extend(failures);
+    player.failures.extend(tasks::check(lesson, &player.run));
     (player.run, player.failures)
 }
 
@@ -218,10 +224,6 @@ impl Player<'_> {
 
 /// Returns the number of items before the first script with a step at or after `from`. These are the visible items.
 fn visible_items(items: &[Item], from: usize) -> usize {
-    let has_step = |item: &Item| match item {
-        Item::Run(lines) => lines.iter().any(|line| line.order.is_step()),
-        Item::Prose(_) | Item::Ask(_) | Item::Figure(_) => false,
-    };
-    let next = items.iter().skip(from).position(has_step);
+    let next = items.iter().skip(from).position(|item| item.stop_count() > 0);
     next.map_or(items.len(), |distance| from + distance)
 }

@@ -80,8 +80,7 @@ pub(in crate::lesson) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<Le
     }
     let (mut tried, mut failures) = (Vec::new(), Vec::new());
     for (part, item, choice, trial) in trials(lesson) {
-        let asked = run.stops.iter().find(|stop| stop.part == part && stop.items > item);
-        match trial.play(&history, lesson.terms, asked.map_or(0, |stop| stop.events)) {
+        match trial.play(&history, lesson.terms, events_before(run, part, item)) {
             Ok(events) => {
                 tried.push(Tried { part, item, choice, setup: Rc::clone(&trial.setup), events });
             }
@@ -89,6 +88,22 @@ pub(in crate::lesson) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<Le
         }
     }
     (tried, failures)
+}
+
+/// Returns the number of events before a question is asked.
+fn events_before(run: &Run, part: usize, item: usize) -> usize {
+    run.stop_showing(part, item).map_or(0, |stop| run.stops[stop].events)
+}
+
+impl Tried {
+    /// The number of the trial's events that precede the question, and therefore the mistake.
+    pub(crate) fn mistake_position(&self, lesson: &Lesson, run: &Run) -> usize {
+        let mut history = History::new(Rc::clone(&lesson.setup));
+        for event in &run.events[..events_before(run, self.part, self.item)] {
+            history.act(event).expect("the lesson has been played");
+        }
+        transpose(&history, &self.setup).history.position()
+    }
 }
 
 /// Returns each trial with the indices of its part, item and answer.

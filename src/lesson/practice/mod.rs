@@ -8,6 +8,7 @@ mod counterexample;
 mod questions;
 mod situation;
 
+use crate::protocol::NodeId;
 use crate::sim::{History, SeededRng};
 use situation::Case;
 
@@ -33,6 +34,15 @@ impl PracticeRole {
         self.into()
     }
 
+    /// The slug of the course's lesson on this role's rule.
+    pub fn lesson(self) -> &'static str {
+        match self {
+            Self::Acceptor => "course-phases",
+            Self::Proposer => "course-adoption",
+            Self::Learner => "course-learning",
+        }
+    }
+
     /// The cases to draw from. A case that is listed twice is twice as likely.
     fn cases(self) -> &'static [Case] {
         match self {
@@ -52,6 +62,8 @@ impl PracticeRole {
 pub struct Exercise {
     /// The run that leads to the situation.
     pub history: History,
+    /// The node that the student plays.
+    pub node: NodeId,
     /// The question, including all the facts needed to answer it.
     pub question: String,
     /// The answers, of which exactly one is correct.
@@ -85,6 +97,13 @@ pub enum Judgement {
     Unsafe,
 }
 
+impl Exercise {
+    /// The index of the correct answer.
+    pub fn correct(&self) -> usize {
+        self.answers.iter().position(|it| it.judgement == Judgement::Correct).expect("one answer is correct")
+    }
+}
+
 /// Generates the exercise for a role and a seed. The result is the same on every machine.
 pub fn exercise(role: PracticeRole, seed: u32) -> Exercise {
     let mut rng = SeededRng::for_exercise(seed);
@@ -92,7 +111,8 @@ pub fn exercise(role: PracticeRole, seed: u32) -> Exercise {
     let acceptors = if rng.up_to(2) == 0 { 5 } else { 3 };
     loop {
         let situation = situation::draw(case, acceptors, &mut rng);
-        if let Some(exercise) = situation.and_then(|situation| questions::ask(case, &situation, &mut rng)) {
+        if let Some(mut exercise) = situation.and_then(|it| questions::ask(case, &it, &mut rng)) {
+            rng.shuffle(&mut exercise.answers);
             return exercise;
         }
     }

@@ -5,7 +5,7 @@ use super::counterexample::{DISAGREEMENT, extended, find, mistake};
 use super::situation::{Case, Situation};
 use super::{Exercise, Judgement, PracticeAnswer};
 use crate::check::Goal;
-use crate::protocol::{Act, FieldValue, MessageKind, NodeId, NodeSet, Set, Value};
+use crate::protocol::{Act, FieldValue, MessageKind, NodeId, NodeSet, Role, Set, Value};
 use crate::sim::{Event, History, SeededRng};
 use crate::text::{Notation, Terms, say};
 
@@ -54,6 +54,9 @@ impl ExerciseBuilder<'_> {
                 let hide = wrong(bare, "practice-hidden-vote", ("keep-acceptance", "no"), &forget)?;
                 vec![hide, correct(promise, &after), self.stalling(refuse, "practice-needless-refusal")]
             }
+            (Case::HighPrepare, false) => {
+                vec![correct(promise, &after), self.stalling(refuse, "practice-needless-refusal")]
+            }
             (Case::HighAccept, false) if node.accepted()?.value != packet.message.proposal()?.value => {
                 vec![correct(accept, &after), self.stalling(refuse, "practice-needless-refusal")]
             }
@@ -74,15 +77,17 @@ impl ExerciseBuilder<'_> {
             ("message", notation.message(&packet.message).into()),
             ("from", notation.node(packet.from).into()),
         ];
-        Some(self.exercise(say("practice-ask-acceptor", &args), answers, self.last_rule(&after)?))
+        Some(self.exercise(packet.to, say("practice-ask-acceptor", &args), answers, self.last_rule(&after)?))
     }
 
     fn proposer(&self, proposer: NodeId) -> Option<Exercise> {
         let (history, notation) = (self.history, &self.notation);
         let received =
             history.line().iter().filter_map(|&id| history.moment(id).step.as_ref()?.consumed.as_ref());
-        let promises: Vec<_> =
+        let mut promises: Vec<_> =
             received.filter(|it| it.to == proposer && it.message.kind() == MessageKind::Promise).collect();
+        // The order of arrival would give the answer away: a wrong value has a counterexample only if it came first.
+        promises.sort_by_key(|promise| promise.from);
         let mut values: Set<&Value> =
             promises.iter().filter_map(|it| Some(&it.message.proposal()?.value)).collect();
         if (self.case == Case::ConflictingReports) != (values.len() > 1) {
@@ -125,11 +130,19 @@ impl ExerciseBuilder<'_> {
             ("count", notation.setup.quorums()?.voters.len().into()),
             ("reports", reports.collect::<Vec<_>>().join("; ").into()),
         ];
-        Some(self.exercise(say("practice-ask-proposer", &args), answers, explanation))
+        Some(self.exercise(proposer, say("practice-ask-proposer", &args), answers, explanation))
     }
 
     fn learner(&self) -> Option<Exercise> {
-        let (history, notation, ledger) = (self.history, &self.notation, self.history.world().ledger());
+        let (notation, ledger) = (&self.notation, self.history.world().ledger());
+        let learner = notation.setup.with_role(Role::Learner).next()?;
+        // All votes but one have arrived. The last one completes the quorum, if there is one.
+        let mut votes: Vec<_> =
+            self.history.world().in_flight().iter().filter(|it| it.to == learner).collect();
+        votes.sort_by_key(|it| it.message.proposal() == ledger.chosen.get(0).map(|choice| &choice.proposal));
+        let deliveries: Vec<_> = votes.iter().map(|vote| Event::Deliver(vote.id)).collect();
+        let before = extended(self.history, deliveries.split_last()?.1)?;
+        let history = &extended(self.history, &deliveries)?;
         let supporters = |value: &Value| -> NodeSet {
             ledger
                 .acceptances
@@ -144,7 +157,11 @@ impl ExerciseBuilder<'_> {
         let other = ledger.proposed.iter().find(|it| *it != value)?;
         let [yes, no] = ["practice-chosen", "practice-not-chosen"].map(|key| say(key, &[]));
         let answers = match (self.case, ledger.chosen.len()) {
-            (Case::Chosen, 1) => vec![correct(yes, history), self.stalling(no, "practice-missed-choice")],
+            (Case::Chosen, 1) => {
+                let miss =
+                    PracticeAnswer { run: before.clone(), ..self.stalling(no, "practice-missed-choice") };
+                vec![correct(yes, history), miss]
+            }
             (Case::ScatteredVotes, 0) => {
                 let goal = Goal::Chosen(Some(other.clone()));
                 vec![
@@ -164,15 +181,23 @@ impl ExerciseBuilder<'_> {
             )
         });
         let args = [
+            ("node", notation.node(learner).into()),
             ("value", value.as_str().into()),
             ("count", notation.setup.quorums()?.voters.len().into()),
             ("votes", votes.collect::<Vec<_>>().join("; ").into()),
         ];
-        Some(self.exercise(say("practice-ask-learner", &args), answers, say("practice-chosen-rule", &[])))
+        let (question, rule) = (say("practice-ask-learner", &args), say("practice-chosen-rule", &[]));
+        Some(Exercise { history: before, ..self.exercise(learner, question, answers, rule) })
     }
 
-    fn exercise(&self, question: String, answers: Vec<PracticeAnswer>, explanation: String) -> Exercise {
-        Exercise { history: self.history.clone(), question, answers, explanation }
+    fn exercise(
+        &self,
+        node: NodeId,
+        question: String,
+        answers: Vec<PracticeAnswer>,
+        explanation: String,
+    ) -> Exercise {
+        Exercise { history: self.history.clone(), node, question, answers, explanation }
     }
 
     /// Builds an answer that does nothing. This is always safe, because other nodes cannot distinguish it from a lost

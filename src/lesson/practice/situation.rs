@@ -7,7 +7,7 @@ use crate::sim::{Event, History, MsgId, SeededRng};
 /// The kind of situation that an exercise tests.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Case {
-    /// A prepare reaches an acceptor that has a vote to report.
+    /// A prepare reaches an acceptor that has promised only lower ballots.
     HighPrepare,
     LowPrepare,
     /// An accept request reaches an acceptor that voted for another value.
@@ -36,7 +36,10 @@ pub(super) fn draw(case: Case, acceptors: usize, rng: &mut SeededRng) -> Option<
         Case::Chosen | Case::ScatteredVotes => 3,
         Case::HighPrepare | Case::HighAccept | Case::Quorum | Case::NoQuorum => rng.within(1..=2),
     };
-    let config = cluster(earlier + 1 + usize::from(is_overtaken), acceptors, rng);
+    let mut config = cluster(earlier + 1 + usize::from(is_overtaken), acceptors, rng);
+    if matches!(case, Case::Chosen | Case::ScatteredVotes) {
+        config.learners = Config::learner_names(1);
+    }
     let mut proposers = config.proposer_ids();
     let mut run = Builder { history: History::new(Setup::Synod(config).into()), rng };
     for proposer in proposers.by_ref().take(earlier) {

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 /// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Command {
     /// Applies this event.
     Happen(Event),
@@ -26,6 +27,12 @@ pub enum Command {
     Multicast(Box<Command>, NodeSet),
     /// The events that lead to the state of the `given` lines.
     Given(Vec<Event>),
+    /// Restarts a node, after crashing it if it is running.
+    #[cfg(feature = "full")]
+    Reboot(NodeId),
+    /// Wipes a node's disk. A running node crashes first and restarts afterwards.
+    #[cfg(feature = "full")]
+    Wipe(NodeId),
 }
 
 /// A kind of local step that applies to one of a node's requests.
@@ -139,6 +146,14 @@ impl Command {
             Command::Multicast(command, to) => {
                 return multicast(notation, world, command.event(notation, world)?, *to);
             }
+            #[cfg(feature = "full")]
+            Command::Reboot(node) if !world.is_down(*node) => {
+                vec![Event::Crash(*node), Event::Restart(*node)]
+            }
+            #[cfg(feature = "full")]
+            Command::Wipe(node) if !world.is_down(*node) => {
+                vec![Event::Crash(*node), Event::Wipe(*node), Event::Restart(*node)]
+            }
             _ => return self.event(notation, world).map(|event| vec![event]),
         };
         match (self, events.is_empty()) {
@@ -157,12 +172,16 @@ impl Command {
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {
             Command::Happen(event) => Ok(event.clone()),
+            #[cfg(feature = "full")]
+            Command::Reboot(node) => Ok(Event::Restart(*node)),
+            #[cfg(feature = "full")]
+            Command::Wipe(node) => Ok(Event::Wipe(*node)),
             Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
                 unreachable!("these commands resolve to several events")
             }
             Command::PrepareNext(node) => {
-                let acts = world.acts(*node);
-                let next = acts.into_iter().find(|act| matches!(act, Act::Prepare { .. }));
+                let mut acts = world.acts(*node).into_iter().chain(world.optional_acts(*node));
+                let next = acts.find(|act| matches!(act, Act::Prepare { .. }));
                 // Without a next ballot, the simulator rejects any prepare and gives the reason.
                 Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
             }

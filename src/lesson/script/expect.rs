@@ -1,5 +1,13 @@
 //! Parses a lesson's expectations and checks them against the run.
 
+#[cfg(feature = "full")]
+mod claim;
+#[cfg(feature = "full")]
+mod continuation;
+
+#[cfg(feature = "full")]
+pub use claim::Claim;
+
 use super::command::{Command, in_flight as list_in_flight};
 use super::given::{self, AcceptorStates};
 use super::names::{field_key, normalized};
@@ -25,6 +33,7 @@ pub struct Expectation {
 
 /// A condition that a lesson can expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Wish {
     /// The node's fields have these values.
     Fields(NodeId, Vec<FieldWish>),
@@ -48,6 +57,9 @@ pub enum Wish {
     Refused(Vec<Command>),
     /// These acceptor states are reachable from the initial state (`true`) or unreachable (`false`).
     Reachable(AcceptorStates, bool),
+    /// A claim about a slot, a ballot or the possible continuations holds.
+    #[cfg(feature = "full")]
+    Claim(Claim),
 }
 
 /// The expected value of one field of a node.
@@ -87,7 +99,14 @@ impl Expectation {
         !self.applies_to(setup)
             // Version 1 ignored a proposer's belief that a value is chosen.
             || (self.wish == Wish::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
+            // Version 1 did not let a server without a value prepare, or announce a result.
+            || (matches!(self.wish, Wish::Refused(_)) && matches!(setup, Setup::Synod(_)) && setup.apart().is_none())
             || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
+    }
+
+    /// Whether the expectation holds.
+    pub(in crate::lesson) fn holds(&self, evidence: &Evidence<'_>) -> bool {
+        self.check(evidence).is_ok()
     }
 
     /// Checks the expectation, and reports the actual state if it fails.
@@ -147,6 +166,8 @@ impl Evidence<'_> {
             }),
             Wish::Reachable(states, expected) => states.contradiction(*expected),
             Wish::Refused(commands) => self.allows(commands),
+            #[cfg(feature = "full")]
+            Wish::Claim(claim) => claim.contradiction(self),
         };
         found.map(|found| (expectation.place, found))
     }
@@ -234,6 +255,10 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
     }
     let is_node = notation.setup.node_named(first.text.trim_end_matches(':')).is_some();
     let keyword = if is_node { first.text.to_owned() } else { first.text.to_lowercase() };
+    #[cfg(feature = "full")]
+    if let Some(claim) = claim::parse(notation, text).filter(|_| !is_node) {
+        return Ok(Expectation { text: text.text.to_owned(), place: text.place, wish: Wish::Claim(claim?) });
+    }
     let wish = match keyword.as_str() {
         "reachable:" | "unreachable:" | "reachable" | "unreachable" if !is_node => {
             Wish::Reachable(given::parse(notation, rest.place, [rest])?, keyword.starts_with('r'))

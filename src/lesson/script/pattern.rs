@@ -41,7 +41,7 @@ pub struct Number {
 }
 
 impl Number {
-    fn matches(self, ballot: Ballot) -> bool {
+    pub(super) fn matches(self, ballot: Ballot) -> bool {
         self.round == ballot.round && self.proposer.is_none_or(|proposer| proposer == ballot.proposer)
     }
 }

@@ -113,6 +113,8 @@ impl Recorder<'_> {
             Event::Fire(node, timer) => format!("fire {} {}", timer.key(), name(*node)),
             Event::Crash(node) => format!("crash {}", name(*node)),
             Event::Restart(node) => format!("restart {}", name(*node)),
+            #[cfg(feature = "full")]
+            Event::Wipe(node) => format!("wipe {}", name(*node)),
             Event::Cut(link) => format!("cut {} - {}", name(link.low), name(link.high)),
             Event::Mend(link) => format!("mend {} - {}", name(link.low), name(link.high)),
             Event::Heal => "heal".to_owned(),

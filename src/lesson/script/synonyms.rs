@@ -7,7 +7,8 @@ use crate::text::{Notation, Terms, in_english};
 /// Returns the standard spelling of a keyword.
 pub(in crate::lesson) fn keyword(word: Span<'_>) -> String {
     match word.text.to_lowercase().as_str() {
-        "reboot" | "recover" | "restarts" | "reboots" | "recovers" => "restart",
+        "recover" | "restarts" | "recovers" => "restart",
+        "reboots" => "reboot",
         "kill" | "fail" | "crashes" | "fails" => "crash",
         "lose" => "drop",
         "dup" => "duplicate",

@@ -23,12 +23,14 @@ pub(in crate::lesson) fn commands(
         let patterns = pattern::parse(notation, rest)?;
         return Ok(patterns.into_iter().map(|pattern| Command::Move(verb, pattern)).collect());
     }
+    // A node may be called `reboot` or `wipe`.
+    let is_name = ["reboot", "wipe"].contains(&first.as_str()) && notation.setup.node_named(&first).is_some();
+    if let Some(command) = fault(&first).filter(|_| !is_name) {
+        return Ok(pattern::nodes(notation, rest)?.into_iter().map(command).collect());
+    }
     let event = match first.as_str() {
         "fire" => return fire(notation, rest),
-        "crash" => return each(notation, rest, Event::Crash),
-        "restart" => return each(notation, rest, Event::Restart),
         "cut" => Event::Cut(link(notation, rest)?),
-
         "partition" => Event::Partition(groups(notation, rest)?),
         "heal" if rest.text.is_empty() => Event::Heal,
         "mend" | "heal" if first == "mend" || notation.setup.node_named("heal").is_none() => {
@@ -39,15 +41,31 @@ pub(in crate::lesson) fn commands(
     Ok(vec![Command::Happen(event)])
 }
 
+/// Returns the command for a keyword that names a node's crash or recovery.
+fn fault(keyword: &str) -> Option<fn(NodeId) -> Command> {
+    Some(match keyword {
+        "crash" => |node| Command::Happen(Event::Crash(node)),
+        "restart" => |node| Command::Happen(Event::Restart(node)),
+        #[cfg(not(feature = "full"))]
+        "reboot" => |node| Command::Happen(Event::Restart(node)),
+        #[cfg(feature = "full")]
+        "reboot" => Command::Reboot,
+        #[cfg(feature = "full")]
+        "wipe" => Command::Wipe,
+        _ => return None,
+    })
+}
+
 /// Parses a node's action, such as `A prepares 8`, `A sends accept` or `A wants foo`.
 fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, LessonError> {
     let (name, rest) = text.word();
     let (verb, object) = rest.word();
     let verb = keyword(verb);
     let verb = verb.as_str();
-    if !["prepares", "sends", "wants", "asks", "crash", "restart"].contains(&verb)
-        && About::named(verb).is_none()
-    {
+    if let Some(command) = fault(verb).filter(|_| object.text.is_empty()) {
+        return pattern::node(notation, name).map(command);
+    }
+    if !["prepares", "sends", "wants", "asks"].contains(&verb) && About::named(verb).is_none() {
         return Err(text.quoting_error("lesson-unknown-line"));
     }
     let node = pattern::node(notation, name)?;
@@ -60,9 +78,6 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
         return Ok(Command::Act(node, about, Value::new(object.text)));
     }
     let event = match (verb, object.text) {
-        ("crash", "") => Event::Crash(node),
-        ("restart", "") => Event::Restart(node),
-        ("crash" | "restart", _) => return Err(text.quoting_error("lesson-unknown-line")),
         ("asks", "") => Event::Act(node, Act::Ask),
         ("prepares", "") => return Ok(Command::PrepareNext(node)),
         ("prepares", _) => {

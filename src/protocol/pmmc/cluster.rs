@@ -49,6 +49,7 @@ impl Config {
             is_eager: true,
             fills_gaps: false,
             merges_commands: false,
+            reads_locally: false,
             firsts: (0..8).map(command_name).collect(),
         })
     }
@@ -210,7 +211,7 @@ impl Cluster for Config {
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
-        vec![self.written_choice(Choice::Commands)]
+        [Choice::Commands, Choice::Reads].map(|choice| self.written_choice(choice)).into()
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {

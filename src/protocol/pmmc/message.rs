@@ -31,7 +31,7 @@ impl Command {
         self.value.as_str() == Self::NOTHING
     }
 
-    pub(super) const NOTHING: &str = "no-op";
+    pub(crate) const NOTHING: &str = "no-op";
 }
 
 /// A replica's state, sent to another replica that has fallen behind.

@@ -120,6 +120,8 @@ pub struct Config {
     fills_gaps: bool,
     /// Deliberate bug: replicas compare commands by their text, or by their client's highest executed number.
     merges_commands: bool,
+    /// Deliberate bug: a replica answers a client's `Get` from its own state, which may be stale.
+    pub(crate) reads_locally: bool,
 }
 
 /// The condition on which an acceptor accepts a pvalue.
@@ -221,6 +223,10 @@ impl Config {
     /// Whether an operation asks for a configuration that does not exist. Its result is then `no`.
     pub(crate) fn refuses(&self, operation: &store::Operation) -> bool {
         matches!(operation, store::Operation::Reconfigure(number) if !(1..=self.configurations).contains(number))
+    }
+
+    fn is_local_read(&self, command: &Command) -> bool {
+        self.reads_locally && matches!(self.operation(&command.value), store::Operation::Get(_))
     }
 
     /// Returns the state machine operation that a command denotes.

@@ -45,6 +45,7 @@ pub(super) enum Choice {
     Ballots = 18,
     Gaps = 19,
     Commands = 20,
+    Reads = 21,
 }
 
 impl Choice {
@@ -71,6 +72,7 @@ impl Choice {
             Choice::Adoption => &Adoption::WORDS,
             Choice::Gaps => &["wait", "no-op"],
             Choice::Commands => &["distinct", "merged"],
+            Choice::Reads => &["log", "local"],
             Choice::Ballots => &["higher", "every"],
         }
     }
@@ -99,6 +101,7 @@ impl Config {
             Choice::Waits => usize::from(self.waits),
             Choice::Gaps => usize::from(self.fills_gaps),
             Choice::Commands => usize::from(self.merges_commands),
+            Choice::Reads => usize::from(self.reads_locally),
             Choice::Ballots => usize::from(self.adopts_every),
             Choice::FirstSlot => usize::from(self.first_slot == 0),
         }
@@ -126,6 +129,7 @@ impl Config {
             Choice::Waits => self.waits = is_second,
             Choice::Gaps => self.fills_gaps = is_second,
             Choice::Commands => self.merges_commands = is_second,
+            Choice::Reads => self.reads_locally = is_second,
             Choice::Ballots => self.adopts_every = is_second,
             Choice::FirstSlot => self.first_slot = u32::from(!is_second),
         }
@@ -146,7 +150,10 @@ impl Config {
             ("window", self.window.to_string()),
             ("operations", self.operations.clone()),
         ];
-        let is_written = |choice: &&Choice| !matches!(choice, Choice::Commands) || self.merges_commands;
+        // Later additions are omitted at their defaults, so that older versions can read the settings.
+        let is_written = |&&choice: &&Choice| {
+            !matches!(choice, Choice::Commands | Choice::Reads) || self.code(choice) != 0
+        };
         settings
             .extend(Choice::VARIANTS.iter().filter(is_written).map(|&choice| self.written_choice(choice)));
         let count = |quorum: Option<u32>| quorum.map(|need| need.to_string()).unwrap_or_default();

@@ -88,6 +88,9 @@ impl Replica {
 
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
         match message {
+            Message::Request(command) if ctx.config.is_local_read(command) => {
+                self.read_locally(ctx, command, out);
+            }
             Message::Request(command) => self.on_request(ctx, command, out),
             Message::Decision(slot, command) => self.on_decision(ctx, *slot, command, out),
             Message::CatchUp(slot) => self.on_catch_up(from, *slot, out),
@@ -121,6 +124,13 @@ impl Replica {
                 out.write();
             }
         }
+    }
+
+    /// Bug: answering a read without ordering it in the log.
+    fn read_locally(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
+        let result = self.store.apply(&ctx.config.operation(&command.value));
+        out.rule(Rule::read_locally(ctx.config.in_full(&command.value), result.clone()));
+        Self::respond(ctx, command, result, out);
     }
 
     /// Proposes the oldest request for the next free slot, or a no-op if a slot must be filled.

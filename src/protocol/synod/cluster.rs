@@ -53,6 +53,13 @@ impl Config {
         ProposerConfig { name: letter.to_string(), wants, first: u32::try_from(index + 1).unwrap_or(1) }
     }
 
+    /// Names the proposers P1, P2, …, as the course does.
+    pub(crate) fn number_proposers(&mut self) {
+        for (number, proposer) in (1..).zip(&mut self.proposers) {
+            proposer.name = format!("P{number}");
+        }
+    }
+
     /// Returns the default acceptor names.
     pub fn acceptor_names(count: usize) -> Vec<String> {
         (1..=count).map(|number| format!("A{number}")).collect()

@@ -81,6 +81,11 @@ impl Node {
         self.proposer().is_some_and(|proposer| proposer.wants.is_some())
     }
 
+    /// The allowed steps that [`Actor::acts`] does not list.
+    pub(crate) fn optional_acts(&self, context: Context<'_>) -> Vec<Act> {
+        self.proposer().map(|proposer| proposer.optional_acts(context)).unwrap_or_default()
+    }
+
     fn proposer_mut(&mut self) -> Option<&mut Proposer> {
         match self {
             Node::Proposer(proposer) | Node::Server(Server { proposer, .. }) => Some(proposer),

@@ -1,6 +1,6 @@
 //! The proposer: phases 1a and 2a (*Paxos Made Simple* §2.2), and announcing the chosen value to the learners.
 
-use super::{Config, Context, Message, Out, Rule};
+use super::{Config, Context, Layout, Message, Out, Rule};
 use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Timer, Value};
 
 /// A proposer's state.
@@ -115,7 +115,7 @@ impl Proposer {
 
     /// Proposes the proposer's own value. This is the only way for a new value to enter the protocol.
     pub(super) fn own_value(&self, out: &mut Out) -> Value {
-        let value = self.wants.clone().expect("a proposer in phase 1 has a value");
+        let value = self.wants.clone().expect("a proposer with nothing to adopt needs a value for phase 2");
         out.observe(Observation::Proposed(value.clone()));
         value
     }
@@ -172,7 +172,11 @@ impl Proposer {
         let proposal = self.proposal.clone().expect("the chosen proposal is stored");
         self.announced = true;
         out.rule(Rule::Announce { proposal: proposal.clone() });
-        out.broadcast(ctx.config.learner_ids(), &Message::Success(proposal));
+        let success = Message::Success(proposal);
+        match ctx.config.layout {
+            Layout::Apart => out.broadcast(ctx.config.learner_ids(), &success),
+            Layout::Together => out.broadcast(ctx.config.acceptor_ids().filter(|&id| id != ctx.me), &success),
+        }
     }
 
     /// A crash loses everything but the last ballot (§2.5). The configured value is requested again.

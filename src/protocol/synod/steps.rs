@@ -2,8 +2,12 @@
 //!
 //! Sending accept requests is a separate step from reaching a quorum of promises, because the proposer may crash or
 //! receive another promise in between. Eager mode takes that step immediately.
+//!
+//! A server in both roles has two optional ways to spread the result: it can announce a chosen value, and it can run a
+//! ballot without a value of its own to find one out (§2.3). Both are allowed but never listed, so that schedulers, and
+//! therefore seeds, do not depend on them.
 
-use super::{Config, Context, Learning, Out, Proposer, Rule, variants};
+use super::{Adoption, Config, Context, Layout, Learning, Out, Proposer, Rule, variants};
 use crate::protocol::{Act, Ballot, Phase, Timer, Value};
 
 impl Proposer {
@@ -16,6 +20,13 @@ impl Proposer {
         acts
     }
 
+    pub(super) fn optional_acts(&self, ctx: Context<'_>) -> Vec<Act> {
+        let inquiry =
+            self.next_round(ctx).filter(|_| self.wants.is_none()).map(|round| Act::Prepare { round });
+        let acts = inquiry.into_iter().chain([Act::SendSuccess]);
+        acts.filter(|&act| ctx.config.layout == Layout::Together && self.allows(ctx, act)).collect()
+    }
+
     pub(super) fn allows(&self, ctx: Context<'_>, act: Act) -> bool {
         match act {
             // Any round above the proposer's last one is allowed. Ballots are unique because they include the proposer
@@ -23,21 +34,26 @@ impl Proposer {
             // proposer, which §2.5 forbids. Like overlapping sequences, this is allowed: the `shared-numbers`
             // experiment shows the consequences, and the checker detects them.
             Act::Prepare { round } => {
-                self.wants.is_some() && (self.last.unwrap_or(0) + 1..=Config::ROUND_MAX).contains(&round)
+                (self.wants.is_some() || ctx.config.layout == Layout::Together)
+                    && (self.last.unwrap_or(0) + 1..=Config::ROUND_MAX).contains(&round)
             }
-            Act::SendAccept => variants::proposer::may_send_accept(self, ctx.config) && self.wants.is_some(),
+            Act::SendAccept => {
+                let adopts = self.reported.is_some() && ctx.config.adoption != Adoption::Own;
+                variants::proposer::may_send_accept(self, ctx.config) && (self.wants.is_some() || adopts)
+            }
             Act::SendSuccess => {
                 self.phase == Phase::Chosen
                     && !self.announced
                     && ctx.config.learning == Learning::ViaProposer
-                    && !ctx.config.learners.is_empty()
+                    && (ctx.config.layout == Layout::Together || !ctx.config.learners.is_empty())
             }
             _ => false,
         }
     }
 
     pub(super) fn eager_act(&self, ctx: Context<'_>) -> Option<Act> {
-        [Act::SendAccept, Act::SendSuccess].into_iter().find(|&act| self.allows(ctx, act))
+        let announcement = (ctx.config.layout == Layout::Apart).then_some(Act::SendSuccess);
+        [Act::SendAccept].into_iter().chain(announcement).find(|&act| self.allows(ctx, act))
     }
 
     pub(super) fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {

@@ -1,7 +1,7 @@
 //! The actions available on a message, node or link. Menus, the inspector and shortcuts share this list.
 
 use super::timers::timer_label;
-use crate::protocol::{Act, Link, NodeId, Phase, Timer};
+use crate::protocol::{Act, Link, NodeId, Phase, Role, Timer};
 use crate::scene::View;
 use crate::scene::stage::fit::abbreviated;
 use crate::sim::{Event, MsgId};
@@ -59,6 +59,7 @@ pub struct Offer {
 
 /// The kind of action that a user can apply to a target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Verb {
     /// Deliver a message.
     Deliver,
@@ -76,6 +77,9 @@ pub enum Verb {
     Crash,
     /// Cut or heal a link.
     Cut,
+    /// Wipe a crashed node's disk.
+    #[cfg(feature = "full")]
+    Wipe,
 }
 
 impl Verb {
@@ -90,6 +94,8 @@ impl Verb {
             Verb::Fire => "fire",
             Verb::Crash => "crash",
             Verb::Cut => "cut",
+            #[cfg(feature = "full")]
+            Verb::Wipe => "disk",
         }
     }
 
@@ -102,7 +108,7 @@ impl Verb {
             Verb::Hold => Some("H"),
             Verb::Fire => Some("T"),
             Verb::Crash => Some("C"),
-            Verb::Act | Verb::Cut => None,
+            _ => None,
         }
     }
 }
@@ -138,10 +144,11 @@ fn message_offers(view: &View<'_>, id: MsgId) -> Vec<Offer> {
     ]
 }
 
-/// Returns a node's local steps and timers, followed by its crash or restart.
+/// Returns a node's local steps and timers, followed by its crash, or its restart and the loss of its disk.
 fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let world = view.world;
-    let mut offers: Vec<Offer> = world.offered_acts(node).map(|act| act_offer(view, node, act)).collect();
+    let acts = world.offered_acts(node).chain(world.optional_acts(node));
+    let mut offers: Vec<Offer> = acts.map(|act| act_offer(view, node, act)).collect();
     let timers = world.timers().iter().filter(|pending| pending.node == node);
     offers.extend(timers.map(|pending| timer_offer(view, node, pending.timer)));
     offers.push(if world.is_down(node) {
@@ -149,6 +156,10 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     } else {
         offer(Verb::Crash, "offer-crash", Event::Crash(node))
     });
+    #[cfg(feature = "full")]
+    if world.is_down(node) && world.fields(node).iter().any(|field| field.stable) {
+        offers.push(offer(Verb::Wipe, "offer-wipe", Event::Wipe(node)));
+    }
     offers
 }
 
@@ -229,6 +240,7 @@ fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
             Some(value) => say("offer-propose-value", &[("value", value.into())]),
             None => view.terms.say("offer-send-accept", &[]),
         },
+        Act::SendSuccess if view.setup().role(node) == Role::Server => say("offer-announce", &[]),
         Act::SendSuccess => say("offer-send-success", &[]),
         Act::SendCheck => say("offer-send-check", &[]),
         Act::Begin => say("offer-begin", &[]),

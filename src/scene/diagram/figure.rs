@@ -238,7 +238,7 @@ fn event_labels(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<(Point
         };
         let goes_down = diagram.flights.iter().any(goes_down);
         let sides = if goes_down { [lane - 12.0, lane + 20.0] } else { [lane + 20.0, lane - 12.0] };
-        let y = if covers(sides[0]) { sides[1] } else { sides[0] };
+        let y = sides.into_iter().find(|&y| !covers(y)).unwrap_or(lane + 33.0);
         event_labels.push((point(x, y), &sign.label, width));
     }
     event_labels

@@ -1,6 +1,6 @@
 //! A partition as regions: each point of the stage belongs to the side of its nearest card.
 
-use crate::protocol::{NodeId, Role};
+use crate::protocol::{Link, NodeId, Role};
 use crate::scene::drawing::distance;
 use crate::scene::{Point, Size, StageLayout};
 
@@ -17,12 +17,14 @@ pub struct Region {
 }
 
 impl StageLayout {
-    /// Returns the sides of the partition. Empty if the network is connected. Clients belong to no side.
+    /// Returns the sides of the partition. Empty if the network is connected. A client belongs to a side only if it is
+    /// cut off from the others.
     pub fn regions(&self) -> Vec<Region> {
-        let sides = self.components(false);
+        let mut sides = self.components(false);
         if sides.len() == self.components(true).len() {
             return Vec::new();
         }
+        self.add_clients(&mut sides);
         let centres = |nodes: &[NodeId]| -> Vec<Point> {
             self.nodes.iter().filter(|it| nodes.contains(&it.card.node)).map(|it| it.rect.centre()).collect()
         };
@@ -45,6 +47,20 @@ impl StageLayout {
             region
         };
         sides.iter().enumerate().map(region).collect()
+    }
+
+    fn add_clients(&self, sides: &mut [Vec<NodeId>]) {
+        for client in self.nodes.iter().filter(|it| it.card.role == Role::Client).map(|it| it.card.node) {
+            let has_link = |side: &[NodeId], is_cut| {
+                let mut wires = self.wires.iter().filter(|wire| wire.is_cut == is_cut);
+                wires.any(|wire| side.iter().any(|&node| wire.link == Link::new(client, node)))
+            };
+            let is_cut_off = sides.iter().any(|side| has_link(side, true));
+            let mut reachable = sides.iter_mut().filter(|side| has_link(side, false));
+            if let (true, Some(side), None) = (is_cut_off, reachable.next(), reachable.next()) {
+                side.push(client);
+            }
+        }
     }
 
     fn components(&self, with_cut_links: bool) -> Vec<Vec<NodeId>> {

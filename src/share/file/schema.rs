@@ -248,6 +248,8 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
             ("groups", groups.iter().map(|group| group.iter().map(node).collect::<Json>()).collect())
         }
         Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal => return json,
+        #[cfg(feature = "full")]
+        Event::Wipe(_) => return json,
     };
     json[key] = value;
     json
@@ -281,6 +283,8 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
         Event::Mend(_) => "mend",
         Event::Partition(_) => "partition",
         Event::Heal => "heal",
+        #[cfg(feature = "full")]
+        Event::Wipe(_) => "wipe",
     }
 }
 
@@ -324,6 +328,7 @@ pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
         }
         "crash" => Event::Crash(node()?),
         "restart" => Event::Restart(node()?),
+        "wipe" => Event::wipe(node()?).ok_or_else(|| BadMember::of(json, "event"))?,
         "cut" => Event::Cut(link()?),
         "mend" => Event::Mend(link()?),
         "partition" => {

@@ -5,7 +5,7 @@
 //! 1. The cluster (one bit per default value), the terminology and the scheduler.
 //! 2. The number of events and the cursor position.
 //! 3. Each event: `1` and a message for a delivery, `01` for a node's local step, or `00` and five bits for other
-//!    kinds, with room for twenty more. A message is its index among those in flight, in as many bits as their count
+//!    kinds, with room for more. A message is its index among those in flight, in as many bits as their count
 //!    requires.
 //! 4. A `0`, which a later version may change to signal more data.
 //!
@@ -17,16 +17,18 @@ pub(crate) mod bits;
 pub(crate) mod cluster;
 pub(crate) mod consequences;
 pub(crate) mod lesson;
+mod events;
 pub(crate) mod packed;
 pub(crate) mod qr;
 
 use super::migration::read_unmarked;
 use super::{Run, RunError};
-use crate::protocol::{Act, ConfigError, Link, NodeId, NodeSet, Setup, Timer, Value};
-use crate::sim::{Event, MomentId, MsgId, World};
+use crate::protocol::{ConfigError, Setup};
+use crate::sim::{MomentId, World};
 use base64::{Signs, decode, encode};
 use bits::{BadBits, BitReader, BitWriter, crc24};
 use cluster::{Head, Rules, read_cluster, write_cluster};
+use events::{read_event, write_event};
 use std::rc::Rc;
 
 /// The maximum length of a link, in characters from `#`. Some applications truncate longer URLs.
@@ -185,219 +187,4 @@ fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, 
         events,
         names: Vec::new(),
     })
-}
-
-/// The codes of events that have no shorter encoding. A code never changes its meaning, and new kinds take the next
-/// free codes.
-mod kind {
-    pub const REQUEST: u64 = 0;
-    pub const DROP: u64 = 1;
-    pub const DUPLICATE: u64 = 2;
-    pub const HOLD: u64 = 3;
-    pub const RELEASE: u64 = 4;
-    pub const FIRE: u64 = 5;
-    pub const CRASH: u64 = 6;
-    pub const RESTART: u64 = 7;
-    pub const CUT: u64 = 8;
-    pub const MEND: u64 = 9;
-    pub const PARTITION: u64 = 10;
-    pub const HEAL: u64 = 11;
-    /// The width of a kind code, in bits.
-    pub const WIDTH: u32 = 5;
-}
-
-/// The codes of a node's local steps. They never change their meaning.
-mod act {
-    /// Prepare with the node's default next ballot.
-    pub const PREPARE: u64 = 0;
-    pub const SEND_ACCEPT: u64 = 1;
-    pub const SEND_SUCCESS: u64 = 2;
-    /// Prepare with an explicit ballot, which follows this code.
-    pub const PREPARE_WITH: u64 = 3;
-    pub const SEND_CHECK: u64 = 4;
-    pub const BEGIN: u64 = 5;
-    pub const SEND_COMMIT: u64 = 6;
-    pub const SEND_ABORT: u64 = 7;
-    pub const ASK: u64 = 8;
-    /// Followed by an index, as are the next three codes.
-    pub const PROPOSE: u64 = 9;
-    pub const RESEND: u64 = 10;
-    pub const EXECUTE: u64 = 11;
-    pub const REPLY: u64 = 12;
-}
-
-/// Returns a timer's code, which never changes its meaning.
-fn timer_code(timer: Timer) -> u64 {
-    match timer {
-        Timer::Retry => 0,
-        Timer::Timeout => 1,
-        Timer::Heartbeat => 2,
-        Timer::Retransmit => 3,
-        Timer::Detector => 4,
-    }
-}
-
-/// Writes an event that is enabled in `world`.
-pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
-    let mut kind = |kind: u64| bits.bits(kind, 2 + kind::WIDTH);
-    match event {
-        Event::Deliver(_) => bits.bit(true),
-        Event::Act(..) => bits.bits(1, 2),
-        Event::Request(..) => kind(kind::REQUEST),
-        Event::Drop(_) => kind(kind::DROP),
-        Event::Duplicate(_) => kind(kind::DUPLICATE),
-        Event::Hold(_) => kind(kind::HOLD),
-        Event::Release(_) => kind(kind::RELEASE),
-        Event::Fire(..) => kind(kind::FIRE),
-        Event::Crash(_) => kind(kind::CRASH),
-        Event::Restart(_) => kind(kind::RESTART),
-        Event::Cut(_) => kind(kind::CUT),
-        Event::Mend(_) => kind(kind::MEND),
-        Event::Partition(_) => kind(kind::PARTITION),
-        Event::Heal => kind(kind::HEAL),
-    }
-    if let Some(id) = event.message() {
-        let in_flight = world.in_flight();
-        let index = in_flight.binary_search_by_key(&id, |packet| packet.id).unwrap_or(0);
-        bits.below(index, in_flight.len());
-    }
-    let size = world.setup().size();
-    let node = |bits: &mut BitWriter, id: NodeId| bits.below(id.index(), size);
-    match event {
-        Event::Request(id, value) => {
-            node(bits, *id);
-            bits.text(value.as_str());
-        }
-        Event::Act(id, step) => {
-            node(bits, *id);
-            write_act(bits, world, *id, *step);
-        }
-        Event::Fire(id, timer) => {
-            node(bits, *id);
-            bits.number(timer_code(*timer), 0);
-        }
-        Event::Crash(id) | Event::Restart(id) => node(bits, *id),
-        Event::Cut(link) | Event::Mend(link) => {
-            node(bits, link.low);
-            node(bits, link.high);
-        }
-        Event::Partition(groups) => {
-            bits.number(groups.len() as u64, 1);
-            for id in world.setup().splittable() {
-                bits.below(groups.iter().position(|group| group.contains(id)).unwrap_or(0), groups.len());
-            }
-        }
-        _ => {}
-    }
-}
-
-fn write_act(bits: &mut BitWriter, world: &World, node: NodeId, step: Act) {
-    match step {
-        Act::Prepare { round } if default_round(world, node) == Some(round) => bits.number(act::PREPARE, 0),
-        Act::Prepare { round } => {
-            bits.number(act::PREPARE_WITH, 0);
-            bits.number(round.into(), 5);
-        }
-        Act::SendAccept => bits.number(act::SEND_ACCEPT, 0),
-        Act::SendSuccess => bits.number(act::SEND_SUCCESS, 0),
-        Act::SendCheck => bits.number(act::SEND_CHECK, 0),
-        Act::Begin => bits.number(act::BEGIN, 0),
-        Act::SendCommit => bits.number(act::SEND_COMMIT, 0),
-        Act::SendAbort => bits.number(act::SEND_ABORT, 0),
-        Act::Ask => bits.number(act::ASK, 0),
-        Act::Propose { place } => write_indexed_act(bits, act::PROPOSE, place),
-        Act::Resend { place } => write_indexed_act(bits, act::RESEND, place),
-        Act::Execute { place } => write_indexed_act(bits, act::EXECUTE, place),
-        Act::Reply { place } => write_indexed_act(bits, act::REPLY, place),
-    }
-}
-
-/// Writes a step with its index among the steps of its kind. The index is usually 0.
-fn write_indexed_act(bits: &mut BitWriter, act: u64, place: u32) {
-    bits.number(act, 0);
-    bits.number(place.into(), 0);
-}
-
-/// Returns the round of a node's default next ballot, if it has one.
-fn default_round(world: &World, node: NodeId) -> Option<u32> {
-    world.acts(node).into_iter().find_map(|act| match act {
-        Act::Prepare { round } => Some(round),
-        _ => None,
-    })
-}
-
-pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
-    if bits.bit()? {
-        return Ok(Event::Deliver(read_message(bits, world)?));
-    }
-    if bits.bit()? {
-        return read_act(bits, world);
-    }
-    Ok(match bits.bits(kind::WIDTH)? {
-        kind::REQUEST => Event::Request(read_node(bits, world)?, Value::new(&bits.text(Value::LENGTH_MAX)?)),
-        kind::DROP => Event::Drop(read_message(bits, world)?),
-        kind::DUPLICATE => Event::Duplicate(read_message(bits, world)?),
-        kind::HOLD => Event::Hold(read_message(bits, world)?),
-        kind::RELEASE => Event::Release(read_message(bits, world)?),
-        kind::FIRE => {
-            let (node, number) = (read_node(bits, world)?, bits.number(0)?);
-            let timer = Timer::ALL.into_iter().find(|&timer| timer_code(timer) == number);
-            Event::Fire(node, timer.ok_or(LinkError::Newer)?)
-        }
-        kind::CRASH => Event::Crash(read_node(bits, world)?),
-        kind::RESTART => Event::Restart(read_node(bits, world)?),
-        kind::CUT => Event::Cut(Link::new(read_node(bits, world)?, read_node(bits, world)?)),
-        kind::MEND => Event::Mend(Link::new(read_node(bits, world)?, read_node(bits, world)?)),
-        kind::PARTITION => read_partition(bits, world)?,
-        kind::HEAL => Event::Heal,
-        _ => return Err(LinkError::Newer),
-    })
-}
-
-fn read_act(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
-    let node = read_node(bits, world)?;
-    let act = match bits.number(0)? {
-        // A node without a next ballot gets round 0, which the simulator rejects with a reason.
-        act::PREPARE => Act::Prepare { round: default_round(world, node).unwrap_or(0) },
-        act::SEND_ACCEPT => Act::SendAccept,
-        act::SEND_SUCCESS => Act::SendSuccess,
-        act::SEND_CHECK => Act::SendCheck,
-        act::BEGIN => Act::Begin,
-        act::SEND_COMMIT => Act::SendCommit,
-        act::SEND_ABORT => Act::SendAbort,
-        act::PREPARE_WITH => {
-            Act::Prepare { round: u32::try_from(bits.number(5)?).map_err(|_| LinkError::Damaged)? }
-        }
-        act::ASK => Act::Ask,
-        act::PROPOSE => Act::Propose { place: read_index(bits)? },
-        act::RESEND => Act::Resend { place: read_index(bits)? },
-        act::EXECUTE => Act::Execute { place: read_index(bits)? },
-        act::REPLY => Act::Reply { place: read_index(bits)? },
-        _ => return Err(LinkError::Newer),
-    };
-    Ok(Event::Act(node, act))
-}
-
-fn read_index(bits: &mut BitReader<'_>) -> Result<u32, LinkError> {
-    u32::try_from(bits.number(0)?).map_err(|_| LinkError::Damaged)
-}
-
-fn read_partition(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
-    let size = world.setup().size();
-    let count = usize::try_from(bits.number(1)?).ok().filter(|&count| count <= size);
-    let mut groups = vec![NodeSet::default(); count.ok_or(LinkError::Damaged)?];
-    for node in world.setup().splittable() {
-        let group = bits.below(groups.len())?;
-        groups[group].insert(node);
-    }
-    Ok(Event::Partition(groups))
-}
-
-fn read_message(bits: &mut BitReader<'_>, world: &World) -> Result<MsgId, LinkError> {
-    Ok(world.in_flight()[bits.below(world.in_flight().len())?].id)
-}
-
-fn read_node(bits: &mut BitReader<'_>, world: &World) -> Result<NodeId, LinkError> {
-    let index = bits.below(world.setup().size())?;
-    Ok(NodeId(u8::try_from(index).map_err(|_| LinkError::Damaged)?))
 }

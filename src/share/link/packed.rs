@@ -14,7 +14,8 @@
 
 use super::bits::{BitReader, BitWriter};
 use super::cluster::{Head, Rules, read_cluster, write_cluster};
-use super::{read_event, seal, unseal, write_event};
+use super::events::{read_event, write_event};
+use super::{seal, unseal};
 use crate::protocol::Setup;
 use crate::share::migration::read_unmarked;
 use crate::share::run::HistoryBuilder;

@@ -28,6 +28,9 @@ pub enum ClusterError {
 /// The quorum size that scales with the number of acceptors. It can replace either number or both.
 const MAJORITY: &str = "majority";
 
+/// The setting that names the proposers P1, P2, … instead of A, B, ….
+const NUMBERED: (&str, &str) = ("names", "numbered");
+
 /// The sandbox's default cluster: two proposers, three acceptors and one learner.
 pub fn default_cluster() -> Setup {
     Setup::Synod(default_synod())
@@ -52,8 +55,11 @@ pub(crate) fn parse_as_listed(query: &str) -> Result<Setup, ClusterError> {
         return parse_settings(protocol, pairs);
     }
     let mut config = default_synod();
-    for (setting, value) in pairs {
+    for (setting, value) in pairs.clone().filter(|&pair| pair != NUMBERED) {
         apply(&mut config, setting, value)?;
+    }
+    if pairs.clone().any(|pair| pair == NUMBERED) {
+        config.number_proposers();
     }
     config.validate().map_err(ClusterError::Config)?;
     Ok(Setup::Synod(config))
@@ -122,7 +128,8 @@ pub(crate) fn format_settings(setup: &Setup, escape: impl Fn(&str) -> String) ->
     [setup.key(), &settings].concat()
 }
 
-/// Formats a cluster as a URL query. Nodes with separate roles lose their names, because the sandbox assigns its own.
+/// Formats a cluster as a URL query. Nodes with separate roles lose their names, unless they are the sandbox's or the
+/// course's.
 pub fn write_cluster(setup: &Setup) -> String {
     let Some(config) = setup.apart() else {
         return ["protocol=", &format_settings(setup, escaped)].concat();
@@ -140,8 +147,11 @@ pub fn write_cluster(setup: &Setup) -> String {
     let pair = |setting: Setting| format!("&{}={}", setting.key(), config.option(setting));
     let basics = [Setting::Numbers, Setting::Rejections, Setting::Learning].into_iter();
     let basics = basics.chain(Some(Setting::Adoption).filter(|&rule| config.is_changed(rule)));
+    let mut numbered = config.clone();
+    numbered.number_proposers();
+    let names = if numbered == *config { format!("&{}={}", NUMBERED.0, NUMBERED.1) } else { String::new() };
     format!(
-        "protocol={}&proposers={}&acceptors={}&learners={}{}&quorums={quorums}{}{}",
+        "protocol={}&proposers={}{names}&acceptors={}&learners={}{}&quorums={quorums}{}{}",
         setup.key(),
         proposers.join(","),
         config.acceptors.len(),
@@ -164,6 +174,13 @@ mod tests {
         let config = cluster.apart().expect("single-decree Paxos");
         assert_eq!(config.proposers[0].wants, Some(Value::new("a b,c")));
         assert_eq!(config.proposers[1].wants, None);
+        assert_eq!(parse_cluster(&write_cluster(&cluster)), Ok(cluster));
+    }
+
+    #[test]
+    fn numbered_proposers_keep_their_names() {
+        let cluster = parse_cluster("names=numbered&proposers=x:1,y:2").expect("a valid cluster");
+        assert!(cluster.node_named("P2").is_some());
         assert_eq!(parse_cluster(&write_cluster(&cluster)), Ok(cluster));
     }
 

@@ -95,6 +95,8 @@ pub(crate) fn translate_event(
         Event::Fire(id, timer) => Event::Fire(node(*id)?, *timer),
         Event::Crash(id) => Event::Crash(node(*id)?),
         Event::Restart(id) => Event::Restart(node(*id)?),
+        #[cfg(feature = "full")]
+        Event::Wipe(id) => Event::Wipe(node(*id)?),
         Event::Cut(cut) => Event::Cut(link(cut)?),
         Event::Mend(cut) => Event::Mend(link(cut)?),
         Event::Partition(groups) => partition(groups, source, target),

@@ -284,6 +284,13 @@ impl SeededRng {
         per_thousand > 0 && self.below(1000).is_some_and(|roll| roll < per_thousand as usize)
     }
 
+    /// Puts the items in a random order.
+    pub(crate) fn shuffle<T>(&mut self, items: &mut [T]) {
+        for last in (1..items.len()).rev() {
+            items.swap(last, self.within(0..=last));
+        }
+    }
+
     pub(crate) fn pick<'a, T>(&mut self, choices: &'a [T]) -> Option<&'a T> {
         self.below(choices.len()).map(|index| &choices[index])
     }

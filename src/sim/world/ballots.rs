@@ -1,6 +1,6 @@
-//! Keeps plain ballot numbers unique in the steps offered to the user.
+//! The local steps that are offered to the user. Their plain ballots are kept unique.
 
-use crate::protocol::{Act, NodeId, Numbering, Setup};
+use crate::protocol::{Act, Context, Node, NodeId, Numbering, Setup};
 use crate::sim::{Event, World};
 
 impl World {
@@ -38,5 +38,15 @@ impl World {
             Event::Act(_, offered) => offered,
             _ => act,
         })
+    }
+
+    /// Returns the steps that a node takes only when it is told to. No scheduler or search takes them.
+    pub(crate) fn optional_acts(&self, node: NodeId) -> Vec<Act> {
+        match (self.node(node), &**self.setup()) {
+            (Node::Synod(state), Setup::Synod(config)) if !self.is_down(node) => {
+                state.optional_acts(Context { config, me: node })
+            }
+            _ => Vec::new(),
+        }
     }
 }

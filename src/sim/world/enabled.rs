@@ -1,6 +1,7 @@
 //! Lists the enabled events in a fixed order, and gives a typed reason when an event is not enabled.
 //!
-//! Requests and partitions can be enabled but are not listed, because there are too many.
+//! Requests and partitions can be enabled but are not listed, because there are too many. Nor is the loss of a disk, which
+//! is outside the fault model.
 
 use crate::protocol::{NodeId, NodeSet, Value};
 use crate::sim::{Event, MsgId, NotEnabled, Packet, World};
@@ -55,10 +56,9 @@ impl World {
                 refuse_unless(is_set, NotEnabled::TimerNotSet)
             }
             Event::Crash(node) => self.check_up(*node),
-            Event::Restart(node) => {
-                self.check_node(*node)?;
-                refuse_unless(self.is_down(*node), NotEnabled::NodeIsUp)
-            }
+            Event::Restart(node) => self.check_down(*node),
+            #[cfg(feature = "full")]
+            Event::Wipe(node) => self.check_down(*node),
             Event::Deliver(id) | Event::Drop(id) | Event::Duplicate(id) => {
                 self.check_message(*id).map(|_| ())
             }
@@ -86,6 +86,11 @@ impl World {
         refuse_unless(!self.is_down(node), NotEnabled::NodeIsDown)
     }
 
+    fn check_down(&self, node: NodeId) -> Result<(), NotEnabled> {
+        self.check_node(node)?;
+        refuse_unless(self.is_down(node), NotEnabled::NodeIsUp)
+    }
+
     fn check_request(&self, node: NodeId, value: &Value) -> Result<(), NotEnabled> {
         self.check_up(node)?;
         refuse_unless(self.node(node).takes_requests(), NotEnabled::TakesNoRequests)?;
@@ -98,11 +103,13 @@ impl World {
     }
 
     fn check_groups(&self, groups: &[NodeSet]) -> Result<(), NotEnabled> {
-        let all: NodeSet = self.setup().splittable().collect();
+        let required: NodeSet = self.setup().splittable().collect();
         let members: u32 = groups.iter().map(|group| group.len()).sum();
         let union = groups.iter().fold(NodeSet::default(), |union, group| NodeSet(union.0 | group.0));
         let splits = groups.len() >= 2 && groups.iter().all(|group| !group.is_empty());
-        refuse_unless(splits && union == all && members == all.len(), NotEnabled::BadGroups)
+        let covers = union.intersection(required) == required
+            && union.intersection(self.setup().nodes().collect()) == union;
+        refuse_unless(splits && covers && members == union.len(), NotEnabled::BadGroups)
     }
 }
 

@@ -26,6 +26,7 @@ pub struct World {
     setup: Rc<Setup>,
     nodes: Vec<Rc<Node>>,
     down: NodeSet,
+    wiped: NodeSet,
     in_flight: Vec<Rc<Packet>>,
     timers: Vec<PendingTimer>,
     cuts: Set<Link>,
@@ -73,6 +74,7 @@ impl World {
             nodes: setup.start().into_iter().map(Rc::new).collect(),
             setup,
             down: NodeSet::default(),
+            wiped: NodeSet::default(),
             in_flight: Vec::new(),
             timers: Vec::new(),
             cuts: Set::default(),
@@ -128,6 +130,11 @@ impl World {
     /// The nodes that are down.
     pub fn down(&self) -> NodeSet {
         self.down
+    }
+
+    /// Whether a node has lost its disk. Analyses that rely on stable storage do not apply then.
+    pub(crate) fn has_lost_disk(&self) -> bool {
+        !self.wiped.is_empty()
     }
 
     /// The nodes that consider themselves leader.
@@ -229,6 +236,8 @@ impl World {
                 step.notice = Some(Notice::Restarted);
                 self.run(*node, Input::Start, &mut step);
             }
+            #[cfg(feature = "full")]
+            Event::Wipe(node) => self.wipe(*node, &mut step),
             Event::Deliver(id) => self.deliver(*id, &mut step),
             Event::Drop(id) => {
                 step.consumed = Some(self.take(*id));
@@ -301,6 +310,15 @@ impl World {
         step.notice = Some(Notice::Crashed);
     }
 
+    #[cfg(feature = "full")]
+    fn wipe(&mut self, node: NodeId, step: &mut Step) {
+        self.wiped.insert(node);
+        self.nodes[node.index()] = Rc::new(self.setup.start().swap_remove(node.index()));
+        // The node will restart after a crash, and not as at the start of the run, where it may be the leader.
+        self.handle(node, Input::Crash, step);
+        step.notice = Some(Notice::Wiped);
+    }
+
     fn change_links(&mut self, event: &Event, step: &mut Step) {
         step.notice = Some(match event {
             Event::Cut(link) => {
@@ -312,7 +330,7 @@ impl World {
                 Notice::Mended
             }
             Event::Partition(groups) => {
-                // Clients belong to no group and keep all their links.
+                // A client that is in no group keeps all its links.
                 let group = |node: NodeId| groups.iter().position(|group| group.contains(node));
                 let is_between = |link: &Link| match (group(link.low), group(link.high)) {
                     (Some(low), Some(high)) => low != high,

@@ -32,7 +32,21 @@ impl World {
         let Parts { nodes, down, in_flight, timers, cuts, ledger, steps } = parts;
         let messages_sent = in_flight.last().map_or(0, |last| last.id.0 + 1);
         let (turn, costs) = (Turn::default(), Costs::default());
-        World { setup, nodes, down, in_flight, timers, cuts, steps, messages_sent, turn, costs, ledger }
+        let wiped = NodeSet::default();
+        World {
+            setup,
+            nodes,
+            down,
+            wiped,
+            in_flight,
+            timers,
+            cuts,
+            steps,
+            messages_sent,
+            turn,
+            costs,
+            ledger,
+        }
     }
 
     /// Delivers a copy of a message that was delivered earlier, as if it had been duplicated beforehand.

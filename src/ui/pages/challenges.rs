@@ -3,6 +3,7 @@
 use crate::app::{AppState, Location};
 use crate::check::Experiment;
 use crate::text::say;
+use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::localized;
 use yew::prelude::*;
 
@@ -14,9 +15,11 @@ pub fn challenges(state: &AppState) -> Html {
                 for challenge in state.challenges() {
                     <a class="tile" href={Location::Challenge(challenge.key).to_string()}>
                         <b>{ challenge.title }</b>
-                        <p>{ challenge.lead }{ " " }{ challenge.allowed }</p>
+                        <p>{ challenge.lead }</p>
                         <span>{ challenge.par }</span>
-                        <span>{ challenge.status }</span>
+                        if state.progress.solved.get(challenge.key).is_some() {
+                            <span class="success">{ icon("check") }{ challenge.status }</span>
+                        }
                     </a>
                 }
             </div>

@@ -1,12 +1,16 @@
 //! The home page: a live duel, search, and links to the other pages.
 
-use super::{catalogue, learn};
-use crate::app::{FIRST_LESSON, Home, Navigation, Progress, Section, ViewChange, first_sandbox, home};
+use super::catalogue;
+use super::learn::{self, Record};
+use crate::app::{
+    FIRST_LESSON, Home, Navigation, Progress, Scores, Section, ViewChange, first_sandbox, home,
+};
 use crate::share::{OWN, Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{localized, localized_attr};
 use crate::ui::components::stage::duel::LiveDuel;
 use crate::ui::store::{Dispatch, use_dispatch, use_language};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -14,6 +18,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct HomeProps {
     pub progress: Progress,
+    pub scores: Rc<Scores>,
     pub query: String,
     /// The title of the latest draft.
     pub draft: Option<String>,
@@ -22,10 +27,10 @@ pub struct HomeProps {
 }
 
 #[component]
-pub fn HomePage(HomeProps { progress, query, draft, run }: &HomeProps) -> Html {
+pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let home = home(progress, query);
+    let (home, record) = (home(progress, query), Record { progress, scores });
     html! {
         <main class="home">
             <div class="hero">
@@ -33,7 +38,7 @@ pub fn HomePage(HomeProps { progress, query, draft, run }: &HomeProps) -> Html {
                     <h1>{ localized("home-title") }</h1>
                     <p class="lead">{ localized("home-lead") }</p>
                     <p class="starts">
-                        { learn::start(progress) }
+                        { learn::start(record) }
                         { start_links(&home, draft.as_deref(), run.clone()) }
                     </p>
                     { search(dispatch, &home, query) }
@@ -43,13 +48,13 @@ pub fn HomePage(HomeProps { progress, query, draft, run }: &HomeProps) -> Html {
             if home.found.is_some() {
                 <ul class="deck results">{ for home.ranked(query).into_iter().map(catalogue::entry) }</ul>
             } else {
-                { overview(&home, progress) }
+                { overview(dispatch, &home, record) }
             }
         </main>
     }
 }
 
-fn overview(home: &Home, progress: &Progress) -> Html {
+fn overview(dispatch: &Dispatch, home: &Home, record: Record<'_>) -> Html {
     let tile = |href: String, title: String, lead| html! { <a class="tile" {href}><b>{ title }</b><span>{ localized(lead) }</span></a> };
     let section = |section: Section, lead| tile(section.address(), section.title(), lead);
     // The decks are ordered from easiest to hardest.
@@ -60,7 +65,7 @@ fn overview(home: &Home, progress: &Progress) -> Html {
         <>
             <section>
                 <h2><a href={Section::Learn.address()}>{ localized("learn-title") }</a></h2>
-                { learn::course(progress, false) }
+                { learn::course(dispatch, record, false) }
             </section>
             <section>
                 <h2>{ localized("home-decks") }</h2>

@@ -1,60 +1,114 @@
-//! The Learn Paxos course and its closing page.
+//! The Learn Paxos course, and the table that maps its terms to Raft's.
 
 use super::{catalogue::reading_keys, section::link};
-use crate::app::{PathLesson, Progress, Reading, Section, learning_path};
-use crate::lesson::PracticeRole;
-use crate::share::write_route;
+use crate::app::{
+    CoursePart, LayoutChange, PathLesson, Progress, Reading, Score, Scores, Section, learning_path,
+};
+use crate::lesson::{Entry, PracticeRole};
+use crate::share::{Route, write_route};
 use crate::text::say;
-use crate::ui::components::common::words::localized;
+use crate::ui::components::common::words::{button, leaf, localized};
+use crate::ui::components::lesson::task::review_button;
+use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
 pub const PRACTICE: Section = Section::Practice(PracticeRole::Acceptor, 1);
 
-pub fn course(progress: &Progress, has_summaries: bool) -> Html {
-    let path = learning_path(progress);
-    let open: Vec<_> = path.iter().filter(|lesson| lesson.reading != Reading::Done).collect();
-    let (count, done) = (path.len().to_string(), (path.len() - open.len()).to_string());
-    let minutes: u32 = open.iter().map(|lesson| lesson.minutes).sum();
+/// The student's record.
+#[derive(Clone, Copy)]
+pub struct Record<'a> {
+    pub progress: &'a Progress,
+    pub scores: &'a Scores,
+}
+
+impl Record<'_> {
+    pub fn total(self) -> Score {
+        learning_path(self.progress).iter().map(|lesson| lesson.score(self.scores)).sum()
+    }
+}
+
+/// Renders the course: on its own page with summaries, or as a section of the home page.
+pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Html {
+    let (path, scores, total) = (learning_path(record.progress), record.scores, record.total());
+    let done = path.iter().filter(|lesson| lesson.reading == Reading::Done).count().to_string();
+    let minutes: u32 =
+        path.iter().filter(|lesson| lesson.is_ahead(scores)).map(|lesson| lesson.minutes).sum();
+    let count = path.len().to_string();
     let status = say(
         "learn-progress",
         &[("done", done.as_str().into()), ("count", count.as_str().into()), ("minutes", minutes.into())],
     );
+    let numbered: Vec<_> = (1..).zip(&path).collect();
     html! {
         <>
             <p class="lead">{ localized("learn-lead") }</p>
             <div class="deck path">
-                <label><progress max={count} value={done} />{ status }</label>
-                <ol>{ for (1..).zip(&path).map(|(number, it)| lesson(number, it, has_summaries)) }</ol>
+                <label>
+                    <progress max={count} value={done} />{ status }
+                    if total.passed + total.missed > 0 { { leaf("span", "", score_text("learn-score", total)) } }
+                    { for scores.best_test().map(|best| leaf("span", "", score_text("learn-best-test", best))) }
+                </label>
+                if is_own_page || total.missed > 0 {
+                    <p class="starts">if is_own_page { { start(record) } }{ review_button(dispatch, total) }</p>
+                }
+                for lessons in numbered.chunk_by(|a, b| a.1.part == b.1.part) {
+                    { leaf(if is_own_page { "h2" } else { "h3" }, "", localized(part_key(lessons[0].1.part))) }
+                    <ol>{ for lessons.iter().map(|(number, it)| lesson(*number, it, it.score(scores), is_own_page)) }</ol>
+                }
             </div>
             <p class="starts">
-                if has_summaries { { start(progress) } }
-                { link(&PRACTICE) }{ link(&Section::Raft) }
+                { link(&Section::Test(scores.next_test())) }{ link(&PRACTICE) }
+                { button("line", localized("command-rules"), send(dispatch, LayoutChange::ToggleRules)) }
+                { link(&Section::Raft) }
             </p>
         </>
     }
 }
 
-/// Renders the link to the first unfinished lesson.
-pub fn start(progress: &Progress) -> Html {
-    let path = learning_path(progress);
+fn part_key(part: CoursePart) -> &'static str {
+    match part {
+        CoursePart::Basics => "learn-part-basics",
+        CoursePart::InPractice => "learn-part-practice",
+    }
+}
+
+pub fn score_text(key: &str, score: Score) -> String {
+    say(key, &[("passed", score.passed.into()), ("total", score.total.into())])
+}
+
+/// Renders the link to the first lesson that the student has not been through.
+pub fn start(record: Record<'_>) -> Html {
+    let path = learning_path(record.progress);
     let is_new = path.iter().all(|lesson| lesson.reading == Reading::New);
     html! {
-        if let Some(next) = path.iter().find(|lesson| lesson.reading != Reading::Done) {
+        if let Some(next) = path.iter().find(|lesson| lesson.is_ahead(record.scores)) {
             <a class="button solid" href={write_route(&next.route)}>{ localized(if is_new { "learn-start" } else { "learn-continue" }) }</a>
         }
     }
 }
 
-fn lesson(number: u32, lesson: &PathLesson, has_summary: bool) -> Html {
-    let (style, status) = reading_keys(lesson.reading);
+/// Renders a link to a lesson that the student should read again.
+pub fn revisit(slug: &str) -> Html {
+    let label =
+        say("practice-revisit", &[("title", Entry::find(slug).map_or(slug, |entry| entry.title).into())]);
+    html! { <a href={write_route(&Route::Lesson { slug: slug.to_owned(), stop: 0 })}>{ label }</a> }
+}
+
+fn lesson(number: u32, lesson: &PathLesson, score: Score, has_summary: bool) -> Html {
+    let (style, reading) = reading_keys(lesson.reading);
+    let detail = if score.passed + score.missed > 0 {
+        score_text("learn-points", score)
+    } else {
+        say("learn-minutes", &[("minutes", lesson.minutes.into())])
+    };
     html! {
         <li data-reading={style}>
             <a href={write_route(&lesson.route)}>
                 <i aria-hidden="true"></i>
                 <span class="lesson-title">{ format!("{number}. {}", lesson.entry.title) }</span>
-                <span class="quiet">{ say("learn-minutes", &[("minutes", lesson.minutes.into())]) }</span>
+                <span class="quiet">{ detail }</span>
                 if has_summary { <span class="summary">{ lesson.entry.summary }</span> }
-                <span class="visually-hidden">{ localized(status) }</span>
+                <span class="visually-hidden">{ localized(reading) }</span>
             </a>
         </li>
     }

@@ -2,6 +2,7 @@
 
 pub mod catalogue;
 pub mod challenges;
+mod exam;
 pub mod glossary;
 pub mod home;
 pub mod ladder;

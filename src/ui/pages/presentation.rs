@@ -15,7 +15,7 @@ use crate::ui::components::common::words::{
 use crate::ui::components::companion::Companion;
 use crate::ui::components::lesson::figure;
 use crate::ui::components::lesson::narration::counters;
-use crate::ui::components::lesson::quiz;
+use crate::ui::components::lesson::{quiz, task};
 use crate::ui::components::stage::network::Network;
 use crate::ui::components::stage::pointer::pointer_overlay;
 use crate::ui::hooks::deferred::RunProps;
@@ -39,7 +39,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let answer = state.current_question().zip(state.page.lesson()).map(|(item, page)| page.is_revealed(item));
     let band = use_fitted_text((
         report.clone(),
-        answer,
+        (answer, state.task()),
         state.guess.as_ref().map(|it| it.is_told),
         state.stage_size,
         state.layout(),
@@ -204,7 +204,8 @@ fn question(dispatch: &Dispatch, state: &AppState) -> Html {
         (quiz::of_guess(dispatch, guess, &Met::all()), None, guess.hands.clone())
     } else {
         let (Page::Lesson(page), Some(item)) = (&state.page, state.current_question()) else {
-            return Html::default();
+            let task = task::current(dispatch, state, &Met::all());
+            return html! { if let Some(task) = task { <div class="hall-question hall-task">{ task }</div> } };
         };
         let Some(Item::Ask(question)) = page.visible().get(item) else { return Html::default() };
         let counts = (0..question.choices.len()).map(|choice| page.hands_for(item, choice)).collect();

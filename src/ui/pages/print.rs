@@ -28,7 +28,7 @@ pub fn printable_lesson(dispatch: &Dispatch, page: &LessonPage) -> Html {
             <section>
                 { leaf("h2", "", format!("{}. {}", index + 1, part.title)) }
                 for (place, item) in part.items.iter().enumerate().filter(|(_, item)| !matches!(item, Item::Run(_))) {
-                    { item_html(dispatch, page, place, item, &Met::all()) }
+                    { item_html(dispatch, page, (place, item), None, &Met::all()) }
                 }
                 { steps(dispatch, page, index) }
             </section>

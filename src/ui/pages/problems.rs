@@ -25,7 +25,7 @@ pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
                 { button("solid", localized("problems-print"), Callback::from(|_| drop(window().print()))) }
                 <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ localized("problems-next") }</a>
             </p>
-            <ol>{ for tables.iter().map(problem) }</ol>
+            <ol>{ for tables.iter().map(|table| html! { <li>{ vote_table(table) }</li> }) }</ol>
             <details>
                 <summary>{ localized("problems-key") }</summary>
                 <ol>{ for tables.iter().map(answer) }</ol>
@@ -38,14 +38,12 @@ fn cells(table: &VoteTable) -> Vec<String> {
     table.to_string().split(' ').map(str::to_owned).collect()
 }
 
-fn problem(table: &VoteTable) -> Html {
+pub fn vote_table(table: &VoteTable) -> Html {
     html! {
-        <li>
-            <table class="plain-table">
-                <thead><tr>for number in 1..=table.votes().len() { <th scope="col">{ node_label(&format!("A{number}")) }</th> }</tr></thead>
-                <tbody><tr>for cell in cells(table) { <td>{ cell }</td> }</tr></tbody>
-            </table>
-        </li>
+        <table class="plain-table">
+            <thead><tr>for number in 1..=table.votes().len() { <th scope="col">{ node_label(&format!("A{number}")) }</th> }</tr></thead>
+            <tbody><tr>for cell in cells(table) { <td>{ cell }</td> }</tr></tbody>
+        </table>
     }
 }
 
@@ -54,7 +52,8 @@ fn answer(table: &VoteTable) -> Html {
     let address = url::address_without_hash() + &Section::Reach(cells(table)).address();
     html! {
         <li>
-            <b>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ ". " }</b>{ view.explanation.join(" ") }
+            <b>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ "." }</b>
+            for sentence in &view.explanation { <p>{ sentence }</p> }
             <p><a href={address.clone()}>{ address }</a></p>
         </li>
     }

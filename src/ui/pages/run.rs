@@ -9,6 +9,7 @@ use crate::ui::components::common::words::{flag, icon_button, localized_attr, no
 use crate::ui::components::companion::Companion;
 use crate::ui::components::lesson::narration::Narration;
 use crate::ui::components::lesson::quiz;
+use crate::ui::components::lesson::task::Standing;
 use crate::ui::components::lesson::{LessonPanel, figure};
 use crate::ui::components::panels::in_flight::in_flight_region;
 use crate::ui::components::panels::inspector::Inspector;
@@ -73,7 +74,8 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     let has_details = layout.preferences.details;
     match &state.page {
         Page::Lesson(page) if has_details || page.course.lesson.slug == OWN && state.author.is_open => {
-            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())} error_line={state.draft_error_line()} /> }
+            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())} error_line={state.draft_error_line()}
+            task={state.task()} standing={Standing::of(state)} /> }
         }
         Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {
             html! { <SandboxPanel state={state.clone()} /> }

@@ -1,14 +1,14 @@
 //! Renders the current section: the home page or a page under it.
 
 use super::{
-    catalogue, challenges, home::HomePage, learn, practice::PracticePage, problems::ProblemSheet,
-    reach::ReachPage,
+    catalogue, challenges, exam::ExamPage, home::HomePage, learn, practice::PracticePage,
+    problems::ProblemSheet, reach::ReachPage,
 };
 use crate::app::Section;
 use crate::text::ENGLISH;
 use crate::ui::components::common::words::lang_attr;
 use crate::ui::platform::dom;
-use crate::ui::store::StateProps;
+use crate::ui::store::{StateProps, use_dispatch};
 use yew::prelude::*;
 
 #[component]
@@ -19,12 +19,17 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
             scroller.set_scroll_top(0);
         }
     });
+    let (dispatch, record) =
+        (use_dispatch(), learn::Record { progress: &state.progress, scores: state.scores() });
     let content = match section {
         Section::Front => {
             let draft = state.author.drafts().next().map(|(title, _)| title.to_owned());
-            return html! { <HomePage progress={state.progress.clone()} query={state.wanted.clone()} {draft} run={state.kept.latest_run()} /> };
+            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} query={state.wanted.clone()} {draft} run={state.kept.latest_run()} /> };
         }
-        Section::Learn => learn::course(&state.progress, true),
+        Section::Learn => learn::course(&dispatch, record, true),
+        Section::Test(seed) => {
+            html! { <ExamPage key={seed} {seed} scores={state.scores().clone()} course={record.total()} /> }
+        }
         Section::Raft => learn::raft(),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => catalogue::scenarios(&state.progress),
@@ -32,7 +37,9 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Experiments => challenges::experiments(),
         Section::Reach(ref cells) => html! { <ReachPage key={section.address()} cells={cells.clone()} /> },
         Section::Problems(seed) => html! { <ProblemSheet {seed} /> },
-        Section::Practice(role, seed) => html! { <PracticePage key={section.address()} {role} {seed} /> },
+        Section::Practice(role, seed) => {
+            html! { <PracticePage key={section.address()} {role} {seed} scores={state.scores().clone()} /> }
+        }
     };
     let lang = lang_attr(ENGLISH).filter(|_| matches!(section, Section::Deck(Some(_))));
     html! { <main class="home"><h1 {lang}>{ section.title() }</h1>{ content }</main> }

@@ -2,7 +2,7 @@
 
 use super::storage::{load, save};
 use super::window;
-use crate::app::{Progress, merge_changed, merge_drafts};
+use crate::app::{Progress, Scores, merge_changed, merge_drafts};
 
 const PROGRESS_KEY: &str = "paxoscope.progress.2";
 const PACKED_PROGRESS_KEY: &str = "paxoscope.progress.1";
@@ -18,6 +18,23 @@ pub fn save_progress(progress: &Progress) {
         let [here, base, stored] = [here, base, stored].map(|json| Progress::from_storage(json, ""));
         here.merge(&base, &stored).to_json()
     });
+}
+
+const SCORES_KEY: &str = "paxoscope.scores.1";
+
+/// Loads the results of earlier visits.
+pub fn load_scores() -> Scores {
+    Scores::from_json(&load(SCORES_KEY))
+}
+
+/// Saves the results, once there are any.
+pub fn save_scores(scores: &Scores) {
+    if *scores != Scores::default() {
+        save(SCORES_KEY, &scores.to_json(), |here, base, stored| {
+            let [here, base, stored] = [here, base, stored].map(Scores::from_json);
+            here.merge(&base, &stored).to_json()
+        });
+    }
 }
 
 const RUN_KEY: &str = "paxoscope.run.1";

@@ -50,11 +50,11 @@ figure-depth = Schritte tief
 figure-frontier = noch zu erkunden
 figure-memory = MB Speicher
 challenges-title = Aufgaben
-challenges-lead = Erreiche das Ziel von Hand, in so wenigen Schritten, wie die Suche braucht; jeder Schritt zählt. Jeder Knoten darf einmal etwas vorschlagen oder anfragen. Nachrichten dürfen beliebig spät kommen, aber kein Knoten stürzt ab, keine Nachricht geht verloren oder kommt doppelt, keine Verbindung wird getrennt und kein Timer läuft ab, außer die Aufgabe erlaubt es.
+challenges-lead = Erreiche jedes Ziel von Hand, in möglichst wenigen Schritten. Züge, die eine Aufgabe nicht erlaubt, sind gesperrt.
 challenge-hint = Tipp
-challenge-par = Bestwert { $steps }
+challenge-par = kürzeste Lösung: { $steps } Schritte
 challenge-impossible = bewiesen unmöglich
-challenge-allowed = Erlaubt: { $faults }.
+challenge-allowed = Erlaubt: beliebige Verzögerungen, { $faults }. Keine anderen Fehler.
 challenge-crashes = { $count ->
     [one] ein Absturz
    *[other] { $count } Abstürze
@@ -68,7 +68,7 @@ challenge-so-far = { $steps ->
     [one] bisher ein Schritt
    *[other] bisher { $steps } Schritte
   }
-challenge-reached = Erreicht in { $steps } Schritten.
+challenge-reached = In { $steps } Schritten gelöst. Es geht noch kürzer.
 challenge-best = dein Bestes: { $steps } Schritte
 challenge-certified = du hast den Beweis gesehen
 challenge-certificate = Die Suche hat jeden Ablauf innerhalb der Grenzen angesehen: Es geht nicht.
@@ -80,7 +80,7 @@ hint-next = Als Nächstes: { $event }. Danach { $left ->
 hint-nothing = Von hier führt kein Ablauf innerhalb der Grenzen dorthin. Geh zurück.
 hint-there = Das Ziel ist erreicht.
 challenge-underdog = Der Außenseiter
-  .lead = Single-Decree Paxos: Sorg dafür, dass der Wert von B gewählt wird, bar.
+  .lead = Single-Decree Paxos: Sorg dafür, dass y gewählt wird, der Wert von P₂.
 challenge-split-vote = Patt
   .lead = Eine Runde, der erste Wert zählt: Führ sie in einen Stillstand, den kein Server beenden kann, obwohl niemand ausfällt.
 challenge-two-truths = Zwei Wahrheiten
@@ -237,3 +237,11 @@ cluster-switch-server-ballots = Jeder Server hat eigene Ballots
 cluster-why-server-ballots = keine zwei Server wählen dieselbe Nummer
 cluster-switch-ties = Bei gleicher Runde entscheidet der Name
 cluster-why-ties = 3.5 steht über 3.1, egal wie die Proposer aufgelistet sind
+cluster-switch-reads = Lesezugriffe laufen über das Log
+challenge-no-faults = Erlaubt: beliebige Verzögerungen. Keine Abstürze, verlorenen oder doppelten Nachrichten, getrennten Verbindungen oder Timeouts.
+challenge-once = Jeder Knoten darf einmal etwas vorschlagen oder anfragen.
+challenge-shortest = In { $steps } Schritten gelöst. Kürzer geht es nicht.
+challenge-shown = Das ist eine kürzeste Lösung, mit { $steps } Schritten. Beginne von vorn, um sie selbst zu finden.
+challenge-show = Lösung zeigen
+challenge-prove = Alle Abläufe durchsuchen
+challenge-next = Nächste Aufgabe

@@ -24,7 +24,7 @@ refused-link-is-whole = die Verbindung ist nicht getrennt
 refused-nothing-is-cut = keine Verbindung ist getrennt
 refused-is-held = die Nachricht wird schon zurückgehalten
 refused-is-not-held = die Nachricht wird nicht zurückgehalten
-refused-bad-groups = jeder Knoten gehört zu genau einer von mindestens zwei Gruppen
+refused-bad-groups = eine Partition braucht mindestens zwei Gruppen, mit jedem Knoten in genau einer; nur Clients dürfen fehlen
 
 # Adressen und Cluster.
 problem-page = Eine Seite „{ $page }“ gibt es hier nicht.

@@ -35,13 +35,13 @@ lesson-wrong-answer = Das ist als richtige Antwort markiert, stellt sich aber ni
 lesson-trial = Ein Versuch sagt, was mit denselben Knoten anders ist, geschrieben wie im Kopf der Lektion, und dann, was daraus wird, wie in „{"{"}promises: none; chosen = foo, bar{"}"}“. Anders sein kann: { $keys }
 lesson-trial-idle = Das trifft schon in der Lektion selbst zu, zeigt also nichts von der anderen Einstellung
 lesson-trial-fails = Am Kern ausprobiert, kommt es nicht dazu: { $why }
-lesson-unknown-line = „{ $text }“ ist nicht zu verstehen. Eine Zeile sagt, was ein Knoten tut (A prepares 8, A sends accept, A wants foo), was mit einer Nachricht geschieht (deliver, drop, duplicate, hold, release), mit einem Timer (fire), einem Knoten (crash, restart) oder dem Netz (cut, mend, partition, heal), was zu erwarten ist, oder dass eine Frage entschieden ist (answer)
+lesson-unknown-line = „{ $text }“ ist nicht zu verstehen. Eine Zeile sagt, was ein Knoten tut (A prepares 8, A sends accept, A wants foo), was mit einer Nachricht geschieht (deliver, drop, duplicate, hold, release), mit einem Timer (fire), einem Knoten (crash, restart, reboot, wipe) oder dem Netz (cut, mend, partition, heal), was zu erwarten ist, oder dass eine Frage entschieden ist (answer)
 lesson-unknown-timer = „{ $text }“ ist kein Timer. Die Timer sind: { $timers }
 lesson-not-sent-by-itself = Ein Proposer schickt von sich aus „accept“ oder „success“, nicht „{ $text }“
 lesson-no-arrow = „{ $text }“ ist keine Nachricht: Eine Nachricht schreibt man „ART VON -> AN“, wie in „accept (8,A) A -> mid“
 lesson-two-lists = „{ $text }“ hat mehrere Absender und mehrere Empfänger: Zähl nur die einen oder die anderen auf
 lesson-bad-link = „{ $text }“ ist keine Verbindung: Eine Verbindung schreibt man „A - B“
-lesson-unknown-expectation = „{ $text }“ kann man nicht erwarten. Es gibt „KNOTEN: FELD = WERT“, „KNOTEN: up“, „KNOTEN: down“, „chosen = WERT“, „leaders = KNOTEN“, „in flight: …“, „no NACHRICHT“, „rule REGEL at KNOTEN“, „agreement holds“ und „cannot: …“
+lesson-unknown-expectation = „{ $text }“ kann man nicht erwarten. Es gibt „KNOTEN: FELD = WERT“, „KNOTEN: up“, „KNOTEN: down“, „chosen = WERT“, „chosen slot N = WERT“, „leaders = KNOTEN“, „in flight: …“, „no NACHRICHT“, „rule REGEL at KNOTEN“, „agreement holds“, „ballot N closed“, „possible: …“ und „cannot: …“
 lesson-bad-chosen = Was gewählt wurde, erwartet man als „chosen = WERT“ oder „chosen = none“
 lesson-bad-leaders = Wer führt, erwartet man als „leaders = KNOTEN, KNOTEN“ oder „leaders = none“
 lesson-bad-in-flight = Was unterwegs ist, erwartet man als „in flight: ZAHL“ oder „in flight: NACHRICHT“
@@ -207,3 +207,23 @@ own-go-to-line = Zu Zeile { $line }
 lesson-suspect-name = „{ $text }“ wird als Name eines Knotens gelesen. Nenne die Knoten einzeln oder schreibe „none“
 lesson-hidden-script = Ein „run“-Block wird hier als Code angezeigt und nicht ausgeführt. Entferne die Einrückung oder schließe den Block davor
 lesson-erratum = Diese Lektion stimmt nur mit einem Fehler früherer Versionen: { $bug }. Sie wird mit diesem Fehler abgespielt. Schreibe „{ $setting }“ in den Kopf, um ihn zu behalten, oder passe das Skript an
+lesson-bad-slot = Erwartet wird „chosen slot N = WERT“ oder „chosen slot N = none“
+lesson-no-slots = Dieses Protokoll hat kein Log. Schreibe „chosen = WERT“
+lesson-slot-range = Das Log beginnt bei Slot { $first }
+lesson-ballot-protocol = „ballot N closed“ braucht Paxos für einen einzelnen Wert
+lesson-bad-ballot-state = Erwartet wird „ballot N closed“ oder „ballot N open“
+lesson-ballot-voters = Acceptors, die darin abgestimmt haben oder es noch dürfen: { $count }
+lesson-nested-possible = „possible“ und „impossible“ lassen sich nicht schachteln
+lesson-is-possible = eine Fortsetzung, die dorthin führt
+lesson-is-impossible = dass keine Fortsetzung dorthin führt
+lesson-no-continuation = keine solche Fortsetzung in { $runs } zufälligen Läufen
+lesson-impossible-undecided = keine Fortsetzung, doch beweisen lässt sich nur „impossible: chosen = WERT“ in Paxos für einen einzelnen Wert mit sicheren Regeln
+lesson-task-no-goal = Dieser „task“-Block hat keine Zeile „goal:“ und wird deshalb als Code gezeigt
+lesson-task-parts = Eine Aufgabe braucht einen Text, eine Zeile „hint:“ und eine Erklärung nach „=“
+lesson-task-fail = Eine Zeile „fail:“ ist ein Satz, gefolgt von ihren Fakten in geschweiften Klammern
+lesson-task-move = Unbekannter Zug „{ $text }“. Eine Aufgabe kann verbieten: { $moves }
+lesson-task-no-solution = Eine Aufgabe braucht einen run-Block mit ihrer Lösung, vor der nächsten Frage, Aufgabe oder Überschrift
+lesson-task-solved = Das Ziel gilt schon zu Beginn der Aufgabe
+lesson-task-unsolved = Die Lösung der Aufgabe erreicht ihr Ziel nicht: { $why }
+lesson-task-forbidden = Die Lösung der Aufgabe macht einen verbotenen Zug
+lesson-task-fails = Die Lösung der Aufgabe erfüllt diese „fail:“-Bedingung

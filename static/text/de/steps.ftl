@@ -208,3 +208,9 @@ diagram-cuts = { $count ->
     [one] eine Verbindung ist getrennt
    *[other] { $count } Verbindungen sind getrennt
 }
+event-wipe = { $node } verliert seine Festplatte
+notice-wiped = { $node } verliert seine Festplatte und damit alles Gespeicherte
+source-notice-wiped = Außerhalb des Fehlermodells von Paxos. Chandra, Griesemer und Redstone, Paxos Made Live §5.1: Ein Replikat, das seine Festplatte verliert, kann seine Versprechen brechen
+offer-wipe = Festplatte löschen
+offer-announce = Ergebnis verkünden
+event-announce = { $node } verkündet das Ergebnis

@@ -50,11 +50,11 @@ figure-depth = steps deep
 figure-frontier = states queued
 figure-memory = MB of memory
 challenges-title = Challenges
-challenges-lead = Reach the goal by hand in as few steps as the checker; every step counts. Each node may propose or send a request once. You can delay messages as long as you like. Crashes, lost or duplicated messages, cut links and timeouts are allowed only if the challenge says so.
+challenges-lead = Reach each goal by hand, in as few steps as you can. Moves that a challenge does not allow are disabled.
 challenge-hint = Hint
-challenge-par = par { $steps }
+challenge-par = shortest: { $steps } steps
 challenge-impossible = proved impossible
-challenge-allowed = Allowed: { $faults }.
+challenge-allowed = Allowed: any delay, { $faults }. No other faults.
 challenge-crashes = { $count ->
     [one] one crash
    *[other] { $count } crashes
@@ -68,7 +68,7 @@ challenge-so-far = { $steps ->
     [one] one step so far
    *[other] { $steps } steps so far
   }
-challenge-reached = Reached in { $steps } steps.
+challenge-reached = Solved in { $steps } steps. A shorter way exists.
 challenge-best = your best: { $steps } steps
 challenge-certified = you have seen the proof
 challenge-certificate = The checker explored every schedule within the bounds: the goal is unreachable.
@@ -80,7 +80,7 @@ hint-next = Next: { $event }. After that { $left ->
 hint-nothing = No schedule within the bounds reaches the goal from here. Step back.
 hint-there = The goal is reached.
 challenge-underdog = The underdog
-  .lead = Single-decree Paxos: get B’s value, bar, chosen.
+  .lead = Single-decree Paxos: get P₂’s value, y, chosen.
 challenge-split-vote = Split vote
   .lead = Servers accept only the first value: reach a deadlock without any failures.
 challenge-two-truths = Two truths
@@ -237,3 +237,11 @@ cluster-switch-server-ballots = Each server has its own ballots
 cluster-why-server-ballots = no two servers pick the same number
 cluster-switch-ties = Names break ties between ballots
 cluster-why-ties = 3.5 outranks 3.1, however the proposers are listed
+cluster-switch-reads = Reads go through the log
+challenge-no-faults = Allowed: any delay. No crashes, lost or duplicated messages, cut links or timeouts.
+challenge-once = Each node may start one proposal or request.
+challenge-shortest = Solved in { $steps } steps. No solution is shorter.
+challenge-shown = This is a shortest solution, with { $steps } steps. Start again to solve it yourself.
+challenge-show = Show a solution
+challenge-prove = Search every schedule
+challenge-next = Next challenge

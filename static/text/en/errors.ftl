@@ -24,7 +24,7 @@ refused-link-is-whole = the link is not cut
 refused-nothing-is-cut = no link is cut
 refused-is-held = the message is already held
 refused-is-not-held = the message is not held
-refused-bad-groups = a partition needs at least two groups, with each node in exactly one
+refused-bad-groups = a partition needs at least two groups, with each node in exactly one; only clients may be left out
 
 # Addresses and clusters.
 problem-page = There is no page “{ $page }” here.

@@ -33,7 +33,7 @@ lesson-steps = Parts
 lesson-print = Print
 # Words by which a lesson’s text refers to the view beside the stage, in lower case. A hyphen stands for any beginning.
 lesson-table-words = table grid diagram
-lesson-off-path = You have left the lesson’s path. Explore freely; you can return at any time.
+lesson-off-path = The lesson makes a different move here. Explore freely; you can return at any time.
 # Lesson figures.
 figure-majority = one majority
 figure-next-majority = another majority
@@ -53,7 +53,7 @@ figure-roles-accepted = The acceptors send { $told } to the learners, { $learner
 quiz-label = Question
 quiz-predict = Predict:{" "}
 quiz-right = Right.
-quiz-wrong = Not quite.
+quiz-wrong = Not quite. You answered “{ $answer }”.
 quiz-shown = The answer is “{ $answer }”.
 quiz-mark-right = right
 quiz-mark-wrong = wrong
@@ -422,3 +422,4 @@ option-switch-counting-stale = stale promises count
 option-switch-counting-messages = duplicates count twice
 cluster-switch-learns = Learn only from a quorum
 cluster-why-learns = one vote does not choose a value
+links-every-group = all

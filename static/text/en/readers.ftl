@@ -34,13 +34,13 @@ lesson-wrong-answer = This answer is marked as right, but does not match the run
 lesson-trial = A trial lists changed settings for the same nodes, in front-matter syntax, and then the outcome, as in "{"{"}promises: none; chosen = foo, bar{"}"}". These settings can be changed: { $keys }
 lesson-trial-idle = This outcome also occurs in the lesson itself, so it does not show the effect of the changed setting
 lesson-trial-fails = The trial does not produce this outcome: { $why }
-lesson-unknown-line = Unknown command "{ $text }". A line says what a node does (A prepares 8, A sends accept, A wants foo), what happens to a message (deliver, drop, duplicate, hold, release), a timer (fire), a node (crash, restart) or the network (cut, mend, partition, heal), what to expect, or that a question is decided (answer)
+lesson-unknown-line = Unknown command "{ $text }". A line says what a node does (A prepares 8, A sends accept, A wants foo), what happens to a message (deliver, drop, duplicate, hold, release), a timer (fire), a node (crash, restart, reboot, wipe) or the network (cut, mend, partition, heal), what to expect, or that a question is decided (answer)
 lesson-unknown-timer = Unknown timer "{ $text }". The timers are: { $timers }
 lesson-not-sent-by-itself = A script can tell a proposer to send "accept" or "success", but not "{ $text }"
 lesson-no-arrow = Invalid message "{ $text }": expected "KIND FROM -> TO", as in "accept (8,A) A -> mid"
 lesson-two-lists = "{ $text }" has several senders and several receivers: only one side can be a list
 lesson-bad-link = Invalid link "{ $text }": expected "A - B"
-lesson-unknown-expectation = Unknown expectation "{ $text }". The forms are "NODE: FIELD = VALUE", "NODE: up", "NODE: down", "chosen = VALUE", "leaders = NODE", "in flight: …", "no MESSAGE", "rule RULE at NODE", "agreement holds" and "cannot: …"
+lesson-unknown-expectation = Unknown expectation "{ $text }". The forms are "NODE: FIELD = VALUE", "NODE: up", "NODE: down", "chosen = VALUE", "chosen slot N = VALUE", "leaders = NODE", "in flight: …", "no MESSAGE", "rule RULE at NODE", "agreement holds", "ballot N closed", "possible: …" and "cannot: …"
 lesson-bad-chosen = Expected "chosen = VALUE" or "chosen = none"
 lesson-bad-leaders = Expected "leaders = NODE, NODE" or "leaders = none"
 lesson-bad-in-flight = Expected "in flight: NUMBER" or "in flight: MESSAGE"
@@ -206,3 +206,23 @@ own-go-to-line = Go to line { $line }
 lesson-suspect-name = "{ $text }" is read as the name of one node. List nodes one by one, or write "none"
 lesson-hidden-script = A "run" block here is shown as code and not run. Remove its indentation, or close the block before it
 lesson-erratum = This lesson holds only with a bug that earlier versions had: { $bug }. It is played with that bug. Add "{ $setting }" to the front matter to keep it, or update the script
+lesson-bad-slot = Expected "chosen slot N = VALUE" or "chosen slot N = none"
+lesson-no-slots = This protocol has no log. Write "chosen = VALUE"
+lesson-slot-range = The log starts at slot { $first }
+lesson-ballot-protocol = "ballot N closed" needs single-decree Paxos
+lesson-bad-ballot-state = Expected "ballot N closed" or "ballot N open"
+lesson-ballot-voters = acceptors that have voted in it or still may: { $count }
+lesson-nested-possible = "possible" and "impossible" cannot be nested
+lesson-is-possible = a continuation that leads there
+lesson-is-impossible = that no continuation leads there
+lesson-no-continuation = no such continuation in { $runs } random runs
+lesson-impossible-undecided = no continuation, but only "impossible: chosen = VALUE" in single-decree Paxos with safe rules can be proved
+lesson-task-no-goal = This "task" block has no "goal:" line, so it is shown as code
+lesson-task-parts = A task needs a text, a "hint:" line and an explanation after "="
+lesson-task-fail = A "fail:" line is a sentence followed by its facts in braces
+lesson-task-move = Unknown move "{ $text }". A task can forbid { $moves }
+lesson-task-no-solution = A task needs a run block with its solution, before the next question, task or part
+lesson-task-solved = The goal already holds when the task begins
+lesson-task-unsolved = The task's solution does not reach its goal: { $why }
+lesson-task-forbidden = The task's solution makes a forbidden move
+lesson-task-fails = The task's solution meets this "fail:" condition

@@ -208,3 +208,9 @@ diagram-cuts = { $count ->
     [one] one link is cut
    *[other] { $count } links are cut
 }
+event-wipe = { $node } loses its disk
+notice-wiped = { $node } loses its disk, and with it everything that it had stored
+source-notice-wiped = Outside the fault model of Paxos. Chandra, Griesemer and Redstone, Paxos Made Live §5.1: a replica that loses its disk may break its promises
+offer-wipe = Wipe disk
+offer-announce = Announce the result
+event-announce = { $node } announces the result

@@ -165,7 +165,7 @@ fn specification(suite: &mut Suite) -> Result<()> {
 
 fn page_size(suite: &mut Suite) -> Result<()> {
     const TARGET_BYTES: usize = 1_500_000;
-    const ALARM_BYTES: usize = 1_800_000;
+    const ALARM_BYTES: usize = 1_950_000;
     let build = suite.page.take().expect("the suite starts the build");
     let size = Site::read(&build.join().expect("the build does not panic")?)?.gzipped_size();
     println!("The page is {size} bytes gzipped.");

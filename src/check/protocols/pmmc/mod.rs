@@ -11,6 +11,7 @@ use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};
 use crate::check::search::stuck::has_laggard;
 use crate::check::{Preset, Property};
 use crate::protocol::pmmc::{self, Config, ElectionPolicy, Keeps};
+use crate::protocol::store::Application;
 use crate::protocol::{Cluster, Node, Sequence, Setup};
 use crate::sim::World;
 
@@ -62,6 +63,11 @@ impl HasPreset for Config {
             let keeps = Keeps { ballot_num: true, accepted: true, ..self.keeps };
             let is_costly = keeps != Keeps::USUAL || self.collects || self.elects_per_slot;
             config.acceptors = if is_costly { 1 } else { 3 };
+        }
+        if self.reads_locally && self.application == Application::Store {
+            // Only a client can see a stale read, and it takes no second leader.
+            (config.leaders, config.clients, config.requests) = (1, 2, 1);
+            "Put k v; Get k".clone_into(&mut config.operations);
         }
         Preset::new(self.bounded(Setup::Pmmc(config)))
     }

@@ -86,10 +86,10 @@ pub fn missing_rule(setup: &Setup) -> Option<&'static str> {
     Setting::of_kind(SettingKind::Rule).find(is_missing).map(Setting::key)
 }
 
-/// Returns the choosable values, or `None` for other protocols or if a required rule is off.
+/// Returns the choosable values, or `None` for other protocols, if a required rule is off, or if a disk has been lost.
 pub fn choosable(world: &World) -> Option<Choosable> {
     let Setup::Synod(config) = &**world.setup() else { return None };
-    if missing_rule(world.setup()).is_some() {
+    if missing_rule(world.setup()).is_some() || world.has_lost_disk() {
         return None;
     }
     let analysis = Analysis { world, config, candidates: candidates(world, config) };

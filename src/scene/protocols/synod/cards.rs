@@ -86,8 +86,14 @@ impl CardBuilder<'_> {
         lines
     }
 
-    /// Returns a server's headline: the value that it wants to propose, or else whether it leads.
+    /// Returns a server's headline: a value that another server has announced, the value that it wants to propose, or
+    /// else whether it leads.
     pub(crate) fn server_headline(&self) -> String {
+        if let Some(FieldValue::Value(Some(value))) = self.field(FieldKey::Learned)
+            && self.field(FieldKey::Phase) != Some(&FieldValue::Phase(Phase::Chosen))
+        {
+            return format!("{} {value}", self.view.terms.field(FieldKey::Learned));
+        }
         match self.field(FieldKey::Wants) {
             Some(FieldValue::Value(Some(_))) => self.wants(),
             _ if self.leads() => self.label("card-leads"),

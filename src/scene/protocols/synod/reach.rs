@@ -1,6 +1,7 @@
 //! Explains the answer to "Can this state happen?".
 
-use crate::check::{Impossibility, Obstacle, ReachError, Reachability, VoteTable, reach};
+use crate::check::{Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, reach};
+use crate::protocol::{Map, NodeId, Proposal};
 use crate::sim::History;
 use crate::text::{Notation, Terms, node_label, say};
 
@@ -20,7 +21,7 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
     let table: VoteTable = text.parse().map_err(error_text)?;
     Ok(match reach(&table).map_err(error_text)? {
         Reachability::Unreachable(obstacle) => {
-            ReachView { run: None, explanation: vec![obstacle_text(&table, &obstacle)], quorums: Vec::new() }
+            ReachView { run: None, explanation: obstacle_text(&table, &obstacle), quorums: Vec::new() }
         }
         Reachability::Reachable(run) => {
             let quorums = table.quorums().into_iter().map(|(members, highest)| {
@@ -40,11 +41,18 @@ fn acceptor(index: usize) -> String {
 fn ballots(table: &VoteTable, run: &History) -> Vec<String> {
     let (ledger, notation) =
         (run.world().ledger(), Notation { setup: run.world().setup(), terms: Terms::Standard });
+    let mut votes: Map<NodeId, &Proposal> = Map::default();
     let sentences = ledger.acceptances.iter().zip(ledger.led.values()).map(|((proposal, voters), quorum)| {
+        let vote =
+            |node| votes.get(&node).map(|it| LastVote { ballot: it.ballot.round, value: it.value.clone() });
+        let reports = reports(quorum.iter().map(|node| (notation.node(node), vote(node))));
+        for voter in voters.iter() {
+            votes.insert(voter, proposal);
+        }
         let is_visible = table.votes().iter().flatten().any(|vote| vote.ballot == proposal.ballot.round);
         let args = [
             ("ballot", notation.ballot(proposal.ballot).into()),
-            ("quorum", notation.nodes(quorum.iter()).into()),
+            ("reports", reports.into()),
             ("value", proposal.value.as_str().into()),
             ("voters", notation.nodes(voters.iter()).into()),
         ];
@@ -53,7 +61,39 @@ fn ballots(table: &VoteTable, run: &History) -> Vec<String> {
     sentences.collect()
 }
 
-fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> String {
+/// Works through the promises of these acceptors for a new ballot.
+pub(crate) fn quorum_reports(table: &VoteTable, members: &[usize]) -> String {
+    reports(members.iter().map(|&index| (acceptor(index), table.votes()[index].clone())))
+}
+
+/// Says what each member of a quorum reports, and which value a proposer must then send.
+fn reports(members: impl Iterator<Item = (String, Option<LastVote>)>) -> String {
+    let members: Vec<_> = members.collect();
+    let report = |(node, vote): &(String, Option<LastVote>)| {
+        let vote = vote.as_ref().map_or_else(|| say("practice-no-vote", &[]), LastVote::to_string);
+        say("practice-report", &[("node", node.as_str().into()), ("vote", vote.into())])
+    };
+    let list = ("reports", members.iter().map(report).collect::<Vec<_>>().join(", ").into());
+    match members.iter().filter_map(|(_, vote)| vote.as_ref()).max() {
+        Some(highest) => say("reach-reports-bound", &[list, ("value", highest.value.as_str().into())]),
+        None => say("reach-reports-free", &[list]),
+    }
+}
+
+/// Works through the majority that is most favourable to an impossible vote. A member reports the table's vote if that
+/// is lower. Otherwise the table does not show its vote at the time, and it is assumed to have none.
+fn best_quorum(table: &VoteTable, vote: &LastVote) -> String {
+    let earlier = |index: usize| table.votes()[index].clone().filter(|it| it.ballot < vote.ballot);
+    let highest = |members: &[usize]| members.iter().filter_map(|&index| earlier(index)).max();
+    let rank = |members: &Vec<usize>| highest(members).filter(|it| it.value != vote.value);
+    let members =
+        table.quorums().into_iter().map(|(members, _)| members).min_by_key(rank).unwrap_or_default();
+    let reports = reports(members.iter().map(|&index| (acceptor(index), earlier(index))));
+    let args = [("ballot", vote.ballot.to_string().into()), ("reports", reports.into())];
+    say(if rank(&members).is_some() { "reach-best-quorum" } else { "reach-apparent-quorum" }, &args)
+}
+
+fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> Vec<String> {
     let vote = table.votes()[obstacle.acceptor].as_ref().expect("an obstacle is a vote");
     let cause = match &obstacle.cause {
         Impossibility::SameBallot(other) => say("reach-same-ballot", &[("node", acceptor(*other).into())]),
@@ -66,14 +106,21 @@ fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> String {
             &[("ballot", vote.ballot.to_string().into()), ("value", vote.value.as_str().into())],
         ),
     };
-    say(
+    let verdict = say(
         "reach-impossible",
         &[
             ("node", acceptor(obstacle.acceptor).into()),
             ("vote", vote.to_string().into()),
             ("cause", cause.into()),
         ],
-    )
+    );
+    let example = match obstacle.cause {
+        Impossibility::SameBallot(_) => {
+            say("reach-one-quorum", &[("ballot", vote.ballot.to_string().into())])
+        }
+        Impossibility::AlreadyChosen(_) | Impossibility::NoQuorum => best_quorum(table, vote),
+    };
+    vec![verdict, example]
 }
 
 fn error_text(error: ReachError) -> String {

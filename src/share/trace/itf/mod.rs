@@ -8,7 +8,7 @@ mod types;
 pub(crate) mod write;
 
 use super::{ballot_json, option_json, packet_json, proposal_json};
-use crate::protocol::{Count, Field, FieldValue, NodeId, Role, Sequence, Setup, Value};
+use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Sequence, Setup, Value};
 use crate::sim::{Packet, World};
 pub use read::{STATES_MAX, TraceError, parse_itf};
 use serde_json::{Map, Value as Json, json};
@@ -123,7 +123,9 @@ fn nodes_json(world: &World, role: Role) -> Json {
     let setup = &**world.setup();
     let record = |node: NodeId| {
         let field = |field: Field| (field.key.key().to_owned(), field_json(setup, &field.value));
-        Json::Object(world.fields(node).into_iter().map(field).collect())
+        // Traces of format version 1 do not say what a server has learned.
+        let is_traced = |field: &Field| (role, field.key) != (Role::Server, FieldKey::Learned);
+        Json::Object(world.fields(node).into_iter().filter(is_traced).map(field).collect())
     };
     let pair = |node: NodeId| json!([json!(setup.name(node)), record(node)]);
     json!({ "#map": setup.with_role(role).map(pair).collect::<Json>() })

@@ -1,7 +1,7 @@
 //! Imports a trace by searching for the events that connect its states.
 
 use super::{CONTENTS, tagged, to_itf, variable, variables};
-use crate::protocol::{Act, Link, NodeSet, Setup, Value};
+use crate::protocol::{Act, Link, NodeSet, Role, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
 use crate::share::file::read_setup;
 use crate::share::file::schema::{event_key, read_event, read_terms};
@@ -204,6 +204,7 @@ impl Explainer<'_> {
             events.extend(setup.nodes().map(|node| Event::Act(node, Act::Prepare { round })));
         }
         events.extend(partition(setup, state));
+        events.extend(world.down().iter().filter_map(Event::wipe));
         let action = state.get("action").and_then(Json::as_str);
         let (named, others): (Vec<_>, Vec<_>) =
             events.into_iter().partition(|event| action == Some(event_key(event)));
@@ -242,13 +243,21 @@ fn partition(setup: &Setup, state: &Json) -> Option<Event> {
     let mut groups: Vec<NodeSet> = setup.splittable().map(|node| [node].into_iter().collect()).collect();
     for link in setup.links().into_iter().filter(|link| !cuts.contains(link)) {
         let group_of = |node| groups.iter().position(|group| group.contains(node));
-        // Clients belong to no group.
         if let (Some(low), Some(high)) = (group_of(link.low), group_of(link.high))
             && low != high
         {
             let joined = groups[low].iter().chain(groups[high].iter()).collect();
             groups[low.min(high)] = joined;
             groups.remove(low.max(high));
+        }
+    }
+    // A client with a cut link belongs to the group that it can still reach, or else to its own.
+    let is_cut = |a, b| cuts.contains(&Link::new(a, b));
+    for client in setup.with_role(Role::Client).filter(|&it| setup.nodes().any(|node| is_cut(it, node))) {
+        let reaches = |node| setup.cluster().talk(client, node) && !is_cut(client, node);
+        match groups.iter_mut().find(|group| group.iter().any(reaches)) {
+            Some(group) => drop(group.insert(client)),
+            None => groups.push([client].into_iter().collect()),
         }
     }
     Some(Event::Partition(groups))

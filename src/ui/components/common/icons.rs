@@ -20,6 +20,7 @@ pub fn icon(name: &str) -> Html {
         "compare" => "M2 5h11M10 2l3 3-3 3M14 11H3M6 8l-3 3 3 3",
         "star" => "M8 2l1.8 4 4.2.4-3.2 2.9 1 4.2L8 11.3l-3.8 2.2 1-4.2L2 6.4 6.2 6z",
         "costs" => "M3 13V9M8 13V3M13 13V6",
+        "rules" => "M3 2h10v12H3zM5.5 5.5h5M5.5 8h5M5.5 10.5h3",
         "flag" => "M4 14V2.5h8L10 5.5l2 3H4",
         "menu" => "M4 10l4-4 4 4",
         "disk" => "M3 3h8l2 2v8H3zM5.5 3v3.5h4V3M5 13V9.5h6V13",

@@ -119,7 +119,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     <div class="veil" style={veil}></div>
                     { above_veil(props, edge) }
                     <div class="now" style={now}></div>
-                    { pending_menu(&dispatch, props) }
+                    { pending_menu(props) }
                 </div>
             </div>
         </div>
@@ -140,7 +140,7 @@ fn above_veil(props: &TimelineProps, edge: f32) -> Html {
 }
 
 /// Renders the menu of the selected message, at the open end of its line.
-fn pending_menu(dispatch: &Dispatch, props: &TimelineProps) -> Html {
+fn pending_menu(props: &TimelineProps) -> Html {
     let Some(target) = props.marks.selected else { return Html::default() };
     let tip = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
         Shape::Line(_, tip) if part.target == Some(target) => Some(tip),
@@ -149,7 +149,7 @@ fn pending_menu(dispatch: &Dispatch, props: &TimelineProps) -> Html {
     let Some(tip) = tip else { return Html::default() };
     let x = tip.x.max(props.metrics.x(props.first) + 170.0);
     let y = if tip.y + 56.0 < props.size.height { tip.y + 10.0 } else { tip.y - 50.0 };
-    menu(dispatch, Point { x, y }, 0.5, target, &props.offers)
+    menu(Point { x, y }, 0.5, target, &props.offers)
 }
 
 /// Returns a style that shifts an element to the right.

@@ -3,10 +3,11 @@
 pub mod author;
 pub mod narration;
 pub mod quiz;
+pub mod task;
 
 use super::common::words::{button, flag, lang_attr, leaf, localized, localized_attr};
 use super::common::{drawing, prose};
-use crate::app::{AppState, Author, Jump, LayoutChange, LessonPage, Navigation, Page, Playback};
+use crate::app::{AppState, Author, Jump, LayoutChange, LessonPage, Navigation, Page, Playback, TaskView};
 use crate::lesson::{Figure, Item, Part};
 use crate::scene;
 use crate::text::{Arg, Met, Notation, Terms, say};
@@ -14,6 +15,7 @@ use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use author::{author_bar, author_field};
+use task::Standing;
 use yew::prelude::*;
 
 #[derive(Clone, Properties)]
@@ -24,6 +26,9 @@ pub struct LessonProps {
     pub author: Option<Author>,
     /// The line of the error in the editor's source.
     pub error_line: Option<usize>,
+    /// The task at the current stop.
+    pub task: Option<TaskView>,
+    pub standing: Option<Standing>,
 }
 
 impl PartialEq for LessonProps {
@@ -31,11 +36,11 @@ impl PartialEq for LessonProps {
     fn eq(&self, other: &Self) -> bool {
         let (a, b) = (&self.page, &other.page);
         self.author == other.author
-            && self.error_line == other.error_line
+            && (self.error_line, self.task, self.standing) == (other.error_line, other.task, other.standing)
             && a.session.terms == b.session.terms
             && std::rc::Rc::ptr_eq(&a.course, &b.course)
-            && (a.stop, a.is_told, a.is_on_path(), &a.answers)
-                == (b.stop, b.is_told, b.is_on_path(), &b.answers)
+            && (a.stop, a.is_told, a.follows_script(), &a.answers)
+                == (b.stop, b.is_told, b.follows_script(), &b.answers)
     }
 }
 
@@ -47,7 +52,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     let page = &props.page;
     // New content may be out of view: below in a long part or on a phone, and above when a part begins.
     let is_start = page.stop == page.first_stop(page.at().part);
-    let answered = (page.is_told, page.answers.len());
+    let answered = (page.is_told, page.answers.len(), props.task);
     use_effect_with((page.at().part, page.visible().len(), answered, is_start), |(.., is_start)| {
         dom::reveal(if *is_start { ".lesson .eyebrow" } else { ".told > :last-child" });
         dom::reveal(".told > :last-child .explanation:last-child");
@@ -86,11 +91,12 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
                     { prose::blocks(&lesson.intro, &met) }
                 }
                 // Keys preserve the items when others are added, so that an answer keeps the focus.
-                for (index, item) in page.visible().iter().enumerate() {
-                    <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, index, item, &met) }</>
+                for (index, item) in page.readable().iter().enumerate() {
+                    <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, (index, item), props.task, &met) }</>
                 }
             </div>
-            if !page.is_on_path() {
+            { for props.standing.map(|standing| standing.render(&dispatch)) }
+            if !page.follows_script() {
                 <div class="aside-note">
                     { leaf("p", "", localized("lesson-off-path")) }
                     <button type="button" class="line" onclick={send(&dispatch, Navigation::Return)}>
@@ -114,12 +120,21 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     }
 }
 
-pub fn item_html(dispatch: &Dispatch, page: &LessonPage, index: usize, item: &Item, met: &Met) -> Html {
+pub fn item_html(
+    dispatch: &Dispatch,
+    page: &LessonPage,
+    (index, item): (usize, &Item),
+    current: Option<TaskView>,
+    met: &Met,
+) -> Html {
     match item {
         Item::Prose(block) => prose::block(block, met),
-        Item::Run(_) => Html::default(),
         Item::Figure(figure) => figure_html(page, *figure),
         Item::Ask(question) => quiz::of_lesson(dispatch, page, index, question, met),
+        _ => {
+            let view = current.filter(|view| view.item == index);
+            item.task().map(|it| task::card(dispatch, page, it, view, met)).unwrap_or_default()
+        }
     }
 }
 

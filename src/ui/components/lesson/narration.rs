@@ -2,6 +2,7 @@
 
 use super::author::author_bar;
 use super::quiz;
+use super::task::{self, Standing};
 use crate::app::{AppState, Navigation, Page, Playback, is_enabled};
 use crate::lesson::Item;
 use crate::scene;
@@ -35,6 +36,13 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         Item::Ask(question) => Some(quiz::of_lesson(dispatch, page, at, question, &met)),
         _ => None,
     });
+    let task = lesson.and_then(|_| task::current(dispatch, state, &met));
+    let standing = lesson.and_then(|_| Standing::of(state)).map(|standing| standing.render(dispatch));
+    let cards = [task, question, standing];
+    let question = cards
+        .iter()
+        .any(Option::is_some)
+        .then(|| cards.into_iter().map(Option::unwrap_or_default).collect::<Html>());
     // Sources cite the decks' slides, which a reader of any other lesson does not have.
     let has_sources = lesson.is_none_or(|page| page.course.lesson.deck.is_some());
     let lang = lesson.and_then(|page| lang_attr(page.course.language));
@@ -63,7 +71,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                         { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }
                     </header>
                     <div class="told" {lang}>{ story }</div>
-                    if !page.is_on_path() {
+                    if !page.follows_script() {
                         <p>{ localized("lesson-off-path") }</p>
                     }
                     if page.course.lesson.slug == OWN {

@@ -1,7 +1,7 @@
 //! Lesson questions and generated questions, answered by pointer, key or show of hands, and their explanations.
 
-use crate::app::{Guess, LessonPage, Quiz, Simulation, feedback, introduce_supposition};
-use crate::lesson::{Exercise, Inline, Judgement, Question};
+use crate::app::{Feedback, Guess, LessonPage, Quiz, Simulation};
+use crate::lesson::{Exercise, Question};
 use crate::picture::decimal;
 use crate::scene::invitation;
 use crate::text::{Met, say};
@@ -19,11 +19,10 @@ struct Card {
     answers: Vec<(Html, Callback<MouseEvent>)>,
     given: Option<usize>,
     right: Option<usize>,
-    feedback: String,
     /// Whether the correct answer has been revealed.
     is_told: bool,
-    /// The paragraphs of the explanation, shown once the answer is revealed.
-    why: Vec<Html>,
+    /// The paragraphs of the feedback, shown once the answer is revealed. Each has an introduction and a text.
+    why: Vec<(String, Html)>,
 }
 
 /// Renders a lesson's question. If the run decides the answer, the explanation waits until it has. Terms link to the
@@ -38,7 +37,11 @@ pub fn of_lesson(
     let is_told = page.is_revealed(item);
     let answers = question.choices.iter().enumerate();
     card(Card {
-        text: prediction(prose::inlines(&question.text, met)),
+        text: if question.is_computed() {
+            prediction(prose::inlines(&question.text, met))
+        } else {
+            prose::inlines(&question.text, met)
+        },
         answers: answers
             .map(|(choice, answer)| {
                 (prose::inlines(&answer.text, &Met::all()), send(dispatch, Quiz::Answer { item, choice }))
@@ -46,9 +49,6 @@ pub fn of_lesson(
             .collect(),
         given: page.answer(item),
         right: page.right_answer(item),
-        feedback: feedback(page.answer(item), page.right_answer(item), |choice| {
-            Inline::plain(&question.choices[choice].text)
-        }),
         is_told,
         // Hidden text must not count as the first mention of a term.
         why: if is_told { why(page, item, question, met) } else { Vec::new() },
@@ -56,14 +56,11 @@ pub fn of_lesson(
 }
 
 /// Renders the consequence of the wrong answer, with a link to a run that shows it, followed by the explanation.
-fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<Html> {
+fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<(String, Html)> {
     let setup = &page.course.lesson.setup;
-    let consequence = page.consequence(item).map(|(supposed, consequence)| {
+    let consequence = page.consequence(item).map(|(_, consequence)| {
         html! {
             <>
-                if let Some(choice) = supposed {
-                    { introduce_supposition(&question.choices[choice].text) }{ " " }
-                }
                 { prose::inlines(&consequence.text, met) }
                 if !consequence.address.is_empty() {
                     { " " }<a href={consequence.address.clone()}>{ invitation(setup, &consequence.change) }</a>
@@ -71,7 +68,16 @@ fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<Ht
             </>
         }
     });
-    consequence.into_iter().chain([prose::inlines(&question.explanation, met)]).collect()
+    paragraphs(
+        page.feedback(item, question),
+        consequence.unwrap_or_default(),
+        prose::inlines(&question.explanation, met),
+    )
+}
+
+fn paragraphs(feedback: Feedback, consequence: Html, explanation: Html) -> Vec<(String, Html)> {
+    let mistake = feedback.mistake.map(|introduction| (introduction, consequence));
+    mistake.into_iter().chain([(feedback.solution, explanation)]).collect()
 }
 
 /// Renders a prediction question. The feedback on a wrong answer explains what would have had to be different.
@@ -79,14 +85,11 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
     let asked = &guess.prediction;
     let missed = guess.given.map(|given| asked.answers[given].missed.as_str()).unwrap_or_default();
     let why = || {
-        let mut why = vec![marked(&asked.why, met)];
-        if !missed.is_empty() {
-            let watch = guess.consequence.as_ref().map(|address| {
-                html! { <>{ " " }<a href={address.clone()}>{ localized("quiz-watch") }</a></> }
-            });
-            why.insert(0, html! { <>{ marked(missed, met) }{ watch.unwrap_or_default() }</> });
-        }
-        why
+        let watch = guess.consequence.as_ref().filter(|_| !missed.is_empty()).map(|address| {
+            html! { <>{ " " }<a href={address.clone()}>{ localized("quiz-watch") }</a></> }
+        });
+        let consequence = html! { <>{ marked(missed, met) }{ watch.unwrap_or_default() }</> };
+        paragraphs(guess.feedback(), consequence, marked(&asked.why, met))
     };
     let answer = |(choice, answer): (usize, &crate::scene::PredictedAnswer)| {
         (Html::from(answer.words.clone()), send(dispatch, Simulation::Choose(choice + 1)))
@@ -99,7 +102,6 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
                 answers: asked.answers.iter().enumerate().map(answer).collect(),
                 given: guess.given,
                 right: Some(asked.right),
-                feedback: feedback(guess.given, Some(asked.right), |at| asked.answers[at].words.clone()),
                 is_told: guess.is_told,
                 why: if guess.is_told { why() } else { Vec::new() },
             }) }
@@ -128,13 +130,8 @@ fn card(card: Card) -> Html {
                     { mark(index).map(mark_icon).unwrap_or_default() }
                 </button>
             }
-            for (index, paragraph) in card.why.into_iter().enumerate().filter(|_| is_told) {
-                <p class="explanation">
-                    if index == 0 {
-                        <b>{ &card.feedback }</b>{ " " }
-                    }
-                    { paragraph }
-                </p>
+            for (introduction, text) in card.why.into_iter().filter(|_| is_told) {
+                <p class="explanation"><b>{ introduction }</b>{ " " }{ text }</p>
             }
         </div>
     }
@@ -198,8 +195,7 @@ pub fn of_exercise(exercise: &Exercise, given: Option<usize>, answer: &Callback<
         text: exercise.question.clone().into(),
         answers: answers.map(|(index, it)| (it.text.clone().into(), answer.reform(move |_| index))).collect(),
         given,
-        right: exercise.answers.iter().position(|it| it.judgement == Judgement::Correct),
-        feedback: String::new(),
+        right: Some(exercise.correct()),
         is_told: given.is_some(),
         why: Vec::new(),
     })

@@ -1,11 +1,13 @@
 //! The model checker's panel: goals, bounds and results.
 
+use super::challenge::challenge_panel;
 use crate::app::{
     AppState, CheckAction, FindingView, Request, Section, goals, loopless, preset_words, unsplit,
 };
-use crate::check::{Bounds, Experiment, Preset};
+use crate::check::{Bounds, Experiment, Goal, Preset};
 use crate::protocol::Setup;
 use crate::text::say;
+use crate::tools::SearchState;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized, nothing};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -24,9 +26,12 @@ pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html
             <p class="actions">{ button("line", localized("check-title"), act(dispatch, CheckAction::Open)) }</p>
         };
     }
+    if let Some(challenge) = state.challenges().into_iter().find(|challenge| challenge.is_taken_up) {
+        return challenge_panel(dispatch, state, &challenge);
+    }
     html! {
         <section class="check" aria-labelledby="check-title">
-            { task(dispatch, state) }
+            { experiment(state) }
             <h2 id="check-title" tabindex="-1">{ localized("check-title") }</h2>
             { search(dispatch, state, setup) }
             <p class="actions">{ button("line small", localized("check-close"), act(dispatch, CheckAction::Close)) }</p>
@@ -38,7 +43,7 @@ pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html
 fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     let checker = &state.checker;
     let begin = |is_from_now| act(dispatch, CheckAction::Begin { is_from_now });
-    let has_task = state.experiment().is_some() || state.challenges().iter().any(|it| it.is_taken_up);
+    let has_task = state.experiment().is_some();
     let has_opening = state.experiment().is_some_and(Experiment::has_opening);
     let from_start = if has_opening { "check-from-opening" } else { "check-from-start" };
     html! {
@@ -106,28 +111,15 @@ fn status(dispatch: &Dispatch, state: &AppState) -> Html {
     }
 }
 
-/// Renders the challenge or experiment that the sandbox was opened for.
-fn task(dispatch: &Dispatch, state: &AppState) -> Html {
-    let back = |section: Section| html! { <a class="button line small" href={section.address()}>{ section.title() }</a> };
+/// Renders the experiment that the sandbox was opened for.
+fn experiment(state: &AppState) -> Html {
     html! {
-        if let Some(challenge) = state.challenges().into_iter().find(|challenge| challenge.is_taken_up) {
-            <div class="task">
-                <p class="challenge-title">{ leaf("b", "", challenge.title) }{ leaf("span", "quiet", challenge.par) }</p>
-                <p>{ challenge.lead }{ " " }{ challenge.allowed }</p>
-                <p class="quiet">{ challenge.status }</p>
-                if let Some(hint) = challenge.hint { <p class="hint" role="status">{ hint }</p> }
-                <p class="actions">
-                    { button("line small", localized("challenge-hint"), act(dispatch, CheckAction::Hint)) }
-                    { button("line small", localized("challenge-restart"), act(dispatch, CheckAction::TakeUp(challenge.key))) }
-                    { back(Section::Challenges) }
-                </p>
-            </div>
-        } else if let Some(experiment) = state.experiment() {
+        if let Some(experiment) = state.experiment() {
             <div class="task">
                 <p><b>{ localized(&experiment.name_key()) }</b></p>
                 <p>{ localized(&experiment.why_key()) }</p>
                 <p class="quiet">{ localized(&experiment.source_key()) }</p>
-                <p class="actions">{ back(Section::Experiments) }</p>
+                <p class="actions"><a class="button line small" href={Section::Experiments.address()}>{ Section::Experiments.title() }</a></p>
             </div>
         }
     }
@@ -208,8 +200,13 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
         let dispatch = dispatch.clone();
         Callback::from(move |_| actions.iter().for_each(|action| dispatch.dispatch(action.clone())))
     });
+    let is_wanted = matches!(
+        state.checker.finding.as_ref().map(|it| &it.state),
+        Some(SearchState::Found(Goal::Chosen(_)))
+    );
     let tone = match finding.is_found {
         None => "searching",
+        Some(true) if is_wanted => "reached",
         Some(true) => "found",
         Some(false) if is_stopped || is_empty => "stopped",
         Some(false) => "none",

@@ -1,11 +1,12 @@
 //! Lists local steps, messages in flight and timers, with their actions.
 
-use crate::app::{Simulation, ViewChange};
+use crate::app::ViewChange;
 use crate::scene::{self, Knowledge, Marks, MessageRow, Target, View};
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, unknown};
+use crate::ui::components::common::moves::Move;
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, unknown};
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
@@ -34,7 +35,7 @@ pub fn in_flight_region(
                 for (index, offer) in list.steps.iter().enumerate() {
                     <li class="row" data-unknown={is_others(&offer.event)} key={format!("s{index}")}>
                         { digit(index) }
-                        { button("line small", &offer.label, send(dispatch, Simulation::Do(offer.event.clone()))) }
+                        <Move class="line small" event={offer.event.clone()}>{ &offer.label }</Move>
                     </li>
                 }
                 for (index, row) in list.messages.iter().enumerate() {
@@ -48,8 +49,8 @@ pub fn in_flight_region(
                         { digit(steps + list.count + index) }
                         { icon("fire") }{ leaf("span", "row-label", &timer.label) }
                         <span class="go">
-                            <button type="button" class="line small" aria-label={format!("{}: {}", timer.action(view), timer.label)}
-                                onclick={send(dispatch, Simulation::Do(timer.event.clone()))}>{ timer.action(view) }</button>
+                            <Move class="line small" label={format!("{}: {}", timer.action(view), timer.label)}
+                                event={timer.event.clone()}>{ timer.action(view) }</Move>
                         </span>
                     </li>
                 }
@@ -96,9 +97,10 @@ fn message_item(
             if !row.offers.is_empty() {
               <span class="go">
                 for offer in &row.offers {
-                    <button type="button" class="icon" title={offer.label.clone()}
-                        aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", row.spoken.as_str().into())])}
-                        onclick={send(dispatch, Simulation::Do(offer.event.clone()))}>{ icon(offer.verb.name()) }</button>
+                    <Move class="icon" title={offer.label.clone()} event={offer.event.clone()}
+                        label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", row.spoken.as_str().into())])}>
+                        { icon(offer.verb.name()) }
+                    </Move>
                 }
               </span>
             }

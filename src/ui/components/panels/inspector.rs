@@ -8,6 +8,7 @@ use crate::scene::{self, Knowledge, MessagePanel, Target, View};
 use crate::sim::Event;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, unknown};
 use crate::ui::pages::glossary::marked;
 use crate::ui::store::{Dispatch, OpenRunProps, send, target_attribute, use_dispatch, use_language};
@@ -79,7 +80,7 @@ fn node_view(
             </dl>
             { leaf("p", "quiet", &panel.storage) }
             <p class="actions">
-                { crate::ui::components::common::offers::buttons(dispatch, &offers, "line small") }
+                { crate::ui::components::common::offers::buttons(&offers, "line small") }
                 <button type="button" class="line small" aria-pressed={flag(is_inspected)} title={localized_attr("know-hint")}
                     onclick={send(dispatch, ViewChange::ShowKnowledge((!is_inspected).then_some(node)))}>{ localized("know") }</button>
             </p>
@@ -127,6 +128,7 @@ pub fn Propose(props: &ProposeProps) -> Html {
     let dispatch = use_dispatch();
     let field = use_node_ref();
     let node = props.node;
+    let is_forbidden = use_restrictions().forbid(&Event::Request(node, Value::new("")));
     let onsubmit = {
         let field = field.clone();
         Callback::from(move |event: SubmitEvent| {
@@ -142,7 +144,7 @@ pub fn Propose(props: &ProposeProps) -> Html {
             <label>{ localized(props.label) }
                 <input ref={field} type="text" maxlength={Value::LENGTH_MAX.to_string()} required={true} autocomplete="off" />
             </label>
-            <button type="submit" class="line small">{ localized("propose-button") }</button>
+            <button type="submit" class="line small" disabled={is_forbidden}>{ localized("propose-button") }</button>
         </form>
     }
 }
@@ -152,6 +154,7 @@ pub fn Propose(props: &ProposeProps) -> Html {
 fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
     use_language();
     let (dispatch, field) = (use_dispatch(), use_node_ref());
+    let is_forbidden = use_restrictions().forbid(&Event::Act(node, Act::Prepare { round: 1 }));
     let input = field.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -162,7 +165,7 @@ fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
     html! {
         <form class="propose" {onsubmit}>
             <label>{ localized(label) }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
-            <button type="submit" class="line small">{ localized("prepare-round-button") }</button>
+            <button type="submit" class="line small" disabled={is_forbidden}>{ localized("prepare-round-button") }</button>
         </form>
     }
 }

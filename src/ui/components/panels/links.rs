@@ -1,12 +1,12 @@
 //! The inspector's controls for cutting links and partitioning the network.
 
-use crate::app::Simulation;
-use crate::protocol::{NodeId, NodeSet};
+use crate::protocol::{Map, NodeId, NodeSet, Role};
 use crate::scene::{View, event_words};
 use crate::sim::Event;
 use crate::text::say;
-use crate::ui::components::common::words::{button, leaf, localized};
-use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use crate::ui::components::common::moves::Move;
+use crate::ui::components::common::words::{leaf, localized};
+use crate::ui::store::use_language;
 use yew::prelude::*;
 
 /// The links and nodes of a cluster.
@@ -14,9 +14,29 @@ use yew::prelude::*;
 pub struct LinkList {
     /// For each link: a label, the event that cuts or heals it, and whether it is cut.
     pub links: Vec<(String, Event, bool)>,
-    /// The nodes that can be partitioned, with their names.
-    pub nodes: Vec<(NodeId, String)>,
+    /// The nodes that can be partitioned.
+    pub nodes: Vec<Member>,
 }
+
+#[derive(Clone, PartialEq)]
+pub struct Member {
+    id: NodeId,
+    name: String,
+    /// Whether the node may stay outside all groups, as a client may.
+    is_optional: bool,
+}
+
+const GROUPS: u8 = 3;
+
+impl Member {
+    /// The selected group, if any.
+    fn group(&self, choices: &Choices) -> Option<u8> {
+        choices.get(&self.id).copied().unwrap_or((!self.is_optional).then_some(0))
+    }
+}
+
+/// The groups that the user has selected.
+type Choices = Map<NodeId, Option<u8>>;
 
 /// Collects the links and nodes of a view.
 pub fn link_list(view: &View<'_>) -> LinkList {
@@ -26,9 +46,11 @@ pub fn link_list(view: &View<'_>) -> LinkList {
         (event_words(view.world, view.terms, &event), event, is_cut)
     };
     let notation = view.notation();
+    let member =
+        |id| Member { id, name: notation.node(id), is_optional: view.setup().role(id) == Role::Client };
     LinkList {
         links: view.setup().links().into_iter().map(link).collect(),
-        nodes: view.setup().splittable().map(|node| (node, notation.node(node))).collect(),
+        nodes: view.setup().nodes().map(member).collect(),
     }
 }
 
@@ -42,8 +64,7 @@ pub struct LinksProps {
 #[component]
 pub fn Links(props: &LinksProps) -> Html {
     use_language();
-    let dispatch = use_dispatch();
-    let groups = use_state(|| vec![0_u8; props.list.nodes.len()]);
+    let groups = use_state(Choices::default);
     let cut = props.list.links.iter().filter(|(_, _, is_cut)| *is_cut).count();
     let summary = if cut == 0 {
         say("links-title", &[])
@@ -56,52 +77,41 @@ pub fn Links(props: &LinksProps) -> Html {
             { leaf("p", "quiet", localized("links-hint")) }
             <table class="groups">
                 { leaf("caption", "visually-hidden", localized("links-groups")) }
-                for (index, (_, name)) in props.list.nodes.iter().enumerate() {
+                for node in &props.list.nodes {
                     <tr>
-                        <th scope="row">{ name }</th>
-                        for group in 0..3_u8 {
-                            <td><label><input type="radio" name={format!("group-{index}")} checked={group_of(&groups, index) == group}
-                                onchange={choose(&groups, index, group)} />{ group + 1 }</label></td>
+                        <th scope="row">{ &node.name }</th>
+                        for group in (0..GROUPS).map(Some).chain(node.is_optional.then_some(None)) {
+                            <td><label><input type="radio" name={format!("group-{}", node.id.0)} checked={node.group(&groups) == group}
+                                onchange={choose(&groups, node.id, group)} />
+                                { group.map_or_else(|| localized("links-every-group"), |group| (group + 1).into()) }</label></td>
                         }
                     </tr>
                 }
             </table>
             <p class="actions">
-                { button("line small", localized("links-split"), split(&dispatch, &props.list.nodes, &groups)) }
-                <button type="button" class="line small" disabled={cut == 0} onclick={send(&dispatch, Simulation::Do(Event::Heal))}>
-                    { localized("event-heal") }
-                </button>
+                <Move class="line small" event={partition(&props.list.nodes, &groups)}>{ localized("links-split") }</Move>
+                <Move class="line small" disabled={cut == 0} event={Event::Heal}>{ localized("event-heal") }</Move>
             </p>
             <ul class="link-list">
                 for (label, event, _) in &props.list.links {
-                    <li>{ button("small plain", label, send(&dispatch, Simulation::Do(event.clone()))) }</li>
+                    <li><Move class="small plain" event={event.clone()}>{ label }</Move></li>
                 }
             </ul>
         </details>
     }
 }
 
-fn group_of(groups: &[u8], index: usize) -> u8 {
-    groups.get(index).copied().unwrap_or(0)
-}
-
-fn choose(groups: &UseStateHandle<Vec<u8>>, index: usize, group: u8) -> Callback<Event_> {
-    let groups = groups.clone();
+fn choose(choices: &UseStateHandle<Choices>, node: NodeId, group: Option<u8>) -> Callback<web_sys::Event> {
+    let choices = choices.clone();
     Callback::from(move |_| {
-        let mut next = (*groups).clone();
-        next.resize(next.len().max(index + 1), 0);
-        next[index] = group;
-        groups.set(next);
+        let mut next = (*choices).clone();
+        next.insert(node, group);
+        choices.set(next);
     })
 }
 
-type Event_ = web_sys::Event;
-
-fn split(dispatch: &Dispatch, nodes: &[(NodeId, String)], groups: &[u8]) -> Callback<MouseEvent> {
-    let sets = (0..3_u8).map(|group| {
-        let members = nodes.iter().enumerate().filter(move |(index, _)| group_of(groups, *index) == group);
-        members.map(|(_, (node, _))| *node).collect::<NodeSet>()
-    });
-    let event = Event::Partition(sets.filter(|set| !set.is_empty()).collect());
-    send(dispatch, Simulation::Do(event))
+fn partition(nodes: &[Member], choices: &Choices) -> Event {
+    let members =
+        |group| nodes.iter().filter(|it| it.group(choices) == Some(group)).map(|it| it.id).collect();
+    Event::Partition((0..GROUPS).map(members).filter(|group: &NodeSet| !group.is_empty()).collect())
 }

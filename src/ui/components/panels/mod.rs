@@ -1,5 +1,6 @@
 //! The panels that explain and check the current state.
 
+mod challenge;
 pub mod check;
 pub mod in_flight;
 pub mod inspector;

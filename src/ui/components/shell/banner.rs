@@ -83,6 +83,8 @@ pub fn Banner(props: &BannerProps) -> Html {
                     <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}
                         onclick={send(dispatch, Request::Presentation(PresentationAction::Present))}>{ icon("present") }</button>
                 }
+                <button type="button" class="icon" aria-label={localized_attr("command-rules")} title={format!("{} (Shift R)", say("command-rules", &[]))}
+                    onclick={send(dispatch, LayoutChange::ToggleRules)}>{ icon("rules") }</button>
                 { language_choice(dispatch) }
                 <button type="button" class="icon" aria-label={label.clone()} title={label}
                     onclick={send(dispatch, PreferenceChange::NextTheme)}>

@@ -5,5 +5,6 @@ pub mod banner;
 pub mod help;
 pub mod offline;
 pub mod problem;
+pub mod rules;
 pub mod share;
 pub mod tour;

@@ -7,6 +7,7 @@ use crate::scene::{Dots, Effect, Line, Marks, NodeLayout, Offer, Severity, Targe
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{flag, localized};
 use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
 use yew::prelude::*;
@@ -24,12 +25,15 @@ pub struct CardProps {
     pub is_inspected: bool,
     /// If the stage shows another node's knowledge, the last message that node received from this one.
     pub last_message: Option<String>,
+    /// Whether the student plays this node.
+    pub is_own: bool,
 }
 
 #[component]
 pub fn NodeCard(props: &CardProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
+    let restrictions = use_restrictions();
     let CardProps { placed, marks, in_intersection, is_inspected, .. } = props;
     let last_message = props.last_message.as_ref();
     let (card, rect, target) = (&placed.card, placed.rect, Target::Node(placed.card.node));
@@ -47,7 +51,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
             <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
                 data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
                 data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
-                data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
+                data-own={props.is_own.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
                 <span class="visually-hidden">{ last_message.map_or_else(|| card.spoken.clone(), |last_message| [&card.name, ": ", last_message].concat()) }</span>
                 <span class="card-head" aria-hidden="true">
                     <span class="card-name">{ &card.name }</span>
@@ -71,6 +75,9 @@ pub fn NodeCard(props: &CardProps) -> Html {
                 </span>
                 { for placed.lines().map(|(line, wins)| line_html(line, wins)) }
             </button>
+            if props.is_own {
+                <span class="own-tag" style={format!("left:{x}px;top:{y}px")}>{ localized("practice-you") }</span>
+            }
             if effect == Some(Effect::Timeout) {
                 <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>
             }
@@ -82,7 +89,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
             // The first action's button is below the card, and the second one's above it.
             for (action, (edge, y)) in props.actions.iter().filter(|_| is_observable).zip([("bottom", rect.bottom()), ("top", rect.y)]) {
                 <span class="card-actions" data-edge={edge} style={format!("left:{x}px;top:{}px;width:{width}px;--share:{}", px(y), px(props.share))}>
-                    <span>{ action_buttons(&dispatch, &card.name, action) }</span>
+                    <span>{ action_buttons(&dispatch, &card.name, action, restrictions.forbid(&action.event)) }</span>
                 </span>
             }
         </li>
@@ -90,18 +97,18 @@ pub fn NodeCard(props: &CardProps) -> Html {
 }
 
 /// Renders an action's button. A client's request has a second one, which also runs the command to its end.
-fn action_buttons(dispatch: &Dispatch, name: &str, action: &Offer) -> Html {
+fn action_buttons(dispatch: &Dispatch, name: &str, action: &Offer, is_forbidden: bool) -> Html {
     let event = &action.event;
     let finish = say("offer-finish", &[("action", action.label.as_str().into())]);
     html! {
         <>
             <button type="button" class="card-action" aria-label={format!("{name}: {}", action.label)}
-                data-verb={action.verb.name()} data-primary={flag(matches!(event, Event::Act(_, Act::SendAccept)))}
+                disabled={is_forbidden} title={is_forbidden.then(|| say("move-disabled", &[]))} data-verb={action.verb.name()} data-primary={flag(matches!(event, Event::Act(_, Act::SendAccept)))}
                 onclick={send(dispatch, Simulation::Do(event.clone()))}>
                 if action.verb == Verb::Fire { { icon("fire") } }
                 { &action.label }
             </button>
-            if matches!(event, Event::Act(_, Act::Ask)) {
+            if matches!(event, Event::Act(_, Act::Ask)) && !is_forbidden {
                 <button type="button" class="card-action" data-verb="finish" aria-label={format!("{name}: {finish}")} title={finish}
                     onclick={send(dispatch, Simulation::Finish(Some(event.clone())))}>{ icon("decide") }</button>
             }

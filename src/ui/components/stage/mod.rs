@@ -15,6 +15,7 @@ pub mod wires;
 
 use super::common::words::{last_message_from, localized_attr};
 use crate::picture::number as px;
+use crate::protocol::NodeId;
 use crate::scene::{
     self, Knowledge, Marks, NodeLayout, Safety, StageLayout, Target, Token, TokenState, View,
 };
@@ -31,12 +32,14 @@ pub struct Scene<'a> {
     pub knowledge: Option<&'a Knowledge>,
     /// Whether cards have buttons.
     pub has_actions: bool,
+    /// The node that the student plays.
+    pub own: Option<NodeId>,
 }
 
 impl<'a> Scene<'a> {
     /// Returns a scene that cannot be acted on.
     pub fn passive(view: &'a View<'a>, stage: &'a StageLayout, safety: &'a Safety) -> Self {
-        Scene { view, stage, safety, marks: Marks::default(), knowledge: None, has_actions: false }
+        Scene { view, stage, safety, marks: Marks::default(), knowledge: None, has_actions: false, own: None }
     }
 }
 
@@ -63,7 +66,7 @@ fn card(placed: &NodeLayout, props: &Scene<'_>) -> Html {
     html! {
         <NodeCard key={node.0} placed={placed.clone()} marks={props.marks.of(Target::Node(node))}
             actions={if props.has_actions { scene::card_offers(props.view, node) } else { Vec::new() }}
-            share={placed.rect.centre().x / props.stage.size.width}
+            is_own={props.own == Some(node)} share={placed.rect.centre().x / props.stage.size.width}
             in_intersection={props.safety.meeting.as_ref().is_some_and(|meeting| meeting.nodes.contains(&node))}
             is_inspected={props.knowledge.is_some_and(|known| known.knower == node)} last_message={last_message_from(props.knowledge, node)} />
     }

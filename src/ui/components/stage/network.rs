@@ -64,9 +64,10 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// A presented lesson is a slide show until the lecturer leaves its script.
+/// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.
 fn has_actions(state: &AppState) -> bool {
-    !(state.hall.is_seen() && matches!(&state.page, Page::Lesson(page) if page.is_on_path()))
+    let is_slide = matches!(&state.page, Page::Lesson(page) if page.is_on_path()) && state.task().is_none();
+    !(state.hall.is_seen() && is_slide)
 }
 
 #[derive(PartialEq, Properties)]
@@ -103,7 +104,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
     let has_menu = travel.is_none() && !state.time.has_menu && !state.layout().is_menu_closed;
     let menu = marks.selected.filter(|_| has_menu).and_then(|target| {
         let at = stage.menu_place(target)?;
-        Some(menu(&dispatch, at, at.x / stage.size.width, target, &scene::offers(view, target)))
+        Some(menu(at, at.x / stage.size.width, target, &scene::offers(view, target)))
     });
     let enlarged =
         stage.nodes.iter().find(|it| state.hall.is_seen() && marks.selects(Target::Node(it.card.node)));
@@ -112,7 +113,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
             { chips(safety, knowledge.as_ref()) }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
-                { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions }) }
+                { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions, own: None }) }
                 if stage.hidden > 0 {
                     <p class="hidden-messages" data-ring={flag(stage.columns.len() < 2)}>{ say("stage-hidden", &[("count", u32::try_from(stage.hidden).unwrap_or(u32::MAX).into())]) }</p>
                 }

@@ -2,6 +2,7 @@
 
 use super::{Scene, contents};
 use crate::picture::decimal;
+use crate::protocol::NodeId;
 use crate::scene::{self, GridWindow, Medium, PhaseKind, Size, StageLayout, StepGroup, Transition, View};
 use crate::sim::History;
 use crate::text::Terms;
@@ -31,6 +32,9 @@ pub struct ReplayProps {
     /// Whether to hide the chosen value.
     #[prop_or_default]
     pub is_secret: bool,
+    /// The node that the student plays. The steps up to `from` are then only the setting, and are not highlighted.
+    #[prop_or_default]
+    pub own: Option<NodeId>,
     /// Receives the position whose state is shown.
     #[prop_or_default]
     pub on_shown: Callback<usize>,
@@ -69,12 +73,15 @@ pub fn Replay(props: &ReplayProps) -> Html {
     let history = if travelling.is_some() { &before } else { &after };
     let on_shown = props.on_shown.clone();
     use_effect_with(history.position(), move |position| on_shown.emit(*position));
-    let group = last_wave(history, props.from);
+    let is_setting = props.own.is_some() && history.position() == props.from;
+    let group =
+        if is_setting { StepGroup::since(history, props.from) } else { last_wave(history, props.from) };
     let view_of = |history| View {
         is_secret: props.is_secret,
         ..View::at(history, History::cursor(history), Terms::Standard)
     };
-    let view = &view_of(history);
+    let view =
+        &if is_setting { View { step: None, before: None, ..view_of(history) } } else { view_of(history) };
     let mut stage = StageLayout::new(view, &group, *size, Medium::Picture);
     if let Some(phase) = travelling {
         let next =
@@ -83,7 +90,7 @@ pub fn Replay(props: &ReplayProps) -> Html {
     }
     let (stage, safety, phase) =
         (&stage, &scene::safety(view), phases.current.as_ref().map(|phase| phase.kind));
-    let scene = Scene::passive(view, stage, safety);
+    let scene = Scene { own: props.own, ..Scene::passive(view, stage, safety) };
     let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {

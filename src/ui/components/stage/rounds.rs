@@ -2,9 +2,10 @@
 
 use crate::app::{Fate, LayoutChange, Simulation};
 use crate::scene::{self, Round};
-use crate::sim::MsgId;
+use crate::sim::{Event, MsgId};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{button, flag, localized, localized_attr, nothing};
 use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};
 use yew::prelude::*;
@@ -28,7 +29,7 @@ pub fn RoundBar(StateProps { state }: &StateProps) -> Html {
                     { localized("round-automatic") }
                 </label>
             }
-            if !rounds.is_empty() {
+            if !rounds.is_empty() && state.task().is_none() {
                 <button type="button" class="line" onclick={send(dispatch, Simulation::Finish(None))}>{ icon("decide") }{ localized("command-finish") }</button>
             }
         </p>
@@ -66,8 +67,13 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
         let picked = picked.clone();
         Callback::from(move |_: MouseEvent| picked.set(next.clone()))
     };
-    let all = |class, label, fate| {
-        button(class, localized(label), send(&dispatch, Simulation::Messages(fate, messages.clone())))
+    let may_drop = !use_restrictions().forbid(&Event::Drop(MsgId::default()));
+    let all = |class: &'static str, label, fate| {
+        let is_forbidden = fate == Fate::Drop && !may_drop;
+        html! {
+            <button type="button" {class} disabled={is_forbidden} title={is_forbidden.then(|| localized_attr("move-disabled"))}
+                onclick={send(&dispatch, Simulation::Messages(fate, messages.clone()))}>{ localized(label) }</button>
+        }
     };
     let choices = picked.as_ref().map(|ticked| {
         let toggled = |own: &[MsgId]| -> Vec<MsgId> { messages.iter().copied().filter(|id| ticked.contains(id) != own.contains(id)).collect() };
@@ -84,7 +90,7 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
                     <label><input type="checkbox" checked={ticked.contains(&own[0])} onclick={pick(Some(toggled(own)))} />{ name }</label>
                 }
                 <button type="button" class="solid" disabled={ticked.is_empty()} {onclick}>{ localized("offer-deliver") }</button>
-                if !ticked.is_empty() && ticked.len() < messages.len() { { button("line", localized("round-drop-others"), drop_others) } }
+                if may_drop && !ticked.is_empty() && ticked.len() < messages.len() { { button("line", localized("round-drop-others"), drop_others) } }
             </>
         }
     });

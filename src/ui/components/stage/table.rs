@@ -2,9 +2,10 @@
 //! prefer text. Every element has an explicit ARIA role, because some browsers drop table semantics in the phone
 //! layout.
 
-use crate::app::{Simulation, ViewChange};
+use crate::app::ViewChange;
 use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
 use crate::text::say;
+use crate::ui::components::common::moves::Move;
 use crate::ui::components::common::words::{
     flag, last_message_from, leaf, localized, localized_attr, unknown,
 };
@@ -30,7 +31,7 @@ pub fn table_region(
                 if !changed_rules.is_empty() {
                     <p class="changed-rules">{ changed_rules }</p>
                 }
-                { messages(dispatch, table, known) }
+                { messages(table, known) }
                 for group in &table.groups {
                     { nodes(dispatch, group, marks, known) }
                 }
@@ -47,7 +48,7 @@ pub fn table_switch(dispatch: &Dispatch, is_table: bool) -> Html {
     }
 }
 
-fn messages(dispatch: &Dispatch, table: &Table, known: Option<&Knowledge>) -> Html {
+fn messages(table: &Table, known: Option<&Knowledge>) -> Html {
     if table.messages.is_empty() {
         return leaf("p", "quiet", localized("in-flight-none"));
     }
@@ -63,7 +64,7 @@ fn messages(dispatch: &Dispatch, table: &Table, known: Option<&Knowledge>) -> Ht
             </thead>
             <tbody role="rowgroup">
                 for message in &table.messages {
-                    { message_line(dispatch, message, known) }
+                    { message_line(message, known) }
                 }
             </tbody>
             if table.hidden > 0 {
@@ -73,7 +74,7 @@ fn messages(dispatch: &Dispatch, table: &Table, known: Option<&Knowledge>) -> Ht
     }
 }
 
-fn message_line(dispatch: &Dispatch, line: &MessageLine, known: Option<&Knowledge>) -> Html {
+fn message_line(line: &MessageLine, known: Option<&Knowledge>) -> Html {
     html! {
         <tr role="row" data-unknown={unknown(known, |_| true)}
             data-target={target_attribute(Target::Message(line.id))} key={line.id.0}>
@@ -88,7 +89,7 @@ fn message_line(dispatch: &Dispatch, line: &MessageLine, known: Option<&Knowledg
             </th>
             <td role="cell" data-label={localized_attr("message-from")}>{ &line.from }</td>
             <td role="cell" data-label={localized_attr("message-to")}>{ &line.to }</td>
-            { actions_cell(dispatch, &line.offers, &line.spoken) }
+            { actions_cell(&line.offers, &line.spoken) }
         </tr>
     }
 }
@@ -139,19 +140,18 @@ fn node_line(
             for (field, (value, is_changed)) in fields.iter().zip(&line.cells) {
                 <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span aria-hidden={last_message.is_some().then_some("true")}>{ value }</span></td>
             }
-            { actions_cell(dispatch, &line.offers, &line.name) }
+            { actions_cell(&line.offers, &line.name) }
         </tr>
     }
 }
 
 /// Renders a button for each offer. The accessible names include `subject`.
-fn actions_cell(dispatch: &Dispatch, offers: &[Offer], subject: &str) -> Html {
+fn actions_cell(offers: &[Offer], subject: &str) -> Html {
     html! {
         <td role="cell" class="acts">
             for offer in offers {
-                <button type="button" class="line small" data-verb={offer.verb.name()}
-                    aria-label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", subject.into())])}
-                    onclick={send(dispatch, Simulation::Do(offer.event.clone()))}>{ &offer.label }</button>
+                <Move class="line small" verb={offer.verb} event={offer.event.clone()}
+                    label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", subject.into())])}>{ &offer.label }</Move>
             }
         </td>
     }

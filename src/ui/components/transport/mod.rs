@@ -20,7 +20,7 @@ use yew::prelude::*;
 fn timeline(state: &AppState, session: &Session) -> Timeline {
     let timeline = scene::timeline(&session.history, session.terms);
     match &state.page {
-        Page::Lesson(page) if page.is_on_path() => {
+        Page::Lesson(page) if page.follows_script() => {
             timeline.rescaled(page.stop, page.course.last_stop(), |events| page.stop_after(events))
         }
         _ => timeline,

@@ -228,3 +228,5 @@ figure-office-ballots = Ballots bis zur ersten Entscheidung
 figure-office-spoken = Wie viele Ballots es braucht, bis etwas entschieden ist, bei 1000 Zufallszahlen. Höchstens { $bound } Ballots: { $once }-mal, wenn Leader sofort wieder antreten, { $ping }-mal, wenn sie pingen und warten.
 rule-lower-p2b = { $from } ist noch beim niedrigeren Ballot { $ballot } und hat nicht akzeptiert; der Commander von { $node } für Slot { $slot } wartet weiter
 source-lower-p2b = Nur ein p2b mit dem eigenen Ballot zählt, und nur ein höherer verdrängt den Commander
+rule-read-locally = { $node } beantwortet { $command } aus dem eigenen Zustand, ohne das Log zu benutzen: { $result }
+source-read-locally = Ein absichtlicher Fehler. Chandra, Griesemer und Redstone, Paxos Made Live §5.2: Eine lokale Kopie kann veraltet sein

@@ -230,3 +230,5 @@ figure-office-ballots = ballots until the first decision
 figure-office-spoken = Ballots needed for the first decision, over 1000 seeds. At most { $bound } ballots were needed in { $once } runs when leaders retry at once, and in { $ping } runs when they ping and wait.
 rule-lower-p2b = { $from } is still at the lower ballot { $ballot } and has not accepted; { $node }’s commander for slot { $slot } keeps waiting
 source-lower-p2b = Only a p2b with the commander’s own ballot counts, and only a higher one preempts it
+rule-read-locally = { $node } answers { $command } from its own state, without using the log: { $result }
+source-read-locally = A deliberate bug. Chandra, Griesemer and Redstone, Paxos Made Live §5.2: a read from a local copy may be stale

@@ -53,7 +53,7 @@ async fn step_is_announced_once_in_every_mode() -> Result<()> {
             let feedback = announcements_after(page, "1").await?;
             ensure!(feedback.len() == 1 && feedback[0].starts_with("mid receives prepare (8,A)"), "{mode}: {feedback:?}");
             ensure!(
-                feedback[0].contains("Right.") || feedback[0].contains("Not quite. The answer is "),
+                feedback[0].contains("Right.") || feedback[0].contains("Not quite. You answered "),
                 "{mode}: {feedback:?}"
             );
         }
@@ -90,10 +90,7 @@ async fn answer_keeps_focus_and_is_marked_right_or_wrong() -> Result<()> {
             page.list("[...document.querySelectorAll('.quiz .sign')].map(sign => sign.textContent)").await?;
         assert_eq!(names, ["wrong", "right"]);
         ensure!(
-            group
-                .text()
-                .await?
-                .contains("Not quite. The answer is “It ignores the message: it promised (9,B)”."),
+            group.text().await?.contains("The answer is “It ignores the message: it promised (9,B)”."),
             "{}",
             group.text().await?
         );

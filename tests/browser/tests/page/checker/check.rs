@@ -83,7 +83,7 @@ async fn invalid_bound_is_rejected_with_a_message() -> Result<()> {
 
 /// Follows the hint: clicks the step with the same label, or else delivers the message that the hint selected.
 const DO_HINT: &str = "(() => {
-    const [, event] = document.querySelector('.hint').textContent.match(/^Next: (.*)\\. After that/);
+    const [, event] = document.querySelector('.task-hint').textContent.match(/^Next: (.*)\\. After that/);
     const step = [...document.querySelectorAll('.rows button')].find(button => button.textContent === event);
     (step ?? document.querySelector('.row.message[data-selected=true] .go button')).click();
 })()";
@@ -96,16 +96,16 @@ async fn hints_solve_a_challenge_and_the_score_is_saved() -> Result<()> {
         press(page, TILE).await?;
         page.wait_until("location.hash.startsWith('#/sandbox?')").await?;
         page.client.refresh().await?;
-        wait_for_text(page, ".task", "Two truths").await?;
+        wait_for_text(page, ".challenge", "Two truths").await?;
         page.settle().await?;
         let left = ["5 steps are left", "4 steps are left", "3 steps are left", "2 steps are left"];
         for left in left.into_iter().chain(["one step is left", "the goal is reached"]) {
             page.click("button", "Hint").await?;
-            page.wait_until(&format!("document.querySelector('.hint')?.textContent.includes('{left}')"))
+            page.wait_until(&format!("document.querySelector('.task-hint')?.textContent.includes('{left}')"))
                 .await?;
             page.evaluate(DO_HINT).await?;
         }
-        wait_for_text(page, ".task", "Reached in 6 steps.").await?;
+        wait_for_text(page, ".challenge .success", "Solved in 6 steps.").await?;
         page.open(&page.server.url("/#/challenges")).await?;
         wait_for_text(page, TILE, "your best: 6 steps").await
     })
@@ -118,10 +118,9 @@ async fn impossible_challenge_is_solved_by_a_proof() -> Result<()> {
     visit("#/challenges", async |page| {
         wait_for_text(page, TILE, "proved impossible").await?;
         press(page, TILE).await?;
-        wait_for_text(page, ".task", "Two orders").await?;
-        page.click("button", "Check from the start").await?;
-        wait_for_text(page, ".task .hint", "the goal is unreachable").await?;
-        wait_for_text(page, ".task", "you have seen the proof").await
+        wait_for_text(page, ".challenge", "Two orders").await?;
+        page.click("button", "Search every schedule").await?;
+        wait_for_text(page, ".challenge .success", "the goal is unreachable").await
     })
     .await
 }

@@ -20,22 +20,67 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
 }
 
 #[tokio::test]
-async fn course_runs_to_the_end_on_a_phone() -> Result<()> {
+async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()> {
     first_visit("#/", async |page| {
         page.resize(PHONE).await?;
         press(page, ".hero .starts .solid").await?;
         page.wait_for(".narration").await?;
-        for _ in 0..400 {
+        for _ in 0..900 {
             ensure!(page.holds("document.documentElement.scrollWidth <= innerWidth").await?);
             if page.holds("!document.querySelector('.narration')").await? {
                 break;
             }
             page.press("ArrowRight").await?;
         }
-        wait_for_text(page, "main table", "AppendEntries").await?;
-        press(page, "main a[href='#/learn']").await?;
-        wait_for_text(page, ".path", "10 of 10 finished").await?;
-        page.check_light_and_dark("the course").await
+        wait_for_text(page, "main h1", "Final test").await?;
+        page.goto_route("#/learn").await?;
+        wait_for_text(page, ".path", "0 of 22 finished").await?;
+        page.check_light_and_dark("the course").await?;
+        page.click("button", "Retry the").await?;
+        wait_for_text(page, ".narration", "Review:").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn task_is_solved_on_the_stage_and_its_score_survives_a_reload() -> Result<()> {
+    first_visit("#/lesson/course-phases/10", async |page| {
+        page.resize(LAPTOP).await?;
+        page.click("button", "Hint").await?;
+        page.wait_until(
+            "document.querySelector('.task-hint')?.checkVisibility({ visibilityProperty: true })",
+        )
+        .await?;
+        page.check_light_and_dark("a task").await?;
+        page.click("button", "Deliver all").await?;
+        wait_for_text(page, ".task-card", "Not this way.").await?;
+        page.click("button", "Try again").await?;
+        page.click("button", "P₂: Prepare 2").await?;
+        wait_for_text(page, "[aria-label='Rounds in flight']", "prepare 2").await?;
+        page.click("button", "Deliver all").await?;
+        wait_for_text(page, ".task-card", "Solved.").await?;
+        page.goto_route("#/learn").await?;
+        page.wait_until("localStorage.getItem('paxoscope.scores.1')?.includes('passed')").await?;
+        page.client.refresh().await?;
+        wait_for_text(page, ".path", "Score: 1 of").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
+    first_visit("#/learn/test/1", async |page| {
+        page.wait_for(".exam fieldset").await?;
+        let right = paxoscope::app::exam(1)[0].correct + 1;
+        press(page, &format!(".exam li:first-child label:nth-of-type({right})")).await?;
+        page.click("button", "Hand in").await?;
+        wait_for_text(page, ".exam-result", "You got 1 of 12 right.").await?;
+        page.check_light_and_dark("a marked test").await?;
+        press(page, ".exam-result li a").await?;
+        page.wait_for(".narration").await?;
+        page.click("button", "The rules of Paxos").await?;
+        wait_for_text(page, ".rule-card", "raise your promised ballot").await?;
+        page.check_light_and_dark("the rules").await
     })
     .await
 }
@@ -69,7 +114,7 @@ async fn unsafe_answer_plays_its_counterexample() -> Result<()> {
 async fn back_button_returns_to_the_challenge_list() -> Result<()> {
     first_visit("#/challenges", async |page| {
         press(page, ".tile").await?;
-        page.wait_for(".task").await?;
+        page.wait_for(".challenge").await?;
         page.client.back().await?;
         wait_for_text(page, "main h1", "Challenges").await?;
         page.check_light_and_dark("the challenges").await

@@ -130,7 +130,7 @@ async fn wrong_answer_is_explained_and_the_lesson_continues() -> Result<()> {
         page.press_on(paxoscope_browser::Pointer::Mouse, &first).await?;
         page.shows(
             "Lesson",
-            "Not quite. The answer is “It ignores the message: it promised (9,B)”. top and mid would choose foo, and then mid and bot would choose bar",
+            "Not quite. You answered “It accepts: ballot 8 was prepared first”. top and mid would choose foo, and then mid and bot would choose bar",
         )
         .await?;
         page.shows("Lesson", "An acceptor never accepts a ballot lower than the one it has promised.").await?;

@@ -52,7 +52,7 @@ async fn tour_completes_with_a_mouse() -> Result<()> {
         page.wait_for(".hint").await?;
         assert_eq!(follow(page, Pointer::Mouse).await?, 6);
         page.shows("Safety", "nothing chosen yet").await?;
-        page.hides("Lesson", "You have left the lesson’s path").await?;
+        page.hides("Lesson", "The lesson makes a different move here").await?;
         check_tour_ended(page).await
     })
     .await

@@ -95,9 +95,9 @@ async fn lesson_resumes_after_a_detour() -> Result<()> {
         page.click_on_stage("prepare (8,A), A to mid").await?;
         page.choose("Drop").await?;
         page.wait_for_status("prepare (8,A) from A to mid is lost.").await?;
-        page.shows("Lesson", "You have left the lesson’s path.").await?;
+        page.shows("Lesson", "The lesson makes a different move here.").await?;
         page.key("r").await?;
-        page.hides("Lesson", "You have left the lesson’s path.").await?;
+        page.hides("Lesson", "The lesson makes a different move here.").await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
         page.wait_for_status("top receives prepare (8,A) from A.").await?;
         ensure!(page.evaluate(FORKS).await? == 1, "the branch should still be marked");

@@ -331,9 +331,9 @@ async fn earlier_runs_are_also_restored_after_closing_the_tab() -> Result<()> {
         // Navigate away immediately, before the idle autosave.
         page.goto_route("#/lesson/duel/2").await?;
         page.key("2").await?;
-        page.shows("Lesson", "You have left the lesson’s path.").await?;
+        page.shows("Lesson", "The lesson makes a different move here.").await?;
         page.open(&page.server.url("/#/lesson/duel/2")).await?;
-        page.shows("Lesson", "You have left the lesson’s path.").await?;
+        page.shows("Lesson", "The lesson makes a different move here.").await?;
         page.open(&page.server.url("/#/sandbox")).await?;
         page.wait_for_status("A₂ receives prepare (1,A) from A.").await
     })

@@ -266,7 +266,7 @@ async fn show_of_hands_survives_a_reload_and_a_key_answers() -> Result<()> {
             page.list("[...document.querySelectorAll('.hands output')].map(o => o.textContent)").await?;
         ensure!(hands == ["1", "2", "0"], "{hands:?}");
         page.key("2").await?;
-        page.wait_until("document.querySelector('.explanation')?.textContent.startsWith('Not quite. The answer is “None”. That acceptor would break its promise')").await
+        page.wait_until("document.querySelector('.explanation')?.textContent.match(/^Not quite. You answered .* That acceptor would break its promise/)").await
     })
     .await
 }

@@ -1,0 +1,110 @@
+//! The lessons of the course, with durations and progress.
+
+use crate::app::catalogue::home::reading;
+use crate::app::{Progress, Reading, Score, Scores};
+use crate::lesson::Entry;
+use crate::share::Route;
+
+/// A part of the course.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CoursePart {
+    /// From the consensus problem to a replicated log.
+    Basics,
+    /// What real systems add.
+    InPractice,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Listing {
+    pub slug: &'static str,
+    part: CoursePart,
+    /// The estimated duration.
+    minutes: u32,
+    /// The earlier lesson on this subject. A student who finished it has finished this one.
+    replaces: Option<&'static str>,
+}
+
+const fn basics(slug: &'static str, minutes: u32) -> Listing {
+    Listing { slug, part: CoursePart::Basics, minutes, replaces: None }
+}
+
+const fn in_practice(slug: &'static str, minutes: u32) -> Listing {
+    Listing { part: CoursePart::InPractice, ..basics(slug, minutes) }
+}
+
+impl Listing {
+    const fn replacing(self, slug: &'static str) -> Self {
+        Listing { replaces: Some(slug), ..self }
+    }
+}
+
+/// The lessons. `static/lessons.txt` lists them in the same order.
+pub(crate) const PATH: &[Listing] = &[
+    basics("course-problem", 6),
+    basics("course-one-server", 5).replacing("course-attempts"),
+    basics("course-split-vote", 5).replacing("course-attempts"),
+    basics("course-second-vote", 5).replacing("course-attempts"),
+    basics("course-quorums", 7),
+    basics("course-phases", 8),
+    basics("course-adoption", 8),
+    basics("course-late-accepts", 7),
+    basics("course-learning", 7),
+    basics("course-crashes", 7),
+    basics("course-reused-ballot", 6),
+    basics("course-ballots", 6),
+    basics("course-hidden-ballot", 8),
+    basics("course-duel", 7).replacing("course-livelock"),
+    basics("course-multi-paxos", 8),
+    basics("course-new-leader", 8).replacing("course-leader-change"),
+    basics("course-logs", 8),
+    in_practice("course-commit", 7),
+    in_practice("course-reconfiguration", 7),
+    in_practice("course-stale-read", 6),
+    in_practice("course-log-read", 5),
+    in_practice("course-lost-disk", 7),
+];
+
+pub(super) fn is_in_course(slug: &str) -> bool {
+    PATH.iter().any(|listing| listing.slug == slug)
+}
+
+/// A lesson of the Learn Paxos course.
+#[non_exhaustive]
+pub struct PathLesson {
+    /// The lesson's index entry.
+    pub entry: Entry,
+    /// The part of the course that it belongs to.
+    pub part: CoursePart,
+    /// The estimated duration.
+    pub minutes: u32,
+    /// The student's progress.
+    pub reading: Reading,
+    /// The route to the last stop reached, or to the start if the lesson is finished.
+    pub route: Route,
+}
+
+impl PathLesson {
+    /// The student's score in this lesson.
+    pub fn score(&self, scores: &Scores) -> Score {
+        scores.in_lesson(self.entry.slug, self.entry.graded_count())
+    }
+
+    /// Whether the student has yet to see some of the lesson's questions and tasks.
+    pub fn is_ahead(&self, scores: &Scores) -> bool {
+        let score = self.score(scores);
+        self.reading != Reading::Done && (score.missed == 0 || score.passed + score.missed < score.total)
+    }
+}
+
+/// Returns the lessons of the course, in order.
+pub fn learning_path(progress: &Progress) -> Vec<PathLesson> {
+    let lesson = |&Listing { slug, part, minutes, replaces }: &Listing| {
+        let mut reached = progress.lessons.get(slug).copied().unwrap_or_default();
+        reached.is_done |= replaces.and_then(|old| progress.lessons.get(old)).is_some_and(|old| old.is_done);
+        let route =
+            Route::Lesson { slug: slug.to_owned(), stop: if reached.is_done { 0 } else { reached.stop } };
+        Some(PathLesson { entry: Entry::find(slug)?, part, minutes, reading: reading(reached), route })
+    };
+    PATH.iter().filter_map(lesson).collect()
+}

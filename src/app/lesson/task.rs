@@ -1,0 +1,222 @@
+//! The task that the user is working on: its state, hints, and the credit for solving it.
+
+use crate::app::{AppState, Course, LessonPage, Page};
+use crate::lesson::Task;
+use crate::lesson::task::{Ending, solution};
+use crate::sim::{MomentId, Restrictions};
+
+/// The place of a question or task in its lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Graded {
+    pub part: usize,
+    pub item: usize,
+    /// The stop at which it appears.
+    pub start: usize,
+    /// For a task, the stop at which its solution ends. For a question, `start`.
+    pub end: usize,
+}
+
+impl Course {
+    /// Returns the questions and tasks of a part, in order.
+    pub(crate) fn graded_in(&self, part: usize) -> impl Iterator<Item = Graded> {
+        let items = &self.lesson.parts[part].items;
+        items.iter().enumerate().filter(|(_, it)| it.is_graded()).filter_map(move |(item, content)| {
+            let start = self.run.stop_showing(part, item)?;
+            let length = if content.task().is_some() { solution(items, item)?.1 } else { 0 };
+            Some(Graded { part, item, start, end: start + length })
+        })
+    }
+
+    /// Returns all questions and tasks, in order.
+    pub(crate) fn graded(&self) -> impl Iterator<Item = Graded> {
+        (0..self.lesson.parts.len()).flat_map(|part| self.graded_in(part))
+    }
+
+    pub(crate) fn task(&self, place: Graded) -> Option<&Task> {
+        self.lesson.parts.get(place.part)?.items.get(place.item)?.task()
+    }
+}
+
+impl LessonPage {
+    /// The task that the current stop belongs to, up to the end of its solution.
+    pub(crate) fn task(&self) -> Option<Graded> {
+        let tasks = self.course.graded_in(self.at().part).filter(|it| it.start < it.end);
+        tasks.filter(|task| (task.start..=task.end).contains(&self.stop)).last()
+    }
+
+    /// Judges the moves from the start of a task to the cursor. Returns `None` while the task is open.
+    pub(crate) fn ending(&self, place: Graded) -> Option<Ending> {
+        let (task, history) = (self.course.task(place)?, &self.session.history);
+        let moments =
+            history.line().get(self.course.run.stops[place.start].events + 1..=history.position())?;
+        moments
+            .iter()
+            .map(|&id| history.moment(id))
+            .find_map(|moment| task.ending(self.course.lesson.terms, moment.step.as_deref()?, &moment.world))
+    }
+}
+
+/// The user's attempt at a task.
+#[derive(Clone, Debug)]
+pub(crate) struct Attempt {
+    slug: String,
+    place: Graded,
+    /// The number of hints shown.
+    hints: usize,
+    credit: Credit,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Credit {
+    /// Every move so far was the user's.
+    Open,
+    /// The page has made a move.
+    Helped,
+    Earned,
+}
+
+/// The state of a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum TaskStatus {
+    /// No move has been made.
+    New,
+    /// The user has made moves, and can still reach the goal.
+    Begun,
+    /// The lesson's solution is being shown.
+    Showing,
+    /// The user has reached the goal.
+    Solved,
+    /// The lesson's solution has reached the goal.
+    Shown,
+    /// The run has reached the dead end with this index.
+    DeadEnd(usize),
+    /// The run contains a forbidden move.
+    Forbidden,
+}
+
+/// The view model of the current task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TaskView {
+    /// The task's index among the part's items.
+    pub item: usize,
+    /// The state of the attempt.
+    pub status: TaskStatus,
+    /// The number of hints to show.
+    pub hints: usize,
+}
+
+impl TaskStatus {
+    /// Whether the goal has been reached.
+    pub fn is_reached(self) -> bool {
+        matches!(self, TaskStatus::Solved | TaskStatus::Shown)
+    }
+}
+
+/// A request about the current task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum TaskAction {
+    /// Shows the next hint.
+    Hint,
+    /// Returns to the task's start.
+    Retry,
+    /// Plays the lesson's solution.
+    Show,
+}
+
+/// The source of the moves that a request makes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::app) enum Mover {
+    User,
+    Page,
+    /// The request only revisits moves, as undo does.
+    Nobody,
+}
+
+impl AppState {
+    /// Returns the task at the current stop, if there is one.
+    pub fn task(&self) -> Option<TaskView> {
+        let page = self.page.shown_lesson()?;
+        let place = page.task().filter(|_| page.follows_script())?;
+        let attempt = self.attempt_at(page).filter(|attempt| attempt.place == place);
+        let credit = attempt.map_or(Credit::Open, |attempt| attempt.credit);
+        let status = match page.ending(place) {
+            Some(Ending::Solved) if credit == Credit::Earned => TaskStatus::Solved,
+            Some(Ending::Solved) => TaskStatus::Shown,
+            Some(Ending::DeadEnd(index)) => TaskStatus::DeadEnd(index),
+            Some(Ending::ForbiddenMove) => TaskStatus::Forbidden,
+            None if page.session.history.cursor() == page.course.moment(place.start) => TaskStatus::New,
+            None if credit == Credit::Helped && page.is_on_path() => TaskStatus::Showing,
+            None => TaskStatus::Begun,
+        };
+        Some(TaskView { item: place.item, status, hints: attempt.map_or(0, |attempt| attempt.hints) })
+    }
+
+    fn attempt_at(&self, page: &LessonPage) -> Option<&Attempt> {
+        let attempt = self.extension().attempt.as_ref()?;
+        // The editor may have changed the lesson.
+        let is_current =
+            attempt.slug == page.course.lesson.slug && page.course.graded().any(|it| it == attempt.place);
+        is_current.then_some(attempt)
+    }
+
+    /// The moves that the open task forbids.
+    pub(in crate::app) fn task_restrictions(&self) -> Option<Restrictions> {
+        let page = self.page.shown_lesson()?;
+        let place =
+            page.task().filter(|&it| page.stop < it.end && page.ending(it) != Some(Ending::Solved))?;
+        let [from, to] = [place.start, place.end].map(|stop| page.course.run.stops[stop].events);
+        Some(page.course.task(place)?.all_restrictions(&page.course.run.events[from..to]))
+    }
+
+    pub(in crate::app) fn act_on_task(&mut self, action: TaskAction) {
+        let Page::Lesson(page) = &mut self.page else { return };
+        let Some(place) = page.task() else { return };
+        if action == TaskAction::Hint {
+            let count = page.course.task(place).map_or(0, |task| task.hints.len());
+            if let Some(attempt) = &mut self.extension_mut().attempt {
+                attempt.hints = count.min(attempt.hints + 1);
+            }
+            return;
+        }
+        let from = page.session.history.cursor();
+        let is_shown = action == TaskAction::Show;
+        page.go(place.start + usize::from(is_shown));
+        page.session.history.came_from(from);
+        page.session.selection = None;
+        page.session.is_playing = is_shown && page.stop < place.end;
+    }
+
+    /// Updates the attempt after a request that found the cursor at `origin`, and credits a solution.
+    pub(in crate::app) fn update_attempt(&mut self, mover: Mover, origin: Option<MomentId>) {
+        let Some(page) = self.page.shown_lesson() else { return };
+        let (slug, cursor) = (page.course.lesson.slug.clone(), page.session.history.cursor());
+        let mut attempt = self.attempt_at(page).cloned();
+        // One gesture may pass the end of the solution, so judge the previous task before looking for the current one.
+        let mut solved = None;
+        if let Some(attempt) =
+            attempt.as_mut().filter(|it| it.credit == Credit::Open && origin != Some(cursor))
+        {
+            if mover == Mover::Page {
+                attempt.credit = Credit::Helped;
+            } else if mover == Mover::User && page.ending(attempt.place) == Some(Ending::Solved) {
+                (attempt.credit, solved) = (Credit::Earned, Some(attempt.place));
+            }
+        }
+        let attempt = page.task().map(|place| {
+            let new = Attempt { slug, place, hints: 0, credit: Credit::Helped };
+            let attempt = attempt.filter(|attempt| attempt.place == place).unwrap_or(new);
+            if cursor == page.course.moment(place.start) {
+                Attempt { credit: Credit::Open, ..attempt }
+            } else {
+                attempt
+            }
+        });
+        self.extension_mut().attempt = attempt;
+        if let Some(place) = solved {
+            self.record_solved_task(place);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! Expectations about one slot, one ballot, or the continuations of a run.
+
+use super::{Evidence, Expectation, Wish, continuation};
+use crate::check::choosable;
+use crate::lesson::LessonError;
+use crate::lesson::script::names::normalized;
+use crate::lesson::script::pattern::{self, Number};
+use crate::lesson::source::Span;
+use crate::protocol::{Ballot, FieldKey, FieldValue, NodeSet, Set, Setup, Value};
+use crate::sim::World;
+use crate::text::{Notation, say};
+
+/// An expectation that format version 1 did not have.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Claim {
+    /// Exactly these commands have been chosen for the slot.
+    ChosenIn(u32, Set<String>),
+    /// The ballot is closed (`true`): so many acceptors have promised a higher one that it cannot get a quorum of votes.
+    Closed(Number, bool),
+    /// Some continuation of the run (`true`), or none (`false`), makes all these expectations hold at once.
+    Possible(Vec<Expectation>, bool),
+}
+
+/// Parses the text after `expect`. Returns `None` if it does not start like a claim.
+pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Option<Result<Claim, LessonError>> {
+    let (first, rest) = text.word();
+    Some(match first.text.trim_end_matches(':').to_lowercase().as_str() {
+        "chosen" => chosen_in(notation, rest.strip_prefix("in ").unwrap_or(rest).strip_prefix("slot")?),
+        "ballot" => closed(notation, rest),
+        "possible" => possible(notation, rest, true),
+        "impossible" => possible(notation, rest, false),
+        _ => return None,
+    })
+}
+
+fn chosen_in(notation: &Notation<'_>, text: Span<'_>) -> Result<Claim, LessonError> {
+    let (slot, values) = text
+        .split_once("=")
+        .filter(|(_, values)| !values.text.is_empty())
+        .ok_or_else(|| text.quoting_error("lesson-bad-slot"))?;
+    let first = notation.setup.first_slot().ok_or_else(|| text.error("lesson-no-slots", &[]))?;
+    let number = if slot.text == "0" { 0 } else { slot.number()? };
+    if number < first {
+        return Err(slot.error("lesson-slot-range", &[("first", first.into())]));
+    }
+    let listed = if values.is("none") { Vec::new() } else { values.split(',') };
+    Ok(Claim::ChosenIn(number, listed.iter().map(|it| normalized(it.text.trim_matches('"'))).collect()))
+}
+
+fn closed(notation: &Notation<'_>, text: Span<'_>) -> Result<Claim, LessonError> {
+    if !matches!(notation.setup, Setup::Synod(_)) {
+        return Err(text.error("lesson-ballot-protocol", &[]));
+    }
+    match pattern::leading_ballot(notation, text)? {
+        (Some(ballot), state) if state.is("closed") || state.is("open") => {
+            Ok(Claim::Closed(ballot, state.is("closed")))
+        }
+        _ => Err(text.quoting_error("lesson-bad-ballot-state")),
+    }
+}
+
+fn possible(notation: &Notation<'_>, text: Span<'_>, is_possible: bool) -> Result<Claim, LessonError> {
+    // Checking the text first keeps the recursion shallow.
+    if text.text.to_lowercase().contains("possible:")
+        || text.word().0.text.to_lowercase().ends_with("possible")
+    {
+        return Err(text.error("lesson-nested-possible", &[]));
+    }
+    let facts = text.split(';').into_iter().map(|fact| super::parse(notation, fact));
+    Ok(Claim::Possible(facts.collect::<Result<_, _>>()?, is_possible))
+}
+
+impl Claim {
+    /// Describes the actual state if it contradicts the claim.
+    pub(super) fn contradiction(&self, evidence: &Evidence<'_>) -> Option<String> {
+        let world = evidence.world;
+        match self {
+            Claim::ChosenIn(slot, expected) => {
+                let proposals = world.ledger().slots.page(*slot).into_iter().flat_map(|page| &page.chosen);
+                let values: Set<&str> = proposals.map(|proposal| proposal.value.as_str()).collect();
+                let is_match = values.iter().map(|value| normalized(value)).collect::<Set<_>>() == *expected;
+                let list = values.iter().copied().collect::<Vec<_>>().join(", ");
+                let list = if list.is_empty() { "none" } else { &list };
+                (!is_match).then(|| format!("chosen slot {slot} = {list}"))
+            }
+            Claim::Closed(ballot, is_closed) => {
+                let voters = possible_voters(world, *ballot);
+                (world.setup().chooses(voters) == *is_closed)
+                    .then(|| say("lesson-ballot-voters", &[("count", voters.len().into())]))
+            }
+            Claim::Possible(facts, is_possible) => match exactly_possible(world, facts) {
+                Some(found) => (found != *is_possible)
+                    .then(|| say(if found { "lesson-is-possible" } else { "lesson-is-impossible" }, &[])),
+                None => match (continuation::exists(evidence, facts), is_possible) {
+                    (true, true) => None,
+                    (true, false) => Some(say("lesson-is-possible", &[])),
+                    (false, true) => {
+                        Some(say("lesson-no-continuation", &[("runs", continuation::WALKS.into())]))
+                    }
+                    (false, false) => Some(say("lesson-impossible-undecided", &[])),
+                },
+            },
+        }
+    }
+}
+
+/// Returns the acceptors that have voted in a ballot, or have promised nothing higher.
+fn possible_voters(world: &World, number: Number) -> NodeSet {
+    let is_higher = |other: Ballot| match number.proposer {
+        Some(proposer) => {
+            world.setup().numbering().compare(other, Ballot { round: number.round, proposer }).is_gt()
+        }
+        None => other.round > number.round,
+    };
+    let cast = world.ledger().acceptances.iter().filter(|(proposal, _)| number.matches(proposal.ballot));
+    let voters = world.setup().quorums().map(|quorums| quorums.voters).unwrap_or_default();
+    let unbound = voters.iter().filter(|&node| !world.node(node).promised().is_some_and(is_higher));
+    cast.flat_map(|(_, nodes)| nodes.iter()).chain(unbound).collect()
+}
+
+/// Decides whether one value can still be chosen, where the protocol allows an exact answer. A value that nobody wants or
+/// has proposed cannot.
+fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
+    let ([Expectation { wish: Wish::Chosen(values), .. }], Setup::Synod(config)) = (facts, &**world.setup())
+    else {
+        return None;
+    };
+    let choosable = choosable(world)?;
+    // With these settings two values can be chosen, so "exactly this one" is another question.
+    if !config.validate().is_ok_and(|warnings| warnings.is_empty()) {
+        return None;
+    }
+    let fields = config.proposer_ids().flat_map(|node| world.fields(node));
+    let wanted = fields.filter_map(|field| match (field.key, field.value) {
+        (FieldKey::Wants, FieldValue::Value(value)) => value,
+        _ => None,
+    });
+    let known: Vec<Value> = wanted.chain(world.ledger().proposed.iter().cloned()).collect();
+    Some(match values.iter().collect::<Vec<_>>()[..] {
+        [] => world.ledger().chosen.is_empty(),
+        [name] => known.iter().any(|value| normalized(value.as_str()) == *name && choosable.allows(value)),
+        _ => return None,
+    })
+}

@@ -1,0 +1,107 @@
+//! Tasks: goals that the reader reaches by acting on the stage.
+//!
+//! A task is judged on the states that a run passes through, so every valid route counts. The `run` block after it is one
+//! solution. It belongs to the lesson's script, so a task changes neither the events nor the step numbers.
+
+use super::script::expect::Evidence;
+use super::{Expectation, Inline, Item, Place};
+use crate::sim::{Event, MoveKind, Restrictions, Step, World};
+use crate::text::{Notation, Terms};
+
+/// A goal for the reader to reach by hand.
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[non_exhaustive]
+pub struct Task {
+    /// The position in the source.
+    #[serde(skip)]
+    pub place: Place,
+    /// The instruction.
+    pub text: Vec<Inline>,
+    /// The facts that must hold at once.
+    #[serde(skip)]
+    pub goal: Vec<Expectation>,
+    /// The moves that the author forbids.
+    #[serde(skip)]
+    pub restrictions: Restrictions,
+    /// The hints, in the order in which they are offered. There is at least one.
+    pub hints: Vec<Vec<Inline>>,
+    /// The states that end an attempt.
+    pub dead_ends: Vec<DeadEnd>,
+    /// The explanation that is shown once the goal is reached.
+    pub explanation: Vec<Inline>,
+}
+
+/// A state from which a task's goal can no longer be reached, or only by missing its point.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[non_exhaustive]
+pub struct DeadEnd {
+    /// The explanation for the reader.
+    pub text: Vec<Inline>,
+    /// The facts that describe the state.
+    #[serde(skip)]
+    pub facts: Vec<Expectation>,
+}
+
+/// The way in which an attempt at a task ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Ending {
+    Solved,
+    /// The index of a [`DeadEnd`].
+    DeadEnd(usize),
+    ForbiddenMove,
+}
+
+impl Task {
+    /// Returns the author's restrictions and two more. A task leaves disks and requested values alone, unless its solution
+    /// changes them.
+    pub(crate) fn all_restrictions(&self, solution: &[Event]) -> Restrictions {
+        let unused = [MoveKind::Wipe, MoveKind::Wants]
+            .into_iter()
+            .filter(|it| !solution.iter().any(|event| it.covers(event)));
+        Restrictions(self.restrictions.0.iter().copied().chain(unused.map(Into::into)).collect())
+    }
+
+    /// Returns the ending that a step brings about, if any. `world` is the state after it.
+    pub(crate) fn ending(&self, terms: Terms, step: &Step, world: &World) -> Option<Ending> {
+        let notation = Notation { setup: world.setup(), terms };
+        let evidence = Evidence { world, steps: std::slice::from_ref(step), notation };
+        let hold = |facts: &[Expectation]| facts.iter().all(|fact| fact.holds(&evidence));
+        if self.restrictions.forbid(&step.event) {
+            return Some(Ending::ForbiddenMove);
+        }
+        let dead_end = self.dead_ends.iter().position(|it| hold(&it.facts));
+        dead_end.map(Ending::DeadEnd).or_else(|| hold(&self.goal).then_some(Ending::Solved))
+    }
+}
+
+impl Item {
+    /// The item as a task, if it is one. Tasks exist only with the feature `full`.
+    pub fn task(&self) -> Option<&Task> {
+        match self {
+            #[cfg(feature = "full")]
+            Item::Task(task) => Some(task),
+            _ => None,
+        }
+    }
+
+    /// Whether the item is a question or a task.
+    pub fn is_graded(&self) -> bool {
+        matches!(self, Item::Ask(_)) || self.task().is_some()
+    }
+}
+
+impl From<Task> for Item {
+    /// Without the feature `full`, a task is only its instruction.
+    fn from(task: Task) -> Self {
+        #[cfg(feature = "full")]
+        return Item::Task(task);
+        #[cfg(not(feature = "full"))]
+        Item::Prose(super::Block::Paragraph(task.text))
+    }
+}
+
+/// Returns the index of the script that solves the task at this index, and its number of stops.
+pub(crate) fn solution(items: &[Item], task: usize) -> Option<(usize, usize)> {
+    let following = items.iter().enumerate().skip(task + 1).take_while(|(_, item)| !item.is_graded());
+    following.map(|(index, item)| (index, item.stop_count())).find(|(_, stops)| *stops > 0)
+}

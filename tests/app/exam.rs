@@ -1,0 +1,89 @@
+//! The course's final test.
+
+use crate::common::student::at;
+use paxoscope::app::{CourseAction, ExamProblem, Progress, exam, learning_path};
+use paxoscope::text::speak;
+use std::collections::BTreeSet;
+
+fn numbers(text: &str) -> Vec<u32> {
+    text.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
+}
+
+fn answer(problem: &ExamProblem) -> &str {
+    &problem.answers[problem.correct]
+}
+
+/// Derives the answers from the questions' text, without the simulator.
+#[test]
+fn answers_follow_from_the_questions() {
+    let lessons: Vec<_> =
+        learning_path(&Progress::default()).iter().map(|lesson| lesson.entry.slug).collect();
+    for seed in 0..40 {
+        let test = exam(seed);
+        let given = |index: usize| numbers(&test[index].question);
+        assert_eq!(numbers(answer(&test[0])), [(given(0)[0] - 1) / 2]);
+        let [voted, promised, asked] = given(4)[..] else { panic!("{}", test[4].question) };
+        assert_eq!(numbers(answer(&test[4])), if asked > promised { vec![voted] } else { Vec::new() });
+        let (seen, own) = (given(5), numbers(answer(&test[5])));
+        assert!(own > seen && vec![own[0] - 1, own[1]] < seen, "{seen:?} {own:?}");
+        let prefix: Vec<u32> =
+            (1..).zip(given(8)).take_while(|(slot, known)| slot == known).map(|it| it.0).collect();
+        assert_eq!(numbers(answer(&test[8])), prefix);
+        let (reported, proposed) = (given(9), answer(&test[9]));
+        let entry = |slot: u32| {
+            let command =
+                if reported.contains(&slot) { ["A", "B", "C", "D"][slot as usize - 1] } else { "no-op" };
+            format!("{slot}: {command}")
+        };
+        assert_eq!(proposed, (1..=*reported.iter().max().unwrap()).map(entry).collect::<Vec<_>>().join(", "));
+        assert_eq!(numbers(answer(&test[10])), [given(10)[0] + given(10)[2]]);
+        for problem in &test {
+            let distinct: BTreeSet<_> = problem.answers.iter().collect();
+            assert!(distinct.len() == problem.answers.len() && distinct.len() >= 2, "{problem:?}");
+            assert!(lessons.contains(&problem.lesson) && !problem.solution.is_empty(), "{problem:?}");
+            assert!(!(problem.question.clone() + &problem.solution.concat()).contains('['), "{problem:?}");
+        }
+    }
+}
+
+#[test]
+fn guessing_by_position_or_length_fails() {
+    type Shortcut = fn(&[String]) -> Option<&String>;
+    let problems: Vec<ExamProblem> = (0..40).flat_map(exam).collect();
+    let shortcuts: [Shortcut; 4] = [
+        <[String]>::first,
+        <[String]>::last,
+        |answers| answers.iter().min_by_key(|it| it.len()),
+        |answers| answers.iter().max_by_key(|it| it.len()),
+    ];
+    for (index, shortcut) in shortcuts.into_iter().enumerate() {
+        let right =
+            problems.iter().filter(|it| shortcut(&it.answers).is_some_and(|pick| pick == answer(it))).count();
+        assert!(right * 100 < problems.len() * 42, "shortcut {index}: {right} of {}", problems.len());
+    }
+}
+
+#[test]
+fn seed_gives_the_same_test_in_every_language() {
+    let keys = |seed| {
+        exam(seed).iter().map(|it| (it.correct, it.answers.len(), it.table.clone())).collect::<Vec<_>>()
+    };
+    let english: Vec<_> = (0..10).map(keys).collect();
+    assert_ne!(english[0], english[1]);
+    speak("de");
+    assert_eq!((0..10).map(keys).collect::<Vec<_>>(), english);
+}
+
+#[test]
+fn handing_in_marks_the_test_and_freezes_its_answers() {
+    let mut state = at("#/learn/test/1");
+    for (problem, content) in exam(1).iter().enumerate().skip(1) {
+        let answer = (content.correct + usize::from(problem == 1)) % content.answers.len();
+        state.handle(CourseAction::Select { seed: 1, problem, answer });
+    }
+    state.handle(CourseAction::HandIn(1));
+    state.handle(CourseAction::Select { seed: 1, problem: 0, answer: exam(1)[0].correct });
+    state.handle(CourseAction::HandIn(1));
+    assert_eq!(state.scores().best_test().map(|score| (score.passed, score.total)), Some((10, 12)));
+    assert_eq!(state.scores().next_test(), 2);
+}

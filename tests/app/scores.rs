@@ -1,0 +1,178 @@
+//! Feedback on answers, scores, and the review of missed questions.
+
+use crate::common::student::{at, page};
+use paxoscope::app::{
+    AppState, CourseAction, Navigation, Playback, PresentationAction, Progress, Quiz, Reading, Request,
+    Scores, Section, Simulation, TaskStatus, learning_path,
+};
+use paxoscope::check::{Property, judge};
+use paxoscope::lesson::{Item, PracticeRole};
+
+#[derive(Clone, Copy, PartialEq)]
+enum Student {
+    /// Answers correctly, and solves each task with the lesson's own moves.
+    Diligent,
+    /// Answers wrongly, and skips each task.
+    Careless,
+}
+
+/// Answers the open question, makes a move in the open task, or else steps.
+fn act(state: &mut AppState, student: Student) {
+    let page = page(state);
+    let is_task_open =
+        state.task().is_some_and(|it| matches!(it.status, TaskStatus::New | TaskStatus::Begun));
+    let request: Request = match page.open_question() {
+        Some((item, question)) => {
+            let right = page.right_answer(item).expect("a correct answer");
+            let choice = (right + usize::from(student == Student::Careless)) % question.choices.len();
+            Quiz::Answer { item, choice }.into()
+        }
+        None if is_task_open && student == Student::Diligent => {
+            Simulation::Do(page.course.run.events[page.session.history.position()].clone()).into()
+        }
+        None => Playback::Step.into(),
+    };
+    state.handle(request);
+}
+
+fn take_course(student: Student) -> AppState {
+    let mut state = at("#/lesson/course-problem");
+    while state.session().is_some() {
+        act(&mut state, student);
+    }
+    state
+}
+
+fn finished(state: &AppState) -> usize {
+    learning_path(&state.progress).iter().filter(|lesson| lesson.reading == Reading::Done).count()
+}
+
+fn total(state: &AppState) -> (u32, u32, u32) {
+    let score: paxoscope::app::Score =
+        learning_path(&state.progress).iter().map(|lesson| lesson.score(state.scores())).sum();
+    (score.passed, score.missed, score.total)
+}
+
+#[test]
+fn correct_answers_finish_every_lesson_and_lead_to_the_test() {
+    let state = take_course(Student::Diligent);
+    let (passed, missed, all) = total(&state);
+    assert_eq!((finished(&state), passed, missed), (22, all, 0));
+    assert_eq!(state.section(), Some(&Section::Test(1)));
+}
+
+#[test]
+fn wrong_answers_finish_nothing_and_all_come_back() {
+    let mut state = take_course(Student::Careless);
+    let (passed, missed, all) = total(&state);
+    assert_eq!((finished(&state), passed, missed), (0, 0, all));
+    assert!(learning_path(&state.progress).iter().all(|lesson| !lesson.is_ahead(state.scores())));
+    state.handle(CourseAction::Review);
+    assert_eq!(state.review_left(), Some(all as usize));
+    while state.session().is_some() {
+        assert!(state.review_left().is_some());
+        act(&mut state, Student::Diligent);
+    }
+    assert_eq!((finished(&state), total(&state)), (22, (all, 0, all)));
+    assert_eq!(state.section(), Some(&Section::Learn));
+}
+
+#[test]
+fn review_of_one_lesson_returns_to_its_end() {
+    let mut state = at("#/lesson/course-phases");
+    while page(&state).stop < page(&state).course.last_stop() {
+        act(&mut state, Student::Careless);
+    }
+    state.handle(CourseAction::Review);
+    assert_eq!(state.review_left(), Some(4));
+    while state.review_left().is_some() {
+        act(&mut state, Student::Diligent);
+    }
+    assert_eq!((page(&state).stop, finished(&state)), (page(&state).course.last_stop(), 1));
+}
+
+#[test]
+fn presentation_records_no_score() {
+    let mut state = at("#/lesson/course-phases");
+    state.handle(Request::Presentation(PresentationAction::Present));
+    for _ in 0..12 {
+        act(&mut state, Student::Careless);
+    }
+    assert_eq!(**state.scores(), Scores::default());
+}
+
+#[test]
+fn lessons_finished_in_an_earlier_version_stay_finished() {
+    let json = r#"{"lessons":[["course-problem",{"stop":19,"done":true}],["course-attempts",{"stop":23,"done":true}],
+                   ["course-phases",{"stop":7,"done":false}]]}"#;
+    let mut state = AppState::new(Progress::from_storage(json, ""));
+    state.handle(Navigation::Arrive("#/lesson/course-problem/9".to_owned()));
+    let path = learning_path(&state.progress);
+    assert_eq!(finished(&state), 4, "three lessons replace course-attempts");
+    assert_eq!(paxoscope::share::write_route(&path[5].route), "#/lesson/course-phases/7");
+}
+
+#[test]
+fn scores_round_trip_and_merge_across_tabs() {
+    let practise = |scores: &Scores, seed, is_right| {
+        let mut state = at("#/");
+        state.handle(CourseAction::Restore(scores.clone()));
+        state.handle(CourseAction::Practise { role: PracticeRole::Learner, seed, is_right });
+        Scores::clone(state.scores())
+    };
+    let base = Scores::clone(take_course(Student::Careless).scores());
+    assert_eq!(Scores::from_json(&base.to_json()), base);
+    let here = practise(&practise(&base, 1, false), 1, true);
+    let there = practise(take_course(Student::Diligent).scores(), 2, true);
+    let merged = here.merge(&base, &there);
+    assert_eq!(merged, practise(&there, 1, false), "only the first answer to an exercise counts");
+    assert_eq!(merged.next_exercise(PracticeRole::Learner, 0), 3);
+    assert_eq!(Scores::from_json("[1"), Scores::default());
+}
+
+/// Opens the question about P1's late accept, and answers that A2 accepts it.
+fn after_wrong_answer() -> AppState {
+    let mut state = at("#/lesson/course-phases/15");
+    state.handle(Simulation::Choose(1));
+    state
+}
+
+#[test]
+fn feedback_explains_the_given_answer_before_the_correct_one() {
+    let (_, text) = after_wrong_answer().aloud().pop().expect("feedback");
+    let places =
+        ["You answered “It accepts", "That would choose x", "The answer is “It refuses", "A2 told P2"]
+            .map(|part| text.find(part).unwrap_or_else(|| panic!("{part}: {text}")));
+    assert!(places.is_sorted(), "{text}");
+}
+
+#[test]
+fn consequence_plays_from_the_mistake_to_the_damage() {
+    let mut state = after_wrong_answer();
+    let lesson = page(&state);
+    let Item::Ask(question) = &lesson.visible()[state.current_question().unwrap()] else {
+        panic!("a question")
+    };
+    let (address, asked) = (question.choices[0].consequence.address.clone(), lesson.at().events - 1);
+    for _visit in 0..2 {
+        state.handle(Navigation::Arrive(address.clone()));
+        let session = state.session().unwrap();
+        assert_eq!((session.history.position(), session.is_playing), (asked, true));
+        while state.session().unwrap().is_playing {
+            assert!(judge(Property::Agreement, state.session().unwrap().history.world()).holds());
+            state.handle(Playback::Tick);
+        }
+        assert!(!judge(Property::Agreement, state.session().unwrap().history.world()).holds());
+        state.handle(Navigation::Return);
+    }
+}
+
+#[test]
+fn takeaway_is_hidden_until_the_last_question_is_answered() {
+    let mut state = at("#/lesson/course-ballots");
+    state.handle(paxoscope::app::Jump::Last);
+    let shows_it = |state: &AppState| state.narration().iter().any(|it| it.plain().starts_with("Takeaway"));
+    assert!(!shows_it(&state) && !state.narration().is_empty());
+    state.handle(Simulation::Choose(1));
+    assert!(shows_it(&state));
+}

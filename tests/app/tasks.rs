@@ -1,0 +1,157 @@
+//! Solving a lesson's tasks, and making its scripted moves by hand.
+
+use crate::common::student::{at, at_task, make, page};
+use paxoscope::app::{
+    AppState, Fate, Jump, Playback, Problem, Simulation, TaskAction, TaskStatus, is_enabled,
+};
+
+fn status(state: &AppState) -> TaskStatus {
+    state.task().expect("a task is open").status
+}
+
+fn passed(state: &AppState) -> u32 {
+    state.lesson_score().expect("a lesson of the course").passed
+}
+
+#[test]
+fn any_route_to_the_goal_solves_a_task() {
+    for moves in [
+        "P2 prepares 2; P2>A2 prepare; P2>A3 prepare",
+        "P2 prepares 2; P2>A3 prepare; P2>A1 prepare; P2>A2 prepare",
+        "P1 prepares 3; P1>A3 prepare; P1>A3 prepare; P1>A2 prepare",
+    ] {
+        let mut state = at_task("phases");
+        let start = page(&state).stop;
+        make(&mut state, moves);
+        assert_eq!((status(&state), passed(&state)), (TaskStatus::Solved, 1), "{moves}");
+        assert!(!state.narration().is_empty() && !is_enabled(&state, "return"), "{moves}");
+        state.handle(Playback::Step);
+        assert!(page(&state).is_on_path() && page(&state).stop >= start + 3, "{moves}");
+    }
+}
+
+#[test]
+fn dead_end_is_explained_and_retry_starts_again() {
+    let mut state = at_task("phases");
+    let start = page(&state).stop;
+    make(&mut state, "P1>A2 accept");
+    assert_eq!(status(&state), TaskStatus::DeadEnd(0));
+    assert!(state.aloud().iter().any(|(_, text)| text.starts_with("Not this way. Ballot 1 has its second")));
+    make(&mut state, "P2 prepares 2; P2>A2 prepare; P2>A3 prepare");
+    assert_eq!((status(&state), passed(&state)), (TaskStatus::DeadEnd(0), 0));
+    state.handle(TaskAction::Retry);
+    assert_eq!((status(&state), page(&state).stop), (TaskStatus::New, start));
+}
+
+#[test]
+fn forbidden_moves_are_refused_until_the_task_is_solved() {
+    let mut state = at_task("phases");
+    let cursor = page(&state).session.history.cursor();
+    for command in ["crash A2", "drop P1>A2 accept", "ask P1 z"] {
+        make(&mut state, command);
+        assert!(
+            matches!(&state.problem, Some(Problem::Refused(text)) if text.starts_with("Not allowed")),
+            "{command}"
+        );
+    }
+    state.handle(Simulation::Round(Fate::Drop, None));
+    assert_eq!(page(&state).session.history.cursor(), cursor);
+    make(&mut state, "P2 prepares 2; P2>A2 prepare; P2>A3 prepare; crash A2");
+    assert_eq!(state.problem, None);
+}
+
+#[test]
+fn exploring_from_a_task_lifts_its_restrictions_and_earns_nothing() {
+    let mut state = at_task("phases");
+    state.handle(paxoscope::app::Navigation::Explore);
+    make(&mut state, "crash A1; P2 prepares 2; P2>A2 prepare; P2>A3 prepare");
+    assert_eq!((&state.problem, state.task()), (&None, None));
+    state.handle(paxoscope::app::Navigation::Return);
+    assert_eq!((status(&state), passed(&state)), (TaskStatus::New, 0));
+}
+
+#[test]
+fn hints_are_shown_one_by_one() {
+    let mut state = at_task("phases");
+    for shown in [1, 2, 2] {
+        state.handle(TaskAction::Hint);
+        assert_eq!(state.task().unwrap().hints, shown);
+    }
+}
+
+#[test]
+fn shown_solution_plays_to_its_end_and_earns_nothing() {
+    let mut state = at_task("phases");
+    make(&mut state, "P1>A2 accept");
+    state.handle(TaskAction::Show);
+    assert_eq!(status(&state), TaskStatus::Showing);
+    while page(&state).session.is_playing {
+        state.handle(Playback::Tick);
+    }
+    assert_eq!((status(&state), passed(&state)), (TaskStatus::Shown, 0));
+    state.handle(Jump::Back);
+    make(&mut state, "P2>A3 prepare");
+    assert_eq!(
+        (status(&state), passed(&state)),
+        (TaskStatus::Shown, 0),
+        "only the last move was the student's"
+    );
+    state.handle(TaskAction::Retry);
+    make(&mut state, "P2 prepares 2; P2>A2 prepare; P2>A3 prepare");
+    assert_eq!((status(&state), passed(&state)), (TaskStatus::Solved, 1));
+}
+
+#[test]
+fn open_task_does_not_reveal_its_solution() {
+    let state = at_task("phases");
+    assert_eq!(state.open_until(), page(&state).session.history.position());
+    assert_eq!(state.next_words(), "skip, and show the solution");
+}
+
+/// After two prepares, this lesson delivers the promises of A1 and A2, in that order.
+fn before_two_promises() -> AppState {
+    at("#/lesson/course-phases/3")
+}
+
+#[test]
+fn scripted_moves_in_another_order_continue_the_lesson() {
+    let mut state = before_two_promises();
+    make(&mut state, "A2>P1 promise");
+    assert!(page(&state).follows_script() && !state.narration().is_empty());
+    assert_eq!(state.next_words(), "deliver promise 1 → P₁");
+    make(&mut state, "A1>P1 promise");
+    assert_eq!(page(&state).stop, 5);
+    make(&mut state, "P1 accepts?; P1>A1 accept");
+    assert_eq!((page(&state).stop, page(&state).follows_script()), (8, true));
+    state.handle(Playback::Step);
+    assert_eq!((page(&state).stop, page(&state).is_on_path()), (9, true));
+}
+
+#[test]
+fn step_makes_a_scripted_move_that_was_skipped() {
+    let mut state = before_two_promises();
+    make(&mut state, "A2>P1 promise");
+    state.handle(Playback::Step);
+    assert_eq!((page(&state).stop, page(&state).follows_script()), (5, true));
+}
+
+#[test]
+fn unscripted_move_leaves_the_lesson_and_undo_returns() {
+    let mut state = before_two_promises();
+    make(&mut state, "A2>P1 promise; drop A1>P1 promise");
+    assert!(!page(&state).follows_script() && is_enabled(&state, "return"));
+    state.handle(Playback::Undo);
+    assert!(page(&state).follows_script());
+}
+
+#[test]
+fn order_that_changes_the_outcome_leaves_the_lesson() {
+    let source = "---\ntitle: T\nproposers: P wants x; Q wants y\nacceptors: A\n---\n\
+                  ```run\nP prepares\nQ prepares\ndeliver prepare P -> A\ndeliver prepare Q -> A\n```\n";
+    let mut state = at("#/");
+    state.handle(paxoscope::app::Transfer::Import(source.into()));
+    make(&mut state, "Q prepares 2; P prepares 1");
+    assert_eq!((page(&state).stop, page(&state).follows_script()), (2, true));
+    make(&mut state, "Q>A prepare; P>A prepare");
+    assert!(!page(&state).follows_script(), "A has refused the prepare of P");
+}
