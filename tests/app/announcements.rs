@@ -38,11 +38,11 @@ fn every_step_is_announced_and_narration_is_read_once() {
             let page = lesson(&state);
             // A question that the run does not answer takes two steps at the same stop.
             if let (story, true) = page.story()
-                && !page.is_told
+                && !page.is_to_be_told()
             {
                 narrated.extend(story.into_iter().cloned());
             }
-            if page.stop == page.course.last_stop() {
+            if page.stop == page.course.last_stop() && !page.is_to_be_told() {
                 break;
             }
             let announced = announce(&mut state, Action::Step);

@@ -33,7 +33,7 @@ fn answers_follow_from_the_questions() {
         let entry = |slot: u32| {
             let command =
                 if reported.contains(&slot) { ["A", "B", "C", "D"][slot as usize - 1] } else { "no-op" };
-            format!("{slot}: {command}")
+            format!("{slot} → {command}")
         };
         assert_eq!(proposed, (1..=*reported.iter().max().unwrap()).map(entry).collect::<Vec<_>>().join(", "));
         assert_eq!(numbers(answer(&test[10])), [given(10)[0] + given(10)[2]]);

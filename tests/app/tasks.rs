@@ -4,6 +4,7 @@ use crate::common::student::{at, at_task, make, page};
 use paxoscope::app::{
     AppState, Fate, Jump, Playback, Problem, Simulation, TaskAction, TaskStatus, is_enabled,
 };
+use paxoscope::sim::Event;
 
 fn status(state: &AppState) -> TaskStatus {
     state.task().expect("a task is open").status
@@ -17,6 +18,7 @@ fn passed(state: &AppState) -> u32 {
 fn any_route_to_the_goal_solves_a_task() {
     for moves in [
         "P2 prepares 2; P2>A2 prepare; P2>A3 prepare",
+        "P2 prepares 2; P2>A2 prepare; P2>A3 prepare; P2>A1 prepare",
         "P2 prepares 2; P2>A3 prepare; P2>A1 prepare; P2>A2 prepare",
         "P1 prepares 3; P1>A3 prepare; P1>A3 prepare; P1>A2 prepare",
     ] {
@@ -27,6 +29,23 @@ fn any_route_to_the_goal_solves_a_task() {
         assert!(!state.narration().is_empty() && !is_enabled(&state, "return"), "{moves}");
         state.handle(Playback::Step);
         assert!(page(&state).is_on_path() && page(&state).stop >= start + 3, "{moves}");
+    }
+}
+
+#[test]
+fn move_after_any_scripted_solution_keeps_the_task_solved() {
+    for lesson in paxoscope::app::learning_path(&paxoscope::app::Progress::default()) {
+        let mut state = at_task(lesson.entry.slug.trim_start_matches("course-"));
+        while status(&state) != TaskStatus::Solved {
+            let page = page(&state);
+            state.handle(Simulation::Do(page.course.run.events[page.session.history.position()].clone()));
+        }
+        let link = page(&state).course.lesson.setup.links().pop().expect("a link");
+        let is_cut = page(&state).session.history.world().cuts().contains(&link);
+        state.handle(Simulation::Do(if is_cut { Event::Mend(link) } else { Event::Cut(link) }));
+        assert_eq!((&state.problem, status(&state)), (&None, TaskStatus::Solved), "{}", lesson.entry.slug);
+        state.handle(Playback::Step);
+        assert!(page(&state).is_on_path(), "{}", lesson.entry.slug);
     }
 }
 

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 #[test]
 fn built_in_lessons_pass() {
     let report = report::check(BUILT_IN);
-    assert_eq!(report.text, "142 lessons, 4190 steps, 2407 expectations: all hold");
+    assert_eq!(report.text, "142 lessons, 4191 steps, 2407 expectations: all hold");
     assert!(report.holds);
 }
 

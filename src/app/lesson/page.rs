@@ -152,14 +152,17 @@ impl LessonPage {
     /// Updates the stop after the cursor has moved, to match the scripted events that have happened.
     pub fn follow_cursor(&mut self) {
         let events = self.detour().map_or(self.session.history.cursor().index(), |detour| detour.done);
-        if self.at().events == events {
-            return;
+        if self.at().events != events {
+            // The end of one part and the start of the next share a moment, so choose the nearest stop.
+            let stops = &self.course.run.stops;
+            let same = (0..stops.len()).filter(|&stop| stops[stop].events == events);
+            let nearest = same.min_by_key(|stop| stop.abs_diff(self.stop));
+            (self.stop, self.is_told) = (nearest.unwrap_or_else(|| self.stop_after(events)), false);
         }
-        // The end of one part and the start of the next share a moment, so choose the nearest stop.
-        let stops = &self.course.run.stops;
-        let same = (0..stops.len()).filter(|&stop| stops[stop].events == events);
-        let nearest = same.min_by_key(|stop| stop.abs_diff(self.stop));
-        (self.stop, self.is_told) = (nearest.unwrap_or_else(|| self.stop_after(events)), false);
+        // Moves beyond a task's solution, such as the rest of a round, still belong to the task.
+        if !self.follows_script() && self.task().is_some_and(|task| task.end == self.stop) {
+            self.stop -= 1;
+        }
     }
 
     /// Returns the question that the digit keys answer: the last visible one without an answer.

@@ -4,7 +4,7 @@ use super::Size;
 use super::card::ValuePill;
 use super::fit::{BOLD, VALUE_PADDING, abbreviated};
 use super::measure::{count, text_width};
-use crate::protocol::{Ballot, Content, Message, Value};
+use crate::protocol::{Ballot, Content, Message, MessageKind, Value};
 use crate::scene::{View, value_slot};
 use crate::text::say;
 
@@ -140,7 +140,10 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         },
         Content::Order(_, value, _) | Content::Entry(_, value) => in_log(Some(value)),
         Content::Answered(..) => in_log(None),
-        Content::Slot(slot) => simple(&say("token-below", &[("slot", slot.to_string().into())]), None),
+        Content::Slot(slot) => {
+            let key = if message.kind() == MessageKind::Inquire { "token-from" } else { "token-below" };
+            simple(&say(key, &[("slot", slot.to_string().into())]), None)
+        }
         Content::Nothing
         | Content::Refusal(..)
         | Content::Found(None)

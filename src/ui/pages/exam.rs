@@ -58,7 +58,7 @@ pub fn ExamPage(&ExamProps { seed, ref scores, course }: &ExamProps) -> Html {
                     </p>
                 </div>
             } else if course.missed > 0 {
-                <p class="actions">{ review_button(dispatch, course) }</p>
+                <p class="actions">{ leaf("span", "", localized("test-review")) }{ review_button(dispatch, course) }</p>
             }
             <ol>
                 for (index, it) in problems.iter().enumerate() {

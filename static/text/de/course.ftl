@@ -43,7 +43,7 @@ review-start = { $count ->
 }
 review-left = { $count ->
     [one] Wiederholung: Das ist die letzte.
-   *[other] Wiederholung: noch { $count }.
+   *[other] Wiederholung: diese und noch { $others }.
 }
 next-review = die nächste offene Frage
 next-review-end = Wiederholung beenden
@@ -70,6 +70,7 @@ rulecard-log = Multi-Paxos
 # Der Abschlusstest.
 test-title = Abschlusstest
 test-lead = Test { $seed }. Bearbeite die Aufgaben ohne die Lektionen, wie in einer Klausur, und gib dann ab. Quoren sind Mehrheiten.
+test-review = Du kannst zuerst wiederholen, was du in den Lektionen verpasst hast.
 test-hand-in = Abgeben
 test-unanswered = { $count } noch ohne Antwort
 test-score = Du hast { $passed } von { $total } richtig.
@@ -92,7 +93,7 @@ test-values = Die Tabelle zeigt die letzte Stimme jedes Acceptors als Ballot:Wer
 test-reachable = Die Tabelle zeigt die letzte Stimme jedes Acceptors als Ballot:Wert. Jedes Ballot ab 1 kann benutzt worden sein. Kann Paxos diesen Zustand erreichen?
 test-execution = Ein Replikat hat noch nichts ausgeführt. Es kennt die gewählten Befehle der Slots { $known } und keine anderen. Welche Slots darf es jetzt ausführen?
     .solution = Befehle werden in der Reihenfolge der Slots ausgeführt. Den Befehl von Slot { $gap } kennt das Replikat nicht, also führt es die Slots davor aus. Die späteren warten, obwohl sie gewählt sind.
-test-leader = Es gibt drei Acceptors, und ein neuer Leader hat Promises von zweien. Sie melden diese Stimmen (Slot: Befehl), alle aus dem vorigen Ballot. A₁: { $first }. A₂: { $second }. Was schlägt der Leader vor jedem neuen Befehl vor?
+test-leader = Es gibt drei Acceptors, und ein neuer Leader hat Promises von zweien. Sie melden diese Stimmen, geschrieben als Slot → Befehl, alle aus dem vorigen Ballot. A₁ meldet { $first }. A₂ meldet { $second }. Was schlägt der Leader vor jedem neuen Befehl vor?
     .solution = Eine einzelne Meldung kann die einzige Spur eines gewählten Befehls sein. Deshalb schlägt der Leader jeden gemeldeten Befehl in dessen Slot erneut vor.
     .gap = In einem Slot ohne Meldung kann nichts gewählt sein. Diese Lücke füllt der Leader mit einem No-op, damit spätere Slots ausgeführt werden können.
     .no-gap = Es gibt keine Lücke zu füllen. Die Slots nach der letzten Meldung sind frei für neue Befehle.

@@ -73,7 +73,10 @@ duel-back-off = Abwarten
 duel-again = Neues Duell
 learn-title = Paxos lernen
 learn-lead = Vom Konsensproblem bis zum replizierten Log in der Praxis. Du sagst voraus, was geschieht, löst Aufgaben auf der Bühne und schließt mit einem Test ab.
-learn-progress = { $done } von { $count } geschafft · noch { $minutes } Min.
+learn-progress = { $done } von { $count } geschafft{ $minutes ->
+    [0] {""}
+   *[other] {" "}· noch { $minutes } Min.
+}
 learn-minutes = { $minutes } Min.
 learn-start = Kurs beginnen
 learn-continue = Kurs fortsetzen

@@ -66,6 +66,7 @@ round-more = { $count ->
 }
 round-automatic = Automatische Schritte
 round-automatic-hint = Server ordnen, führen aus und antworten von selbst
+token-from = ab Slot { $slot }
 token-below = unter Slot { $slot }
 token-voted = Stimme
 token-votes = { $count } Stimmen

@@ -43,7 +43,7 @@ review-start = { $count ->
 }
 review-left = { $count ->
     [one] Review: this is the last one.
-   *[other] Review: { $count } left.
+   *[other] Review: this one and { $others } more.
 }
 next-review = the next one you missed
 next-review-end = end the review
@@ -70,6 +70,7 @@ rulecard-log = Multi-Paxos
 # The final test.
 test-title = Final test
 test-lead = Test { $seed }. Work through the problems without the lessons, as in an exam, and then hand in. Quorums are majorities.
+test-review = You can first go back to what you missed in the lessons.
 test-hand-in = Hand in
 test-unanswered = { $count } not answered yet
 test-score = You got { $passed } of { $total } right.
@@ -92,7 +93,7 @@ test-values = The table shows each acceptor’s last vote as ballot:value. A new
 test-reachable = The table shows each acceptor’s last vote as ballot:value. Any ballot from 1 up may have been used. Can Paxos reach this state?
 test-execution = A replica has executed nothing yet. It knows the chosen commands of slots { $known }, and of no others. Which slots may it execute now?
     .solution = Commands are executed in slot order. The replica does not know the command of slot { $gap }, so it executes the slots before it. The later ones wait, although they are chosen.
-test-leader = There are three acceptors, and a new leader has promises from two. They report these votes (slot: command), all from the previous ballot. A₁: { $first }. A₂: { $second }. What does the leader propose before any new command?
+test-leader = There are three acceptors, and a new leader has promises from two. They report these votes, written slot → command, all from the previous ballot. A₁ reports { $first }. A₂ reports { $second }. What does the leader propose before any new command?
     .solution = A single report may be the only sign of a chosen command, so the leader proposes each reported command again in its own slot.
     .gap = Nothing can have been chosen in a slot without a report. The leader fills that gap with a no-op, so that later slots can be executed.
     .no-gap = There is no gap to fill. The slots after the last report are free for new commands.

@@ -73,7 +73,10 @@ duel-back-off = Back off
 duel-again = Duel again
 learn-title = Learn Paxos
 learn-lead = From the consensus problem to a replicated log in practice. You predict what happens, solve tasks on the stage, and finish with a test.
-learn-progress = { $done } of { $count } finished · { $minutes } min left
+learn-progress = { $done } of { $count } finished{ $minutes ->
+    [0] {""}
+   *[other] {" "}· { $minutes } min left
+}
 learn-minutes = { $minutes } min
 learn-start = Start the course
 learn-continue = Continue the course

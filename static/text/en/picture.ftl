@@ -66,6 +66,7 @@ round-more = { $count ->
 }
 round-automatic = Automatic steps
 round-automatic-hint = Servers order, execute and reply by themselves
+token-from = from slot { $slot }
 token-below = below slot { $slot }
 token-voted = voted
 token-votes = { $count } votes

@@ -64,7 +64,7 @@ pub(super) fn new_leader(rng: &mut SeededRng) -> Draft {
         |slot| accepts.iter().find(|it| it.index() == Some(slot))?.request().map(ToString::to_string);
     let name = |slot: u32| command_name(slot - 1).to_string();
     let listed = |entries: Vec<(u32, String)>| {
-        entries.iter().map(|(slot, command)| format!("{slot}: {command}")).collect::<Vec<_>>().join(", ")
+        entries.iter().map(|(slot, command)| format!("{slot} → {command}")).collect::<Vec<_>>().join(", ")
     };
     let reported_by = |is_counted: &dyn Fn(&[&str]) -> bool| {
         per_slot().filter(|(_, at)| is_counted(at)).map(|(slot, _)| (slot, name(slot))).collect::<Vec<_>>()

@@ -94,11 +94,9 @@ impl Standing {
         let score = match self {
             Standing::Ended(score) => score,
             Standing::Reviewing(left) => {
-                return leaf(
-                    "p",
-                    "quiet",
-                    say("review-left", &[("count", u32::try_from(left).unwrap_or(u32::MAX).into())]),
-                );
+                let count = u32::try_from(left).unwrap_or(u32::MAX);
+                let args = [("count", count.into()), ("others", count.saturating_sub(1).into())];
+                return leaf("p", "quiet", say("review-left", &args));
             }
         };
         let text =

@@ -197,7 +197,7 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
 /// Covers the widths between phone and desktop, and German, whose words are longer.
 #[tokio::test]
 async fn page_never_scrolls_sideways() -> Result<()> {
-    for route in ["#/lesson/two-proposers/20", "#/lesson/two-proposers/20?lang=de"] {
+    for route in ["#/lesson/two-proposers/20", "#/lesson/two-proposers/20?lang=de", "#/sandbox?lang=de"] {
         visit(route, async |page| {
             for width in [390, 440, 500, 560, 620, 760, 900] {
                 page.resize(Viewport { width, ..PHONE }).await?;

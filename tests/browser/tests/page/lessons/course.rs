@@ -36,7 +36,7 @@ async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()>
         page.goto_route("#/learn").await?;
         wait_for_text(page, ".path", "0 of 22 finished").await?;
         page.check_light_and_dark("the course").await?;
-        page.click("button", "Retry the").await?;
+        page.click("button", "Retry the 90 you missed").await?;
         wait_for_text(page, ".narration", "Review:").await
     })
     .await
@@ -56,7 +56,7 @@ async fn task_is_solved_on_the_stage_and_its_score_survives_a_reload() -> Result
         wait_for_text(page, ".task-card", "Not this way.").await?;
         page.click("button", "Try again").await?;
         page.click("button", "P₂: Prepare 2").await?;
-        wait_for_text(page, "[aria-label='Rounds in flight']", "prepare 2").await?;
+        wait_for_text(page, r#"[aria-label="Rounds in flight"]"#, "prepare 2").await?;
         page.click("button", "Deliver all").await?;
         wait_for_text(page, ".task-card", "Solved.").await?;
         page.goto_route("#/learn").await?;
