@@ -63,6 +63,10 @@ impl FileError {
             FileError::Newer(version) => {
                 say("problem-file-newer", &[("version", version.to_string().into())])
             }
+            FileError::Member {
+                bad: BadMember { key: super::file::VERSION_KEY, found: Some(found) },
+                ..
+            } => say("problem-file-version", &[("found", found.as_str().into())]),
             FileError::Member { event, bad } => member_message(*event, bad),
             FileError::Cluster(error) => config_message(*error),
             FileError::Run(error) => error.words(),

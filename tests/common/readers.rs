@@ -67,7 +67,7 @@ fn check_type(text: &mut &str, values: &[&Value]) {
         check_type(text, &pairs.iter().map(|pair| &pair[1]).collect::<Vec<_>>());
         expect(text, ")");
     } else {
-        expect(text, "[");
+        expect(text, "{");
         record(text, values);
     }
 }
@@ -83,7 +83,7 @@ fn record(text: &mut &str, values: &[&Value]) {
         check_type(text, &values.iter().map(|value| value.get(key).expect(key)).collect::<Vec<_>>());
         length += 1;
     }
-    expect(text, "]");
+    expect(text, "}");
     assert!(values.iter().all(|value| value.as_object().is_some_and(|all| all.len() == length)));
 }
 

@@ -52,7 +52,7 @@ fn invalid_front_matter_is_reported_with_position_and_cause() {
     check(&with("learning: never"), "4:11", "proposer, direct");
     check(&with("adoption: lowest"), "4:11", "highest, own");
     check(&with("eager: maybe"), "4:8", "no, yes");
-    check(&with("quorums: 1"), "4:11", "whole number");
+    check(&with("quorums: one"), "4:10", "whole number");
     check(&with("quorums: 0 1"), "4:10", "whole number");
     check(&with("quorums: 2 1"), "4:10", "between 1 and the number of acceptors");
     check(&with("learners: 1st"), "4:11", "Invalid node name");

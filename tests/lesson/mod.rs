@@ -6,6 +6,7 @@ mod exams;
 mod files;
 mod lessons;
 mod markdown;
+mod misreads;
 mod practice;
 mod record;
 mod starts;

@@ -56,7 +56,12 @@ impl Section {
             ["experiments"] => Section::Experiments,
             ["reach"] => Section::Reach(Vec::new()),
             ["reach", cells] => Section::Reach(
-                unescaped(cells)?.split([',', ' ']).take(CELLS_MAX).map(str::to_owned).collect(),
+                unescaped(cells)?
+                    .split(',')
+                    .flat_map(|field| field.split_whitespace().chain(field.trim().is_empty().then_some("-")))
+                    .take(CELLS_MAX)
+                    .map(str::to_owned)
+                    .collect(),
             ),
             ["problems"] => Section::Problems(1),
             ["problems", seed] => Section::Problems(seed.parse().ok()?),

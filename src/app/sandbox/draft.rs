@@ -200,8 +200,8 @@ impl ApartDraft {
         query
             .push(format!("proposers={}", self.proposers.iter().map(proposer).collect::<Vec<_>>().join(",")));
         let size = |name| match self.get(name).trim() {
-            "" => "majority",
-            size => size,
+            "" => "majority".to_owned(),
+            size => size.to_lowercase(),
         };
         query.push(format!("quorums={},{}", size("promise"), size("accept")));
         parse_cluster(&query.join("&")).map_err(|error| error.words())

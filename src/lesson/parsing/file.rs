@@ -1,7 +1,7 @@
 //! Parses a lesson's source text.
 
 use super::markdown::{Fence, Piece};
-use super::{ask, front, markdown, task};
+use super::{ask, front, lint, markdown, task};
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
 use crate::lesson::{Deck, Item, Lesson, LessonError, Part, figure, prose, run_stored};
@@ -97,7 +97,10 @@ fn read(
             Piece::Fence(content, fence) => {
                 let mut part = parts.pop().unwrap_or_else(untitled);
                 match fence {
-                    Fence::Run => part.items.push(Item::Run(line::parse(&notation, content)?)),
+                    Fence::Run => {
+                        part.items.push(Item::Run(line::parse(&notation, content)?));
+                        warnings.extend(lint::script(&setup, content));
+                    }
                     Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content)?)),
                     Fence::Task => part.items.push(task::parse(&notation, content)?.into()),
                     Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),

@@ -1,6 +1,6 @@
 //! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
-use super::yaml;
+use super::{lint, yaml};
 use crate::lesson::source::Span;
 use crate::lesson::{Deck, LessonError, decks};
 use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
@@ -45,8 +45,7 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     let mut entries = Entries::new(Span::within(source, 0..0), &pairs)?;
     let default_setup = entries.protocol()?;
     entries.drop_unknown(default_setup.as_ref(), warnings);
-    entries.check_separators(warnings);
-    entries.check_names(warnings);
+    warnings.extend(lint::front_matter(|key| entries.get(key)));
     let title = entries.require("title")?.text.to_owned();
     let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
     let setup = match default_setup {
@@ -170,44 +169,6 @@ impl<'a> Entries<'a> {
         }
     }
 
-    /// Warns about commas used as separators. Values may contain commas, so `A wants x, B wants y` is one node, which
-    /// is rarely intended.
-    fn check_separators(&self, warnings: &mut Vec<LessonError>) {
-        let is_numbered_name =
-            |it: &Span<'_>| is_name(it.text) && it.text.ends_with(|c: char| c.is_ascii_digit());
-        let entries = ["proposers", "servers", "participants"]
-            .into_iter()
-            .filter_map(|key| self.get(key))
-            .flat_map(|list| list.split(';'));
-        warnings.extend(
-            entries
-                .filter(|it| {
-                    it.text.matches(" wants ").count() > 1
-                        || it.split(',').iter().skip(1).any(is_numbered_name)
-                })
-                .map(|it| it.quoting_error("lesson-separator")),
-        );
-    }
-
-    /// Warns about valid node names that were probably meant as something else, such as `and` or `A1-A5`.
-    fn check_names(&self, warnings: &mut Vec<LessonError>) {
-        let is_numbered = |text: &str| text.ends_with(|c: char| c.is_ascii_digit());
-        let is_suspect = |name: &Span<'_>| {
-            let is_range = name
-                .text
-                .split_once('-')
-                .is_some_and(|(first, last)| is_numbered(first) && is_numbered(last));
-            is_range || (name.text != "none" && ["and", "none", "wants"].iter().any(|word| name.is(word)))
-        };
-        let listed =
-            ["acceptors", "learners"].into_iter().filter_map(|key| self.get(key)).flat_map(Span::items);
-        let proposers =
-            self.get("proposers").into_iter().flat_map(|list| list.split(';')).map(|entry| entry.word().0);
-        warnings.extend(
-            listed.chain(proposers).filter(is_suspect).map(|name| name.quoting_error("lesson-suspect-name")),
-        );
-    }
-
     /// If the proposers are among the acceptors, all nodes are servers that play both roles.
     fn combine_roles(&self, config: &mut Config) -> Result<(), LessonError> {
         let proposer_named = |name: &String| config.proposers.iter().find(|proposer| proposer.name == *name);
@@ -274,13 +235,14 @@ impl<'a> Entries<'a> {
         entries.zip(1..).map(|(entry, position)| proposer(entry, position)).collect()
     }
 
-    /// Parses `quorums`: either `majority`, or the required numbers of promises and acceptances.
+    /// Parses `quorums`: `majority`, one size for both phases, or the required numbers of promises and acceptances.
     fn quorums(&self) -> Result<Option<(u32, u32)>, LessonError> {
         let Some(value) = self.get("quorums").filter(|value| !value.is("majority")) else {
             return Ok(None);
         };
         let (promises, acceptances) =
             value.split_once(";").or_else(|| value.split_once(",")).unwrap_or_else(|| value.word());
+        let acceptances = if acceptances.text.is_empty() { promises } else { acceptances };
         Ok(Some((promises.number()?, acceptances.number()?)))
     }
 

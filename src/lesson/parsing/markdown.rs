@@ -75,6 +75,7 @@ pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<lesson::Inline> {
 
 struct Reader<'a, 'm> {
     body: &'a str,
+    whole: Span<'a>,
     /// The body from the current piece on, so that positions are not counted from the start each time.
     rest: Span<'a>,
     events: OffsetIter<'m>,
@@ -90,6 +91,7 @@ impl<'a, 'm> Reader<'a, 'm> {
         let events = Parser::new_ext(masked, OPTIONS).into_offset_iter();
         Reader {
             body: body.text,
+            whole: body,
             rest: body,
             events,
             cited: Vec::new(),
@@ -100,7 +102,9 @@ impl<'a, 'm> Reader<'a, 'm> {
     }
 
     fn at(&self, range: &Range<usize>) -> Span<'a> {
-        self.rest.part(&self.body[range.clone()])
+        // In a table that exceeds pulldown-cmark's limit on cells, a later event can start earlier.
+        let is_ahead = self.body.len() - range.start <= self.rest.text.len();
+        (if is_ahead { self.rest } else { self.whole }).part(&self.body[range.clone()])
     }
 
     fn code(&mut self, kind: &CodeBlockKind<'_>, range: &Range<usize>) -> Piece<'a> {
@@ -141,7 +145,7 @@ impl<'a, 'm> Reader<'a, 'm> {
             Tag::BlockQuote(_) => Block::Quote(self.blocks(depth + 1)),
             Tag::List(first) => Block::List(first, self.children(|reader, _| reader.blocks(depth + 1))),
             Tag::Heading { .. } => Block::Heading(self.inlines(depth)),
-            Tag::Table(columns) => self.table(&columns),
+            Tag::Table(columns) => self.table(&columns, range),
             Tag::HtmlBlock => alone(Inline::Text(
                 Some(without_comments(&self.verbatim(range))).filter(|it| !it.is_empty())?,
             )),
@@ -170,7 +174,13 @@ impl<'a, 'm> Reader<'a, 'm> {
         children
     }
 
-    fn table(&mut self, columns: &[Alignment]) -> Block {
+    fn table(&mut self, columns: &[Alignment], range: &Range<usize>) -> Block {
+        let is_too_wide = |row: &Span<'_>| {
+            let row = row.text.trim_start_matches([' ', '>']).trim_end().replace("\\|", "_");
+            row.trim_start_matches('|').trim_end_matches(['|', ' ']).split('|').count() > columns.len()
+        };
+        let row = self.at(range).lines().find(is_too_wide);
+        self.warnings.extend(row.map(|row| row.error("lesson-surplus-cells", &[])));
         let cell = |reader: &mut Self, column: usize| {
             let alignment = match columns.get(column) {
                 Some(Alignment::Center) => prose::Alignment::Centre,

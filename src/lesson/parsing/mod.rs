@@ -5,6 +5,7 @@ pub(super) mod dollars;
 mod draft;
 pub(super) mod file;
 pub(super) mod front;
+mod lint;
 pub(super) mod markdown;
 mod task;
 pub(super) mod yaml;

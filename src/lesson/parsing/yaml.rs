@@ -6,11 +6,14 @@
 
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
+use crate::protocol::is_name;
 use yaml_rust2::parser::{Event, Parser};
 
 const FREE_TEXT: [&str; 3] = ["title", "summary", "chapter"];
 /// Lists whose items contain the author's own values.
 const VALUE_LISTS: [&str; 4] = ["proposers", "servers", "participants", "operations"];
+/// Lists of nodes, each of which may want a value.
+pub(super) const NODE_LISTS: [&str; 3] = ["proposers", "servers", "participants"];
 
 pub(in crate::lesson) struct Pair {
     /// The key in lower case, with hyphens between words.
@@ -67,13 +70,48 @@ fn entry(lines: &[Span<'_>]) -> Result<Vec<Pair>, LessonError> {
             key if VALUE_LISTS.contains(&key) => pair.value.starts_with(['"', '\'', '[', '{']),
             _ => true,
         };
-    let text: Vec<_> = lines.iter().map(|line| line.text).collect();
+    let text = if NODE_LISTS.contains(&pair.key.as_str()) {
+        separated(lines, &pair.value)
+    } else {
+        lines.iter().map(|line| line.text.to_owned()).collect()
+    };
     let nesting = usize::from(VALUE_LISTS.contains(&pair.key.as_str()));
     match is_yaml.then(|| value(&text.join("\n "), nesting)).flatten() {
         Some(value) => pair.value = value,
+        // The children of a key such as `book` belong to another tool. The key is reported as unknown.
+        None if pair.value.is_empty() && lines.len() > 1 && !lines[1..].iter().any(is_required) => {
+            lines[1].text.trim().clone_into(&mut pair.value);
+        }
         None => return lines.iter().copied().map(literal).collect(),
     }
     Ok(vec![pair])
+}
+
+/// Whether a line sets a key that a lesson cannot do without. Version 1 found these at any depth.
+fn is_required(line: &Span<'_>) -> bool {
+    literal(*line)
+        .is_ok_and(|pair| ["title", "protocol", "proposers", "acceptors"].contains(&pair.key.as_str()))
+}
+
+/// Adds the semicolons to a list with one node per line, which YAML would fold into a single node.
+fn separated(lines: &[Span<'_>], first: &str) -> Vec<String> {
+    let mut text: Vec<_> = lines.iter().map(|line| line.text.to_owned()).collect();
+    let is_below = ["", "|", "|-", ">", ">-"].contains(&first);
+    let is_plain =
+        |line: &str| !line.trim_start().starts_with(['-', '"', '\'', '[', '{']) && !line.contains(':');
+    if !is_plain(first) || !lines[1..].iter().all(|line| is_plain(line.text)) {
+        return text;
+    }
+    for index in 1 + usize::from(is_below)..lines.len() {
+        let ((name, rest), before) =
+            (lines[index].word(), lines[index - 1].without_comment().text.trim_end());
+        let verb = rest.word().0;
+        let starts_node = verb.is("wants") || verb.is("from") || (is_below && rest.text.is_empty());
+        if is_name(name.text) && starts_node && !before.ends_with(';') && !before.ends_with(" wants") {
+            text[index - 1] = format!("{before};");
+        }
+    }
+    text
 }
 
 fn literal(line: Span<'_>) -> Result<Pair, LessonError> {

@@ -4,4 +4,5 @@ pub(super) mod refusal;
 pub(super) mod run;
 mod tasks;
 pub(super) mod trial;
+mod vacuous;
 pub(super) mod verdict;

@@ -5,7 +5,7 @@
 //! reader's own steps become branches.
 
 use super::verdict::{LineId, decided_at, judge};
-use super::{refusal, tasks, trial};
+use super::{refusal, tasks, trial, vacuous};
 use crate::lesson::script::expect::Evidence;
 use crate::lesson::script::line::Order;
 use crate::lesson::source::Place;
@@ -72,7 +72,9 @@ pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), 
         |line: &&Line| matches!(&line.order, Order::Expect(it) if it.was_unchecked(&lesson.setup));
     let unchecked: Vec<usize> = lines.filter(was_unchecked).map(|line| line.place.line).collect();
     let (run, failures) = examine(lesson);
-    match failures.iter().find(|failure| !unchecked.contains(&failure.line)) {
+    // Version 1 let an expectation pass that cannot match.
+    let vacuous = if failures.is_empty() { Vec::new() } else { vacuous::check(lesson, &run) };
+    match failures.iter().find(|failure| !unchecked.contains(&failure.line) && !vacuous.contains(failure)) {
         Some(error) => Err(error.clone()),
         None => Ok((run, failures.into_iter().next())),
     }
@@ -99,6 +101,7 @@ pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
     player.run.trials = trials;
     player.failures.extend(failures);
     player.failures.extend(tasks::check(lesson, &player.run));
+    player.failures.extend(vacuous::check(lesson, &player.run));
     (player.run, player.failures)
 }
 

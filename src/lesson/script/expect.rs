@@ -10,7 +10,7 @@ pub use claim::Claim;
 
 use super::command::{Command, in_flight as list_in_flight};
 use super::given::{self, AcceptorStates};
-use super::names::{field_key, normalized};
+use super::names::{field_key, means_none, normalized};
 use super::pattern::{self, Pattern};
 use super::{synonyms, syntax};
 use crate::check::{Property, judge, properties};
@@ -179,8 +179,9 @@ impl Evidence<'_> {
         let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
         let has_value = |field: &Field, text: &str| {
             [self.notation.terms].into_iter().chain(dotted).any(|terms| {
-                normalized(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)))
-                    == normalized(text)
+                let found =
+                    normalized(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)));
+                found == normalized(text) || (means_none(&found) && means_none(text))
             })
         };
         let differs = |expected: &&FieldWish| {
@@ -198,13 +199,16 @@ impl Evidence<'_> {
         let values: Set<_> = self.world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
         let chosen: Set<String> = values.iter().map(|value| normalized(value.as_str())).collect();
         // A single value may contain commas, as `1,000` does, or be written in quotes, as `"none"` must be.
-        let written = text.split_once('=').map(|(_, values)| normalized(values)).unwrap_or_default();
+        let written = text
+            .split_once('=')
+            .map(|(_, values)| normalized(values.trim_start_matches('=')))
+            .unwrap_or_default();
         let is_whole =
             chosen.len() == 1 && !expected.is_empty() && chosen.contains(written.trim_matches('"'));
         if expected.is_empty() && chosen.contains("none") {
             return Some(say("lesson-value-none", &[]));
         }
-        let is_none = chosen.is_empty() && written.eq_ignore_ascii_case("none");
+        let is_none = chosen.is_empty() && means_none(&written);
         (chosen != *expected && !is_whole && !is_none).then(|| {
             let values: Vec<&str> = values.iter().map(|value| value.as_str()).collect();
             if values.is_empty() {
@@ -277,9 +281,13 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
     Ok(Expectation { text: text.text.to_owned(), place: text.place, wish })
 }
 
+/// Returns the text after `=` or `==`.
+fn after_equals(text: Span<'_>) -> Option<Span<'_>> {
+    text.strip_prefix("==").or_else(|| text.strip_prefix("="))
+}
+
 fn chosen(text: Span<'_>) -> Result<Wish, LessonError> {
-    let values = text
-        .strip_prefix("=")
+    let values = after_equals(text)
         .filter(|values| !values.text.is_empty())
         .ok_or_else(|| text.quoting_error("lesson-bad-chosen"))?;
     if values.text == "none" {
@@ -290,11 +298,10 @@ fn chosen(text: Span<'_>) -> Result<Wish, LessonError> {
 }
 
 fn leaders(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
-    let nodes = text
-        .strip_prefix("=")
+    let nodes = after_equals(text)
         .filter(|nodes| !nodes.text.is_empty())
         .ok_or_else(|| text.quoting_error("lesson-bad-leaders"))?;
-    if nodes.text == "none" {
+    if nodes.text == "none" || (means_none(nodes.text) && notation.setup.node_named(nodes.text).is_none()) {
         return Ok(Wish::Leaders(NodeSet::default()));
     }
     Ok(Wish::Leaders(pattern::nodes(notation, nodes)?.into_iter().collect()))
@@ -338,7 +345,7 @@ fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonErr
         _ => {}
     }
     // With a single field, a comma belongs to the value.
-    let is_single = state.text.matches('=').count() == 1;
+    let is_single = state.text.replace("==", "=").matches('=').count() == 1;
     let fields = if is_single { vec![state] } else { state.split(',') }.into_iter();
     let fields = fields.map(|field| field_expectation(notation, node, field));
     Ok(Wish::Fields(node, fields.collect::<Result<_, _>>()?))
@@ -350,6 +357,6 @@ fn field_expectation(
     text: Span<'_>,
 ) -> Result<FieldWish, LessonError> {
     let (name, value) = text.split_once("=").ok_or_else(|| text.quoting_error("lesson-bad-field"))?;
-    let key = field_key(notation, node, name)?;
+    let (key, value) = (field_key(notation, node, name)?, value.strip_prefix("=").unwrap_or(value));
     Ok(FieldWish { place: text.place, key, text: value.text.to_owned() })
 }

@@ -26,6 +26,11 @@ pub(in crate::lesson) fn field_key(
     })
 }
 
+/// Whether the text is one of the ways to write that there is no value.
+pub(in crate::lesson) fn means_none(text: &str) -> bool {
+    ["none", "⊥", "∅", "nil", "null"].contains(&text.to_lowercase().as_str())
+}
+
 /// Normalizes text for comparison. Removes whitespace and underscores, as in `σ21_2`, and converts superscript and
 /// subscript digits to plain digits.
 pub(in crate::lesson) fn normalized(text: &str) -> String {

@@ -79,13 +79,18 @@ impl Pattern {
             && (self.request.is_none() || self.request.as_ref() == value)
     }
 
-    fn has_label(&self, notation: &Notation<'_>, message: &Message) -> bool {
+    /// The pattern's content as a normalized label.
+    pub(in crate::lesson) fn label(&self, notation: &Notation<'_>) -> String {
         let number = self.number.map(|Number { round, proposer }| {
             proposer.map_or_else(|| round.to_string(), |proposer| notation.ballot(Ballot { round, proposer }))
         });
         let parts =
             [self.index.map(|index| index.to_string()), number, self.request.as_ref().map(Value::to_string)];
-        let written = normalized(&parts.into_iter().flatten().collect::<String>());
+        normalized(&parts.into_iter().flatten().collect::<String>())
+    }
+
+    fn has_label(&self, notation: &Notation<'_>, message: &Message) -> bool {
+        let written = self.label(notation);
         written == normalized(&notation.message(message))
             || (message.kind() == self.kind && written == normalized(&notation.content(message)))
     }
@@ -149,8 +154,21 @@ fn by_fields(
         _ => slot(text)?,
     };
     let (number, text) = leading_ballot(notation, text)?;
-    let (request, senders) = leading_request(notation, text);
-    Ok((Description { kind, number, index, request }, read_senders(notation, senders)?))
+    let (request, senders) = leading_request(notation, without_from(notation, text));
+    Ok((
+        Description { kind, number, index, request },
+        read_senders(notation, without_from(notation, senders))?,
+    ))
+}
+
+/// Skips the optional word `from` before the senders.
+fn without_from<'a>(notation: &Notation<'_>, text: Span<'a>) -> Span<'a> {
+    let (word, rest) = text.word();
+    if word.is("from") && notation.setup.node_named(word.text).is_none() && !rest.text.is_empty() {
+        rest
+    } else {
+        text
+    }
 }
 
 /// Parses a message's printed label, such as `promise 9, (8, foo)` or `⟨Acc, 1, m1⟩`, followed by the senders.

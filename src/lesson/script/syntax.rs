@@ -79,6 +79,7 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
     }
     let event = match (verb, object.text) {
         ("asks", "") => Event::Act(node, Act::Ask),
+        ("asks", _) if is_addressed(notation, object) => return Err(object.quoting_error("lesson-asks-whom")),
         ("prepares", "") => return Ok(Command::PrepareNext(node)),
         ("prepares", _) => {
             let round = match pattern::leading_ballot(notation, object) {
@@ -111,6 +112,16 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
         _ => Event::Request(node, Value::new(object.text)),
     };
     Ok(Command::Happen(event))
+}
+
+/// Whether the text after `asks` says whom or what for, and so cannot be meant as a value.
+fn is_addressed(notation: &Notation<'_>, text: Span<'_>) -> bool {
+    let (first, rest) = text.word();
+    let is_node = |word: Span<'_>| notation.setup.node_named(word.text).is_some();
+    ["everyone", "everybody", "again", "acceptors"].iter().any(|word| first.is(word))
+        || (!rest.text.is_empty()
+            && (["for", "the", "all", "every", "to", "a"].iter().any(|word| first.is(word))
+                || text.items().any(is_node)))
 }
 
 /// Returns the text after a leading `every`, if present.

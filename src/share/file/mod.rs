@@ -32,6 +32,9 @@ pub const NAMES_MAX: usize = 1_000;
 /// The format version that is written, and the highest that can be read.
 const VERSION: u32 = 1;
 
+/// The member that holds the format version.
+pub(super) const VERSION_KEY: &str = "paxoscope";
+
 /// An error from parsing a run file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
@@ -84,7 +87,7 @@ pub fn write_file(run: &Run) -> String {
 
 /// Returns the members that every run file starts with.
 pub(super) fn header(run: &Run) -> Document {
-    let document = Document::default().member("paxoscope", &VERSION);
+    let document = Document::default().member(VERSION_KEY, &VERSION);
     let document = if needs_mark(run) { document.member("corrected", &true) } else { document };
     document.member("cluster", &cluster_json(&run.setup)).member("terms", &terms_json(run.terms))
 }
@@ -95,9 +98,13 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
         return Err(FileError::TooLarge(text.len()));
     }
     let json = parse(text).map_err(FileError::NotJson)?;
-    match json.get("paxoscope").and_then(as_number::<u32>) {
+    match json.get(VERSION_KEY).and_then(as_number::<u32>) {
         Some(VERSION) => {}
         Some(newer) if newer > VERSION => return Err(FileError::Newer(newer)),
+        None if json.get(VERSION_KEY).is_some_and(|it| it.is_string() || it.is_number()) => {
+            let found = Some(compact(&json[VERSION_KEY]).chars().take(60).collect());
+            return Err(BadMember { key: VERSION_KEY, found }.into());
+        }
         _ => return Err(FileError::NotOurs),
     }
     let listed = read_setup(&json)?;

@@ -95,7 +95,8 @@ lessons-fail = { $lessons ->
 problem-file-events = Die Datei hat { $length } Ereignisse. Ein Lauf hat höchstens { $max }.
 problem-file-names = Die Datei benennt { $length } Momente. Eine Datei benennt höchstens { $max }.
 problem-file-json = Die Datei ist kein JSON: Zeile { $line }, Spalte { $column } ist nicht zu lesen.
-problem-file-not-ours = Die Datei ist kein Lauf von Paxoscope.
+problem-file-not-ours = Die Datei ist kein Lauf von Paxoscope: Ihr fehlt das Feld „paxoscope“ mit der Formatversion.
+problem-file-version = Das Feld „paxoscope“ ist { $found }, muss aber eine ganze Zahl ohne Anführungszeichen sein, etwa 1.
 problem-file-newer = Die Datei kommt von einer neueren Version dieser Seite: Sie hat Version { $version }.
 problem-file-member = { $event ->
     [0] In der Datei
@@ -205,6 +206,12 @@ lesson-reachable = ein Lauf mit { $steps } Schritten, der dorthin führt
 file-encoding = Zeile { $line } ist weder UTF-8 noch UTF-16. Öffne die Datei in einem Editor und speichere sie als UTF-8
 own-go-to-line = Zu Zeile { $line }
 lesson-suspect-name = „{ $text }“ wird als Name eines Knotens gelesen. Nenne die Knoten einzeln oder schreibe „none“
+lesson-never-route = Diese Erwartung kann nie scheitern: { $from } sendet in diesem Protokoll kein { $kind } an { $to }
+lesson-never-content = Diese Erwartung kann nie scheitern: „{ $text }“ ist kein Wert und keine Nachricht dieser Lektion. Schreib ART [BALLOT] [WERT] VON -> AN
+lesson-surplus-cells = Diese Zeile hat mehr Zellen als der Tabellenkopf, und die überzähligen werden nicht gezeigt. Schreib einen Strich in einer Zelle oder Formel als \|
+lesson-asks-whom = „asks { $text }“ ist kein Befehl. Schreib „prepares“, um Promises anzufordern, „wants WERT“, um einem Knoten einen Wert zu geben, oder nur „asks“ für die nächste Anfrage eines Clients
+lesson-asks-value = „asks { $text }“ wird als „wants { $text }“ gelesen und gibt dem Knoten einen Wert
+lesson-suspect-value = „{ $text }“ wird insgesamt als ein Wert gelesen. Schreib einen Wert ohne Anführungszeichen, ein erstes Ballot als „from 8“, einen Kommentar nach „ # “ und „;“ zwischen Knoten
 lesson-hidden-script = Ein „run“-Block wird hier als Code angezeigt und nicht ausgeführt. Entferne die Einrückung oder schließe den Block davor
 lesson-erratum = Diese Lektion stimmt nur mit einem Fehler früherer Versionen: { $bug }. Sie wird mit diesem Fehler abgespielt. Schreibe „{ $setting }“ in den Kopf, um ihn zu behalten, oder passe das Skript an
 lesson-bad-slot = Erwartet wird „chosen slot N = WERT“ oder „chosen slot N = none“

@@ -94,7 +94,8 @@ lessons-fail = { $lessons ->
 problem-file-events = The file has { $length } events. The limit is { $max }.
 problem-file-names = The file has { $length } named steps. The limit is { $max }.
 problem-file-json = The file is not valid JSON: syntax error at line { $line }, column { $column }.
-problem-file-not-ours = The file is not a Paxoscope run.
+problem-file-not-ours = The file is not a Paxoscope run: it has no field "paxoscope" with a format version.
+problem-file-version = The field "paxoscope" is { $found }, but must be a whole number without quotes, such as 1.
 problem-file-newer = The file uses format version { $version }, which needs a newer version of Paxoscope.
 problem-file-member = { $event ->
     [0] In the file
@@ -204,6 +205,12 @@ lesson-reachable = a run of { $steps } steps that leads there
 file-encoding = Line { $line } is neither UTF-8 nor UTF-16 text. Open the file in an editor and save as UTF-8
 own-go-to-line = Go to line { $line }
 lesson-suspect-name = "{ $text }" is read as the name of one node. List nodes one by one, or write "none"
+lesson-never-route = This expectation can never fail: { $from } sends no { $kind } to { $to } in this protocol
+lesson-never-content = This expectation can never fail: "{ $text }" is no value or message label of this lesson. Write KIND [BALLOT] [VALUE] FROM -> TO
+lesson-surplus-cells = This row has more cells than the table’s header, and the surplus is not shown. Write a bar inside a cell or formula as \|
+lesson-asks-whom = "asks { $text }" is not a command. Write "prepares" to ask for promises, "wants VALUE" to give a node a value, or only "asks" for a client’s next request
+lesson-asks-value = "asks { $text }" is read as "wants { $text }", which gives the node a value
+lesson-suspect-value = All of "{ $text }" is read as one value. Write a value without quotes, a first ballot as "from 8", a comment after " # ", and ";" between nodes
 lesson-hidden-script = A "run" block here is shown as code and not run. Remove its indentation, or close the block before it
 lesson-erratum = This lesson holds only with a bug that earlier versions had: { $bug }. It is played with that bug. Add "{ $setting }" to the front matter to keep it, or update the script
 lesson-bad-slot = Expected "chosen slot N = VALUE" or "chosen slot N = none"

@@ -18,8 +18,8 @@ pub struct ReachView {
 
 /// Checks whether a vote table such as `1:x - 3:y` is reachable. The error is a message for the user.
 pub fn reach_view(text: &str) -> Result<ReachView, String> {
-    let table: VoteTable = text.parse().map_err(error_text)?;
-    Ok(match reach(&table).map_err(error_text)? {
+    let (table, renumbered) = VoteTable::parse(text).map_err(error_text)?;
+    let mut view = match reach(&table).map_err(error_text)? {
         Reachability::Unreachable(obstacle) => {
             ReachView { run: None, explanation: obstacle_text(&table, &obstacle), quorums: Vec::new() }
         }
@@ -31,7 +31,13 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
             });
             ReachView { explanation: ballots(&table, &run), run: Some(*run), quorums: quorums.collect() }
         }
-    })
+    };
+    if !renumbered.is_empty() {
+        let list: Vec<_> =
+            renumbered.iter().map(|(written, ballot)| format!("{written} = {ballot}")).collect();
+        view.explanation.insert(0, say("reach-renumbered", &[("list", list.join(", ").into())]));
+    }
+    Ok(view)
 }
 
 fn acceptor(index: usize) -> String {
@@ -129,6 +135,8 @@ fn error_text(error: ReachError) -> String {
             say("reach-bad-cell", &[("text", text.into()), ("max", VoteTable::BALLOT_MAX.into())])
         }
         ReachError::Acceptors(count) => say("reach-bad-size", &[("count", count.to_string().into())]),
+        ReachError::TrailingSeparator => say("reach-trailing", &[]),
+        ReachError::MixedBallots => say("reach-mixed", &[]),
         ReachError::TooHard => say("reach-too-hard", &[("max", VoteTable::STATES_MAX.into())]),
     }
 }

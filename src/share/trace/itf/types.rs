@@ -96,11 +96,10 @@ impl fmt::Display for Type {
                 let items: Vec<String> = items.iter().map(Type::to_string).collect();
                 write!(f, "<<{}>>", items.join(", "))
             }
-            // The newer brace notation denotes records that may have more members, which traces must not contain.
             Type::Record(members) => {
                 let members: Vec<String> =
                     members.iter().map(|(key, item)| format!("{key}: {item}")).collect();
-                write!(f, "[{}]", members.join(", "))
+                write!(f, "{{{}}}", members.join(", "))
             }
         }
     }

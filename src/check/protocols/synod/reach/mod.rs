@@ -1,6 +1,7 @@
 //! "Can this state happen?": whether single-decree Paxos can leave the acceptors with given last votes.
 
 mod problems;
+mod parse;
 pub(crate) mod search;
 mod table;
 pub(crate) mod witness;

@@ -1,9 +1,7 @@
 //! A table of last votes, and its text form: `1:x - 3:y`.
 
-use crate::protocol::synod::Config;
-use crate::protocol::{Value, is_letter_or_digit};
+use crate::protocol::Value;
 use std::fmt;
-use std::str::FromStr;
 
 /// The last proposal that an acceptor accepted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,6 +27,12 @@ pub enum ReachError {
     /// There are too few or too many cells.
     #[error("a table has 1 to 9 acceptors, not {0}")]
     Acceptors(usize),
+    /// The text ends with one comma or semicolon, which may or may not stand for another cell.
+    #[error("the table ends with a separator: remove it, or add -")]
+    TrailingSeparator,
+    /// Some ballots are written round.server, and others are plain numbers.
+    #[error("write all ballots as round.server, or none")]
+    MixedBallots,
     /// The search exceeds [`VoteTable::STATES_MAX`].
     #[error("the table needs too large a search")]
     TooHard,
@@ -60,35 +64,6 @@ impl VoteTable {
         quorums.sort();
         quorums
     }
-}
-
-impl FromStr for VoteTable {
-    type Err = ReachError;
-
-    fn from_str(text: &str) -> Result<Self, ReachError> {
-        let text = text.split(':').map(str::trim).collect::<Vec<_>>().join(":");
-        let cells =
-            text.split(|c: char| c.is_whitespace() || matches!(c, ',' | ';')).filter(|cell| !cell.is_empty());
-        let votes: Vec<_> = cells
-            .map(|cell| match cell {
-                "-" | "–" | "—" => Ok(None),
-                _ => vote(cell).map(Some).ok_or_else(|| ReachError::Cell(cell.chars().take(40).collect())),
-            })
-            .collect::<Result<_, _>>()?;
-        if (1..=Config::ACCEPTORS_MAX).contains(&votes.len()) {
-            Ok(VoteTable(votes))
-        } else {
-            Err(ReachError::Acceptors(votes.len()))
-        }
-    }
-}
-
-fn vote(cell: &str) -> Option<LastVote> {
-    let (ballot, text) = cell.split_once(':')?;
-    let ballot = ballot.parse().ok().filter(|ballot| (1..=VoteTable::BALLOT_MAX).contains(ballot))?;
-    let value = Value::new(text);
-    (value.is_sound() && text.contains(is_letter_or_digit) && !text.contains(':'))
-        .then_some(LastVote { ballot, value })
 }
 
 impl fmt::Display for LastVote {

@@ -1,0 +1,67 @@
+//! Warns about text that is valid, but was probably meant in another way. Stored lessons may rely on its literal meaning.
+
+use super::yaml::NODE_LISTS;
+use crate::lesson::LessonError;
+use crate::lesson::source::Span;
+use crate::protocol::{Setup, is_name};
+
+/// Words that are valid names, but mean something else in a list of nodes.
+const NOT_NAMES: [&str; 11] =
+    ["and", "or", "to", "through", "wants", "none", "no", "yes", "nobody", "nil", "false"];
+
+/// Checks the lists of nodes. `get` returns the value of a key.
+pub(super) fn front_matter<'a>(get: impl Fn(&str) -> Option<Span<'a>>) -> Vec<LessonError> {
+    let entries = |key| get(key).into_iter().flat_map(|list| list.split(';'));
+    let mut warnings: Vec<_> = NODE_LISTS.into_iter().flat_map(entries).filter_map(node_entry).collect();
+    let listed = ["acceptors", "learners"].into_iter().filter_map(&get).flat_map(Span::items);
+    let names = listed.chain(entries("proposers").map(|entry| entry.word().0));
+    warnings.extend(names.filter(is_suspect_name).map(|name| name.quoting_error("lesson-suspect-name")));
+    warnings
+}
+
+/// Checks an entry such as `A wants foo from 8`. Values may contain commas, so `A wants x, B wants y` is one node.
+fn node_entry(entry: Span<'_>) -> Option<LessonError> {
+    let is_numbered_name = |it: &Span<'_>| is_name(it.text) && is_numbered(it.text);
+    if entry.text.matches(" wants ").count() > 1 || entry.split(',').iter().skip(1).any(is_numbered_name) {
+        return Some(entry.quoting_error("lesson-separator"));
+    }
+    let wanted = entry.word().1.strip_prefix("wants ")?;
+    let first_ballot = wanted.rsplit_at_word("from").filter(|(_, number)| number.number().is_ok());
+    value(first_ballot.map_or(wanted, |(value, _)| value))
+}
+
+fn is_numbered(text: &str) -> bool {
+    text.ends_with(|c: char| c.is_ascii_digit())
+}
+
+fn is_suspect_name(name: &Span<'_>) -> bool {
+    let is_range =
+        name.text.split_once('-').is_some_and(|(first, last)| is_numbered(first) && is_numbered(last));
+    is_range || (name.text != "none" && NOT_NAMES.iter().any(|word| name.is(word)))
+}
+
+/// Checks the values that a script gives to nodes.
+pub(super) fn script(setup: &Setup, block: Span<'_>) -> Vec<LessonError> {
+    let check = |line: Span<'_>| {
+        let (name, rest) = line.without_comment().word();
+        let (verb, wanted) = rest.word();
+        setup.node_named(name.text).filter(|_| !wanted.text.is_empty())?;
+        if verb.is("asks") {
+            return Some(wanted.quoting_error("lesson-asks-value"));
+        }
+        value(Some(wanted).filter(|_| verb.is("wants"))?)
+    };
+    block.lines().filter_map(check).collect()
+}
+
+/// Warns if a value seems to include quotes, a comment, a ballot or the next item of a list.
+fn value(value: Span<'_>) -> Option<LessonError> {
+    let text = value.text;
+    let names_ballot =
+        |word: &str| ["ballot", "round", "number", "proposal"].contains(&word.to_lowercase().as_str());
+    let is_suspect = text.starts_with(['"', '\'', '“', '„', '‘'])
+        || text.ends_with([',', ';', '.'])
+        || [", ", "; ", " //", " /*", " -- ", " and "].iter().any(|mark| text.contains(mark))
+        || text.split([' ', '(']).skip(1).any(names_ballot);
+    is_suspect.then(|| value.quoting_error("lesson-suspect-value"))
+}

@@ -1,0 +1,157 @@
+//! Input that can be read in two ways is read as intended, or gets a message that names the cause.
+
+use paxoscope::check::VoteTable;
+use paxoscope::lesson::{examine, parse, warnings};
+use paxoscope::scene::reach_view;
+
+const CLUSTER: &str = "proposers: A wants foo\nacceptors: x y z";
+
+fn source(settings: &str, body: &str) -> String {
+    format!("---\ntitle: T\n{settings}\n---\n\n## Part\n\n{body}\n")
+}
+
+fn script(lines: &str) -> String {
+    source(CLUSTER, &format!("```run\n{}\n```", lines.replace("; ", "\n")))
+}
+
+fn failures(source: &str) -> Vec<String> {
+    let errors = parse("case", source).map_or_else(|error| vec![error], |lesson| examine(&lesson).1);
+    errors.into_iter().map(|error| error.message).collect()
+}
+
+fn warned(source: &str) -> Vec<String> {
+    warnings(source).into_iter().map(|warning| warning.message).collect()
+}
+
+#[track_caller]
+fn assert_one(messages: &[String], cause: &str) {
+    assert!(matches!(messages, [only] if only.contains(cause)), "{cause}: {messages:?}");
+}
+
+#[test]
+fn absent_message_must_be_one_that_could_be_sent() {
+    for (pattern, cause) in [
+        ("prepare from A to x", "expected no prepare"),
+        ("prepare(1) A -> x", "\"prepare(1)\" is no value or message label"),
+        ("prepare message A -> x", "\"message\" is no value"),
+        ("accept fooo A -> x", "\"fooo\" is no value"),
+        ("promise A -> x", "A sends no promise to x"),
+        ("accepted x -> y", "x sends no accepted to y"),
+    ] {
+        assert_one(&failures(&script(&format!("A prepares; expect no {pattern}"))), cause);
+    }
+    let possible =
+        "A prepares; expect no accept foo A -> x; expect no promise x -> A; expect no prepare 2 A -> x";
+    assert_eq!(failures(&script(possible)), [""; 0]);
+    let reversed = source("protocol: pmmc", "```run\nL0 prepares\nexpect no p1a a1 -> L0\n```");
+    assert_one(&failures(&reversed), "a1 sends no");
+}
+
+#[test]
+fn stored_lesson_with_a_vacuous_expectation_opens_with_a_warning() {
+    let mut state = crate::common::student::at("#/");
+    state.handle(paxoscope::app::Transfer::Import(script("A prepares; expect no prepare(1) A -> x").into()));
+    assert_eq!(crate::common::student::page(&state).course.last_stop(), 1);
+}
+
+#[test]
+fn common_spellings_hold() {
+    let lines = "expect chosen = ⊥; expect chosen == none; expect x: accepted = ⊥; expect x: promised == nil, accepted == none; \
+                 A prepares; deliver prepare from A to x, y; deliver promise (1,A) from x, y to A; A sends accept; \
+                 deliver accept foo from A to x, y; expect chosen == foo";
+    assert_eq!(failures(&script(lines)), [""; 0]);
+    assert_one(&failures(&script(&format!("{lines}; expect chosen = ⊥"))), "found chosen = foo");
+    assert_one(&failures(&script(&format!("{lines}; expect x: accepted = ⊥"))), "found accepted");
+}
+
+#[test]
+fn asks_does_not_silently_set_a_value() {
+    for object in ["for promises", "the acceptors", "x and y", "everyone"] {
+        assert_one(&failures(&script(&format!("A asks {object}"))), "is not a command");
+    }
+    assert_one(&warned(&script("A asks bar")), "is read as \"wants bar\"");
+}
+
+#[test]
+fn extra_words_in_a_value_get_a_warning() {
+    let proposer = |entry| source(&format!("proposers: A wants {entry}\nacceptors: x y z"), "");
+    for entry in ["foo with ballot 8", "bar, from 9", "\"baz\"", "tea, E", "foo (round 2)", "foo and B"] {
+        assert_one(&warned(&proposer(entry)), "is read as one value");
+    }
+    for entry in ["pizza from Rome", "1,000", "Withdraw $20 from 8", "ballot"] {
+        assert_eq!(warned(&proposer(entry)), [""; 0]);
+    }
+    assert_one(&warned(&script("A wants milk // changed")), "\"milk // changed\" is read as one value");
+}
+
+#[test]
+fn front_matter_is_read_as_intended() {
+    let setup = |settings: &str| parse("case", &source(settings, "")).expect(settings).setup;
+    let two = setup("acceptors: x y z\nproposers: A wants foo; B from 9");
+    for list in [
+        "\n  A wants foo\n  B from 9",
+        " |\n  A wants foo\n  B from 9",
+        " A wants foo\n  B from 9",
+        "\n  A wants\n  foo;\n  B from 9",
+    ] {
+        assert_eq!(setup(&format!("acceptors: x y z\nproposers:{list}")), two, "{list}");
+    }
+    assert_eq!(setup(&format!("{CLUSTER}\nquorums: 3")), setup(&format!("{CLUSTER}\nquorums: 3 3")));
+    let nested = format!("{CLUSTER}\nbook:\n  chapter: Seven\n  adoption: own");
+    assert_eq!(setup(&nested), setup(CLUSTER));
+    assert_one(&warned(&source(&nested, "")), "\"book\"");
+    assert_eq!(setup("cluster:\n  proposers: A wants foo\n  acceptors: x y z"), setup(CLUSTER));
+    let names = warned(&source("proposers: A\nacceptors: A1 to A5\nlearners: no", ""));
+    assert!(
+        matches!(&names[..], [to, no] if to.starts_with("\"to\"") && no.starts_with("\"no\"")),
+        "{names:?}"
+    );
+}
+
+#[test]
+fn tables_keep_their_cells_or_warn() {
+    let table = |cell| source(CLUSTER, &format!("| Size | Safe |\n|---|---|\n| {cell} | yes |"));
+    assert_one(&warned(&table("$|Q| > n/2$")), "more cells than");
+    assert_eq!(warned(&table(r"$\|Q\| > n/2$")), [""; 0]);
+    assert_eq!(failures(&crate::common::cases::case("table-panic.md")), [""; 0]);
+}
+
+#[test]
+fn tables_of_votes_are_read_cell_by_cell() {
+    for (text, table) in [
+        ("1:x,1:x,,,2:y", "1:x 1:x - - 2:y"),
+        ("1:x\t1:x\t\t\t2:y", "1:x 1:x - - 2:y"),
+        (";1:x;;", "- 1:x - -"),
+        ("1:x|-|-", "1:x - -"),
+        ("| 1:x |  | 3 : y |", "1:x - 3:y"),
+        ("(1,x) (2, y) -", "1:x 2:y -"),
+        ("⟨1, x⟩, None, ⊥", "1:x - -"),
+        ("1:f(x) - -", "1:f(x) - -"),
+        ("3.4:x 3.1:y -", "12:x 9:y -"),
+        ("0.2:x 1.1:y -", "2:x 4:y -"),
+    ] {
+        assert_eq!(text.parse::<VoteTable>().map(|it| it.to_string()).as_deref(), Ok(table), "{text}");
+    }
+    for (text, cause) in [
+        ("1:x 1:x 2:x.", "\"2:x.\""),
+        ("1:x 2:\"x\" -", "without quotes"),
+        ("1:x,2:y,", "ends with a separator"),
+        ("3.4:x 3:y -", "all ballots as round.server"),
+    ] {
+        assert!(reach_view(text).err().is_some_and(|error| error.contains(cause)), "{text}");
+    }
+    assert!(reach_view("3.4:x 3.1:y -").unwrap().explanation[0].ends_with("3.1 = 9, 3.4 = 12."));
+    let cells = ["1:x", "-", "3:y"].map(str::to_owned).to_vec();
+    assert_eq!(
+        crate::common::student::at("#/reach/1:x,,%203:y").section(),
+        Some(&paxoscope::app::Section::Reach(cells))
+    );
+}
+
+#[test]
+fn misspelt_version_of_a_run_file_is_named() {
+    for version in ["\"1\"", "1.0", "-1"] {
+        let error = paxoscope::share::parse_file(&format!("{{\"paxoscope\": {version}}}")).unwrap_err();
+        assert!(error.to_string().starts_with(&format!("The field \"paxoscope\" is {version},")), "{error}");
+    }
+}
