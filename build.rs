@@ -1,4 +1,4 @@
-//! Embeds the contents of `static/`: messages, translations, lessons with their index, and the fonts of exported pictures.
+//! Embeds the contents of `static/`: messages, translations, lessons, and the fonts of exported pictures.
 
 #[path = "build/language.rs"]
 mod language;
@@ -50,7 +50,7 @@ fn write_languages(languages: &Path, out: &Path) -> io::Result<Vec<(String, less
     for directory in directories {
         let (tag, messages) = (name(&directory), read_messages(&directory)?);
         let name = messages.lines().find_map(|line| line.strip_prefix("language-name = ")).unwrap_or(&tag);
-        let (lessons, translated) = read_translations(&directory, &tag)?;
+        let (lessons, translated) = read_translations(&directory)?;
         let phrases = lessons.phrases();
         let _ = writeln!(
             sources,
@@ -62,9 +62,9 @@ fn write_languages(languages: &Path, out: &Path) -> io::Result<Vec<(String, less
     Ok(translations)
 }
 
-/// Reads a language's lesson titles from `titles.txt` and from the front matter of its translated lessons, and its
-/// pseudo-code and specification comments from `code.txt`. Also returns the translated lessons.
-fn read_translations(directory: &Path, tag: &str) -> io::Result<(language::Lessons, Vec<lessons::Lesson>)> {
+/// Reads a language's lesson titles from `titles.txt`, and its pseudo-code and specification comments from `code.txt`.
+/// Also returns the translated lessons.
+fn read_translations(directory: &Path) -> io::Result<(language::Lessons, Vec<lessons::Lesson>)> {
     let titles = directory.join("titles.txt");
     let source = if titles.exists() { fs::read_to_string(&titles)? } else { String::new() };
     let mut translations = language::titles(&source).map_err(io::Error::other)?;
@@ -79,17 +79,12 @@ fn read_translations(directory: &Path, tag: &str) -> io::Result<(language::Lesso
     let mut translated = Vec::new();
     for path in if folder.exists() { entries(&folder)? } else { Vec::new() } {
         let slug = name(&path).trim_end_matches(".md").to_owned();
-        let lesson = lessons::Lesson { slug, source: fs::read_to_string(&path)? };
-        let heading = lessons::title_and_summary(&lesson).map_err(io::Error::other)?;
-        translations
-            .titles
-            .insert(lesson.slug.clone(), [heading[0].to_owned(), heading[1].to_owned(), tag.to_owned()]);
-        translated.push(lesson);
+        translated.push(lessons::Lesson { slug, source: fs::read_to_string(&path)? });
     }
     Ok((translations, translated))
 }
 
-/// Writes the sources of lessons and scenarios, and the indexes of them and of the decks.
+/// Writes the sources of lessons and scenarios, and the group of each scenario.
 fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: &Path) -> Result<(), String> {
     let write =
         |name: &str, text: &str| fs::write(out.join(name), text).map_err(|error| format!("{name}: {error}"));
@@ -99,7 +94,6 @@ fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: 
     if env::var_os("CARGO_FEATURE_FULL").is_none() {
         lessons.retain(|lesson| !gated.contains(&&*lesson.slug));
     }
-    write("lessons.txt", &lessons::index(&lessons)?)?;
     let mut pack = texts::Pack::default();
     write("library.rs", &pack.add(&lessons, translations))?;
     let list = read_file(files, "starts.txt")?;
@@ -109,10 +103,7 @@ fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: 
         return Err(format!("static/starts.txt: there is a lesson called {slug}"));
     }
     let scenarios = read_lessons(files, "starts", &slugs)?;
-    let index = lessons::index(&scenarios)?;
-    let lines: Vec<String> =
-        groups.iter().zip(index.lines()).map(|(group, line)| format!("{group}\t{line}")).collect();
-    write("starts.txt", &lines.join("\n"))?;
+    write("start_groups.rs", &format!("&{groups:?}"))?;
     write("start_library.rs", &pack.add(&scenarios, translations))?;
     if let Some((tag, stray)) =
         translations.iter().find(|(_, it)| !names.contains(&&*it.slug) && !slugs.contains(&&*it.slug))
@@ -120,12 +111,7 @@ fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: 
         return Err(format!("static/text/{tag}/lessons/{}.md translates no lesson", stray.slug));
     }
     write("translations.rs", &pack.translations())?;
-    write("sources.txt", &pack.text)?;
-    let contents = lessons::contents(lessons.iter().chain(&scenarios))?;
-    write("contents.txt", &contents)?;
-    let [decks, scenes] = lessons::deck_lines(&read_file(files, "scenes.txt")?, &lessons)?;
-    write("decks.txt", &decks)?;
-    write("deck_scenes.txt", &scenes)
+    write("sources.txt", &pack.text)
 }
 
 fn read_file(files: &Path, name: &str) -> Result<String, String> {
@@ -144,6 +130,11 @@ fn read_lessons(files: &Path, folder: &str, slugs: &[&str]) -> Result<Vec<lesson
         }
     }
     let lesson = |slug: &&str| {
+        if !slug.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
+            return Err(format!(
+                "static/{folder}/{slug}.md: use only lowercase letters, digits and dashes in the name"
+            ));
+        }
         let source = read_file(files, &format!("{folder}/{slug}.md"))?;
         Ok(lessons::Lesson { slug: (*slug).to_owned(), source })
     };

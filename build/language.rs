@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 /// A language's translations of lesson titles, chapter names and pseudo-code.
 #[derive(Default)]
 pub struct Lessons {
-    /// The title, summary and text language of each lesson or scenario, by slug.
-    pub titles: BTreeMap<String, [String; 3]>,
+    /// The title and summary of each lesson or scenario whose text is not translated, by slug.
+    pub titles: BTreeMap<String, [String; 2]>,
     /// Translated chapter names, by English name.
     pub chapters: BTreeMap<String, String>,
     /// Translated lines of pseudo-code, by English line.
@@ -24,7 +24,7 @@ impl Lessons {
 }
 
 /// Parses `titles.txt`. A chapter has a line `[chapter] translation`. A lesson or scenario has a line `slug: title`,
-/// followed by its indented summary. Its text is English unless a translated file exists.
+/// followed by its indented summary.
 pub fn titles(source: &str) -> Result<Lessons, String> {
     let mut lessons = Lessons::default();
     let mut latest = None;
@@ -38,7 +38,7 @@ pub fn titles(source: &str) -> Result<Lessons, String> {
             lessons.chapters.insert(chapter.to_owned(), name.to_owned());
         } else {
             let (slug, title) = line.split_once(": ").ok_or_else(not_understood)?;
-            let columns = [title.to_owned(), String::new(), "en".to_owned()];
+            let columns = [title.to_owned(), String::new()];
             if lessons.titles.insert(slug.to_owned(), columns).is_some() {
                 return Err(format!("titles.txt: {slug} is listed twice"));
             }

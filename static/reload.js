@@ -1,4 +1,4 @@
-// Reloads the page when `cargo xtask serve` has a new build. Published builds do not include this file.
+// Reloads the page when `cargo xtask serve` or `paxoscope serve --course` has a new build. Published sites do not include this file.
 
 const POLL_MS = 500;
 const ownBuild = new URL(import.meta.url).searchParams.get("build");

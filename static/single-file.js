@@ -13,6 +13,12 @@ function unpack(name) {
  */
 const blobUrl = (text, type) => URL.createObjectURL(new Blob([text], { type }));
 
+/**
+ * Under file://, a worker or another module could not import a blob URL of the page.
+ * @param {string} code
+ */
+const moduleUrl = (code) => `data:text/javascript,${encodeURIComponent(code)}`;
+
 const [bindings, worker, speakerPage, speakerStyle, speakerScript] = await Promise.all(
   ["bindings.js", "worker.js", "speaker.html", "speaker.css", "speaker.js"].map((name) => unpack(name).text()),
 );
@@ -34,6 +40,12 @@ const speakerUrl = blobUrl(
 const openWindow = window.open.bind(window);
 window.open = (url, ...options) => openWindow(String(url).replace(/^speaker\.html/, speakerUrl), ...options);
 
-// The worker imports this URL too. Under file:// it could not read a blob URL of the page.
-const { default: init } = await import(`data:text/javascript,${encodeURIComponent(bindings)}`);
+let editor = await unpack("editor.js").text();
+for (const name of ["lesson-syntax.js", "codemirror.js"]) {
+  const url = moduleUrl(await unpack(name).text());
+  editor = editor.replace(`from "./${name}"`, () => `from "${url}"`);
+}
+await import(moduleUrl(editor));
+
+const { default: init } = await import(moduleUrl(bindings));
 await init({ module_or_path: module });

@@ -1,4 +1,4 @@
-# Publishes the page. In the repository's settings, set Pages > Source to "GitHub Actions".
+# Publishes the page, with the course in `course/` if there is one. In the repository's settings, set Pages > Source to "GitHub Actions".
 name: Pages
 
 on:
@@ -18,7 +18,10 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup toolchain install
       - run: cargo xtask lessons
-      - run: cargo xtask dist --single-file
+      - if: hashFiles('course/**') == ''
+        run: cargo xtask dist --single-file
+      - if: hashFiles('course/**') != ''
+        run: cargo run --locked --release -p paxoscope-cli -- dist dist --course course --single-file
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

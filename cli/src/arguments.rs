@@ -11,8 +11,10 @@ use std::path::PathBuf;
 #[derive(Parser)]
 #[command(name = "paxoscope", version, args_override_self = true)]
 pub enum Command {
+    /// Create a course folder with its settings and an example lesson
+    New(New),
     /// Serve the page on this computer and open it in the browser
-    Serve(paxoscope_site::serve::Options),
+    Serve(Serve),
     /// Write the page as static files
     Dist(Dist),
     /// Run lessons and check their expectations
@@ -47,10 +49,29 @@ pub fn parse() -> Command {
 }
 
 #[derive(Args)]
+pub struct New {
+    /// The folder to create, or an existing folder of lessons
+    #[arg(value_name = "DIR")]
+    pub folder: PathBuf,
+}
+
+#[derive(Args)]
+pub struct Serve {
+    /// Show the course in this folder, and reload the page when a file is saved
+    #[arg(long, value_name = "DIR")]
+    pub course: Option<PathBuf>,
+    #[command(flatten)]
+    pub server: paxoscope_site::serve::Options,
+}
+
+#[derive(Args)]
 pub struct Dist {
     /// The folder to write to
     #[arg(default_value = "dist")]
     pub folder: PathBuf,
+    /// Publish the course in this folder
+    #[arg(long, value_name = "DIR")]
+    pub course: Option<PathBuf>,
     /// Also write paxoscope.html, which opens without a server
     #[arg(long)]
     pub single_file: bool,
@@ -58,7 +79,7 @@ pub struct Dist {
 
 #[derive(Args)]
 pub struct Lessons {
-    /// Lesson files (default: the built-in lessons)
+    /// Lesson files or course folders (default: the built-in lessons)
     pub files: Vec<PathBuf>,
     /// List which lesson covers each scene of the decks
     #[arg(long)]

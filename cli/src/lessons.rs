@@ -1,6 +1,7 @@
 //! `lessons`: runs lessons without a browser.
 
 use crate::arguments::Lessons;
+use crate::course::Course;
 use anstream::println;
 use anyhow::Result;
 use paxoscope::app::warnings_of;
@@ -44,16 +45,28 @@ fn in_folder(
 }
 
 fn check_files(options: &Lessons) -> Result<report::Report> {
-    let mut sources: Vec<(String, String)> = Vec::new();
-    for file in &options.files {
-        let source = crate::files::read(file)?;
-        sources.push((file.display().to_string(), source));
+    let (mut sources, mut notes, mut errors) = (Vec::new(), Vec::new(), 0);
+    for path in &options.files {
+        if path.is_dir() {
+            let course = Course::read(path)?;
+            errors += course.error_count();
+            notes.extend(course.diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")));
+            sources.extend(course.files.into_iter().map(|file| (file.name, file.source)));
+        } else {
+            sources.push((path.display().to_string(), crate::files::read(path)?));
+        }
     }
     let named: Vec<(&str, &str)> =
         sources.iter().map(|(name, source)| (name.as_str(), source.as_str())).collect();
     let report = report::check(&named);
-    let warnings: String = named.iter().flat_map(|(name, source)| warnings(name, source)).collect();
-    Ok(report::Report { text: warnings + &report.text, ..report })
+    notes.extend(named.iter().flat_map(|(name, source)| warnings(name, source)));
+    // Programs read the last line, so it must not report success if a picture or a setting is wrong.
+    let verdict = match errors {
+        0 => String::new(),
+        1 => "\nThe course folder has 1 other error.".to_owned(),
+        _ => format!("\nThe course folder has {errors} other errors."),
+    };
+    Ok(report::Report { text: notes.concat() + &report.text + &verdict, holds: report.holds && errors == 0 })
 }
 
 /// Returns the warnings that the page shows for a lesson. Built-in lessons skip them, because they break rules

@@ -1,6 +1,7 @@
 //! The `paxoscope` command.
 
 mod arguments;
+mod course;
 mod explore;
 mod export;
 mod files;
@@ -15,6 +16,7 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let done = |()| ExitCode::SUCCESS;
     let result = match arguments::parse() {
+        Command::New(options) => course::create(&options.folder).map(done),
         Command::Serve(options) => page::serve(&options).map(done),
         Command::Dist(options) => page::dist(&options).map(done),
         Command::Lessons(options) => lessons::run(&options),

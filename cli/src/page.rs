@@ -1,27 +1,45 @@
 //! `serve` and `dist`: the page that the build script embedded.
 
-use crate::arguments::Dist;
-use anstream::println;
+use crate::arguments::{Dist, Serve};
+use crate::course::{self, Course};
+use anstream::{eprintln, println};
 use anyhow::{Result, ensure};
 use paxoscope_site::Site;
-use paxoscope_site::serve::{Options, Server};
+use paxoscope_site::serve::Server;
+use std::path::Path;
 
 static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
-pub fn serve(options: &Options) -> Result<()> {
-    let server = Server::bind(options)?;
+pub fn serve(options: &Serve) -> Result<()> {
+    let server = Server::bind(&options.server)?;
+    if let Some(folder) = &options.course {
+        return course::preview(folder, &site()?, &server);
+    }
     server.show(site()?)?;
     server.run()
 }
 
-pub fn dist(Dist { folder, single_file }: &Dist) -> Result<()> {
-    let site = site()?;
+pub fn dist(Dist { folder, course, single_file }: &Dist) -> Result<()> {
+    let course = course.as_deref().map(|course| checked(course, folder)).transpose()?;
+    let site = course.as_ref().map_or_else(site, |course| course.add_to(site()?))?;
     site.write(folder)?;
     if *single_file {
         site.write_single_file(folder)?;
     }
-    println!("Wrote the page to {}. Any static host can serve it, from any path.", folder.display());
+    let what = if course.is_some() { "course" } else { "page" };
+    println!("Wrote the {what} to {}. Any static host can serve it, from any path.", folder.display());
     Ok(())
+}
+
+/// Reads a course and plays its lessons. Any error stops the build before it touches `out`.
+fn checked(folder: &Path, out: &Path) -> Result<Course> {
+    let mut course = Course::read(folder)?;
+    course.play();
+    for diagnostic in &course.diagnostics {
+        eprintln!("{diagnostic}");
+    }
+    ensure!(course.error_count() == 0, "the course has errors, so {} was not changed", out.display());
+    Ok(course)
 }
 
 fn site() -> Result<Site> {

@@ -22,9 +22,10 @@ mod view;
 mod worker;
 
 pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
+pub use catalogue::lists::{SyllabusView, deck_lessons, deck_progress, scenario_groups, syllabus_view};
 pub use catalogue::section::Section;
 #[cfg(feature = "ui")]
-pub(crate) use catalogue::{duel, home::SERVERS};
+pub(crate) use catalogue::{duel, home::SERVERS, home::resume};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
@@ -34,6 +35,7 @@ pub use course::exam::{ExamProblem, exam};
 pub use course::path::{CoursePart, PathLesson, learning_path};
 pub use course::scores::{Score, Scores, Sitting};
 pub use lesson::cache::LessonCache;
+pub use lesson::caret::{EditorAction, EditorView, Selection};
 pub use lesson::course::Course;
 pub use lesson::editor::{Author, AuthorAction};
 pub use lesson::focus::Focus;
@@ -55,10 +57,12 @@ pub use request::{
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
 pub use sandbox::prediction::Guess;
 pub use state::{AppState, Kept, Page, Sandbox, first_sandbox};
+pub use storage::backup::Backup;
 pub use storage::drafts::merge_drafts;
 pub use storage::packed_progress::merge_progress;
 pub use storage::progress::{Progress, Theme};
-pub use storage::runs::{Saved, merge_changed, merge_runs};
+pub use storage::runs::{Saved, eviction_notice, merge_changed, merge_runs};
+pub use storage::site::{merge_fields, storage_scope};
 pub use view::announcement::Announcement;
 pub(crate) use view::announcement::Feedback;
 pub use view::dialog::{DialogKind, ExportFormat};

@@ -1,6 +1,6 @@
 //! The reducer, through which every change to the application state passes.
 
-use super::{AppState, Jump, Playback, PreferenceChange, Problem, Quiz, Request, Transfer};
+use super::{AppState, Jump, Playback, PreferenceChange, Problem, Quiz, Request, Transfer, ViewChange};
 
 impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
@@ -17,6 +17,9 @@ impl AppState {
         // A storage failure persists but is reported only once, so it stays until the user closes it.
         if request.dismisses_error() && self.problem != Some(Problem::NotKept) {
             self.problem = None;
+        }
+        if request.dismisses_error() || request == ViewChange::Close.into() {
+            self.extension_mut().notice = None;
         }
         if self.unblank_screen(&request) {
             return;
@@ -45,6 +48,7 @@ impl AppState {
             Request::Check(action) => self.check(&action),
             Request::StandardCheck => self.run_preset(),
             Request::Author(action) => self.handle_editor_action(&action),
+            Request::Editor(action) => self.handle_caret_action(action),
             Request::Presentation(action) => self.present(action),
         }
         self.after_change(is_step, is_check);
@@ -84,6 +88,7 @@ impl AppState {
     fn transfer(&mut self, transfer: Transfer) {
         match transfer {
             Transfer::Import(text) => self.open_text(&text),
+            Transfer::ExportBackup(stored) => self.export_backup(&stored),
             Transfer::ContinueImport => self.continue_import(),
             Transfer::ExportGrid(format, title) => self.export_grid(format, &title),
         }

@@ -1,8 +1,9 @@
 //! The requests that components, the playback clock and the address bar send to the reducer.
 
 use super::{
-    AuthorAction, CheckAction, CourseAction, DialogKind, ExportFormat, Goal, LayoutChange, LocaleSource,
-    Location, PresentationAction, Problem, Progress, RunsAction, TaskAction, TimeChange, ToolsAction,
+    AuthorAction, Backup, CheckAction, CourseAction, DialogKind, EditorAction, ExportFormat, Goal,
+    LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction, TaskAction,
+    TimeChange, ToolsAction,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
@@ -47,6 +48,8 @@ pub enum Request {
     StandardCheck,
     /// Act on the lesson editor.
     Author(AuthorAction),
+    /// Move the editor's caret, or insert something at it.
+    Editor(EditorAction),
     /// Control presentation mode.
     Presentation(PresentationAction),
 }
@@ -233,8 +236,10 @@ pub enum PreferenceChange {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Transfer {
-    /// Import a run or a lesson from text.
+    /// Import a run, a lesson or a backup from text.
     Import(Rc<str>),
+    /// Download all drafts and progress, including these from browser storage.
+    ExportBackup(Rc<Backup>),
     /// Replay the next slice of a long run that is being imported.
     ContinueImport,
     /// Download the log grid or ballot table in this picture format, under this title.
@@ -252,6 +257,7 @@ impl Request {
             | Request::Quiz(_)
             | Request::Task(_)
             | Request::StandardCheck
+            | Request::Editor(_)
             | Request::Author(_) => true,
             Request::Playback(playback) => *playback != Playback::Tick,
             Request::Transfer(transfer) => *transfer != Transfer::ContinueImport,

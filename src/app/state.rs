@@ -4,6 +4,7 @@
 //! sandbox run keeps the previous one for undo.
 
 use super::course::review::Review;
+use super::lesson::caret::Editor;
 use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
 use super::{
@@ -78,8 +79,9 @@ pub(super) struct Extension {
     /// The section that [`Page::Home`] shows.
     pub section: Section,
     pub layout: Layout,
-    /// The line of the error in the lesson editor, from 1.
-    pub draft_error_line: Option<usize>,
+    pub editor: Editor,
+    /// See [`AppState::notice`].
+    pub notice: Option<String>,
     /// The steps that the last gesture took.
     pub advance: Option<Advance>,
     /// The attempt at the lesson's current task.

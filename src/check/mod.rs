@@ -27,7 +27,7 @@ pub use protocols::synod::reach::{
     Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, problem_sheet, reach,
 };
 pub(crate) use protocols::synod::reach::{
-    search::{Target, plan},
+    search::{Target, plan_within},
     witness::witness,
 };
 pub use protocols::synod::refinement::{

@@ -12,9 +12,9 @@ pub const PACKED_VERSION: u32 = 4;
 #[deprecated(note = "lessons are embedded as Markdown; use `lesson::parse`")]
 pub const CONTENTS_FINGERPRINT: &str = env!("CARGO_PKG_VERSION");
 
-/// The scenes and parts of every lesson.
+/// A text that [`learn_contents`] accepts. [`Entry::scenes`] and [`Entry::parts`] give the contents of a lesson.
 #[deprecated(note = "lessons are embedded as Markdown; use `lesson::parse`")]
-pub const CONTENTS_TEXT: &str = include_str!(concat!(env!("OUT_DIR"), "/contents.txt"));
+pub const CONTENTS_TEXT: &str = CONTENTS_FINGERPRINT;
 
 /// Whether `text` is [`CONTENTS_TEXT`].
 #[deprecated(note = "lessons are embedded as Markdown; use `lesson::parse`")]

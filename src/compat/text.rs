@@ -1,6 +1,9 @@
 //! Deprecated API for loading messages on demand. All messages are embedded, so loading only checks its argument.
 
-use crate::text::{Language, SOURCES, has, spoken};
+use crate::lesson::Entry;
+use crate::text::{ENGLISH, Language, SOURCES, has, phrase, spoken};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 
 /// A group of English messages.
 #[deprecated(note = "all messages are embedded")]
@@ -79,4 +82,20 @@ pub fn learn_language(text: &str) -> bool {
 #[deprecated(note = "all messages are embedded")]
 pub fn text_spoken() -> &'static str {
     LANGUAGE_TEXTS.iter().find(|(tag, _)| *tag == spoken()).map_or("", |(_, text)| text)
+}
+
+/// Translates a chapter title or a line of pseudo-code. For a lesson's slug, returns its title, its summary and the
+/// language of its text, separated by tabs.
+pub fn words_of(name: &str) -> Option<&'static str> {
+    static INTERNED: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
+    let Some(entry) = Entry::find(name) else { return phrase(name) };
+    if entry.language == ENGLISH {
+        return None;
+    }
+    let words = [entry.title, entry.summary, entry.text_language].join("\t");
+    let mut interned = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
+    if !interned.contains(&*words) {
+        interned.insert(words.clone().leak());
+    }
+    interned.get(&*words).copied()
 }

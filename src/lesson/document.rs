@@ -179,7 +179,9 @@ impl Inline {
         let bare = |inline: &Inline| match inline {
             Inline::Text(text) | Inline::Code(text) => text.clone(),
             Inline::Link { text, .. }
-                if inline.markup().is_some_and(|(markup, _)| markup != super::Markup::Math) =>
+                if inline.markup().is_some_and(|(markup, _)| {
+                    ![super::Markup::Math, super::Markup::Picture].contains(&markup)
+                }) =>
             {
                 Inline::plain(text) + " "
             }

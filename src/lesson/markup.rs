@@ -38,6 +38,8 @@ pub enum Markup {
     CentredCell,
     /// A right-aligned cell.
     RightCell,
+    /// A picture from the course folder; the content is a link to it.
+    Picture,
 }
 
 impl Markup {
@@ -140,6 +142,9 @@ impl From<&prose::Inline> for Inline {
             prose::Inline::Strong(content) => Inline::Strong(convert(content)),
             prose::Inline::Code(text) => Inline::Code(text.clone()),
             prose::Inline::Link { to, text } => Inline::Link { to: to.clone(), text: convert(text) },
+            prose::Inline::Picture { to, text } => {
+                Markup::Picture.around(vec![Inline::Link { to: to.clone(), text: convert(text) }])
+            }
             prose::Inline::Math(tex, MathStyle::Inline) => holding(Markup::Math, tex.clone()),
             prose::Inline::Math(tex, MathStyle::Display) => holding(Markup::DisplayMath, tex.clone()),
             prose::Inline::Break => Markup::Break.around(Vec::new()),
@@ -150,6 +155,9 @@ impl From<&prose::Inline> for Inline {
 
 impl From<&Inline> for prose::Inline {
     fn from(inline: &Inline) -> Self {
+        if let Some((Markup::Picture, [Inline::Link { to, text }])) = inline.markup() {
+            return Self::Picture { to: to.clone(), text: convert(text) };
+        }
         if let Some((kind, content)) = inline.markup() {
             let text = Inline::plain(content);
             return match kind {
@@ -178,8 +186,10 @@ mod tests {
 
     #[test]
     fn lowering_loses_nothing() {
-        let source = "### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
+        let source = "### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
                       2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
+        let addresses = [("y.png".to_owned(), String::new())].into();
+        crate::lesson::Syllabus { addresses, ..Default::default() }.install();
         let pieces = parse(Span::within(source, 0..source.len()), &mut Vec::new()).expect("prose");
         assert_eq!(pieces.len(), 7);
         for piece in pieces {

@@ -2,10 +2,11 @@
 
 use super::prose::MathStyle;
 use pulldown_latex::config::DisplayMode;
+use pulldown_latex::event::{Content, Event, Grouping, Visual};
 use pulldown_latex::{Parser, RenderConfig, Storage, push_mathml};
 
-/// Converts a formula to `MathML`. Returns `None` if it is invalid, too long or defines macros. The result is untrusted
-/// XML.
+/// Converts a formula to `MathML`. Returns `None` if it is invalid, too long, defines macros or would be shown wrongly. The
+/// result is untrusted XML.
 pub(crate) fn typeset(tex: &str, style: MathStyle) -> Option<String> {
     const LENGTH_MAX: usize = 2_000;
     // A short macro can expand to megabytes.
@@ -15,20 +16,86 @@ pub(crate) fn typeset(tex: &str, style: MathStyle) -> Option<String> {
         return None;
     }
     let storage = Storage::new();
-    let events: Vec<_> = Parser::new(tex, &storage).collect::<Result<_, _>>().ok()?;
     let display_mode = if style == MathStyle::Display { DisplayMode::Block } else { DisplayMode::Inline };
     let mut xml = String::new();
     push_mathml(
         &mut xml,
-        events.into_iter().map(Ok::<_, std::fmt::Error>),
+        parse(tex, &storage)?.into_iter().map(Ok::<_, std::fmt::Error>),
         RenderConfig { display_mode, ..RenderConfig::default() },
     )
     .ok()?;
-    // The library writes HTML, which allows these characters where XML does not.
+    // The library writes HTML, which is more lenient than XML.
     Some(
         xml.replace("&nbsp;", "\u{a0}")
             .replace("><<", ">&lt;<")
             .replace("<\u{338}", "≮")
-            .replace(">&<", ">&amp;<"),
+            .replace(">&<", ">&amp;<")
+            .replace("\"minsize=", "\" minsize="),
     )
+}
+
+/// Parses a formula, and does what the library leaves undone: it reads text, and negates a symbol in braces.
+fn parse<'a>(tex: &'a str, storage: &'a Storage) -> Option<Vec<Event<'a>>> {
+    let mut events = Vec::new();
+    for event in Parser::new(tex, storage) {
+        match event.ok()? {
+            Event::Content(Content::Text(text)) if text.contains(['\\', '$', '~', '{']) => {
+                events.extend(group(parse_text(text, storage)?));
+            }
+            Event::Content(Content::Function(name)) if name.contains('\\') => {
+                events.extend(group(parse_text(name, storage)?));
+            }
+            event => events.push(event),
+        }
+        // `\not{=}` becomes `≠`, which a screen reader can say.
+        if let [
+            ..,
+            Event::Visual(Visual::Negation),
+            Event::Begin(Grouping::Normal),
+            Event::Content(symbol @ Content::Relation { .. }),
+            Event::End,
+        ] = events[..]
+        {
+            events.truncate(events.len() - 3);
+            events.push(Event::Content(symbol));
+        }
+    }
+    Some(events)
+}
+
+fn group(events: Vec<Event<'_>>) -> impl Iterator<Item = Event<'_>> {
+    [Event::Begin(Grouping::Normal)].into_iter().chain(events).chain([Event::End])
+}
+
+/// Parses the argument of `\text`, with its escaped characters and `$…$`. Any other command is unsupported.
+fn parse_text<'a>(mut text: &'a str, storage: &'a Storage) -> Option<Vec<Event<'a>>> {
+    let plain = |text: &'a str| match text.trim() {
+        _ if text.is_empty() => None,
+        // The library would write two spaces.
+        "" => Some(Event::Content(Content::Ordinary { content: '\u{a0}', stretchy: false })),
+        _ => Some(Event::Content(Content::Text(text))),
+    };
+    let mut events = Vec::new();
+    while let Some(at) = text.find(['\\', '$', '~', '{', '}']) {
+        let (before, special, rest) = (&text[..at], &text[at..=at], &text[at + 1..]);
+        events.extend(plain(before));
+        text = match special {
+            "\\" => {
+                let (escaped, rest) = rest.split_at_checked(1).filter(|(it, _)| "_&%#${} ".contains(it))?;
+                events.extend(plain(escaped));
+                rest
+            }
+            "$" => {
+                let (formula, rest) = rest.split_once('$')?;
+                events.extend(group(parse(formula, storage)?));
+                rest
+            }
+            _ => {
+                events.extend(plain(if special == "~" { " " } else { "" }));
+                rest
+            }
+        };
+    }
+    events.extend(plain(text));
+    Some(events)
 }

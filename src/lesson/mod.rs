@@ -5,11 +5,12 @@
 //! `docs/lessons.md` is the reference for authors.
 //!
 //! [`parse()`] turns a file into plain data, [`run()`] plays it and checks every expectation, and [`report`] formats
-//! the result for the command line. [`index()`] lists the built-in lessons without parsing them; [`library()`] parses
-//! them all. Prose becomes [`Block`]s, so a lesson cannot supply HTML.
+//! the result for the command line. [`index()`] lists the lessons of the site, which a [`Syllabus`] can extend;
+//! [`library()`] parses all built-in ones. Prose becomes [`Block`]s, so a lesson cannot supply HTML.
 
 mod catalogue;
 mod document;
+pub(crate) mod editing;
 mod figure;
 mod markup;
 mod math;
@@ -17,27 +18,28 @@ mod parsing;
 mod playing;
 mod practice;
 pub(crate) mod prose;
+mod references;
 pub mod report;
 mod script;
 mod source;
 pub(crate) mod task;
 
-pub use catalogue::index::{Deck, Entry, decks, index, starts};
-pub use catalogue::library::{
-    BUILT_IN, BUILT_IN_STARTS, Scene, SceneKind, TRANSLATIONS, library, scenes, start_library,
-};
+pub use catalogue::decks::{Deck, Scene, SceneKind, decks, scenes};
+pub use catalogue::index::{Entry, index, starts};
+pub use catalogue::library::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS, library, start_library};
+pub use catalogue::syllabus::Syllabus;
+pub(crate) use catalogue::syllabus::{course_address, is_offered, syllabus};
 pub use document::{Block, Choice, Consequence, Inline, Item, Lesson, Part, Question};
 pub use figure::Figure;
 pub use markup::{Markup, mathml};
-#[cfg(feature = "ui")]
-pub(crate) use math::typeset;
-pub(crate) use parsing::file::parse_current;
+pub(crate) use parsing::file::{could_be_repaired, parse_current};
 pub use parsing::file::{is_lesson, parse, warnings};
 pub(crate) use playing::run::run_stored;
 pub use playing::run::{Run, Stop, examine, run};
 pub use playing::trial::{Trial, Tried};
 pub use playing::verdict::Verdict;
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
+pub use references::{Reference, references};
 pub use script::command::{Command, Verb};
 #[cfg(feature = "full")]
 pub use script::expect::Claim;
@@ -49,6 +51,8 @@ pub use script::predicate::{Comparison, Predicate};
 pub use script::record::record;
 pub use source::{LessonError, Place};
 pub use task::{DeadEnd, Task};
+#[cfg(feature = "ui")]
+pub(crate) use {math::typeset, parsing::markdown::title_content};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::lesson::{CONTENTS_FINGERPRINT, CONTENTS_TEXT, learn_contents};

@@ -44,6 +44,11 @@ pub(crate) enum Inline {
         to: String,
         text: Vec<Inline>,
     },
+    /// A picture from the course folder, with its alternative text.
+    Picture {
+        to: String,
+        text: Vec<Inline>,
+    },
     /// A formula in TeX.
     Math(String, MathStyle),
     /// A hard line break.

@@ -59,6 +59,8 @@ impl FileError {
                 let args = [("line", Arg::from(line.to_string())), ("column", column.to_string().into())];
                 say("problem-file-json", &args)
             }
+            #[cfg(feature = "full")]
+            FileError::TooDense => say("problem-file-too-dense", &[]),
             FileError::NotOurs => say("problem-file-not-ours", &[]),
             FileError::Newer(version) => {
                 say("problem-file-newer", &[("version", version.to_string().into())])

@@ -24,7 +24,7 @@ pub(crate) struct Source {
     name: &'static str,
     /// Fluent source text.
     pub messages: &'static str,
-    /// See [`words_of`]. Sorted by key.
+    /// See [`phrase`]. Sorted by key.
     phrases: &'static [(&'static str, &'static str)],
 }
 
@@ -76,9 +76,9 @@ pub(super) fn with_catalogues<T>(find: impl Fn(&Catalogue) -> Option<T>) -> Opti
     })
 }
 
-/// Translates a chapter title or a line of pseudo-code. For a lesson's slug, returns its title, its summary and the
-/// language of its text, separated by tabs.
-pub fn words_of(name: &str) -> Option<&'static str> {
+/// Translates a chapter title or a line of pseudo-code. For the slug of a lesson whose text is not translated, returns its
+/// title and summary, separated by a tab.
+pub(crate) fn phrase(name: &str) -> Option<&'static str> {
     let phrases = SOURCES[CURRENT.get()].phrases;
     phrases.binary_search_by_key(&name, |(key, _)| key).ok().map(|at| phrases[at].1)
 }

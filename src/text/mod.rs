@@ -15,11 +15,11 @@ mod states;
 pub use catalogue::{Arg, has, keys, say, say_as};
 pub use code::code_lines;
 pub use glossary::{Met, Piece, Term, mentions, terms};
-pub(crate) use language::SOURCES;
-pub use language::{
-    ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths, words_of,
-};
+pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
+pub(crate) use language::{SOURCES, phrase};
 pub use notation::{Notation, Terms, node_label, state_word};
 
 #[expect(deprecated, reason = "released names")]
-pub use crate::compat::text::{Chapter, LANGUAGE_TEXTS, is_in_page, know_all, learn_language, text_spoken};
+pub use crate::compat::text::{
+    Chapter, LANGUAGE_TEXTS, is_in_page, know_all, learn_language, text_spoken, words_of,
+};

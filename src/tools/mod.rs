@@ -13,6 +13,7 @@ mod report;
 
 pub use answer::{Begun, answer, begin};
 pub use check::{Job, words as words_of_bounds};
+pub use drafts::without_errors;
 pub use message::{
     BUILD, Check, Picture, Reply, WorkerRequest, Writing, apply_locale, parse_reply, parse_request,
     write_locale, write_reply, write_request,

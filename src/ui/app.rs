@@ -2,14 +2,17 @@
 
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
-use crate::app::{AppState, CourseAction, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange};
+use crate::app::{
+    AppState, CourseAction, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange, Scores,
+};
 use crate::sim::Restrictions;
 use crate::text::spoken;
 use crate::ui::components::shell::announcement::LiveRegion;
 use crate::ui::components::shell::banner::{Banner, BannerProps};
 use crate::ui::components::shell::help::{HelpDialog, HelpProps};
 use crate::ui::components::shell::offline::update_note;
-use crate::ui::components::shell::problem::problem_bar;
+use crate::ui::components::shell::preview::diagnostics;
+use crate::ui::components::shell::problem::{notice, problem_bar};
 use crate::ui::components::shell::rules::RulesCard;
 use crate::ui::components::shell::share::ShareDialog;
 use crate::ui::components::shell::tour::TourHint;
@@ -20,7 +23,9 @@ use crate::ui::hooks::keys::use_keys;
 use crate::ui::hooks::motion::{Motion, use_motion};
 use crate::ui::hooks::playback::{use_clock, use_rapid_steps};
 use crate::ui::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
-use crate::ui::hooks::saving::{load_tab, save_tab, use_drafts, use_drop, use_saving};
+use crate::ui::hooks::saving::{
+    TAB_KEY, TAB_LESSON_KEY, load_tab, use_drop, use_records, use_saving, use_tab_state,
+};
 use crate::ui::hooks::tools::{busy_note, use_tools};
 use crate::ui::pages::glossary::{GlossaryPage, TermNote};
 use crate::ui::pages::ladder::LadderPage;
@@ -28,11 +33,9 @@ use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::print::printable_lesson;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
-use crate::ui::platform::{document, dom, saved, storage, url};
+use crate::ui::platform::{document, dom, saved, url};
 use std::rc::Rc;
 use yew::prelude::*;
-
-const LAYOUT_KEY: &str = "paxoscope.layout.1";
 
 /// The root component.
 #[component]
@@ -68,15 +71,13 @@ pub fn App() -> Html {
             saved::save_language(speech.wanted);
         }
     });
-    use_effect_with(state.progress.clone(), saved::save_progress);
-    use_effect_with(Rc::clone(state.scores()), |scores| saved::save_scores(scores));
-    let draft_warning = use_drafts(state, &dispatch);
-    use_effect_with(state.tab_state(), |tab| save_tab(tab));
+    let storage_warning = use_records(state, &dispatch);
+    use_tab_state(&store);
     use_effect_with(state.progress.lacks_letters, |lacks| {
         document::set_root_attr("data-letters", lacks.then_some("off"));
     });
     use_effect_with(state.layout().preferences, |preferences| {
-        storage::save(LAYOUT_KEY, &serde_json::json!(preferences).to_string(), |here, _, _| here.to_owned());
+        saved::LAYOUT.save(&serde_json::json!(preferences).to_string());
     });
     let state: &Store = &store;
     let screen = html! {
@@ -86,7 +87,8 @@ pub fn App() -> Html {
                     <Banner ..BannerProps::of(state) />
                 }
                 { problem_bar(&dispatch, state.problem.as_ref()) }
-                { draft_warning }
+                { storage_warning }
+                { notice(&dispatch, state.notice()) }
                 { busy_note(state) }
                 <CurrentPage state={state.clone()} />
                 <TermNote />
@@ -95,6 +97,7 @@ pub fn App() -> Html {
                 }
                 { dialog_html(state) }
                 { update_note() }
+                { diagnostics() }
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
     };
@@ -113,11 +116,9 @@ pub fn App() -> Html {
 
 fn initial_state() -> Store {
     let mut state = AppState::new(saved::load_progress());
-    state.handle(CourseAction::Restore(saved::load_scores()));
-    state.author.kept = Rc::from(saved::load_drafts());
-    if let Some(saved) = saved::load_runs() {
-        state.take_up(&saved);
-    }
+    state.handle(CourseAction::Restore(Scores::from_json(&saved::SCORES.load())));
+    state.author.kept = Rc::from(saved::DRAFTS.load());
+    state.take_up(&saved::RUNS.load());
     match saved::load_language() {
         Some(tag) => state.handle(PreferenceChange::Language(tag, LocaleSource::Person)),
         // Apply the most preferred language last, so that it wins.
@@ -127,12 +128,13 @@ fn initial_state() -> Store {
             }
         }
     }
-    state.handle(LayoutChange::Restore(serde_json::from_str(&storage::load(LAYOUT_KEY)).unwrap_or_default()));
+    state.handle(LayoutChange::Restore(serde_json::from_str(&saved::LAYOUT.load()).unwrap_or_default()));
     if let Some(action) = initial_mode() {
         state.handle(action);
     }
+    state.restore_custom_lesson(&load_tab(TAB_LESSON_KEY));
     open_current_url(|action| state.handle(action));
-    state.restore_tab(&load_tab());
+    state.restore_tab(&load_tab(TAB_KEY));
     Store(Rc::new(state))
 }
 

@@ -1,6 +1,7 @@
 //! The title and heading of the current page.
 
 use crate::app::{AppState, Page, Sandbox, Section};
+use crate::lesson::syllabus;
 use crate::text::say;
 
 pub fn page_key(state: &AppState) -> &'static str {
@@ -29,7 +30,9 @@ pub fn trail(state: &AppState) -> Vec<String> {
         Page::Glossary(_) => vec![say("glossary-title", &[])],
         Page::Lesson(page) => {
             let lesson = &page.course.lesson;
-            let deck = lesson.deck.map(|deck| deck.title.to_owned());
+            let deck =
+                lesson.deck.filter(|_| syllabus().is_none_or(|it| it.position(&lesson.slug).is_none()));
+            let deck = deck.map(|deck| deck.title.to_owned());
             deck.into_iter().chain([page.course.title().to_owned()]).collect()
         }
         Page::Sandbox(Sandbox { start: Some(start), .. }) => {
@@ -52,9 +55,13 @@ pub fn heading(state: &AppState) -> String {
 
 pub fn title(state: &AppState) -> String {
     match trail(state).last() {
-        Some(last) => format!("{last} · Paxoscope"),
-        None => "Paxoscope".to_owned(),
+        Some(last) => format!("{last} · {}", site_name()),
+        None => site_name().to_owned(),
     }
+}
+
+pub fn site_name() -> &'static str {
+    syllabus().map_or("Paxoscope", |syllabus| &syllabus.title)
 }
 
 /// Whether a run is shown in presentation mode.

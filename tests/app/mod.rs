@@ -1,12 +1,14 @@
 //! The reducer.
 
 mod author;
+mod backup;
 mod challenges;
 mod checking;
 mod requests;
 mod presentation;
 mod announcements;
 mod course;
+mod editor;
 mod exam;
 mod scores;
 mod tasks;
@@ -17,6 +19,7 @@ mod reducer;
 mod run_to;
 mod saved;
 mod tour;
+mod syllabus;
 mod tab;
 mod verdicts;
 mod layout;

@@ -9,6 +9,7 @@ pub mod cases;
 pub mod lessons;
 pub mod stage;
 pub mod student;
+pub mod parsers;
 pub mod pmmc;
 pub mod readers;
 pub mod runs;

@@ -155,3 +155,49 @@ fn misspelt_version_of_a_run_file_is_named() {
         assert!(error.to_string().starts_with(&format!("The field \"paxoscope\" is {version},")), "{error}");
     }
 }
+
+#[test]
+fn formulas_keep_their_meaning_or_stay_source() {
+    use paxoscope::lesson::{Markup, mathml};
+    let shown = |tex| {
+        let xml = mathml(tex, Markup::Math)?;
+        let document = roxmltree::Document::parse(&xml).expect(tex);
+        let text: String =
+            document.descendants().filter(roxmltree::Node::is_text).filter_map(|node| node.text()).collect();
+        Some(text.replace(['\u{a0}', '\u{2061}'], " "))
+    };
+    for (tex, text) in [
+        (r"a \not{=} b", "a=\u{338}b"),
+        (r"v \not{\in} S", "v∈\u{338}S"),
+        (r"\text{max\_bal}", "max_bal"),
+        (r"\operatorname{max\_bal}", "max_bal"),
+        (r"x_\text{5\% \{a\}}", "x5% {a}"),
+        (r"\text{if $b>0$}", "if b>0"),
+        (r"\big(x\Big)", "(x)"),
+    ] {
+        assert_eq!(shown(tex).as_deref(), Some(text), "{tex}");
+    }
+    assert_eq!([r"\text{\emph{a}}", r"\text{a $b}"].map(shown), [None, None]);
+}
+
+#[test]
+fn searches_of_a_lesson_share_one_budget() {
+    let votes: Vec<String> =
+        (1..).zip("abcdefg".chars()).map(|(n, it)| format!("{it}: accepted = ({n}0, {it})")).collect();
+    let lines = format!("expect reachable: {}\n", votes.join("; ")).repeat(30);
+    let found = failures(&source(
+        "proposers: A wants foo\nnumbers: plain\nacceptors: a b c d e f g",
+        &format!("```run\n{lines}```"),
+    ));
+    let searched = found.iter().filter(|message| !message.contains("this lesson’s searches")).count();
+    assert_eq!((found.len(), searched), (30, 2));
+}
+
+#[test]
+fn dense_json_is_refused_before_it_is_parsed() {
+    for cell in ["[0],", "0,0,0,", "{\"\":{}},"] {
+        let text = format!("{{\"paxoscope\":1,\"states\":[{}0]}}", cell.repeat(15_000_000 / cell.len()));
+        let error = paxoscope::tools::read_run(&text).expect_err(cell).words();
+        assert!(error.contains("more JSON values"), "{cell}: {error}");
+    }
+}

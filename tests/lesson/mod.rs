@@ -8,6 +8,7 @@ mod lessons;
 mod markdown;
 mod misreads;
 mod practice;
+mod properties;
 mod record;
 mod starts;
 mod starts_tried;

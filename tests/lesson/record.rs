@@ -49,7 +49,7 @@ fn every_built_in_lesson_can_be_recorded_from_its_run() {
         }
     }
     assert_eq!(recorded, all, "some runs cannot be recorded");
-    assert!(expectations > 5 * all, "{expectations}");
+    assert!(expectations > all, "{expectations}");
 }
 
 /// The final expectations must hold wherever the cursor is during recording.
@@ -106,5 +106,17 @@ fn named_moments_start_parts_and_titles_are_sanitised() {
     assert_eq!(lesson.parts.len(), 2);
     assert_eq!(lesson.parts[1].title, "img src=x onerror=alert(1) P1 now");
     assert_eq!(lesson.title, "A title: with --- marks");
-    assert!(record_and_replay(&history, Terms::Standard, "named").is_some_and(|count| count > 3));
+    assert!(record_and_replay(&history, Terms::Standard, "named").is_some_and(|count| count > 0));
+}
+
+#[test]
+fn rounds_take_one_line_and_only_outcomes_are_asserted() {
+    let script = "A prepares 1\ndeliver prepare A -> x, y\ndrop prepare A -> z\ndeliver promise y, x -> A\nA sends accept\n\
+        deliver accept A -> x, y, z\nexpect chosen = foo\ndeliver every accepted\nexpect L1: learned = foo\nexpect L2: learned = foo";
+    let head =
+        "---\ntitle: T\nproposers: A wants foo\nacceptors: x y z\nlearners: L1 L2\nlearning: direct\n---\n";
+    let lesson = parse("case", &format!("{head}```run\n{script}\n```")).expect("a lesson");
+    let history = played(&lesson.setup, &run(&lesson).expect("the lesson passes").events);
+    let recorded = record("T", &history, Terms::Standard).expect("a recordable run");
+    assert_eq!(recorded.split_once("```run\n").expect("a script").1, format!("{script}\n```\n"));
 }

@@ -16,7 +16,7 @@ use paxoscope::share::{
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
 use proptest::prelude::*;
-use proptest::test_runner::{Config as Cases, TestRunner};
+use proptest::test_runner::{Config as Cases, RngSeed, TestRunner};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::OnceLock;
@@ -302,7 +302,7 @@ fn opens(run: &Run) -> bool {
 /// Tries `cases` inputs and returns the number accepted.
 fn run(cases: u32) -> u32 {
     let accepted = Cell::new(0);
-    let config = Cases { failure_persistence: None, ..Cases::with_cases(cases) };
+    let config = Cases { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Cases::with_cases(cases) };
     let result = TestRunner::new(config).run(&inputs(), |input| {
         accepted.set(accepted.get() + u32::from(read(&input)));
         Ok(())

@@ -2,6 +2,7 @@
 
 #[cfg(feature = "build")]
 pub mod build;
+mod course;
 mod live_reload;
 mod offline;
 #[cfg(feature = "serve")]
@@ -15,6 +16,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write as _};
 use std::path::Path;
+
+pub use course::picture_name;
 
 /// The name of the page as a single file.
 pub const SINGLE_FILE: &str = "paxoscope.html";
@@ -52,12 +55,11 @@ impl Site {
 
     /// Writes the page into a folder. An earlier build is replaced; unrelated files stay.
     pub fn write(&self, folder: &Path) -> Result<()> {
+        let earlier = offline::listed_files(folder);
         let index = fs::read(folder.join(INDEX)).unwrap_or_default();
-        if String::from_utf8_lossy(&index).contains("<title>Paxoscope</title>") {
-            for name in offline::listed_files(folder) {
-                fs::remove_file(folder.join(name)).ok();
-            }
-        } else {
+        let has = |tag| String::from_utf8_lossy(&index).contains(tag);
+        let is_ours = has("<title>Paxoscope</title>") || has(offline::BUILD_TAG) && !earlier.is_empty();
+        if !is_ours {
             for file in self.0.keys().map(|name| folder.join(name)) {
                 ensure!(
                     !file.exists(),
@@ -66,7 +68,16 @@ impl Site {
                 );
             }
         }
-        self.files().try_for_each(|(name, bytes)| write(&folder.join(name), bytes))
+        // The earlier build keeps working until the files that refer to the others are replaced.
+        let (last, first): (Vec<_>, Vec<_>) =
+            self.files().partition(|(name, _)| [INDEX, offline::WORKER].contains(name));
+        for (name, bytes) in first.into_iter().chain(last) {
+            write(&folder.join(name), bytes)?;
+        }
+        for name in earlier.iter().filter(|name| !self.0.contains_key(*name)) {
+            fs::remove_file(folder.join(name)).ok();
+        }
+        Ok(())
     }
 
     /// The gzipped size of all files.

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 use std::fs;
 use std::path::{Component, Path};
 
-const WORKER: &str = "offline.js";
+pub(super) const WORKER: &str = "offline.js";
 const WORKER_SOURCE: &str = include_str!("../../../static/offline.js");
-const BUILD_TAG: &str = "<meta name=\"build\"";
+pub(super) const BUILD_TAG: &str = "<meta name=\"build\"";
 
 impl Site {
     /// Makes browsers keep the page for offline use.

@@ -1,5 +1,6 @@
 //! The page as one HTML file that opens from `file://`. `static/single-file.js` unpacks it in the browser.
 
+use super::course::{COURSE_TAG, PICTURE_PREFIX};
 use super::{INDEX, SINGLE_FILE, Site, attribute, gzip, write};
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
@@ -7,6 +8,17 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 const LOADER: &str = include_str!("../../../static/single-file.js");
+
+/// The files that the loader unpacks, besides the module and its bindings.
+pub(super) const PACKED: [&str; 7] = [
+    "worker.js",
+    "speaker.html",
+    "speaker.css",
+    "speaker.js",
+    "editor.js",
+    "lesson-syntax.js",
+    "codemirror.js",
+];
 
 impl Site {
     /// Writes [`SINGLE_FILE`] into a folder.
@@ -16,8 +28,7 @@ impl Site {
 
     /// The page with all its files inlined.
     pub fn single_file(&self) -> Result<String> {
-        let mut packed =
-            ["worker.js", "speaker.html", "speaker.css", "speaker.js"].map(|name| (name, name)).to_vec();
+        let mut packed = PACKED.map(|name| (name, name)).to_vec();
         let mut page = String::new();
         for line in self.text(INDEX)?.lines() {
             let file = attribute(line, "href").unwrap_or_default();
@@ -29,7 +40,10 @@ impl Site {
                 }
                 Some("modulepreload") => packed.push(("bindings.js", file)),
                 Some("preload") => packed.push(("module.wasm", file)),
-                _ if ["<link", "<script", "http-equiv", "name=\"build\""]
+                _ if line.trim_start().starts_with(COURSE_TAG) => {
+                    writeln!(page, "{}", self.inline_pictures(line))?;
+                }
+                _ if ["<link", "<script", "<meta http-equiv", "name=\"build\""]
                     .iter()
                     .any(|tag| line.contains(tag)) => {}
                 _ => writeln!(page, "{line}")?,
@@ -44,5 +58,14 @@ impl Site {
             writeln!(scripts, r#"<script type="module">{script}</script>"#)?;
         }
         Ok(page.replacen("</head>", &(scripts + "</head>"), 1))
+    }
+
+    /// Replaces the names of a course's pictures with data URLs.
+    fn inline_pictures(&self, syllabus: &str) -> String {
+        let pictures = self.files().filter(|(name, _)| name.starts_with(PICTURE_PREFIX));
+        pictures.fold(syllabus.to_owned(), |syllabus, (name, bytes)| {
+            let kind = mime_guess::from_path(name).first_raw().unwrap_or_default();
+            syllabus.replace(name, &format!("data:{kind};base64,{}", BASE64_STANDARD.encode(bytes)))
+        })
     }
 }

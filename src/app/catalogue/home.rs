@@ -3,8 +3,7 @@
 use super::search::Search;
 use crate::app::Progress;
 use crate::app::storage::progress::Reached;
-use crate::lesson::index;
-use crate::lesson::{Deck, Entry, decks, starts};
+use crate::lesson::{Deck, Entry, decks, index, starts, syllabus};
 use crate::share::{Route, parse_route};
 use crate::text::{say, spoken};
 
@@ -95,12 +94,20 @@ pub enum Reading {
 }
 
 impl Home {
-    /// Returns the entries, with matches in the title first and matches in the prose last.
+    /// Returns the entries, with matches in the title first and matches in the prose last. The site's own course comes before
+    /// the rest.
     pub fn ranked(&self, query: &str) -> Vec<&HomeEntry> {
         let search = Search::new(query);
         let mut entries: Vec<_> = self.entries().collect();
         entries.sort_by_cached_key(|it| {
-            (!search.is_in(&[&it.title]), !search.is_in(&[&it.title, &it.summary]), it.part.is_some())
+            let is_in_course =
+                syllabus().zip(it.route.text()).and_then(|(course, slug)| course.position(slug)).is_some();
+            (
+                !is_in_course,
+                !search.is_in(&[&it.title]),
+                !search.is_in(&[&it.title, &it.summary]),
+                it.part.is_some(),
+            )
         });
         entries
     }
@@ -128,7 +135,8 @@ impl DeckView {
 /// Builds the home page for the given progress and search query. An empty query matches everything.
 pub fn home(progress: &Progress, query: &str) -> Home {
     let search = Search::new(query);
-    let decks = decks().iter().map(Some).chain([None]).map(|deck| deck_view(deck, progress, &search));
+    let decks =
+        decks().iter().map(Some).chain([None]).map(|deck| deck_view(deck, index(), progress, &search));
     // A deck without lessons is still listed, except in search results.
     let is_shown =
         |view: &DeckView| !view.chapters.is_empty() || (search.is_for_all() && view.deck.is_some());
@@ -145,11 +153,12 @@ pub fn home(progress: &Progress, query: &str) -> Home {
     home
 }
 
-fn count<T>(items: impl Iterator<Item = T>) -> u32 {
+pub(super) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
     u32::try_from(items.count()).unwrap_or(u32::MAX)
 }
 
-fn resume(progress: &Progress) -> Option<(&'static str, Route)> {
+/// The title and route of the lesson to resume.
+pub(crate) fn resume(progress: &Progress) -> Option<(&'static str, Route)> {
     let (slug, stop) = progress.latest.as_ref()?;
     let lesson = Entry::find(slug).filter(|entry| !entry.is_start)?;
     let is_done = progress.lessons.get(slug).is_some_and(|reached| reached.is_done);
@@ -157,10 +166,15 @@ fn resume(progress: &Progress) -> Option<(&'static str, Route)> {
     (!is_done && *stop > 0).then_some((lesson.title, route))
 }
 
-fn deck_view(deck: Option<&'static Deck>, progress: &Progress, search: &Search) -> DeckView {
+pub(super) fn deck_view(
+    deck: Option<&'static Deck>,
+    entries: impl Iterator<Item = Entry>,
+    progress: &Progress,
+    search: &Search,
+) -> DeckView {
     let key = deck.map_or("none", |deck| deck.key);
     let mut view = DeckView { deck, chapters: Vec::new() };
-    for entry in index().filter(|entry| entry.deck == key) {
+    for entry in entries.filter(|entry| entry.deck == key) {
         let Some(mut lesson) = matching_entry(entry, deck, search) else { continue };
         lesson.reading = Some(reading(progress.lessons.get(entry.slug).copied().unwrap_or_default()));
         match view.chapters.iter_mut().find(|chapter| chapter.title == entry.chapter) {
@@ -172,7 +186,7 @@ fn deck_view(deck: Option<&'static Deck>, progress: &Progress, search: &Search) 
 }
 
 /// Returns the catalogue entry for a lesson or scenario, if it matches the search.
-fn matching_entry(entry: Entry, deck: Option<&Deck>, search: &Search) -> Option<HomeEntry> {
+pub(super) fn matching_entry(entry: Entry, deck: Option<&Deck>, search: &Search) -> Option<HomeEntry> {
     let part = search.finds(entry, deck)?.part;
     let slug = entry.slug.to_owned();
     // The property's name is the text before the colon.
@@ -191,7 +205,7 @@ fn matching_entry(entry: Entry, deck: Option<&Deck>, search: &Search) -> Option<
     })
 }
 
-fn start_groups(search: &Search) -> Vec<StartGroup> {
+pub(super) fn start_groups(search: &Search) -> Vec<StartGroup> {
     let mut groups: Vec<StartGroup> = Vec::new();
     let prepared = starts().filter_map(|entry| Some((entry.chapter, matching_entry(entry, None, search)?)));
     let clusters = CLUSTERS.into_iter().filter_map(|(key, query)| {

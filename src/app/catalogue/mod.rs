@@ -5,3 +5,4 @@ pub(crate) mod duel;
 pub(crate) mod home;
 pub(crate) mod search;
 pub(crate) mod section;
+pub(super) mod lists;

@@ -55,7 +55,10 @@ impl Search {
         if missing.is_empty() {
             return Some(Found { part: None });
         }
-        let sections = sections(entry.source()?);
+        let sections = entry
+            .sections()
+            .map(|(title, prose)| (title, normalized(&[title.unwrap_or_default(), prose].join(" "))))
+            .collect::<Vec<_>>();
         let hits = |text: &str| missing.iter().filter(|word| word.is_in(text)).count();
         let (part, _) = sections
             .iter()
@@ -92,15 +95,4 @@ impl Word {
 
 fn normalized(text: &str) -> String {
     text.to_lowercase().replace("dueling", "duelling")
-}
-
-/// Returns the heading and normalized prose of each section of a built-in lesson. Scripts and speaker notes are
-/// skipped.
-fn sections(source: &'static str) -> Vec<(Option<&'static str>, String)> {
-    let body = source.split_once("\n---\n").map_or(source, |(_, body)| body);
-    let section = |(index, text): (usize, &'static str)| {
-        let heading = text.split(['\n', '{']).next().map(str::trim).filter(|_| index > 0);
-        (heading, normalized(&text.split("```").step_by(2).collect::<String>().replace('\n', " ")))
-    };
-    body.split("\n## ").enumerate().map(section).collect()
 }

@@ -45,7 +45,7 @@ impl AppState {
         &self.extension().scores
     }
 
-    fn scores_mut(&mut self) -> &mut Scores {
+    pub(super) fn scores_mut(&mut self) -> &mut Scores {
         Rc::make_mut(&mut self.extension_mut().scores)
     }
 

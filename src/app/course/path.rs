@@ -2,7 +2,7 @@
 
 use crate::app::catalogue::home::reading;
 use crate::app::{Progress, Reading, Score, Scores};
-use crate::lesson::Entry;
+use crate::lesson::{Entry, is_offered};
 use crate::share::Route;
 
 /// A part of the course.
@@ -90,10 +90,15 @@ impl PathLesson {
         scores.in_lesson(self.entry.slug, self.entry.graded_count())
     }
 
+    /// Whether the student has any result in this lesson. Unlike [`PathLesson::score`], this does not parse the lesson.
+    pub(crate) fn is_scored(&self, scores: &Scores) -> bool {
+        scores.has_results_in(self.entry.slug)
+    }
+
     /// Whether the student has yet to see some of the lesson's questions and tasks.
     pub fn is_ahead(&self, scores: &Scores) -> bool {
-        let score = self.score(scores);
-        self.reading != Reading::Done && (score.missed == 0 || score.passed + score.missed < score.total)
+        let is_partial = |score: Score| score.missed == 0 || score.passed + score.missed < score.total;
+        self.reading != Reading::Done && (!self.is_scored(scores) || is_partial(self.score(scores)))
     }
 }
 
@@ -106,5 +111,5 @@ pub fn learning_path(progress: &Progress) -> Vec<PathLesson> {
             Route::Lesson { slug: slug.to_owned(), stop: if reached.is_done { 0 } else { reached.stop } };
         Some(PathLesson { entry: Entry::find(slug)?, part, minutes, reading: reading(reached), route })
     };
-    PATH.iter().filter_map(lesson).collect()
+    PATH.iter().filter(|listing| is_offered(listing.slug)).filter_map(lesson).collect()
 }

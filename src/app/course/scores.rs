@@ -111,10 +111,34 @@ impl Scores {
         next
     }
 
+    /// Adds the results of a backup. Where both have one, the better counts.
+    pub(crate) fn add(&mut self, other: &Scores) {
+        for (table, others) in [(&mut self.lessons, &other.lessons), (&mut self.practice, &other.practice)] {
+            for (key, marks) in others {
+                let own = table.entry(key.clone()).or_default();
+                for (&index, &mark) in marks {
+                    if mark == Mark::Passed || !own.contains_key(&index) {
+                        own.insert(index, mark);
+                    }
+                }
+            }
+        }
+        let rank = |sitting: &Sitting| (sitting.score.map(|score| score.passed), sitting.answers.len());
+        for (&seed, sitting) in &other.tests {
+            if self.sitting(seed).is_none_or(|own| rank(own) < rank(sitting)) {
+                self.tests.insert(seed, sitting.clone());
+            }
+        }
+    }
+
     /// The score in a lesson that has this many questions and tasks.
     pub(super) fn in_lesson(&self, slug: &str, total: usize) -> Score {
         let marks = self.lessons.get(slug).into_iter().flatten();
         Score::of(marks.filter(|(index, _)| (**index as usize) < total).map(|(_, mark)| *mark), total)
+    }
+
+    pub(super) fn has_results_in(&self, slug: &str) -> bool {
+        self.lessons.get(slug).is_some_and(|marks| !marks.is_empty())
     }
 
     /// The positions of a lesson's missed questions and tasks.

@@ -1,8 +1,9 @@
 //! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
 
 use crate::app::storage::drafts::Drafts;
-use crate::app::{AppState, Course, ExportFormat, LessonPage, Page, Problem};
-use crate::lesson::{LessonError, warnings};
+use crate::app::{AppState, Course, EditorAction, ExportFormat, LessonPage, Page, Problem};
+use crate::lesson::editing::stop_lines;
+use crate::lesson::{LessonError, could_be_repaired, warnings};
 use crate::share::{OWN, OwnPlace, Route};
 use crate::tools::drafts;
 use std::rc::Rc;
@@ -14,7 +15,7 @@ pub struct Author {
     pub source: Rc<str>,
     /// The error as `line:column: message`, or empty if there is none.
     pub mistake: Rc<str>,
-    /// Whether the source is shown instead of the narration.
+    /// Whether the source is shown beside the lesson.
     pub is_open: bool,
     /// The link to the lesson, if it was requested and the source has not changed since.
     pub link: Option<Rc<str>>,
@@ -52,7 +53,7 @@ pub enum AuthorAction {
     Edit(Rc<str>),
     /// Resumes editing a draft.
     Resume(Rc<str>),
-    /// Switches between the source and the narration.
+    /// Opens or closes the editor.
     Toggle,
     /// Downloads the source.
     Save,
@@ -67,7 +68,7 @@ impl AppState {
             AuthorAction::Record(title) => {
                 let Some(session) = self.session() else { return };
                 match drafts::record(title, &session.history, session.terms) {
-                    Ok(source) => self.resume_draft(&source, None),
+                    Ok(source) => self.resume_draft(&source, Some(0)),
                     Err(reason) => self.report_error(reason),
                 }
             }
@@ -76,10 +77,13 @@ impl AppState {
                 self.store_draft(source, &before);
                 self.play_draft(None);
             }
-            AuthorAction::Resume(draft) => self.resume_draft(draft, None),
+            AuthorAction::Resume(draft) => self.resume_draft(draft, Some(0)),
             AuthorAction::Toggle => self.author.is_open = !self.author.is_open,
             AuthorAction::Save => {
-                let (name, text) = ("lesson.md".to_owned(), Rc::clone(&self.author.source));
+                let (name, text) = (
+                    ExportFormat::Lesson.file_name(title(&self.author.source)),
+                    Rc::clone(&self.author.source),
+                );
                 self.errands.offer(ExportFormat::Lesson, name, text);
             }
             AuthorAction::Link => match drafts::link(&self.author.source) {
@@ -103,39 +107,54 @@ impl AppState {
 
     fn resume_draft(&mut self, draft: &str, stop: Option<usize>) {
         self.author.is_open = true;
+        self.extension_mut().editor.caret = None;
         self.store_draft(draft, "");
         self.play_draft(stop);
+        if self.draft_error_line().is_some() {
+            self.handle_caret_action(EditorAction::GoToError);
+        }
     }
 
     /// The line of the draft's error, from 1.
     pub fn draft_error_line(&self) -> Option<usize> {
-        self.extension().draft_error_line.filter(|_| !self.author.mistake.is_empty())
+        self.extension().editor.error_line.filter(|_| !self.author.mistake.is_empty())
     }
 
-    /// Plays the current draft. If an address asks for a `stop`, a draft with errors opens without its faulty lines.
+    /// Plays and shows the current draft. If a `stop` is asked for, a draft with errors opens without its faulty lines.
     pub(crate) fn play_draft(&mut self, stop: Option<usize>) {
-        let source = Rc::clone(&self.author.source);
-        self.author.mistake = Rc::default();
-        let Err(error) = self.show_custom_lesson(&source, stop) else { return };
-        self.extension_mut().draft_error_line = Some(error.line);
-        let error = describe(&error, &source);
-        self.author.mistake = error.as_str().into();
-        let is_shown = match stop {
-            Some(_) => self.show_custom_lesson(&drafts::without_errors(&source), stop).is_ok(),
-            None => self.is_writing(),
-        };
-        if !is_shown {
-            self.report_error(error);
+        if let Some(course) = self.load_draft(stop.is_some()) {
+            self.show_custom_lesson(course, stop);
+        } else if !self.is_writing() {
+            self.report_error(self.author.mistake.to_string());
         }
     }
 
-    /// Opens a lesson from a file or a link. The drafts are not changed.
+    /// Plays the current draft and records its error. With `must_play`, a draft with errors plays without its faulty lines.
+    pub(in crate::app) fn load_draft(&mut self, must_play: bool) -> Option<Rc<Course>> {
+        let source = Rc::clone(&self.author.source);
+        self.author.mistake = Rc::default();
+        let error = match self.load_custom_lesson(&source) {
+            Ok(course) => return Some(course),
+            Err(error) => error,
+        };
+        let course =
+            must_play.then(|| self.load_custom_lesson(&drafts::without_errors(&source)).ok()).flatten();
+        self.author.mistake = describe(&error, &source).into();
+        let editor = &mut self.extension_mut().editor;
+        (editor.error_line, editor.warnings) = (Some(error.line), Rc::default());
+        course
+    }
+
+    /// Opens a lesson from a file, or from a link at its `stop`. A file with an error becomes a draft, and opens in the editor.
     pub(crate) fn import_lesson(&mut self, source: &str, stop: Option<usize>) {
-        match self.show_custom_lesson(source, stop) {
-            Ok(()) => {
+        match self.load_custom_lesson(source) {
+            Ok(course) => {
                 self.author.source = source.into();
                 (self.author.mistake, self.author.link) = (Rc::default(), None);
+                self.extension_mut().editor.caret = None;
+                self.show_custom_lesson(course, stop);
             }
+            Err(_) if stop.is_none() && could_be_repaired(source) => self.resume_draft(source, Some(0)),
             Err(error) => self.report_error(describe(&error, source)),
         }
     }
@@ -164,11 +183,17 @@ impl AppState {
                     Err(reason) => self.report_error(reason),
                 }
             }
-            // A URL without an embedded lesson refers to the latest draft.
+            // A URL without an embedded lesson refers to this tab's lesson if no link can hold it, and else to the latest draft.
             Route::Lesson { slug, stop } if slug == OWN => {
+                let is_local =
+                    course.is_some_and(|course| course.code.is_empty() || !self.author.mistake.is_empty());
                 let draft = self.author.drafts().next().map(|(_, draft)| draft);
-                let draft = draft.filter(|draft| course.is_none() || **draft != *self.author.source);
-                let Some(draft) = draft.map(str::to_owned) else { return Some(route.clone()) };
+                let draft =
+                    draft.filter(|draft| !is_local && (course.is_none() || **draft != *self.author.source));
+                let last = course.map_or(*stop, |course| course.last_stop());
+                let Some(draft) = draft.map(str::to_owned) else {
+                    return Some(Route::Lesson { slug: slug.clone(), stop: last.min(*stop) });
+                };
                 self.resume_draft(&draft, Some(*stop));
             }
             _ => return Some(route.clone()),
@@ -181,25 +206,32 @@ impl AppState {
         self.author.is_open && matches!(&self.page, Page::Lesson(page) if page.course.lesson.slug == OWN)
     }
 
-    /// Shows a lesson at `stop`, or else at the current stop.
-    fn show_custom_lesson(&mut self, source: &str, stop: Option<usize>) -> Result<(), LessonError> {
+    /// Plays a lesson and caches it as the custom one.
+    fn load_custom_lesson(&mut self, source: &str) -> Result<Rc<Course>, LessonError> {
         let (course, warning) = Course::play(OWN, source)?;
         let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
-        let warnings: Vec<_> = warning
-            .iter()
-            .map(|it| drafts::describe(it, source))
-            .chain(warnings(source).iter().map(ToString::to_string))
-            .collect();
-        if !warnings.is_empty() {
-            self.report_error(warnings.join("\n"));
+        let warning = warning.iter().map(|it| drafts::describe(it, source));
+        let editor = &mut self.extension_mut().editor;
+        editor.warnings = warning.chain(warnings(source).iter().map(ToString::to_string)).collect();
+        editor.stop_lines = stop_lines(source, &course.lesson).into();
+        // The open run is saved while the cache still has its lesson.
+        self.save_open_run();
+        self.shelf.put(Rc::clone(&course));
+        Ok(course)
+    }
+
+    /// Shows a lesson at `stop`, or else at the current stop.
+    fn show_custom_lesson(&mut self, course: Rc<Course>, stop: Option<usize>) {
+        let warnings = self.extension().editor.warnings.join("\n");
+        // While the author types, the editor lists them.
+        if !warnings.is_empty() && (stop.is_some() || !self.author.is_open) {
+            self.report_error(warnings);
         }
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
             _ => None,
         };
         let stop = stop.or(shown).unwrap_or(0).min(course.last_stop());
-        self.shelf.put(Rc::clone(&course));
-        self.save_open_run();
         // A retained page with this slug belongs to a different lesson.
         drop(self.kept.take(&Route::Lesson { slug: OWN.to_owned(), stop: 0 }));
         let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(course, stop)));
@@ -207,6 +239,5 @@ impl AppState {
             self.kept.put(left);
             self.sheet = None;
         }
-        Ok(())
     }
 }

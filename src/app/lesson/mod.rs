@@ -2,6 +2,7 @@
 
 mod answer;
 pub(crate) mod cache;
+pub(crate) mod caret;
 pub(crate) mod course;
 mod detour;
 pub(crate) mod editor;

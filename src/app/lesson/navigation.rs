@@ -2,8 +2,7 @@
 
 use crate::app::course::path::PATH;
 use crate::app::{AppState, Page, Section};
-use crate::lesson::Entry;
-use crate::lesson::index;
+use crate::lesson::{Entry, index, is_offered, syllabus};
 use crate::share::Route;
 
 impl AppState {
@@ -15,6 +14,7 @@ impl AppState {
             && page.is_on_path()
             && !page.is_to_be_told()
             && !self.hall.is_framed
+            && syllabus().is_none_or(|syllabus| syllabus.position(last.slug).is_none())
     }
 
     /// Returns the lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping
@@ -31,8 +31,10 @@ impl AppState {
         if !is_at_edge || !page.is_on_path() || self.hall.is_framed || is_ahead && self.ends_course() {
             return None;
         }
-        let at = index().position(|entry| entry.slug == page.course.lesson.slug)?;
-        index().nth(if is_ahead { at + 1 } else { at.checked_sub(1)? })
+        let slug = &page.course.lesson.slug;
+        let sequence = sequence_of(slug);
+        let at = sequence.iter().position(|other| other == slug)?;
+        Entry::find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)
     }
 
     /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
@@ -53,5 +55,16 @@ impl AppState {
             }
         }
         neighbour.is_some()
+    }
+}
+
+/// Returns the slugs among which a lesson has its place: those of the site's course, or else the built-in ones.
+fn sequence_of(slug: &str) -> Vec<&'static str> {
+    match syllabus().filter(|syllabus| syllabus.position(slug).is_some()) {
+        Some(syllabus) => syllabus.order.iter().map(String::as_str).collect(),
+        None => index()
+            .filter(|entry| !entry.is_own() && is_offered(entry.slug))
+            .map(|entry| entry.slug)
+            .collect(),
     }
 }

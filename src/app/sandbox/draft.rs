@@ -248,6 +248,12 @@ mod tests {
     }
 
     #[test]
+    fn majority_may_be_typed_in_any_case() {
+        let draft = apart(&default_cluster()).with("accept", "Majority".to_owned());
+        assert_eq!(draft.build(), Ok(default_cluster()));
+    }
+
+    #[test]
     fn empty_quorum_stays_a_majority() {
         let draft = apart(&default_cluster()).with("promise", "2".to_owned());
         let applied = apart(&draft.build().expect("a valid cluster"));

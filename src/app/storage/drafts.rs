@@ -1,6 +1,8 @@
 //! The lessons that the user is writing. An edit replaces only the draft it was made from, so tabs never overwrite each
 //! other's work.
 
+use std::collections::BTreeSet;
+
 /// The separator between stored drafts: a control character that users do not type.
 const SEPARATOR: &str = "\u{1e}";
 
@@ -28,6 +30,13 @@ impl<'a> Drafts<'a> {
         if !source.is_empty() {
             self.0.insert(0, source);
         }
+        self
+    }
+
+    /// Adds the sources that are not yet drafts, as the oldest.
+    pub fn append(mut self, sources: impl Iterator<Item = &'a str>) -> Self {
+        let mut known: BTreeSet<&str> = self.0.iter().copied().chain([""]).collect();
+        self.0.extend(sources.filter(|source| known.insert(source)));
         self
     }
 

@@ -66,20 +66,30 @@ impl Progress {
         serde_json::to_string(self).expect("progress is serializable")
     }
 
-    /// Merges with the `stored` progress, which another tab may have changed. The settings and the latest lesson are this
-    /// tab's if they differ from `base`, which it saved last.
+    /// Merges with the `stored` progress, which another tab may have changed. Each setting, and the latest lesson, is this
+    /// tab's if it differs from `base`, which the tab saved last.
     #[must_use]
     pub fn merge(&self, base: &Progress, stored: &Progress) -> Progress {
-        let settings = |it: &Progress| (it.theme, it.has_toured, it.reads_tables, it.lacks_letters);
-        let mut next = if settings(self) == settings(base) { stored } else { self }.clone();
-        next.latest.clone_from(if self.latest == base.latest { &stored.latest } else { &self.latest });
+        fn pick<T: PartialEq>(versions: [&Progress; 3], field: fn(&Progress) -> T) -> T {
+            let [here, base, stored] = versions.map(field);
+            if here == base { stored } else { here }
+        }
+        let versions = [self, base, stored];
+        let mut next = Progress {
+            latest: pick(versions, |it| it.latest.clone()),
+            theme: pick(versions, |it| it.theme),
+            has_toured: pick(versions, |it| it.has_toured),
+            reads_tables: pick(versions, |it| it.reads_tables),
+            lacks_letters: pick(versions, |it| it.lacks_letters),
+            ..Progress::default()
+        };
         next.add_results(self);
         next.add_results(stored);
         next
     }
 
     /// Keeps the better result for each lesson and challenge.
-    fn add_results(&mut self, other: &Progress) {
+    pub(super) fn add_results(&mut self, other: &Progress) {
         for (slug, reached) in other.lessons.iter() {
             let most = self.lessons.get_or_insert(slug.clone(), *reached);
             *most = Reached { stop: most.stop.max(reached.stop), is_done: most.is_done || reached.is_done };
@@ -90,11 +100,11 @@ impl Progress {
         }
     }
 
-    /// Records that a lesson's stop has been shown. The lesson is finished once the stop `last` has been reached.
-    pub(crate) fn record(&mut self, slug: &str, stop: usize, last: usize) {
+    /// Records that a lesson's stop has been shown. The lesson is finished once the stop `goal` has been reached, if it has one.
+    pub(crate) fn record(&mut self, slug: &str, stop: usize, goal: impl Into<Option<usize>>) {
         let reached = self.lessons.get_or_insert(slug.to_owned(), Reached::default());
         reached.stop = reached.stop.max(stop);
-        reached.is_done |= reached.stop == last;
+        reached.is_done |= goal.into().is_some_and(|goal| reached.stop >= goal);
         self.latest = Some((slug.to_owned(), stop));
     }
 }
@@ -122,7 +132,7 @@ impl AppState {
         if let Page::Lesson(page) = &self.page {
             let (slug, last) = (page.course.lesson.slug.clone(), page.course.last_stop());
             let is_passed = self.lesson_score().is_none_or(Score::is_complete);
-            self.progress.record(&slug, page.stop, if is_passed { last } else { usize::MAX });
+            self.progress.record(&slug, page.stop, is_passed.then_some(last));
         }
     }
 }
@@ -157,6 +167,13 @@ mod tests {
         let mut expected = current.clone();
         expected.lessons.insert("duel".to_owned(), Reached { stop: 7, is_done: false });
         assert_eq!(Progress::from_storage(&current.to_json(), &packed.to_text()), expected);
+    }
+
+    #[test]
+    fn settings_from_two_tabs_are_merged_one_by_one() {
+        let dark = Progress { theme: Theme::Dark, ..Progress::default() };
+        let toured = Progress { has_toured: true, ..Progress::default() };
+        assert_eq!(toured.merge(&Progress::default(), &dark), Progress { has_toured: true, ..dark });
     }
 
     #[test]

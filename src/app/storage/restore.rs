@@ -191,7 +191,8 @@ impl AppState {
             }
             Route::Lesson { slug, stop } => {
                 let mut lesson = self.open_lesson(&slug, stop).ok()?;
-                begins_with(&run, &lesson.course.run.events).then_some(())?;
+                (run.setup == lesson.course.lesson.setup && begins_with(&run, &lesson.course.run.events))
+                    .then_some(())?;
                 lesson.session = session;
                 Some(Page::Lesson(lesson))
             }

@@ -1,6 +1,7 @@
 //! The list of saved runs and its storage format.
 
-use crate::share::{Route, is_same_place, parse_route, write_route};
+use crate::share::{Route, is_same_place, parse_route, shortened, write_route};
+use crate::text::say;
 use std::rc::Rc;
 
 /// The separator between stored runs.
@@ -106,4 +107,14 @@ pub fn merge_changed(runs: &str, last: &str, kept: &str) -> String {
     let [ours, base, stored] = [runs, last, kept].map(|text| Saved::parse(text).runs);
     let new = ours.iter().chain(&stored).filter(|run| !base.contains(run));
     Saved::newest(new.chain(ours.iter().filter(|run| stored.contains(run)))).write()
+}
+
+/// Returns a message if a page that had a stored run `before` has none `after`, because newer runs took its place.
+pub fn eviction_notice(before: &str, after: &str) -> Option<String> {
+    let [before, after] = [before, after].map(|text| Saved::parse(text).runs);
+    let is_kept = |old: &SavedRun| {
+        after.iter().any(|run| is_same_place(without_stop(&run.address), without_stop(&old.address)))
+    };
+    let evicted = before.iter().find(|old| !is_kept(old))?;
+    Some(say("problem-run-evicted", &[("address", shortened(&evicted.address).into())]))
 }

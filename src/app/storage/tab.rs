@@ -1,8 +1,9 @@
-//! Per-tab state that survives a reload, besides the run: hand counts and the active challenge.
+//! Per-tab state that survives a reload, besides the run: hand counts, the active challenge and the open custom lesson.
 
 use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox};
 use crate::scene::Target;
-use crate::sim::MsgId;
+use crate::share::OWN;
+use crate::sim::{MomentId, MsgId};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -12,6 +13,23 @@ struct Tab {
     lessons: Vec<LessonHands>,
     question: Option<QuestionHands>,
     challenge: Option<String>,
+    exploration: Option<Exploration>,
+}
+
+/// The place in a sandbox that was opened from a custom lesson. Its address holds only the lesson's steps.
+#[derive(Serialize, Deserialize)]
+struct Exploration {
+    address: String,
+    stop: usize,
+    cursor: u32,
+    end: u32,
+}
+
+/// The custom lesson of a tab. Its address does not hold it if it is long or has errors.
+#[derive(Serialize, Deserialize)]
+struct CustomLesson {
+    source: String,
+    is_editing: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -63,13 +81,59 @@ impl AppState {
         // After a reload, a solution that the search found would count as the student's own.
         let challenge =
             self.active_challenge().filter(|_| !self.is_on_found_run()).map(|it| it.challenge.key.to_owned());
-        serde_json::to_string(&Tab { lessons: lessons.collect(), question, challenge })
-            .expect("the tab state is serializable")
+        serde_json::to_string(&Tab {
+            lessons: lessons.collect(),
+            question,
+            challenge,
+            exploration: self.exploration(),
+        })
+        .expect("the tab state is serializable")
+    }
+
+    fn exploration(&self) -> Option<Exploration> {
+        let Page::Sandbox(Sandbox { origin: Some(lesson), session, .. }) = &self.page else { return None };
+        let (cursor, end) = (session.history.cursor().0, session.history.line().last()?.0);
+        (lesson.course.lesson.slug == OWN).then(|| Exploration {
+            address: self.address(),
+            stop: lesson.stop,
+            cursor,
+            end,
+        })
+    }
+
+    fn restore_exploration(&mut self, Exploration { stop, cursor, end, .. }: Exploration) {
+        let lesson = self.open_lesson(OWN, stop).ok();
+        let Page::Sandbox(sandbox) = &mut self.page else { return };
+        sandbox.origin = lesson.map(Rc::new);
+        for moment in [end, cursor].map(MomentId) {
+            if moment.index() < sandbox.session.history.len() {
+                sandbox.session.history.travel(moment);
+            }
+        }
+    }
+
+    /// Serializes the tab's custom lesson for [`AppState::restore_custom_lesson`]. It changes only with [`AppState::author`].
+    pub fn custom_lesson_state(&self) -> String {
+        let lesson = CustomLesson { source: self.author.source.to_string(), is_editing: self.author.is_open };
+        serde_json::to_string(&lesson).expect("a lesson is serializable")
+    }
+
+    /// Loads the custom lesson that the tab had before a reload. Call it before the address is opened.
+    pub fn restore_custom_lesson(&mut self, text: &str) {
+        if let Ok(CustomLesson { source, is_editing }) = serde_json::from_str(text)
+            && !source.is_empty()
+        {
+            (self.author.source, self.author.is_open) = (source.into(), is_editing);
+            self.load_draft(true);
+        }
     }
 
     /// Restores counted hands and the challenge in progress. Call it after the address has been opened.
     pub fn restore_tab(&mut self, text: &str) {
         let tab: Tab = serde_json::from_str(text).unwrap_or_default();
+        if let Some(exploration) = tab.exploration.filter(|it| it.address == self.address()) {
+            self.restore_exploration(exploration);
+        }
         for lesson in tab.lessons {
             self.restore_hands(lesson);
         }

@@ -197,6 +197,9 @@ impl AppState {
 
     /// Imports a run from text, opening it once the worker has parsed it.
     pub(crate) fn open_text(&mut self, text: &str) {
+        if crate::app::Backup::is_meant(text) {
+            return self.import_backup(text);
+        }
         if crate::lesson::is_lesson(text) {
             return self.import_lesson(text, None);
         }

@@ -1,10 +1,13 @@
-//! The index of lessons and decks. The build script writes it, so listing lessons does not parse them.
+//! The index of lessons and scenarios.
 
+use super::library::START_GROUPS;
+use super::listing::Listing;
+use super::syllabus::{own_listings, syllabus};
 use crate::lesson::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS};
-use crate::text::{ENGLISH, spoken, words_of};
+use crate::text::{ENGLISH, phrase, spoken};
 use std::sync::LazyLock;
 
-/// A built-in lesson or scenario.
+/// A lesson or scenario in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     /// The name in URLs, unique among lessons and scenarios.
@@ -19,132 +22,141 @@ pub struct Entry {
     pub chapter: &'static str,
     /// Whether this is a scenario, which opens at its end in the sandbox instead of being stepped through.
     pub is_start: bool,
-    fails: &'static str,
+    listing: &'static Listing,
     /// The key of the lesson's protocol.
     pub protocol: &'static str,
-    /// The language tag of the title and summary.
+    /// The language tag of the title and summary. It is empty, like that of the text, for a course's own lesson.
     pub language: &'static str,
     /// The language tag of the text: the current language if there is a translation, and otherwise English.
     pub text_language: &'static str,
 }
 
-/// A lecture slide deck.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Deck {
-    /// The key that identifies the deck in lessons and URLs.
-    pub key: &'static str,
-    /// The title of the lecture.
-    pub title: &'static str,
-    /// The author.
-    pub by: &'static str,
-    /// The number of scenes.
-    pub scene_count: u32,
-    /// The number of scenes that lessons cover.
-    pub covered: u32,
+type Listings = LazyLock<Vec<Listing>>;
+
+static LESSONS: Listings = LazyLock::new(|| listings(BUILT_IN));
+static SCENARIOS: Listings = LazyLock::new(|| listings(BUILT_IN_STARTS));
+static TRANSLATED: Listings =
+    LazyLock::new(|| TRANSLATIONS.iter().map(|&(_, slug, source)| Listing::new(slug, source)).collect());
+
+fn listings(sources: &[(&'static str, &'static str)]) -> Vec<Listing> {
+    sources.iter().map(|&(slug, source)| Listing::new(slug, source)).collect()
 }
 
-static LESSONS: &str = include_str!(concat!(env!("OUT_DIR"), "/lessons.txt"));
-static SCENARIOS: &str = include_str!(concat!(env!("OUT_DIR"), "/starts.txt"));
-static DECKS: LazyLock<Vec<Deck>> = LazyLock::new(|| {
-    let decks = include_str!(concat!(env!("OUT_DIR"), "/decks.txt"));
-    decks
-        .lines()
-        .map(|line| {
-            let [key, title, by, scenes, covered] = columns(line);
-            let count = |digits: &str| digits.parse().unwrap_or_default();
-            Deck { key, title, by, scene_count: count(scenes), covered: count(covered) }
-        })
-        .collect()
-});
+fn find(listings: &'static [Listing], slug: &str) -> Option<&'static Listing> {
+    listings.iter().find(|listing| listing.slug == slug)
+}
 
-/// Returns the lessons in teaching order.
+fn translation(tag: &str, slug: &str) -> Option<&'static Listing> {
+    TRANSLATIONS.iter().position(|it| (it.0, it.1) == (tag, slug)).map(|at| &TRANSLATED[at])
+}
+
+/// A course's lesson replaces the built-in one with its name.
+fn is_replaced(listing: &Listing) -> bool {
+    find(own_listings(), listing.slug).is_some()
+}
+
+/// Returns the lessons in teaching order. With a [`Syllabus`](crate::lesson::Syllabus), these are its own lessons and
+/// then the built-in ones that it includes.
 pub fn index() -> impl Iterator<Item = Entry> {
-    LESSONS.lines().map(|line| entry(columns(line)))
+    let is_listed = |it: &&Listing| !is_replaced(it) && syllabus().is_none_or(|course| course.lists(it.slug));
+    own_listings().iter().map(Entry::of).chain(LESSONS.iter().filter(is_listed).map(Entry::built_in))
 }
 
 /// Returns the scenarios, ordered by group. Each has its group's key as its chapter.
 pub fn starts() -> impl Iterator<Item = Entry> {
-    SCENARIOS.lines().map(|line| {
-        let (group, line) = line.split_once('\t').unwrap_or_default();
-        Entry { chapter: group, is_start: true, ..entry(columns(line)) }
-    })
-}
-
-fn entry(columns: [&'static str; 7]) -> Entry {
-    let [slug, deck, chapter, title, summary, fails, protocol] = columns;
-    let (language, text_language) = (ENGLISH, ENGLISH);
-    let entry = Entry {
-        slug,
-        title,
-        summary,
-        deck,
-        chapter,
-        is_start: false,
-        fails,
-        protocol,
-        language,
-        text_language,
-    };
-    let entry = Entry { chapter: words_of(chapter).unwrap_or(chapter), ..entry };
-    let Some(translation) = words_of(slug) else { return entry };
-    let [title, summary, text_language] = self::columns(translation);
-    Entry { title, summary, language: spoken(), text_language, ..entry }
-}
-
-/// Returns the decks in teaching order.
-pub fn decks() -> &'static [Deck] {
-    &DECKS
-}
-
-/// Splits a line that the build script generated into its columns.
-pub(in crate::lesson) fn columns<const N: usize>(line: &'static str) -> [&'static str; N] {
-    let mut columns = line.split('\t');
-    std::array::from_fn(|_| columns.next().unwrap_or_default())
-}
-
-/// Returns the scene ids and the part titles of a lesson.
-fn contents(slug: &str) -> [&'static str; 2] {
-    let mut rows = include_str!(concat!(env!("OUT_DIR"), "/contents.txt")).lines().map(columns);
-    rows.find(|[other, _, _]| *other == slug).map(|[_, scenes, parts]| [scenes, parts]).unwrap_or_default()
-}
-
-/// Splits a list at its separators. An empty string has no items.
-fn list(text: &'static str, separator: &'static str) -> impl Iterator<Item = &'static str> {
-    text.split(separator).filter(|piece| !piece.is_empty())
+    SCENARIOS.iter().zip(START_GROUPS).filter(|(listing, _)| !is_replaced(listing)).map(Entry::scenario)
 }
 
 impl Entry {
-    /// Finds a lesson or scenario by its slug.
+    fn of(listing: &'static Listing) -> Self {
+        let head = listing.head();
+        Entry {
+            slug: listing.slug,
+            title: head.map_or(listing.slug, |head| &head.title),
+            summary: head.map_or("", |head| &head.summary),
+            deck: head.and_then(|head| head.deck).unwrap_or("none"),
+            chapter: head.map_or("", |head| &head.chapter),
+            is_start: false,
+            listing,
+            protocol: head.map_or("", |head| head.protocol),
+            language: "",
+            text_language: "",
+        }
+    }
+
+    fn built_in(listing: &'static Listing) -> Self {
+        let entry = Entry::of(listing);
+        let chapter = phrase(entry.chapter).unwrap_or(entry.chapter);
+        let entry = Entry { chapter, language: ENGLISH, text_language: ENGLISH, ..entry };
+        let language = spoken();
+        if let Some(head) = translation(language, entry.slug).and_then(Listing::head) {
+            return Entry {
+                title: &head.title,
+                summary: &head.summary,
+                language,
+                text_language: language,
+                ..entry
+            };
+        }
+        match phrase(entry.slug).and_then(|words| words.split_once('\t')) {
+            Some((title, summary)) => Entry { title, summary, language, ..entry },
+            None => entry,
+        }
+    }
+
+    fn scenario((listing, group): (&'static Listing, &&'static str)) -> Self {
+        Entry { chapter: group, is_start: true, ..Entry::built_in(listing) }
+    }
+
+    /// Finds a lesson or scenario by its slug. It also finds the built-in lessons that a course leaves out, so that links to
+    /// them keep working.
     pub fn find(slug: &str) -> Option<Self> {
-        index().chain(starts()).find(|entry| entry.slug == slug)
+        let scenario = || SCENARIOS.iter().zip(START_GROUPS).find(|(listing, _)| listing.slug == slug);
+        (find(own_listings(), slug).map(Entry::of))
+            .or_else(|| find(&LESSONS, slug).map(Entry::built_in))
+            .or_else(|| scenario().map(Entry::scenario))
+    }
+
+    /// Whether the lesson comes from a course folder.
+    pub(crate) fn is_own(&self) -> bool {
+        self.language.is_empty()
     }
 
     /// Returns the keys of the properties that are violated at the end.
     pub fn fails(&self) -> impl Iterator<Item = &'static str> + use<> {
-        list(self.fails, ",")
+        self.text().outline().violated.iter().copied()
     }
 
     /// Returns the distinct ids of the scenes that the lesson covers.
     pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
-        list(contents(self.slug)[0], ",")
+        self.text().outline().scenes.iter().map(String::as_str)
     }
 
     /// Returns the titles of the lesson's parts.
     pub fn parts(&self) -> impl Iterator<Item = &'static str> + use<> {
-        list(contents(self.slug)[1], " // ")
+        self.listing.outline().parts.iter().map(|(title, _)| title.as_str())
+    }
+
+    /// Returns the introduction, which has no title, and then the title and prose of each part.
+    pub(crate) fn sections(&self) -> impl Iterator<Item = (Option<&'static str>, &'static str)> + use<> {
+        let outline = self.text().outline();
+        let parts = outline.parts.iter().map(|(title, prose)| (Some(title.as_str()), prose.as_str()));
+        std::iter::once((None, outline.intro.as_str())).chain(parts)
+    }
+
+    /// The file in [`Entry::text_language`].
+    fn text(&self) -> &'static Listing {
+        translation(self.text_language, self.slug).unwrap_or(self.listing)
     }
 
     /// The Markdown source in [`Entry::text_language`].
-    pub(crate) fn source(&self) -> Option<&'static str> {
-        let translations = TRANSLATIONS.iter().filter(|(tag, ..)| *tag == self.text_language);
-        let english = BUILT_IN.iter().chain(BUILT_IN_STARTS).copied();
-        let mut sources = translations.map(|&(_, slug, source)| (slug, source)).chain(english);
-        sources.find(|(slug, _)| *slug == self.slug).map(|(_, source)| source)
+    pub(crate) fn source(&self) -> &'static str {
+        self.text().source
     }
 
-    /// The number of questions and tasks in the lesson, counted without parsing it.
+    /// The number of questions and tasks in the lesson.
     pub(crate) fn graded_count(&self) -> usize {
-        self.source().unwrap_or_default().lines().filter(|line| ["```ask", "```task"].contains(line)).count()
+        self.text().outline().graded_count
     }
 
     /// Returns this entry with a different text language.
@@ -155,19 +167,9 @@ impl Entry {
 
     /// Returns the path of the text relative to the lessons. A translation is in a folder named after its language.
     pub fn path(&self) -> String {
-        if self.text_language == ENGLISH {
+        if ["", ENGLISH].contains(&self.text_language) {
             return self.slug.to_owned();
         }
         [self.text_language, "/", self.slug].concat()
-    }
-}
-
-impl Deck {
-    /// Returns the ids of the deck's scenes in slide order.
-    pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
-        let lines = include_str!(concat!(env!("OUT_DIR"), "/deck_scenes.txt")).lines();
-        let key = self.key;
-        let line = lines.filter_map(|line| line.split_once('\t')).find(|(deck, _)| *deck == key);
-        list(line.map(|(_, scenes)| scenes).unwrap_or_default(), " ")
     }
 }

@@ -1,28 +1,8 @@
-//! The embedded lessons, and the scenes of the decks.
+//! The embedded lessons.
 #![expect(clippy::unreadable_literal, reason = "the generated tables contain offsets")]
 
 use crate::lesson::{Lesson, parse_current};
 use std::rc::Rc;
-
-/// A scene of a deck: a slide, or the run that a series of slides shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Scene {
-    /// The id, unique across all decks.
-    pub id: &'static str,
-    /// Whether the scene shows a run.
-    pub kind: SceneKind,
-    /// A short description of the topic.
-    pub title: &'static str,
-}
-
-/// The kind of a scene's content.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SceneKind {
-    /// The scene shows a run, so a lesson that covers it must have an expectation.
-    Executable,
-    /// The scene only explains a concept.
-    Concept,
-}
 
 /// The sources of all lessons, scenarios and translations, as `build/texts.rs` packs them.
 static SOURCES: &str = include_str!(concat!(env!("OUT_DIR"), "/sources.txt"));
@@ -37,6 +17,9 @@ pub const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/librar
 
 /// The slug and source of each scenario, in the order of `static/starts.txt`.
 pub const BUILT_IN_STARTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/start_library.rs"));
+
+/// The key of each scenario's group, in the order of [`BUILT_IN_STARTS`].
+pub(super) const START_GROUPS: &[&str] = include!(concat!(env!("OUT_DIR"), "/start_groups.rs"));
 
 /// The language tag, slug and source of each translated lesson or scenario.
 pub const TRANSLATIONS: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/translations.rs"));
@@ -60,17 +43,4 @@ pub fn start_library() -> Rc<[Rc<Lesson>]> {
 /// Returns the parsed lessons in teaching order.
 pub fn library() -> Rc<[Rc<Lesson>]> {
     LIBRARY.with(Rc::clone)
-}
-
-/// Returns the scenes of all decks in order, from the `id kind title` lines of `static/scenes.txt`.
-pub fn scenes() -> Vec<Scene> {
-    let lines = include_str!("../../../static/scenes.txt").lines();
-    let scenes = lines.filter(|line| !line.starts_with(['#', '[']) && !line.is_empty());
-    let scene = |line: &'static str| {
-        let (id, rest) = line.split_once(' ').expect("a scene has a kind");
-        let (kind, title) = rest.trim_start().split_once(' ').expect("a scene has a title");
-        let kind = if kind == "concept" { SceneKind::Concept } else { SceneKind::Executable };
-        Scene { id, kind, title: title.trim_start() }
-    };
-    scenes.map(scene).collect()
 }

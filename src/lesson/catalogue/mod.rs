@@ -1,4 +1,7 @@
-//! The built-in lessons and their index.
+//! The lessons of a site: the built-in ones, and those of a lecturer's course.
 
+pub(super) mod decks;
 pub(super) mod index;
 pub(super) mod library;
+mod listing;
+pub(super) mod syllabus;

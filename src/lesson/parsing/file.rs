@@ -2,6 +2,7 @@
 
 use super::markdown::{Fence, Piece};
 use super::{ask, front, lint, markdown, task};
+use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
 use crate::lesson::{Deck, Item, Lesson, LessonError, Part, figure, prose, run_stored};
@@ -42,6 +43,13 @@ pub fn is_lesson(text: &str) -> bool {
     text.starts_with("---") || !text.starts_with('{') && text.contains("\n```")
 }
 
+/// Whether a text that fails as a lesson is worth opening in the editor: it has front matter and a body, and is not too long.
+pub(crate) fn could_be_repaired(text: &str) -> bool {
+    let rest = text.trim_start_matches('\u{feff}').trim().strip_prefix("---");
+    let has_body = |rest: &str| rest.split_once("\n---").is_none_or(|(_, body)| !body.is_empty());
+    text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
+}
+
 fn read_stored(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Lesson, LessonError> {
     let mut released = None;
     let cluster = |listed: Setup| {
@@ -68,10 +76,19 @@ fn read(
     cluster: impl FnOnce(Setup) -> Setup,
     warnings: &mut Vec<LessonError>,
 ) -> Result<Lesson, LessonError> {
+    with_search_budget(|| read_parts(slug, source, cluster, warnings))
+}
+
+fn read_parts(
+    slug: &str,
+    source: &str,
+    cluster: impl FnOnce(Setup) -> Setup,
+    warnings: &mut Vec<LessonError>,
+) -> Result<Lesson, LessonError> {
     if source.len() > LENGTH_MAX {
         return Err(Span::within(source, 0..0).error("lesson-too-long", &[]));
     }
-    let source = &source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let source = &front::normalize(source);
     let front = front::parse(source, warnings)?;
     let setup = Rc::new(cluster(front.setup));
     let notation = Notation { setup: &setup, terms: front.terms };

@@ -39,6 +39,11 @@ const BESIDE: [(&str, Option<&str>); 8] = [
     ("specification", Some("spec")),
 ];
 
+/// Removes a byte order mark and converts line endings to `\n`.
+pub(in crate::lesson) fn normalize(source: &str) -> String {
+    source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
 /// Parses the front matter: `key: value` lines between two `---` lines.
 pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
     let (pairs, end) = yaml::read(source)?;

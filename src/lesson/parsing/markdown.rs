@@ -1,7 +1,8 @@
 //! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: HTML and unsafe links become text,
-//! images become links, and comments are dropped.
+//! images become links unless the course supplies them, and comments are dropped.
 
 use super::dollars::{mask, unmask};
+use crate::lesson::editing::{BlockKind, Extent};
 use crate::lesson::markup::convert;
 use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle};
 use crate::lesson::source::Span;
@@ -21,7 +22,7 @@ pub(in crate::lesson) enum Piece<'a> {
 }
 
 /// The fenced blocks that have a meaning in a lesson.
-#[derive(Clone, Copy, strum::EnumString, strum::VariantNames)]
+#[derive(Clone, Copy, PartialEq, Eq, strum::EnumString, strum::VariantNames)]
 #[strum(serialize_all = "lowercase", ascii_case_insensitive)]
 pub(in crate::lesson) enum Fence {
     Run,
@@ -33,7 +34,8 @@ pub(in crate::lesson) enum Fence {
 
 /// The maximum nesting depth. Deeper markup is shown verbatim.
 const DEPTH_MAX: usize = 8;
-const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_FOOTNOTES).union(Options::ENABLE_MATH);
+pub(in crate::lesson) const OPTIONS: Options =
+    Options::ENABLE_TABLES.union(Options::ENABLE_FOOTNOTES).union(Options::ENABLE_MATH);
 
 /// Splits a lesson's body into pieces. The only error is a script or question inside a list or quotation.
 pub(in crate::lesson) fn parse<'a>(
@@ -48,7 +50,7 @@ pub(in crate::lesson) fn parse<'a>(
         let cited = reader.cited.len();
         let piece = match event {
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
-                let title = lesson::Inline::plain(&convert(&reader.inlines(0)));
+                let title = title_text(&reader.inlines(0));
                 Some(Piece::Heading(reader.at(&range), title.trim().to_owned()))
             }
             Event::Start(Tag::CodeBlock(kind)) => Some(reader.code(&kind, &range)),
@@ -64,6 +66,33 @@ pub(in crate::lesson) fn parse<'a>(
     reader.error.clone().map_or_else(|| Ok(pieces.collect()), Err)
 }
 
+/// Returns the lines and kind of each top-level block of a body that starts at `first_line`.
+pub(in crate::lesson) fn outline(body: &str, first_line: usize) -> Vec<Extent> {
+    let breaks: Vec<usize> = body.match_indices('\n').map(|(at, _)| at).collect();
+    let line_of = |offset: usize| first_line + breaks.partition_point(|at| *at < offset);
+    let (mut blocks, mut end) = (Vec::new(), 0);
+    for (event, range) in Parser::new_ext(&mask(body, OPTIONS), OPTIONS).into_offset_iter() {
+        let kind = match event {
+            _ if range.start < end => continue,
+            Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => BlockKind::Heading,
+            Event::Start(Tag::CodeBlock(kind)) => {
+                language(&kind).parse().map_or(BlockKind::Prose, BlockKind::Fence)
+            }
+            _ => BlockKind::Prose,
+        };
+        end = range.end;
+        let last = range.start + body[range.clone()].trim_end().len();
+        blocks.push(Extent { lines: line_of(range.start)..=line_of(last), kind });
+    }
+    blocks
+}
+
+/// The first word after a code block's opening fence.
+pub(in crate::lesson) fn language<'a>(kind: &'a CodeBlockKind<'_>) -> &'a str {
+    let info = if let CodeBlockKind::Fenced(info) = kind { info } else { "" };
+    info.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default()
+}
+
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
 pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<lesson::Inline> {
     let masked = mask(text.text, OPTIONS);
@@ -71,6 +100,31 @@ pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<lesson::Inline> {
         [Block::Paragraph(content)] if !text.text.starts_with('#') => convert(content),
         _ => vec![lesson::Inline::Text(text.text.to_owned())],
     }
+}
+
+/// Converts a heading to the title of a part, in which formulas keep their dollar signs.
+fn title_text(content: &[Inline]) -> String {
+    let text = |inline: &Inline| match inline {
+        Inline::Math(tex, _) => format!("${}$", tex.trim()),
+        Inline::Emphasis(content) | Inline::Strong(content) => title_text(content),
+        _ => lesson::Inline::plain(&[inline.into()]),
+    };
+    content.iter().map(text).collect()
+}
+
+/// Splits the title of a part into text and formulas.
+#[cfg(any(feature = "ui", test))]
+pub(crate) fn title_content(title: &str) -> Vec<Inline> {
+    let (mut content, mut end) = (Vec::new(), 0);
+    for (event, range) in Parser::new_ext(&mask(title, OPTIONS), OPTIONS).into_offset_iter() {
+        if let Event::InlineMath(tex) = event {
+            content.push(Inline::Text(title[end..range.start].to_owned()));
+            content.push(Inline::Math(unmask(&tex), MathStyle::Inline));
+            end = range.end;
+        }
+    }
+    content.push(Inline::Text(title[end..].to_owned()));
+    content
 }
 
 struct Reader<'a, 'm> {
@@ -113,9 +167,7 @@ impl<'a, 'm> Reader<'a, 'm> {
             text.push_str(&line);
             content.get_or_insert(range.clone()).end = range.end;
         }
-        let info = if let CodeBlockKind::Fenced(info) = kind { info } else { "" };
-        let language =
-            info.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default();
+        let language = language(kind);
         if let Ok(fence) = language.parse() {
             return Piece::Fence(self.at(&content.unwrap_or(range.start..range.start)), fence);
         }
@@ -263,15 +315,27 @@ impl<'a, 'm> Reader<'a, 'm> {
         match tag {
             Tag::Emphasis if depth <= DEPTH_MAX => Inline::Emphasis(self.inlines(depth)),
             Tag::Strong if depth <= DEPTH_MAX => Inline::Strong(self.inlines(depth)),
+            Tag::Image { dest_url, .. }
+                if depth <= DEPTH_MAX && lesson::course_address(&unmask(&dest_url)).is_some() =>
+            {
+                let (to, text) = self.destination_and_text(&dest_url, depth);
+                Inline::Picture { to, text }
+            }
             // `<8@A>` is notation, not an email address.
             Tag::Link { dest_url, link_type, .. } | Tag::Image { dest_url, link_type, .. }
                 if depth <= DEPTH_MAX && link_type != LinkType::Email && is_safe(&dest_url) =>
             {
-                let (to, text) = (unmask(&dest_url), self.inlines(depth));
-                Inline::Link { text: if text.is_empty() { vec![Inline::Text(to.clone())] } else { text }, to }
+                let (to, text) = self.destination_and_text(&dest_url, depth);
+                Inline::Link { to, text }
             }
             _ => Inline::Text(self.verbatim(range)),
         }
+    }
+
+    /// Reads the text of a link or picture, which defaults to its destination.
+    fn destination_and_text(&mut self, destination: &str, depth: usize) -> (String, Vec<Inline>) {
+        let (to, text) = (unmask(destination), self.inlines(depth));
+        (to.clone(), if text.is_empty() { vec![Inline::Text(to)] } else { text })
     }
 
     fn cite(&mut self, label: String) -> Inline {
@@ -297,7 +361,7 @@ impl<'a, 'm> Reader<'a, 'm> {
 }
 
 /// Whether a link is relative or uses the `http`, `https` or `mailto` scheme.
-fn is_safe(url: &str) -> bool {
+pub(in crate::lesson) fn is_safe(url: &str) -> bool {
     !url.contains(':')
         || ["https://", "http://", "mailto:", "#"].iter().any(|start| url.to_lowercase().starts_with(start))
 }
@@ -309,4 +373,19 @@ fn without_comments(html: &str) -> String {
         .fold(first, |text, piece| text + piece.split_once("-->").map_or(piece, |(_, rest)| rest))
         .trim()
         .to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn heading_keeps_its_formulas_and_its_prices() {
+        let source = "## *Why* $n \\geq 2f+1$ costs $5 or $10\n";
+        let pieces = parse(Span::within(source, 0..source.len()), &mut Vec::new()).expect("prose");
+        let [Piece::Heading(_, title)] = &pieces[..] else { panic!("expected a heading") };
+        let text = |text: &str| Inline::Text(text.to_owned());
+        let formula = Inline::Math("n \\geq 2f+1".to_owned(), MathStyle::Inline);
+        assert_eq!(title_content(title), [text("Why "), formula, text(" costs $5 or $10")]);
+    }
 }

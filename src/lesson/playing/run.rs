@@ -7,6 +7,7 @@
 use super::verdict::{LineId, decided_at, judge};
 use super::{refusal, tasks, trial, vacuous};
 use crate::lesson::script::expect::Evidence;
+use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line::Order;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
@@ -83,6 +84,10 @@ pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), 
 /// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
 /// not enabled.
 pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
+    with_search_budget(|| play(lesson))
+}
+
+fn play(lesson: &Lesson) -> (Run, Vec<LessonError>) {
     let mut player = Player {
         notation: Notation { setup: &lesson.setup, terms: lesson.terms },
         world: World::new(Rc::clone(&lesson.setup)),

@@ -110,7 +110,7 @@ impl Verb {
         Verb::KEYS.into_iter().find(|(_, verb)| *verb == self).map_or("", |(key, _)| key)
     }
 
-    fn event(self, id: MsgId) -> Event {
+    pub(super) fn event(self, id: MsgId) -> Event {
         match self {
             Verb::Deliver => Event::Deliver(id),
             Verb::Drop => Event::Drop(id),

@@ -1,13 +1,30 @@
 //! `given` lines and `expect unreachable`: acceptor states, decided by the search over tables.
 
 use super::{names, pattern};
-use crate::check::{LastVote, Target, VoteTable, plan, witness};
+use crate::check::{LastVote, Target, VoteTable, plan_within, witness};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
 use crate::protocol::synod::{Adoption, Config};
 use crate::protocol::{Ballot, Cluster, FieldKey, NodeId, Numbering, Quorums, Setup, Value};
 use crate::sim::Event;
 use crate::text::{Notation, say};
+use std::cell::Cell;
+
+/// The number of tables that all searches of one lesson may visit together.
+const LESSON_STATES_MAX: u32 = 2 * VoteTable::STATES_MAX;
+
+thread_local! {
+    /// The number of tables left for the lesson that is being parsed or played.
+    static BUDGET: Cell<Option<u32>> = const { Cell::new(None) };
+}
+
+/// Parses or plays a lesson with one budget for all its searches.
+pub(in crate::lesson) fn with_search_budget<T>(act: impl FnOnce() -> T) -> T {
+    let outer = BUDGET.replace(Some(LESSON_STATES_MAX));
+    let result = act();
+    BUDGET.set(outer);
+    result
+}
 
 /// The votes and promises of the acceptors. An acceptor that is not mentioned has accepted nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,8 +116,14 @@ impl AcceptorStates {
     /// Returns a run that reaches these states, or a sentence that names the impossible vote. The outer error means
     /// that the search gave up.
     fn search(&self) -> Result<Result<Vec<Event>, String>, String> {
-        let found = plan(&self.target)
-            .map_err(|_| say("reach-too-hard", &[("max", VoteTable::STATES_MAX.into())]))?;
+        let limit = BUDGET.get().unwrap_or(u32::MAX).min(VoteTable::STATES_MAX);
+        let mut left = limit;
+        let found = plan_within(&self.target, &mut left);
+        BUDGET.set(BUDGET.get().map(|budget| budget - (limit - left)));
+        let found = found.map_err(|_| match limit {
+            VoteTable::STATES_MAX => say("reach-too-hard", &[("max", limit.into())]),
+            _ => say("lesson-search-budget", &[("max", LESSON_STATES_MAX.into())]),
+        })?;
         Ok(match found {
             Ok(plan) => {
                 let run = witness(&self.config, &self.target, &plan, |rank| self.ballot(rank));

@@ -3,16 +3,21 @@
 use super::command::Verb;
 use super::expect::{self, Evidence};
 use super::{pattern, syntax};
-use crate::check::{Property, Verdict, judge, properties};
+use crate::check::{Verdict, judge, properties};
 use crate::lesson::source::{Place, Span};
 use crate::protocol::synod::{Config, Layout, Setting, SettingKind};
-use crate::protocol::{Act, Map, MessageKind, NodeId, Setup, Value};
+use crate::protocol::{Act, FieldKey, Map, MessageKind, NodeId, Setup, Value};
 use crate::sim::{Event, History, MsgId, Packet, World};
 use crate::text::{Notation, Terms, in_english, say};
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-/// Writes the current branch as a lesson file, with the changes to each node's fields as expectations. Each named
-/// moment starts a part.
+/// The fields that hold a node's result. The others show how it got there.
+const OUTCOME_FIELDS: [FieldKey; 5] =
+    [FieldKey::Learned, FieldKey::State, FieldKey::Balance, FieldKey::Executed, FieldKey::Store];
+
+/// Writes the current branch as a lesson file. A round of messages takes one line, and only outcomes become expectations.
+/// Each named moment starts a part.
 ///
 /// The error is the number of a step that a script cannot express, because no pattern distinguishes its message from
 /// the others in flight.
@@ -24,20 +29,32 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, us
     let line = history.line();
     let heading = |at: usize| names.get(&line[at].index()).map(|name| sanitize_title(name));
     let mut part = heading(0).unwrap_or_else(|| say("record-part", &[]));
-    let mut script_lines = Vec::new();
-    for at in 1..line.len() {
-        let (before, moment) = (&history.moment(line[at - 1]).world, history.moment(line[at]));
-        let Some(step) = moment.step.as_deref() else { continue };
-        script_lines.push(recorder.script_line(before, &step.event).ok_or(at)?);
-        script_lines.extend(recorder.expectations(before, &moment.world, &step.event));
-        if let Some(next) = heading(at).filter(|_| at + 1 < line.len()) {
+    let world = |at: usize| &history.moment(line[at]).world;
+    let events: Vec<&Event> =
+        line.iter().filter_map(|&id| Some(&history.moment(id).step.as_deref()?.event)).collect();
+    // The cursor may be at an earlier moment than the end of the branch.
+    let (mut script_lines, mut at, end) = (Vec::new(), 0, events.len());
+    let mut chosen = recorder.chosen(world(0));
+    for part_end in (1..end).filter(|&at| heading(at).is_some()).chain([end]) {
+        while at < part_end {
+            let single = || Some((recorder.script_line(world(at), events[at])?, 1));
+            let (script_line, count) =
+                recorder.round_line(world(at), &events[at..part_end]).or_else(single).ok_or(at + 1)?;
+            script_lines.push(script_line);
+            at += count;
+            // A log's chosen values are listed only at the end, because the list keeps growing.
+            if setup.first_slot().is_none() && chosen != recorder.chosen(world(at)) {
+                chosen = recorder.chosen(world(at));
+                script_lines.extend(chosen.clone());
+            }
+        }
+        if let Some(next) = heading(at).filter(|_| at < end) {
             write_part(&mut text, &part, &script_lines);
             (part, script_lines) = (next, Vec::new());
         }
     }
-    // The cursor may be at an earlier moment than the end of the branch.
-    let end = line.last().map_or(history.world(), |&end| &history.moment(end).world);
-    script_lines.extend(recorder.final_expectations(end));
+    script_lines.extend(recorder.chosen(world(end)).filter(|it| !script_lines.contains(it)));
+    script_lines.extend(recorder.outcomes(world(0), world(end)));
     write_part(&mut text, &part, &script_lines);
     Ok(text)
 }
@@ -129,7 +146,7 @@ impl Recorder<'_> {
             Event::Hold(id) => return self.message_line(world, Verb::Hold, *id, event),
             Event::Release(id) => return self.message_line(world, Verb::Release, *id, event),
         };
-        self.resolves_to(world, &line, event).then_some(line)
+        self.resolves_to(world, &line, &[event]).then_some(line)
     }
 
     fn action_text(&self, world: &World, node: NodeId, act: Act) -> Option<String> {
@@ -158,7 +175,8 @@ impl Recorder<'_> {
     /// Returns the shortest script line that applies `verb` to this message and no other.
     fn message_line(&self, world: &World, verb: Verb, id: MsgId, event: &Event) -> Option<String> {
         let packet = world.packet(id)?;
-        let mut patterns = self.patterns(packet);
+        let name = |node| self.notation.setup.name(node);
+        let mut patterns = self.patterns(packet, &format!("{} -> {}", name(packet.from), name(packet.to)));
         // Messages that match the same patterns are distinguished by an ordinal.
         for description in patterns.clone() {
             let nth = |nth: usize| format!("{} {description}", pattern::format_ordinal(nth));
@@ -167,15 +185,55 @@ impl Recorder<'_> {
         patterns
             .into_iter()
             .map(|description| format!("{} {description}", verb.key()))
-            .find(|line| self.resolves_to(world, line, event))
+            .find(|line| self.resolves_to(world, line, &[event]))
     }
 
-    /// Returns the patterns that match a message, shortest first.
-    fn patterns(&self, packet: &Packet) -> Vec<String> {
-        let (message, setup) = (&packet.message, self.notation.setup);
+    /// Returns one line for the first of these events, if they deliver or drop a round of messages, and their number.
+    fn round_line(&self, world: &World, events: &[&Event]) -> Option<(String, usize)> {
+        let verb = [Verb::Deliver, Verb::Drop]
+            .into_iter()
+            .find(|verb| events[0].message().is_some_and(|id| verb.event(id) == *events[0]))?;
+        let first = world.packet(events[0].message()?)?;
+        let packet_of = |event: &&Event| {
+            let packet = world.packet(event.message()?)?;
+            (verb.event(packet.id) == **event && packet.message.kind() == first.message.kind())
+                .then_some(packet)
+        };
+        let packets: Vec<_> = events.iter().map_while(packet_of).collect();
+        let names = |nodes: Vec<NodeId>| {
+            nodes.into_iter().map(|it| self.notation.setup.name(it)).collect::<Vec<_>>().join(", ")
+        };
+        let receivers: Vec<NodeId> =
+            packets.iter().take_while(|it| it.from == first.from).map(|it| it.to).collect();
+        let senders: Vec<NodeId> =
+            packets.iter().take_while(|it| it.to == first.to).map(|it| it.from).collect();
+        let lists = (2..=receivers.len().max(senders.len()).min(self.notation.setup.nodes().count()))
+            .rev()
+            .flat_map(|count| {
+                let route = match receivers.get(..count) {
+                    Some(receivers) => {
+                        format!("{} -> {}", names(vec![first.from]), names(receivers.to_vec()))
+                    }
+                    None => format!("{} -> {}", names(senders[..count].to_vec()), names(vec![first.to])),
+                };
+                self.patterns(first, &route).into_iter().map(move |pattern| (pattern, count))
+            });
+        // A list is easier to split, so `every` is used only if it covers more.
+        let kind = in_english(|| self.notation.terms.kind(first.message.kind()));
+        let every = (packets.len() > receivers.len().max(senders.len()))
+            .then(|| (format!("every {kind}"), packets.len()));
+        let mut lines = every
+            .into_iter()
+            .chain(lists)
+            .map(|(pattern, count)| (format!("{} {pattern}", verb.key()), count));
+        lines.find(|(line, count)| self.resolves_to(world, line, &events[..*count]))
+    }
+
+    /// Returns the patterns that match a message and end with `route`, shortest first.
+    fn patterns(&self, packet: &Packet, route: &str) -> Vec<String> {
+        let message = &packet.message;
         let copy = if packet.copy_of.is_some() { "copy " } else { "" };
         let kind = in_english(|| self.notation.terms.kind(message.kind()));
-        let route = format!("{} -> {}", setup.name(packet.from), setup.name(packet.to));
         let slot = message.index().map(|index| match message.kind() {
             MessageKind::Learn => format!("{index} "),
             _ => format!("slot {index} "),
@@ -195,46 +253,51 @@ impl Recorder<'_> {
         patterns
     }
 
-    /// Whether a script line resolves to exactly this event.
-    fn resolves_to(&self, world: &World, line: &str, event: &Event) -> bool {
-        let span = Span { text: line, place: Place::default() };
-        let commands = syntax::commands(&self.notation, span);
-        let Ok([command]) = commands.as_deref() else { return false };
-        command.events(&self.notation, world).is_ok_and(|events| events == [event.clone()])
-    }
-
-    /// Returns an expectation for each field that the step changed, keeping only those that hold.
-    fn expectations(&self, before: &World, after: &World, event: &Event) -> Vec<String> {
-        let mut lines = Vec::new();
-        for node in self.notation.setup.nodes().filter(|&node| !after.is_down(node)) {
-            let (old, new) = (before.fields(node), after.fields(node));
-            let changed = old.iter().zip(&new).filter(|(old, new)| old.value != new.value);
-            for (_, field) in changed {
-                let name = self.notation.setup.name(node);
-                // The same format as on a node's card: `promised = (8,A)`.
-                let text = in_english(|| self.notation.field(field));
-                lines.push(format!("expect {name}: {text}"));
+    /// Whether a script line resolves to exactly these events.
+    fn resolves_to(&self, world: &World, line: &str, events: &[&Event]) -> bool {
+        let span = Span { text: line, place: Place::default() }.without_comment();
+        let Ok(commands) = syntax::commands(&self.notation, span) else { return false };
+        let (mut world, mut expected) = (world.clone(), events.iter());
+        for command in commands {
+            let Ok(resolved) = command.events(&self.notation, &world) else { return false };
+            if !resolved.iter().all(|event| expected.next() == Some(&event) && world.apply(event).is_ok()) {
+                return false;
             }
         }
-        if let Event::Crash(node) = event {
-            lines.push(format!("expect {}: down", self.notation.setup.name(*node)));
-        }
-        lines.retain(|line| self.holds(after, line));
-        lines
+        expected.next().is_none()
     }
 
-    /// Returns the closing expectations: the chosen values and the violated properties.
-    fn final_expectations(&self, world: &World) -> Vec<String> {
-        let mut chosen: Vec<&Value> = world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
-        chosen.sort();
-        chosen.dedup();
+    /// Returns the expectation about the chosen values, if the protocol has any.
+    fn chosen(&self, world: &World) -> Option<String> {
+        let chosen: BTreeSet<&Value> = world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
         let chosen: Vec<String> = chosen.iter().map(ToString::to_string).collect();
-        let chosen = if chosen.is_empty() { "none".to_owned() } else { chosen.join(", ") };
-        let mut lines = vec![format!("expect chosen = {chosen}")];
-        let is_violated = |property: &&Property| judge(**property, world) != Verdict::Holds;
-        let violated = properties(world.setup()).iter().filter(is_violated);
+        let line = format!(
+            "expect chosen = {}",
+            if chosen.is_empty() { "none".to_owned() } else { chosen.join(", ") }
+        );
+        self.holds(world, &line).then_some(line)
+    }
+
+    /// Returns the closing expectations: each node's result, and the violated properties.
+    fn outcomes(&self, start: &World, end: &World) -> Vec<String> {
+        let mut lines = Vec::new();
+        for node in self.notation.setup.nodes().filter(|&node| !end.is_down(node)) {
+            let initial = start.fields(node);
+            for field in
+                end.fields(node).iter().filter(|it| OUTCOME_FIELDS.contains(&it.key) && !initial.contains(it))
+            {
+                // The same format as on a node's card: `learned = foo`.
+                lines.push(format!(
+                    "expect {}: {}",
+                    self.notation.setup.name(node),
+                    in_english(|| self.notation.field(field))
+                ));
+            }
+        }
+        let violated =
+            properties(end.setup()).iter().filter(|property| judge(**property, end) != Verdict::Holds);
         lines.extend(violated.map(|property| format!("expect {} broken", property.key())));
-        lines.retain(|line| self.holds(world, line));
+        lines.retain(|line| self.holds(end, line));
         lines
     }
 
@@ -242,7 +305,7 @@ impl Recorder<'_> {
     fn holds(&self, world: &World, line: &str) -> bool {
         let text = line.trim_start_matches("expect ");
         let evidence = Evidence { world, steps: &[], notation: self.notation };
-        let read = expect::parse(&self.notation, Span { text, place: Place::default() });
+        let read = expect::parse(&self.notation, Span { text, place: Place::default() }.without_comment());
         read.is_ok_and(|expectation| expectation.check(&evidence).is_ok())
     }
 }

@@ -3,7 +3,7 @@
 use crate::protocol::Setup;
 use crate::scene::View;
 use crate::scene::protocols::depiction;
-use crate::text::{code_lines, say, words_of};
+use crate::text::{code_lines, phrase, say};
 
 /// The rules of a protocol and of its base protocol, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,7 +94,7 @@ fn section(key: &str) -> Option<(Vec<CodeLine>, Option<&'static str>)> {
     let line = |line: &'static str| {
         let (text, keys) = line.split_once('@').unwrap_or((line, ""));
         let text = text.trim_end();
-        CodeLine { text: words_of(text).unwrap_or(text), keys }
+        CodeLine { text: phrase(text).unwrap_or(text), keys }
     };
     Some((lines.map(line).collect(), base))
 }

@@ -21,6 +21,23 @@ pub fn parse(text: &str) -> Result<Value, NotJson> {
         .map_err(|why| NotJson { line: why.line(), column: why.column() })
 }
 
+/// Whether parsing a text would take more than about 700 MB. Each value takes 72 bytes, and each array or object several times
+/// that, however short its text is. The densest trace of 16 MB that Paxoscope writes reaches four fifths of the limit.
+pub fn is_too_dense(text: &str) -> bool {
+    const WEIGHT_MAX: usize = 8_500_000;
+    let (mut weight, mut is_in_string, mut bytes) = (0, false, text.bytes());
+    while let Some(byte) = bytes.next() {
+        match byte {
+            b'"' => is_in_string ^= true,
+            b'\\' => _ = bytes.next(),
+            b',' if !is_in_string => weight += 2,
+            b']' | b'}' if !is_in_string => weight += 6,
+            _ => {}
+        }
+    }
+    weight > WEIGHT_MAX
+}
+
 /// Returns the value if it is a non-negative integer that fits into `N`.
 pub fn as_number<N: TryFrom<u64>>(value: &Value) -> Option<N> {
     value.as_u64()?.try_into().ok()
@@ -110,6 +127,13 @@ mod tests {
     fn order_and_escapes_survive_a_round_trip() {
         let text = r#"{"b":[18446744073709551615,null],"a":"\"\\\n\u0007\u003c/script> é 𝄞\u2028"}"#;
         assert_eq!(compact(&parse(text).expect("JSON")), text);
+    }
+
+    #[test]
+    fn density_counts_values_but_not_the_contents_of_strings() {
+        let cells = "[0],".repeat(2_000_000);
+        assert!(is_too_dense(&format!("[\"\\\"\",{cells}0]")));
+        assert!(!is_too_dense(&format!("[\"\\\"{cells}\"]")));
     }
 
     #[test]

@@ -38,6 +38,7 @@ pub(super) const VERSION_KEY: &str = "paxoscope";
 /// An error from parsing a run file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum FileError {
     /// The size in bytes exceeds [`FILE_MAX`].
     TooLarge(usize),
@@ -62,6 +63,18 @@ pub enum FileError {
     Cluster(ConfigError),
     /// The run cannot be replayed.
     Run(RunError),
+    /// The file has so many JSON values that parsing it would exhaust the memory.
+    #[cfg(feature = "full")]
+    TooDense,
+}
+
+/// Refuses a file that is too dense to parse. Without the feature `full`, it is reported as not being a run.
+pub(super) fn check_density(text: &str) -> Result<(), FileError> {
+    #[cfg(feature = "full")]
+    let error = FileError::TooDense;
+    #[cfg(not(feature = "full"))]
+    let error = FileError::NotOurs;
+    if json::is_too_dense(text) { Err(error) } else { Ok(()) }
 }
 
 impl From<BadMember> for FileError {
@@ -97,6 +110,7 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
     if text.len() > FILE_MAX {
         return Err(FileError::TooLarge(text.len()));
     }
+    check_density(text)?;
     let json = parse(text).map_err(FileError::NotJson)?;
     match json.get(VERSION_KEY).and_then(as_number::<u32>) {
         Some(VERSION) => {}

@@ -3,6 +3,7 @@
 use crate::app::{Jump, KeyPress, Playback, PresentationAction, Request, ViewChange, request_for};
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
+use crate::ui::components::common::source_editor;
 use crate::ui::components::shell::problem::use_last_good;
 use crate::ui::platform::{dom, system, window};
 use crate::ui::store::{Dispatch, Store, parse_target};
@@ -74,8 +75,9 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     if element.has_attribute("aria-disabled") {
         return false;
     }
-    let tag = element.tag_name();
-    let kind = element.get_attribute("type").unwrap_or_default();
+    let tag =
+        if element.local_name() == source_editor::TAG { "TEXTAREA".to_owned() } else { element.tag_name() };
+    let kind = element.get_attribute("type").or_else(|| element.get_attribute("role")).unwrap_or_default();
     // A presentation remote sends these keys, so they step wherever the focus is. The exception is a text editor,
     // which presentation mode never shows.
     if matches!(press.key.as_str(), "PageUp" | "PageDown") && tag != "TEXTAREA" {
@@ -84,6 +86,7 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let is_arrow = press.key.starts_with("Arrow") || matches!(press.key.as_str(), "Home" | "End");
     match (tag.as_str(), kind.as_str()) {
         ("INPUT", "range" | "radio") => is_arrow || press.key == " ",
+        (_, "separator") => is_arrow,
         ("INPUT", "checkbox") | ("BUTTON" | "A" | "SUMMARY", _) => press.key == " ",
         ("INPUT" | "SELECT" | "TEXTAREA", _) => press.key != "Escape",
         _ => false,

@@ -1,9 +1,9 @@
-//! Saves runs and imports files that are dropped on the page.
+//! Saves runs, drafts and progress, and imports files that are dropped on the page.
 
-use crate::app::{AppState, AuthorAction, Problem, Request, ViewChange};
+use crate::app::{AppState, AuthorAction, Problem, Progress, Scores, Transfer, ViewChange, eviction_notice};
 use crate::ui::components::common::words::{button, localized};
 use crate::ui::platform::files::read_file;
-use crate::ui::platform::{saved, url, window};
+use crate::ui::platform::{saved, storage, url, window};
 use crate::ui::store::{Dispatch, Store, send};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -21,8 +21,6 @@ const SAVE_AFTER_MS: u32 = 400;
 pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new((**store).clone()));
     *latest.borrow_mut() = Rc::new((**store).clone());
-    // The runs that were stored when the page opened have already been loaded.
-    let last = use_mut_ref(|| saved::load_runs().unwrap_or_default());
     let has_refused = use_mut_ref(|| false);
     let save = {
         let (latest, dispatch) = (latest.clone(), dispatch.clone());
@@ -32,13 +30,13 @@ pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
             }
             let store = Rc::clone(&latest.borrow());
             let Some(runs) = store.0.to_save() else { return };
-            // Firefox dispatches other events while it writes to storage, so this closure may be re-entered.
-            let before = last.borrow().clone();
-            let is_saved = saved::save_runs(&runs, &before);
-            if is_saved {
-                last.replace(runs);
-            } else if !has_refused.replace(true) {
-                dispatch.dispatch(ViewChange::ShowError(Problem::NotKept));
+            let before = saved::RUNS.read();
+            if !saved::RUNS.save(&runs) {
+                if !has_refused.replace(true) {
+                    dispatch.dispatch(ViewChange::ShowError(Problem::NotKept));
+                }
+            } else if let Some(notice) = eviction_notice(&before, &saved::RUNS.read()) {
+                dispatch.dispatch(ViewChange::ShowError(Problem::Refused(notice.into())));
             }
         }
     };
@@ -90,35 +88,79 @@ pub fn use_drop(dispatch: &Dispatch) {
     });
 }
 
-/// Stores the lesson drafts. Returns a warning for as long as the browser refuses them.
+/// Stores the drafts, progress and scores. Returns a warning for as long as the browser refuses them.
 #[hook]
-pub fn use_drafts(state: &AppState, dispatch: &Dispatch) -> Html {
-    let is_refused = use_state_eq(|| false);
-    let set_refused = is_refused.setter();
+pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
+    let [drafts, progress, scores, is_dismissed] =
+        [use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false)];
+    let is_refused = drafts.setter();
     use_effect_with(Rc::clone(&state.author.kept), move |drafts| {
-        set_refused.set(!saved::save_drafts(drafts) && !drafts.is_empty());
+        is_refused.set(!saved::DRAFTS.save(drafts) && !drafts.is_empty());
     });
+    let is_refused = progress.setter();
+    use_effect_with(state.progress.clone(), move |progress| {
+        is_refused.set(!saved::PROGRESS.save(&progress.to_json()) && has_results(progress));
+    });
+    let is_refused = scores.setter();
+    use_effect_with(Rc::clone(state.scores()), move |scores| {
+        is_refused.set(**scores != Scores::default() && !saved::SCORES.save(&scores.to_json()));
+    });
+    // Firefox asks the user, so wait until there is something to lose.
+    use_effect_with(!state.author.kept.is_empty() || has_results(&state.progress), |has_work| {
+        if *has_work {
+            storage::request_persistence();
+        }
+    });
+    let dismiss = is_dismissed.setter();
     html! {
-        if *is_refused {
+        if *drafts {
             <div class="update unsaved" role="alert">
                 <div>
                     <p>{ localized("draft-not-stored") }</p>
-                    { button("solid small", localized("draft-download"), send(dispatch, Request::Author(AuthorAction::Save))) }
+                    { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
+                </div>
+            </div>
+        } else if (*progress || *scores) && !*is_dismissed && !url::is_framed() {
+            <div class="update unsaved" role="alert">
+                <div>
+                    <p>{ localized("progress-not-stored") }</p>
+                    { button("solid small", localized("backup-export"), export_backup(dispatch)) }
+                    { button("line small", localized("command-close"), Callback::from(move |_| dismiss.set(true))) }
                 </div>
             </div>
         }
     }
 }
 
-const TAB_KEY: &str = "paxoscope.tab.1";
-
-/// Loads the state that this tab saved before a reload. Frames share the tab's storage, so they do not use it.
-pub fn load_tab() -> String {
-    if url::is_framed() { String::new() } else { saved::load_for_tab(TAB_KEY) }
+fn has_results(progress: &Progress) -> bool {
+    progress.lessons.values().any(|reached| reached.is_done) || !progress.solved.is_empty()
 }
 
-pub fn save_tab(text: &str) {
-    if !url::is_framed() {
-        saved::save_for_tab(TAB_KEY, text);
-    }
+/// Returns a callback that downloads all drafts and progress.
+pub fn export_backup(dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| dispatch.dispatch(Transfer::ExportBackup(Rc::new(saved::stored_backup()))))
+}
+
+pub const TAB_KEY: &str = "paxoscope.tab.1";
+pub const TAB_LESSON_KEY: &str = "paxoscope.tab-lesson.1";
+
+/// Loads state that this tab saved before a reload. Frames share the tab's storage, so they do not use it.
+pub fn load_tab(key: &str) -> String {
+    if url::is_framed() { String::new() } else { saved::load_for_tab(key) }
+}
+
+/// Saves the state that survives a reload of this tab.
+#[hook]
+pub fn use_tab_state(state: &Store) {
+    let save = |key, text: &str| {
+        if !url::is_framed() {
+            saved::save_for_tab(key, text);
+        }
+    };
+    use_effect_with(state.tab_state(), move |tab| save(TAB_KEY, tab));
+    let latest = state.clone();
+    use_effect_with((Rc::clone(&state.author.source), state.author.is_open), move |_| {
+        save(TAB_LESSON_KEY, &latest.custom_lesson_state());
+    });
 }

@@ -1,6 +1,8 @@
 //! The lists of a deck's lessons and of the scenarios.
 
-use crate::app::{Chapter, DeckView, HomeEntry, Progress, Reading, Section, StartGroup, home};
+use crate::app::{
+    Chapter, HomeEntry, Progress, Reading, Section, StartGroup, deck_lessons, deck_progress, scenario_groups,
+};
 use crate::lesson::Deck;
 use crate::share::{Route, write_route};
 use crate::text::{ENGLISH, say};
@@ -8,12 +10,10 @@ use crate::ui::components::common::words::{lang_attr, leaf, localized, localized
 use yew::prelude::*;
 
 pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
-    let Some(view) = home(progress, "").decks.into_iter().find(|view| view.deck == deck) else {
-        return Html::default();
-    };
+    let view = deck_lessons(deck, progress);
     html! {
         <>
-            <p class="lead">{ byline(&view) }</p>
+            <p class="lead">{ byline(deck, view.read()) }</p>
             if deck.is_some_and(|deck| deck.key == "meling") {
                 <p><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
             }
@@ -22,30 +22,31 @@ pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
     }
 }
 
-pub fn scenarios(progress: &Progress) -> Html {
+pub fn scenarios() -> Html {
     html! {
         <>
             <p class="lead">{ localized("what-if-lead") }</p>
-            <div class="decks what-if">{ for home(progress, "").starts.iter().map(scenario_card) }</div>
+            <div class="decks what-if">{ for scenario_groups().iter().map(scenario_card) }</div>
         </>
     }
 }
 
-/// Renders the link to a deck's page.
-pub fn deck_tile(view: &DeckView) -> Html {
-    let section = Section::Deck(view.deck);
-    html! {
-        <a class="tile" href={section.address()}>
-            { for view.deck.map(|deck| thumb(deck.key)) }
-            <b lang={view.deck.and(lang_attr(ENGLISH))}>{ section.title() }</b>
-            <span>{ byline(view) }</span>
-        </a>
-    }
+/// Renders the link to a deck's page, unless the site offers none of its lessons.
+pub fn deck_tile(deck: &'static Deck, progress: &Progress) -> Option<Html> {
+    let (section, read) = (Section::Deck(Some(deck)), deck_progress(Some(deck), progress));
+    (read.1 > 0).then(|| {
+        html! {
+            <a class="tile" href={section.address()}>
+                { thumb(deck.key) }
+                <b lang={lang_attr(ENGLISH)}>{ section.title() }</b>
+                <span>{ byline(Some(deck), read) }</span>
+            </a>
+        }
+    })
 }
 
-fn byline(view: &DeckView) -> String {
-    let (done, count) = view.read();
-    let by = view.deck.map_or_else(|| say("deck-none-lead", &[]), |deck| deck.by.to_owned());
+fn byline(deck: Option<&Deck>, (done, count): (u32, u32)) -> String {
+    let by = deck.map_or_else(|| say("deck-none-lead", &[]), |deck| deck.by.to_owned());
     format!("{by} · {}", say("deck-read", &[("done", done.into()), ("count", count.into())]))
 }
 
@@ -105,7 +106,7 @@ fn thumb(deck: &str) -> Html {
     }
 }
 
-fn chapter_list(chapter: &Chapter) -> Html {
+pub fn chapter_list(chapter: &Chapter) -> Html {
     html! {
         <div class="chapter">
             if !chapter.title.is_empty() {

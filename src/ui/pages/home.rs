@@ -1,15 +1,18 @@
-//! The home page: a live duel, search, and links to the other pages.
+//! The home page: a live duel or the site's own course, search, and links to the other pages.
 
 use super::catalogue;
 use super::learn::{self, Record};
 use crate::app::{
-    FIRST_LESSON, Home, Navigation, Progress, Scores, Section, ViewChange, first_sandbox, home,
+    AuthorAction, FIRST_LESSON, Home, Navigation, Progress, Scores, Section, SyllabusView, ViewChange,
+    deck_progress, first_sandbox, home, learning_path, resume, syllabus_view,
 };
-use crate::share::{OWN, Route, write_route};
+use crate::lesson::{decks, is_offered, syllabus};
+use crate::share::{Route, write_route};
 use crate::text::say;
-use crate::ui::components::common::words::{localized, localized_attr};
+use crate::ui::components::common::words::{button, localized, localized_attr};
+use crate::ui::components::shell::backup::backup_controls;
 use crate::ui::components::stage::duel::LiveDuel;
-use crate::ui::store::{Dispatch, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -20,8 +23,8 @@ pub struct HomeProps {
     pub progress: Progress,
     pub scores: Rc<Scores>,
     pub query: String,
-    /// The title of the latest draft.
-    pub draft: Option<String>,
+    /// The title and source of the latest draft.
+    pub draft: Option<(String, Rc<str>)>,
     /// The route and length of the latest run.
     pub run: Option<(Route, usize)>,
 }
@@ -30,48 +33,82 @@ pub struct HomeProps {
 pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let (home, record) = (home(progress, query), Record { progress, scores });
+    let record = Record { progress, scores };
+    let results = (!query.trim().is_empty()).then(|| home(progress, query));
+    let course = syllabus_view(progress).filter(|course| !course.chapters.is_empty());
+    let description = syllabus().map(|it| &it.description).filter(|text| !text.is_empty());
     html! {
         <main class="home">
-            <div class="hero">
+            <div class={classes!("hero", course.is_some().then_some("of-course"))}>
                 <div>
-                    <h1>{ localized("home-title") }</h1>
-                    <p class="lead">{ localized("home-lead") }</p>
+                    <h1>{ syllabus().map_or_else(|| say("home-title", &[]), |it| it.title.clone()) }</h1>
+                    <p class="lead">{ description.map_or_else(|| say("home-lead", &[]), String::clone) }</p>
                     <p class="starts">
-                        { learn::start(record) }
-                        { start_links(&home, draft.as_deref(), run.clone()) }
+                        { course.as_ref().map_or_else(|| first_links(record), course_link) }
+                        { unfinished_work(dispatch, progress, draft.as_ref(), run.as_ref()) }
                     </p>
-                    { search(dispatch, &home, query) }
+                    { search(dispatch, results.as_ref(), query) }
                 </div>
-                if home.found.is_none() { <LiveDuel /> }
+                if results.is_none() {
+                    if let Some(course) = &course { { course_list(course) } } else { <LiveDuel /> }
+                }
             </div>
-            if home.found.is_some() {
-                <ul class="deck results">{ for home.ranked(query).into_iter().map(catalogue::entry) }</ul>
+            if let Some(results) = &results {
+                <ul class="deck results">{ for results.ranked(query).into_iter().map(catalogue::entry) }</ul>
             } else {
-                { overview(dispatch, &home, record) }
+                { built_in_lessons(dispatch, record) }
+                { activities() }
+                <div class="backup">{ backup_controls(dispatch) }</div>
             }
         </main>
     }
 }
 
-fn overview(dispatch: &Dispatch, home: &Home, record: Record<'_>) -> Html {
-    let tile = |href: String, title: String, lead| html! { <a class="tile" {href}><b>{ title }</b><span>{ localized(lead) }</span></a> };
-    let section = |section: Section, lead| tile(section.address(), section.title(), lead);
+fn course_list(course: &SyllabusView) -> Html {
+    let (done, count) = course.read;
+    html! {
+        <section class="deck path syllabus" aria-label={localized_attr("nav-lessons")}>
+            <label>
+                <progress max={count.to_string()} value={done.to_string()} />
+                { say("deck-read", &[("done", done.into()), ("count", count.into())]) }
+            </label>
+            { for course.chapters.iter().map(catalogue::chapter_list) }
+        </section>
+    }
+}
+
+fn built_in_lessons(dispatch: &Dispatch, record: Record<'_>) -> Html {
     // The decks are ordered from easiest to hardest.
-    let decks = ["javed", "marshall", "helwer", "meling", "krishnamurthy"]
+    let tiles: Vec<Html> = ["javed", "marshall", "helwer", "meling", "krishnamurthy"]
         .into_iter()
-        .filter_map(|key| home.decks.iter().find(|view| view.deck.is_some_and(|deck| deck.key == key)));
+        .filter_map(|key| catalogue::deck_tile(decks().iter().find(|deck| deck.key == key)?, record.progress))
+        .collect();
+    let path = learning_path(record.progress);
+    let has_others = deck_progress(None, record.progress).1 as usize > path.len();
     html! {
         <>
-            <section>
-                <h2><a href={Section::Learn.address()}>{ localized("learn-title") }</a></h2>
-                { learn::course(dispatch, record, false) }
-            </section>
-            <section>
-                <h2>{ localized("home-decks") }</h2>
-                <div class="tiles">{ for decks.map(catalogue::deck_tile) }</div>
-                <p><a href={Section::Deck(None).address()}>{ localized("deck-none") }</a></p>
-            </section>
+            if !path.is_empty() {
+                <section>
+                    <h2><a href={Section::Learn.address()}>{ localized("learn-title") }</a></h2>
+                    { learn::course(dispatch, record, false) }
+                </section>
+            }
+            if !tiles.is_empty() || has_others {
+                <section>
+                    <h2>{ localized("home-decks") }</h2>
+                    <div class="tiles">{ for tiles }</div>
+                    if has_others { <p><a href={Section::Deck(None).address()}>{ localized("deck-none") }</a></p> }
+                </section>
+            }
+        </>
+    }
+}
+
+fn activities() -> Html {
+    let tile = |href: String, title: String, lead| html! { <a class="tile" {href}><b>{ title }</b><span>{ localized(lead) }</span></a> };
+    let section = |section: Section, lead| tile(section.address(), section.title(), lead);
+    html! {
+        <>
             <section>
                 <h2>{ localized("nav-sandbox") }</h2>
                 <div class="tiles">
@@ -92,37 +129,56 @@ fn overview(dispatch: &Dispatch, home: &Home, record: Record<'_>) -> Html {
     }
 }
 
-/// Renders the links to the first lesson and to unfinished work: the open lesson, the latest draft (title and source)
-/// and the latest sandbox run (route and length).
-fn start_links(home: &Home, draft: Option<&str>, latest: Option<(Route, usize)>) -> Html {
+fn link(class: &'static str, route: &Route, label: String) -> Html {
+    html! { <a {class} href={write_route(route)}>{ label }</a> }
+}
+
+/// Renders the links into the built-in lessons.
+fn first_links(record: Record<'_>) -> Html {
     let first_minute = Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 };
-    let link = |class: &'static str, route: &Route, label: String| {
-        html! { <a {class} href={write_route(route)}>{ label }</a> }
-    };
     html! {
         <>
-            { link("button line", &first_minute, say("home-first-minute", &[])) }
-            if let Some((title, route)) = &home.resume {
-                { link("button line", route, say("home-resume", &[("title", (*title).into())])) }
+            { learn::start(record) }
+            if is_offered(FIRST_LESSON) { { link("button line", &first_minute, say("home-first-minute", &[])) } }
+        </>
+    }
+}
+
+fn course_link(course: &SyllabusView) -> Html {
+    let label = if course.is_begun { "home-course-continue" } else { "home-course-start" };
+    course.next.as_ref().map(|route| link("button solid", route, say(label, &[]))).unwrap_or_default()
+}
+
+/// Renders the way back to the open lesson, the latest draft and the latest sandbox run.
+fn unfinished_work(
+    dispatch: &Dispatch,
+    progress: &Progress,
+    draft: Option<&(String, Rc<str>)>,
+    run: Option<&(Route, usize)>,
+) -> Html {
+    html! {
+        <>
+            if let Some((title, route)) = resume(progress) {
+                { link("button line", &route, say("home-resume", &[("title", title.into())])) }
             }
-            if let Some(title) = draft {
-                { link("button line", &Route::Lesson { slug: OWN.to_owned(), stop: 0 }, say("own-resume", &[("title", title.into())])) }
+            if let Some((title, source)) = draft {
+                { button("line", say("own-resume", &[("title", title.as_str().into())]), send(dispatch, AuthorAction::Resume(Rc::clone(source)))) }
             }
-            if let Some((route, steps)) = latest {
-                { link("button line", &route, say("home-continue", &[("count", u32::try_from(steps).unwrap_or(u32::MAX).into())])) }
+            if let Some((route, steps)) = run {
+                { link("button line", route, say("home-continue", &[("count", u32::try_from(*steps).unwrap_or(u32::MAX).into())])) }
             }
         </>
     }
 }
 
 /// Renders the search field and the number of results. Enter opens the first result.
-fn search(dispatch: &Dispatch, home: &Home, query: &str) -> Html {
+fn search(dispatch: &Dispatch, results: Option<&Home>, query: &str) -> Html {
     let typing = dispatch.clone();
     let oninput = move |event: InputEvent| {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
         typing.dispatch(ViewChange::Search(field.map(|field| field.value()).unwrap_or_default()));
     };
-    let first = home.found.and_then(|_| home.ranked(query).first().copied()).map(|entry| entry.route.clone());
+    let first = results.and_then(|it| it.ranked(query).first().copied()).map(|entry| entry.route.clone());
     let opening = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -130,7 +186,7 @@ fn search(dispatch: &Dispatch, home: &Home, query: &str) -> Html {
             opening.dispatch(Navigation::Go(route.clone().into()));
         }
     };
-    let found = home.found.map(|(lessons, starts)| match (lessons, starts) {
+    let found = results.and_then(|it| it.found).map(|(lessons, starts)| match (lessons, starts) {
         (0, 0) => say("search-nothing", &[("text", query.trim().into())]),
         _ => say("search-found", &[("lessons", lessons.into()), ("starts", starts.into())]),
     });

@@ -29,7 +29,12 @@ impl Record<'_> {
 
 /// Renders the course: on its own page with summaries, or as a section of the home page.
 pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Html {
-    let (path, scores, total) = (learning_path(record.progress), record.scores, record.total());
+    let (path, scores) = (learning_path(record.progress), record.scores);
+    // Counting a lesson's questions parses it, which a first visit does without.
+    let score =
+        |lesson: &PathLesson| if lesson.is_scored(scores) { lesson.score(scores) } else { Score::default() };
+    let total =
+        if path.iter().any(|lesson| lesson.is_scored(scores)) { record.total() } else { Score::default() };
     let done = path.iter().filter(|lesson| lesson.reading == Reading::Done).count().to_string();
     let minutes: u32 =
         path.iter().filter(|lesson| lesson.is_ahead(scores)).map(|lesson| lesson.minutes).sum();
@@ -53,7 +58,7 @@ pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Htm
                 }
                 for lessons in numbered.chunk_by(|a, b| a.1.part == b.1.part) {
                     { leaf(if is_own_page { "h2" } else { "h3" }, "", localized(part_key(lessons[0].1.part))) }
-                    <ol>{ for lessons.iter().map(|(number, it)| lesson(*number, it, it.score(scores), is_own_page)) }</ol>
+                    <ol>{ for lessons.iter().map(|(number, it)| lesson(*number, it, score(it), is_own_page)) }</ol>
                 }
             </div>
             <p class="starts">

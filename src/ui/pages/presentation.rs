@@ -13,8 +13,8 @@ use crate::ui::components::common::words::{
     button, flag, icon_button, leaf, localized, localized_attr, nothing,
 };
 use crate::ui::components::companion::Companion;
-use crate::ui::components::lesson::figure;
 use crate::ui::components::lesson::narration::counters;
+use crate::ui::components::lesson::{figure, text_of};
 use crate::ui::components::lesson::{quiz, task};
 use crate::ui::components::stage::network::Network;
 use crate::ui::components::stage::pointer::pointer_overlay;
@@ -59,7 +59,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                 data-lesson={flag(course.is_some())} style={format!("--slots:{columns}")}>
                 { skip_links() }
                 <header class="hall-head">
-                    { leaf("h1", "", title) }
+                    { leaf("h1", "", prose::title(&title)) }
                     { leaf("p", "quiet", above) }
                 </header>
                 <div class="middle" data-time={flag(presentation.has_diagram())}>
@@ -124,7 +124,7 @@ fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
 }
 
 fn story(state: &AppState) -> Html {
-    html! { <div class="hall-story">{ for state.narration().into_iter().map(|block| prose::block(block, &Met::all())) }</div> }
+    html! { <div class="hall-story">{ for text_of(state).map(|block| prose::block(block, &Met::all())) }</div> }
 }
 
 /// Renders the lesson's narration and the last step.

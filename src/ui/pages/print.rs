@@ -26,7 +26,7 @@ pub fn printable_lesson(dispatch: &Dispatch, page: &LessonPage) -> Html {
         let page = &page;
         html! {
             <section>
-                { leaf("h2", "", format!("{}. {}", index + 1, part.title)) }
+                <h2>{ format!("{}. ", index + 1) }{ prose::title(&part.title) }</h2>
                 for (place, item) in part.items.iter().enumerate().filter(|(_, item)| !matches!(item, Item::Run(_))) {
                     { item_html(dispatch, page, (place, item), None, &Met::all()) }
                 }

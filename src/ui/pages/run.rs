@@ -7,6 +7,7 @@ use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, icon_button, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
+use crate::ui::components::lesson::author::LessonEditor;
 use crate::ui::components::lesson::narration::Narration;
 use crate::ui::components::lesson::quiz;
 use crate::ui::components::lesson::task::Standing;
@@ -26,14 +27,15 @@ use yew::prelude::*;
 #[component]
 pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = use_dispatch();
-    let has_details = state.layout().preferences.details;
+    let has_details = state.layout().preferences.details && !state.is_writing();
     let shows_knowledge = state.session().is_some_and(|session| session.knower.is_some());
     html! {
         <>
             <main class={if has_details { "workbench" } else { "overview" }} data-asked={shows_knowledge.then_some("true")}
-                data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}>
+                data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}
+                data-editing={state.is_writing().then_some("true")}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
-                <Panel state={deferred.clone()} />
+                if state.is_writing() { <Editor /> } else { <Panel state={deferred.clone()} /> }
                 if has_details {
                     <div class="middle" data-time={flag(state.time.is_open)}>
                         <Network state={state.clone()} />
@@ -66,15 +68,24 @@ fn ActualTransport(StateProps { state }: &StateProps) -> Html {
     html! { if let Some(props) = TransportProps::of(state) { <Transport ..props /> } }
 }
 
-/// The panel on the left. Outside the workbench it opens only for the settings, the checker, a scenario's notes and the
-/// editor.
+/// The lesson editor. It shows the actual state, because an older text would undo what the author has just typed.
+#[component]
+fn Editor() -> Html {
+    let actual = use_context::<Motion>().map(|motion| motion.actual);
+    match actual.and_then(|state| Some((state.editor()?, state.author.clone()))) {
+        Some((view, author)) => html! { <LessonEditor {author} {view} /> },
+        None => nothing(),
+    }
+}
+
+/// The panel on the left. Outside the workbench it opens only for the settings, the checker and a scenario's notes.
 #[component]
 fn Panel(StateProps { state }: &StateProps) -> Html {
     let layout = state.layout();
     let has_details = layout.preferences.details;
     match &state.page {
-        Page::Lesson(page) if has_details || page.course.lesson.slug == OWN && state.author.is_open => {
-            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())} error_line={state.draft_error_line()}
+        Page::Lesson(page) if has_details => {
+            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())}
             task={state.task()} standing={Standing::of(state)} /> }
         }
         Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {

@@ -23,7 +23,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         (use_dispatch(), learn::Record { progress: &state.progress, scores: state.scores() });
     let content = match section {
         Section::Front => {
-            let draft = state.author.drafts().next().map(|(title, _)| title.to_owned());
+            let draft = state.author.drafts().next().map(|(title, source)| (title.to_owned(), source.into()));
             return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} query={state.wanted.clone()} {draft} run={state.kept.latest_run()} /> };
         }
         Section::Learn => learn::course(&dispatch, record, true),
@@ -32,7 +32,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         }
         Section::Raft => learn::raft(),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
-        Section::Scenarios => catalogue::scenarios(&state.progress),
+        Section::Scenarios => catalogue::scenarios(),
         Section::Challenges => challenges::challenges(state),
         Section::Experiments => challenges::experiments(),
         Section::Reach(ref cells) => html! { <ReachPage key={section.address()} cells={cells.clone()} /> },

@@ -2,7 +2,17 @@
 
 use super::window;
 use crate::app::Theme;
+use crate::lesson::Syllabus;
 use crate::text::{direction, spoken};
+
+/// Adds the course that `paxoscope dist --course` wrote into the page to the catalogue.
+pub fn install_syllabus() {
+    let block = window().document().and_then(|document| document.get_element_by_id("course"));
+    let json = block.and_then(|block| block.text_content()).unwrap_or_default();
+    if let Ok(syllabus) = serde_json::from_str::<Syllabus>(&json) {
+        syllabus.install();
+    }
+}
 
 /// Sets the theme, the title and the language of the document.
 pub fn update_document(theme: Theme, title: &str) {

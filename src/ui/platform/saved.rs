@@ -1,55 +1,38 @@
 //! The values that the page stores, and their storage keys.
 
-use super::storage::{load, save};
+use super::storage::{self, Slot, scoped};
 use super::window;
-use crate::app::{Progress, Scores, merge_changed, merge_drafts};
+use crate::app::{Backup, Progress, Scores, merge_changed, merge_drafts, merge_fields};
 
-const PROGRESS_KEY: &str = "paxoscope.progress.2";
+/// Lesson progress, challenge results and settings.
+pub const PROGRESS: Slot = Slot::of_site("paxoscope.progress.2", |here, base, stored| {
+    let [here, base, stored] = [here, base, stored].map(|json| Progress::from_storage(json, ""));
+    here.merge(&base, &stored).to_json()
+});
 const PACKED_PROGRESS_KEY: &str = "paxoscope.progress.1";
+
+pub const SCORES: Slot = Slot::of_site("paxoscope.scores.1", |here, base, stored| {
+    let [here, base, stored] = [here, base, stored].map(Scores::from_json);
+    here.merge(&base, &stored).to_json()
+});
+
+pub const RUNS: Slot = Slot::of_site("paxoscope.run.1", merge_changed);
+pub const DRAFTS: Slot = Slot::of_site("paxoscope.lesson.1", merge_drafts);
+pub const LAYOUT: Slot = Slot::shared("paxoscope.layout.1", merge_fields);
+pub const EDITOR_WIDTH: Slot = Slot::shared("paxoscope.editor.1", |here, _, _| here.to_owned());
 
 /// Loads the progress saved by earlier visits.
 pub fn load_progress() -> Progress {
-    Progress::from_storage(&load(PROGRESS_KEY), &load(PACKED_PROGRESS_KEY))
+    Progress::from_storage(&PROGRESS.load(), &storage::get(PACKED_PROGRESS_KEY))
 }
 
-/// Saves the progress for the next visit.
-pub fn save_progress(progress: &Progress) {
-    save(PROGRESS_KEY, &progress.to_json(), |here, base, stored| {
-        let [here, base, stored] = [here, base, stored].map(|json| Progress::from_storage(json, ""));
-        here.merge(&base, &stored).to_json()
-    });
-}
-
-const SCORES_KEY: &str = "paxoscope.scores.1";
-
-/// Loads the results of earlier visits.
-pub fn load_scores() -> Scores {
-    Scores::from_json(&load(SCORES_KEY))
-}
-
-/// Saves the results, once there are any.
-pub fn save_scores(scores: &Scores) {
-    if *scores != Scores::default() {
-        save(SCORES_KEY, &scores.to_json(), |here, base, stored| {
-            let [here, base, stored] = [here, base, stored].map(Scores::from_json);
-            here.merge(&base, &stored).to_json()
-        });
-    }
-}
-
-const RUN_KEY: &str = "paxoscope.run.1";
-
-/// Loads the stored runs, if any.
-pub fn load_runs() -> Option<String> {
-    Some(load(RUN_KEY)).filter(|runs| !runs.is_empty())
-}
-
-/// Saves runs, merging them with those that other tabs have stored since this tab saved `last`. Returns `false` if the
-/// browser refuses, for example because its storage is full.
-pub fn save_runs(runs: &str, last: &str) -> bool {
-    let storage = window().local_storage().ok().flatten();
-    let all = merge_changed(runs, last, &load_runs().unwrap_or_default());
-    storage.is_some_and(|storage| storage.set_item(RUN_KEY, &all).is_ok())
+/// Returns the drafts and progress that all tabs have stored.
+pub fn stored_backup() -> Backup {
+    Backup::new(
+        Progress::from_storage(&PROGRESS.read(), ""),
+        Scores::from_json(&SCORES.read()),
+        &DRAFTS.read(),
+    )
 }
 
 const LANGUAGE_KEY: &str = "paxoscope.language.1";
@@ -66,27 +49,17 @@ pub fn save_language(tag: &str) {
     }
 }
 
-const LESSON_KEY: &str = "paxoscope.lesson.1";
-
-/// Loads the user's lesson drafts.
-pub fn load_drafts() -> String {
-    load(LESSON_KEY)
-}
-
-/// Saves the lesson drafts. Returns `false` if the browser refuses.
-pub fn save_drafts(drafts: &str) -> bool {
-    save(LESSON_KEY, drafts, merge_drafts)
-}
-
 /// Loads a value from this tab's session storage, which survives a reload. Returns an empty string if there is none.
 pub fn load_for_tab(key: &str) -> String {
     let storage = window().session_storage().ok().flatten();
-    storage.and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default()
+    let get = |key: &str| storage.as_ref()?.get_item(key).ok().flatten();
+    // A tab that has just been updated from an earlier release has the bare key.
+    get(&scoped(key)).or_else(|| get(key)).unwrap_or_default()
 }
 
 /// Saves a value in this tab's session storage.
 pub fn save_for_tab(key: &str, text: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
-        let _ = storage.set_item(key, text);
+        let _ = storage.set_item(&scoped(key), text);
     }
 }

@@ -1,39 +1,123 @@
 //! Browser storage, shared by all tabs. An embedded page neither reads nor writes it, so its initial state depends only
 //! on its URL.
 
-use super::url::is_framed;
-use super::window;
+use super::url::{is_file, is_framed};
+use super::{system, window};
+use crate::app::storage_scope;
+use crate::lesson::syllabus;
 use crate::protocol::Map;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use web_sys::Storage;
 
-/// A three-way merge of this tab's value, the value that it last saved, and the stored value, which another tab may
-/// have changed.
+/// A three-way merge of this tab's value, the value that it last loaded or saved, and the stored value, which another tab
+/// may have changed.
 type Merge = fn(&str, &str, &str) -> String;
 
 thread_local! {
-    /// The value that this tab last saved under each key.
+    /// The value that this tab last loaded or saved under each key.
     static LAST: RefCell<Map<&'static str, String>> = RefCell::default();
+    static SCOPE: String = storage_scope(
+        is_file(),
+        &window().location().pathname().unwrap_or_default(),
+        syllabus().map_or("", |syllabus| &syllabus.title),
+    );
 }
 
 fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten().filter(|_| !is_framed())
 }
 
-/// Loads the value of a key, or an empty string if there is none.
-pub fn load(key: &str) -> String {
+/// Returns this site's version of a key.
+pub fn scoped(key: &str) -> String {
+    SCOPE.with(|scope| format!("{key}@{scope}"))
+}
+
+/// Returns the value of a key, or an empty string if there is none.
+pub fn get(key: &str) -> String {
     storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default()
 }
 
-/// Merges a value with the stored one and saves the result. Returns `false` if storage is full or disabled.
-pub fn save(key: &'static str, text: &str, merge: Merge) -> bool {
-    let Some(storage) = storage() else { return false };
-    let last = LAST.with_borrow(|last| last.get(key).cloned()).unwrap_or_default();
-    let stored = load(key);
-    let next = merge(text, &last, &stored);
-    let is_stored = next == stored || storage.set_item(key, &next).is_ok();
-    if is_stored {
-        LAST.with_borrow_mut(|last| last.insert(key, text.to_owned()));
+/// A stored value.
+pub struct Slot {
+    key: &'static str,
+    merge: Merge,
+    is_shared: bool,
+}
+
+impl Slot {
+    /// A value that each site has for itself. Earlier releases stored it under the bare key. A site inherits that value, and
+    /// any later change to it, and never writes to it.
+    pub const fn of_site(key: &'static str, merge: Merge) -> Self {
+        Slot { key, merge, is_shared: false }
     }
-    is_stored
+
+    /// A preference that applies to all sites on the host.
+    pub const fn shared(key: &'static str, merge: Merge) -> Self {
+        Slot { key, merge, is_shared: true }
+    }
+
+    /// Returns the stored value, or an empty string if there is none.
+    pub fn read(&self) -> String {
+        let bare = get(self.key);
+        if self.is_shared {
+            return bare;
+        }
+        let own = get(&scoped(self.key));
+        if bare.is_empty() || get(&self.inherited_key()) == checksum(&bare) {
+            own
+        } else if own.is_empty() {
+            bare
+        } else {
+            (self.merge)(&bare, "", &own)
+        }
+    }
+
+    /// The key of the checksum of the value that the site has inherited.
+    fn inherited_key(&self) -> String {
+        scoped(&format!("{}.inherited", self.key))
+    }
+
+    /// Reads the value as the base of this tab's changes.
+    pub fn load(&self) -> String {
+        let value = self.read();
+        LAST.with_borrow_mut(|last| last.insert(self.key, value.clone()));
+        value
+    }
+
+    /// Merges a value with the stored one and saves the result. Returns `false` if storage is full or disabled.
+    pub fn save(&self, text: &str) -> bool {
+        let Some(storage) = storage() else { return false };
+        let last = LAST.with_borrow(|last| last.get(self.key).cloned()).unwrap_or_default();
+        let stored = self.read();
+        let next = (self.merge)(text, &last, &stored);
+        let is_stored = next == stored || self.write(&storage, &next);
+        if is_stored {
+            LAST.with_borrow_mut(|last| last.insert(self.key, text.to_owned()));
+        }
+        is_stored
+    }
+
+    fn write(&self, storage: &Storage, value: &str) -> bool {
+        if self.is_shared {
+            return storage.set_item(self.key, value).is_ok();
+        }
+        let bare = get(self.key);
+        storage.set_item(&scoped(self.key), value).is_ok()
+            && (bare.is_empty() || storage.set_item(&self.inherited_key(), &checksum(&bare)).is_ok())
+    }
+}
+
+fn checksum(text: &str) -> String {
+    const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
+    format!("{:08x}", CRC.checksum(text.as_bytes()))
+}
+
+/// Asks the browser not to clear the storage, once per visit. Safari otherwise does so after seven days without a visit.
+pub fn request_persistence() {
+    thread_local! {
+        static HAS_ASKED: Cell<bool> = const { Cell::new(false) };
+    }
+    if !is_framed() && !HAS_ASKED.replace(true) {
+        system::persist_storage();
+    }
 }

@@ -1,4 +1,4 @@
-//! Full screen, the clipboard and the native share dialog. These APIs may be absent or may refuse.
+//! Full screen, the clipboard, the native share dialog and persistent storage. These APIs may be absent or may refuse.
 
 use super::window;
 use js_sys::{Function, Promise, Reflect};
@@ -53,6 +53,14 @@ pub fn share_link(link: &str) {
         let data = ShareData::new();
         data.set_url(link);
         when_settled(Promise::resolve(&JsValue::from(window().navigator().share_with_data(&data))), |_| ());
+    }
+}
+
+/// Asks for persistent storage. The browser may refuse, or ask the user.
+pub fn persist_storage() {
+    let storage = window().navigator().storage();
+    if let Some(Ok(promise)) = method(&storage, "persist").map(|_| storage.persist()) {
+        when_settled(promise, |_| ());
     }
 }
 

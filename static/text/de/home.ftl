@@ -98,3 +98,18 @@ raft-adoption = Jeder Server kann Leader werden und übernimmt die gemeldeten We
     .raft = Ein Server stimmt nur für einen Kandidaten, dessen Log mindestens so aktuell ist wie sein eigenes.
 start-servers = Server in beiden Rollen
 start-servers-summary = Fünf Server, die vorschlagen und akzeptieren, mit Ballots in der Form Runde.Server.
+home-course-start = Kurs beginnen
+home-course-continue = Kurs fortsetzen
+preview-title = Probleme im Kursordner
+preview-stale = Solange ein Fehler besteht, zeigt die Seite die letzte funktionierende Fassung der Datei.
+backup-title = Sicherung
+backup-lead = Deine Entwürfe und dein Fortschritt liegen nur in diesem Browser.
+backup-export = Sicherung exportieren
+backup-import = Sicherung importieren
+backup-imported = Importiert: { $drafts ->
+    [one] { $drafts } Entwurf
+   *[other] { $drafts } Entwürfe
+} und dein Fortschritt in { $lessons ->
+    [one] { $lessons } Lektion
+   *[other] { $lessons } Lektionen
+}.

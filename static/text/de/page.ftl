@@ -426,7 +426,7 @@ own-save = Lektion speichern
 own-source = Die Datei der Lektion
 own-sound = Sie läuft von Anfang bis Ende.
 own-resume = Weiterschreiben: { $title }
-own-hint = Was du tippst, wird sofort gespielt. Fehler werden mit Zeile und Spalte genannt; die letzte Fassung, die in Ordnung war, bleibt zu sehen.
+own-hint = Der Schritt folgt dem Cursor, und der Cursor folgt dem Schritt.
 time-spec = Spezifikation
 
 # Welche Größen von Quoren zusammen sicher sind.
@@ -445,3 +445,16 @@ option-switch-counting-messages = Duplikate zählen doppelt
 cluster-switch-learns = Nur von einem Quorum lernen
 cluster-why-learns = eine Stimme wählt keinen Wert
 links-every-group = alle
+region-editor = Lektionseditor
+editor-width = Breite des Editors
+editor-loading = Der Editor wird geladen. Wenn diese Meldung bleibt, prüfe deine Verbindung und lade die Seite neu.
+own-close = Editor schließen
+own-drafts = Weitere Entwürfe
+own-add-text = Hier Text einfügen
+own-add-question = Hier eine Frage einfügen
+own-new-text = Erkläre hier diesen Schritt.
+own-new-question = Was passiert als Nächstes?
+own-new-right = Die richtige Antwort
+own-new-wrong = Eine falsche Antwort
+own-new-consequence = Wozu die falsche Antwort führen würde.
+own-new-explanation = Warum die richtige Antwort richtig ist.

@@ -98,3 +98,18 @@ raft-adoption = Any server can lead, and adopts the values that promises report.
     .raft = A server votes only for a candidate whose log is at least as up to date as its own.
 start-servers = Servers in both roles
 start-servers-summary = Five servers that propose and accept, with ballots written round.server.
+home-course-start = Start the course
+home-course-continue = Continue the course
+preview-title = Problems in the course folder
+preview-stale = Until an error is fixed, the page shows the last version of that file that worked.
+backup-title = Backup
+backup-lead = Your drafts and progress are stored only in this browser.
+backup-export = Export a backup
+backup-import = Import a backup
+backup-imported = Imported { $drafts ->
+    [one] { $drafts } draft
+   *[other] { $drafts } drafts
+} and your progress in { $lessons ->
+    [one] { $lessons } lesson
+   *[other] { $lessons } lessons
+}.

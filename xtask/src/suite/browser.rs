@@ -16,6 +16,7 @@ const FIREFOX_SMOKE: &[&str] = &[
     "cross_origin_requests",
     "check::shortest",
     "presentation::whole_story",
+    "editor::",
     "lesson::",
     "loading::",
     "messages::",

@@ -166,9 +166,13 @@ fn specification(suite: &mut Suite) -> Result<()> {
 fn page_size(suite: &mut Suite) -> Result<()> {
     const TARGET_BYTES: usize = 1_500_000;
     const ALARM_BYTES: usize = 1_950_000;
+    /// These are loaded when the editor opens.
+    const EDITOR_FILES: [&str; 3] = ["editor.js", "lesson-syntax.js", "codemirror.js"];
     let build = suite.page.take().expect("the suite starts the build");
-    let size = Site::read(&build.join().expect("the build does not panic")?)?.gzipped_size();
-    println!("The page is {size} bytes gzipped.");
+    let page = Site::read(&build.join().expect("the build does not panic")?)?;
+    let editor: Site = page.files().filter(|(name, _)| EDITOR_FILES.contains(name)).collect();
+    let size = page.gzipped_size() - editor.gzipped_size();
+    println!("The page is {size} bytes gzipped, and the editor {} more.", editor.gzipped_size());
     if size > TARGET_BYTES {
         println!("warning: that is {} bytes above the target", size - TARGET_BYTES);
     }

@@ -48,6 +48,7 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     if text.len() > FILE_MAX {
         return Err(TraceError::TooLarge(text.len()));
     }
+    crate::share::file::check_density(text).map_err(|_| TraceError::NotItf)?;
     let json = parse(text).map_err(TraceError::NotJson)?;
     let states = json.get("states").and_then(as_list).ok_or(TraceError::NotItf)?;
     if states.len() > STATES_MAX {
@@ -55,7 +56,10 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     }
     let first = states.first().ok_or(TraceError::NotItf)?;
     let heads = [Some(&json), json.get("#meta")].into_iter().flatten();
-    let head = canonical(heads.clone().find(|head| head.get("cluster").is_some()).unwrap_or(first));
+    let head = heads.clone().find(|head| head.get("cluster").is_some()).unwrap_or(first);
+    // Converting the whole head could copy the whole trace.
+    let head =
+        ["cluster", "terms"].into_iter().filter_map(|key| Some((key, canonical(head.get(key)?)))).collect();
     let listed = read_setup(&head).map_err(TraceError::Cluster)?;
     let terms = read_terms(&head).map_err(|bad| TraceError::Cluster(bad.into()))?;
     let recorded = json.get("events").and_then(as_list).unwrap_or_default();

@@ -7,4 +7,6 @@ pub mod math;
 pub mod moves;
 pub mod offers;
 pub mod prose;
+pub mod source_editor;
+pub mod split_pane;
 pub mod words;

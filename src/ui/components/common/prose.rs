@@ -2,8 +2,8 @@
 
 use super::math::formula;
 use super::words::leaf;
-use crate::lesson;
 use crate::lesson::prose::{Alignment, Block, Cell, Inline};
+use crate::lesson::{self, course_address};
 use crate::text::{Met, node_label};
 use crate::ui::pages::glossary::marked;
 use yew::prelude::*;
@@ -20,6 +20,17 @@ pub fn block(block: &lesson::Block, met: &Met) -> Html {
 /// Renders the content of a paragraph.
 pub fn inlines(content: &[lesson::Inline], met: &Met) -> Html {
     content.iter().map(|inline| inline_element(&inline.into(), met)).collect()
+}
+
+/// Whether a block holds nothing but a picture from the course folder.
+pub fn is_picture(block: &lesson::Block) -> bool {
+    let Block::Paragraph(content) = block.into() else { return false };
+    matches!(&content[..], [Inline::Picture { .. }])
+}
+
+/// Renders the title of a part, which may contain formulas.
+pub fn title(text: &str) -> Html {
+    if text.contains('$') { phrase(&lesson::title_content(text), &Met::all()) } else { text.into() }
 }
 
 fn block_element(block: &Block, met: &Met) -> Html {
@@ -69,7 +80,12 @@ fn inline_element(inline: &Inline, met: &Met) -> Html {
         Inline::Strong(content) => leaf("strong", "", phrase(content, met)),
         Inline::Code(text) => leaf("code", "", code_label(text)),
         Inline::Link { to, text } => {
-            html! { <a href={to.clone()} rel="noopener noreferrer">{ phrase(text, &Met::all()) }</a> }
+            let href = course_address(to).unwrap_or(to).to_owned();
+            html! { <a {href} rel="noopener noreferrer">{ phrase(text, &Met::all()) }</a> }
+        }
+        Inline::Picture { to, text } => {
+            let alt = lesson::Inline::plain(&text.iter().map(Into::into).collect::<Vec<_>>());
+            html! { <img class="picture" src={course_address(to)} {alt} /> }
         }
         Inline::Math(tex, style) => formula(tex, *style),
         Inline::Break => html! { <br /> },

@@ -1,76 +1,94 @@
-//! The lesson editor. It parses and plays every edit and shows the first error.
+//! The lesson editor. Every edit is played at once.
 
-use crate::app::{Author, AuthorAction, Request};
+use crate::app::{Author, AuthorAction, EditorAction, EditorView};
 use crate::text::say;
-use crate::ui::components::common::words;
-use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
-use crate::ui::platform::{dom, url};
-use crate::ui::store::{Dispatch, send};
+use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
+use crate::ui::components::common::split_pane::SplitPane;
+use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
+use crate::ui::platform::url;
+use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// Renders the editor's toolbar: edit, save, share and resume a draft.
+/// Renders the actions on a custom lesson while the editor is closed.
 pub fn author_bar(dispatch: &Dispatch, author: &Author) -> Html {
-    let act = |action: AuthorAction| send(dispatch, Request::Author(action));
-    let link = author.link.as_ref().map(|link| [url::address_without_hash(), link.to_string()].concat());
     html! {
         <>
             <p class="actions">
-                <button type="button" class="line" aria-pressed={words::flag(author.is_open)} onclick={act(AuthorAction::Toggle)}>{ localized("own-edit") }</button>
-                { button("line", localized("own-save"), act(AuthorAction::Save)) }
-                <button type="button" class="line" disabled={!author.mistake.is_empty()} onclick={act(AuthorAction::Link)}>{ localized("share-link") }</button>
-                for (title, draft) in author.drafts().filter(|(_, draft)| **draft != *author.source) {
-                    { button("line", say("own-resume", &[("title", title.into())]), act(AuthorAction::Resume(draft.into()))) }
-                }
+                { button("line", localized("own-edit"), send(dispatch, AuthorAction::Toggle)) }
+                { file_actions(dispatch, author, "line") }
             </p>
-            if let Some(link) = link {
-                <input type="text" class="own-link" readonly=true aria-label={localized_attr("share-link-field")} value={link} />
-            }
+            { link_field(author) }
         </>
     }
 }
 
-/// Renders the text area for the lesson's source, with its error message.
-pub fn author_field(dispatch: &Dispatch, author: &Author, error_line: Option<usize>) -> Html {
-    let dispatch = dispatch.clone();
-    let oninput = Callback::from(move |event: InputEvent| {
-        let field = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlTextAreaElement>().ok());
-        if let Some(field) = field {
-            dispatch.dispatch(Request::Author(AuthorAction::Edit(Rc::from(field.value()))));
-        }
-    });
+fn file_actions(dispatch: &Dispatch, author: &Author, class: &'static str) -> Html {
     html! {
         <>
-            <textarea class="own-source" spellcheck="false" aria-label={localized_attr("own-source")} aria-invalid={words::flag(!author.mistake.is_empty())}
-                value={author.source.to_string()} {oninput} />
-            <p role="status" class="own-mistake" data-sound={words::flag(author.mistake.is_empty())}>
-                { if author.mistake.is_empty() { localized("own-sound") } else { Html::from(author.mistake.to_string()) } }
-            </p>
-            if let Some(line) = error_line {
-                <p class="actions">
-                    { button("line small", say("own-go-to-line", &[("line", line.to_string().into())]), Callback::from(move |_| select_line(line))) }
-                </p>
-            }
-            { leaf("p", "quiet", localized("own-hint")) }
+            { button(class, localized("own-save"), send(dispatch, AuthorAction::Save)) }
+            <button type="button" {class} disabled={!author.mistake.is_empty()} onclick={send(dispatch, AuthorAction::Link)}>{ localized("share-link") }</button>
         </>
     }
 }
 
-/// Selects a line of the source and scrolls to it.
-fn select_line(line: usize) {
-    let Some(field) =
-        dom::all(".own-source").pop().map(JsCast::unchecked_into::<web_sys::HtmlTextAreaElement>)
-    else {
-        return;
-    };
-    let source = field.value();
-    let offset = |lines| {
-        u32::try_from(source.split_inclusive('\n').take(lines).flat_map(str::encode_utf16).count())
-            .unwrap_or(u32::MAX)
-    };
-    let start = offset(line.saturating_sub(1));
-    // Browsers scroll to the caret when a field gets the focus, but not to a selection.
-    let _ = field.set_selection_range(start, start).and(field.blur()).and(field.focus());
-    let _ = field.set_selection_range(start, offset(line));
+fn link_field(author: &Author) -> Html {
+    html! {
+        if let Some(link) = &author.link {
+            <input type="text" class="own-link" readonly=true aria-label={localized_attr("share-link-field")} value={[&*url::address_without_hash(), link].concat()} />
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct LessonEditorProps {
+    pub author: Author,
+    pub view: EditorView,
+}
+
+#[component]
+pub fn LessonEditor(LessonEditorProps { author, view }: &LessonEditorProps) -> Html {
+    use_language();
+    let dispatch = &use_dispatch();
+    let on_edit =
+        use_callback(dispatch.clone(), |text: Rc<str>, dispatch| dispatch.dispatch(AuthorAction::Edit(text)));
+    let on_caret =
+        use_callback(dispatch.clone(), |line, dispatch| dispatch.dispatch(EditorAction::MoveCaret(line)));
+    let others: Vec<_> = author.drafts().filter(|(_, draft)| **draft != *author.source).collect();
+    let is_sound = author.mistake.is_empty();
+    html! {
+        <SplitPane label={localized_attr("region-editor")}>
+            <p class="actions">
+                { button("line small", localized("own-add-text"), send(dispatch, EditorAction::AddText)) }
+                { button("line small own-last-insert", localized("own-add-question"), send(dispatch, EditorAction::AddQuestion)) }
+                { file_actions(dispatch, author, "line small") }
+                { button("line small", localized("own-close"), send(dispatch, AuthorAction::Toggle)) }
+            </p>
+            { link_field(author) }
+            <SourceEditor text={Rc::clone(&author.source)} syntax={Syntax::Lesson} label={localized_attr("own-source")} caret_line={view.caret_line}
+                current_line={view.stop_line} error_line={view.error_line} selection={view.selection.map(|it| it.serial)} {on_edit} {on_caret} />
+            <div class="own-status" tabindex="0">
+                if let Some(line) = view.error_line {
+                    { button("line small", say("own-go-to-line", &[("line", line.to_string().into())]), send(dispatch, EditorAction::GoToError)) }
+                }
+                <div role="status">
+                    <p class="own-mistake" data-sound={flag(is_sound)}>
+                        { if is_sound { localized("own-sound") } else { Html::from(author.mistake.to_string()) } }
+                    </p>
+                    { for view.warnings.iter().map(|warning| leaf("p", "own-warning", warning)) }
+                </div>
+                if is_sound && view.warnings.is_empty() { { leaf("p", "quiet", localized("own-hint")) } }
+                if !others.is_empty() {
+                    <details>
+                        <summary>{ localized("own-drafts") }{ format!(" ({})", others.len()) }</summary>
+                        <p class="actions">
+                            for (title, draft) in others {
+                                { button("line small", say("own-resume", &[("title", title.into())]), send(dispatch, AuthorAction::Resume(draft.into()))) }
+                            }
+                        </p>
+                    </details>
+                }
+            </div>
+        </SplitPane>
+    }
 }

@@ -8,13 +8,13 @@ pub mod task;
 use super::common::words::{button, flag, lang_attr, leaf, localized, localized_attr};
 use super::common::{drawing, prose};
 use crate::app::{AppState, Author, Jump, LayoutChange, LessonPage, Navigation, Page, Playback, TaskView};
-use crate::lesson::{Figure, Item, Part};
+use crate::lesson::{Block, Figure, Item, Part};
 use crate::scene;
 use crate::text::{Arg, Met, Notation, Terms, say};
 use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
-use author::{author_bar, author_field};
+use author::author_bar;
 use task::Standing;
 use yew::prelude::*;
 
@@ -24,8 +24,6 @@ pub struct LessonProps {
     pub page: LessonPage,
     /// The editor's state, if this is a custom lesson.
     pub author: Option<Author>,
-    /// The line of the error in the editor's source.
-    pub error_line: Option<usize>,
     /// The task at the current stop.
     pub task: Option<TaskView>,
     pub standing: Option<Standing>,
@@ -36,7 +34,7 @@ impl PartialEq for LessonProps {
     fn eq(&self, other: &Self) -> bool {
         let (a, b) = (&self.page, &other.page);
         self.author == other.author
-            && (self.error_line, self.task, self.standing) == (other.error_line, other.task, other.standing)
+            && (self.task, self.standing) == (other.task, other.standing)
             && a.session.terms == b.session.terms
             && std::rc::Rc::ptr_eq(&a.course, &b.course)
             && (a.stop, a.is_told, a.follows_script(), &a.answers)
@@ -76,12 +74,9 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     html! {
         <section class="panel lesson" aria-label={localized_attr("region-lesson")}>
             <p class="eyebrow">{ by }{ " · " }{ say("lesson-place", &at) }</p>
-            <h2 lang={language}>{ &page.part().title }</h2>
+            <h2 lang={language}>{ prose::title(&page.part().title) }</h2>
             if let Some(author) = &props.author {
                 { author_bar(&dispatch, author) }
-            }
-            if let Some(author) = props.author.as_ref().filter(|author| author.is_open) {
-                { author_field(&dispatch, author, props.error_line) }
             }
             if language.is_some() {
                 { leaf("p", "quiet", localized("lesson-untranslated")) }
@@ -161,22 +156,31 @@ fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
                     std::cmp::Ordering::Greater => "next",
                 }}>
                     <button type="button" aria-current={(index == at).then_some("step")}
-                        onclick={send(dispatch, Jump::Part(index))}>{ &part.title }</button>
+                        onclick={send(dispatch, Jump::Part(index))}>{ prose::title(&part.title) }</button>
                 </li>
             }
         </ol>
     }
 }
 
-/// Renders the figure that the lesson has just shown. It replaces the stage until the next step.
+/// Returns the narration of the current stop, without the pictures that [`figure`] shows.
+pub fn text_of(state: &AppState) -> impl Iterator<Item = &Block> {
+    state.narration().into_iter().filter(|block| !prose::is_picture(block))
+}
+
+/// Renders the figure or the pictures that the lesson has just shown. They replace a view until the next step.
 pub fn figure(state: &AppState) -> Option<Html> {
     let Page::Lesson(page) = &state.page else { return None };
     let is_shown = |(index, item): (usize, &Item)| match item {
         Item::Figure(figure) if page.is_news(index) => Some(*figure),
         _ => None,
     };
-    let figure = page.visible().iter().enumerate().find_map(is_shown)?;
-    page.is_on_path().then(|| html! { <div class="hall-figure">{ figure_html(page, figure) }</div> })
+    let figure = page.visible().iter().enumerate().find_map(is_shown).map(|it| figure_html(page, it));
+    let pictures = state.narration().into_iter().filter(|block| prose::is_picture(block));
+    let content: Vec<Html> =
+        figure.into_iter().chain(pictures.map(|it| prose::block(it, &Met::all()))).collect();
+    (page.is_on_path() && !content.is_empty())
+        .then(|| html! { <div class="hall-figure">{ for content }</div> })
 }
 
 /// Renders the button that switches a deck's lesson to the standard terms.

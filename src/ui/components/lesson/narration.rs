@@ -3,7 +3,7 @@
 use super::author::author_bar;
 use super::quiz;
 use super::task::{self, Standing};
-use crate::app::{AppState, Navigation, Page, Playback, is_enabled};
+use crate::app::{AppState, Navigation, Playback, is_enabled};
 use crate::lesson::Item;
 use crate::scene;
 use crate::share::OWN;
@@ -25,13 +25,9 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     });
     use_reveal(state);
     let Some(view) = state.view() else { return nothing() };
-    let lesson = match &state.page {
-        // The editor's panel already shows the whole lesson.
-        Page::Lesson(page) if page.course.lesson.slug != OWN || !state.author.is_open => Some(page),
-        _ => None,
-    };
+    let lesson = state.page.shown_lesson();
     let (met, step) = (Met::default(), scene::step_panel(&view));
-    let story: Html = state.narration().into_iter().map(|block| prose::block(block, &met)).collect();
+    let story: Html = super::text_of(state).map(|block| prose::block(block, &met)).collect();
     let question = lesson.zip(state.current_question()).and_then(|(page, at)| match &page.visible()[at] {
         Item::Ask(question) => Some(quiz::of_lesson(dispatch, page, at, question, &met)),
         _ => None,
@@ -63,7 +59,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
             if let Some(page) = lesson {
                 <div class="story" tabindex="0">
                     <header>
-                        <h2 {lang}>{ &page.part().title }</h2>
+                        <h2 {lang}>{ prose::title(&page.part().title) }</h2>
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
                             { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
                         }
@@ -74,7 +70,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                     if !page.follows_script() {
                         <p>{ localized("lesson-off-path") }</p>
                     }
-                    if page.course.lesson.slug == OWN {
+                    if page.course.lesson.slug == OWN && !state.author.is_open {
                         { author_bar(dispatch, &state.author) }
                     }
                     if question.is_some() {

@@ -10,7 +10,7 @@ use crate::ui::components::common::icons::{icon, logo};
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
-use crate::ui::titles::{page_key, trail};
+use crate::ui::titles::{page_key, site_name, trail};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -21,6 +21,7 @@ pub struct BannerProps {
     theme: Theme,
     layout: Layout,
     is_checker_open: bool,
+    is_editing: bool,
 }
 
 impl BannerProps {
@@ -31,6 +32,7 @@ impl BannerProps {
             theme: state.progress.theme,
             layout: state.layout(),
             is_checker_open: state.checker.is_open,
+            is_editing: state.is_writing(),
         }
     }
 }
@@ -40,7 +42,7 @@ impl BannerProps {
 pub fn Banner(props: &BannerProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let &BannerProps { ref trail, page, theme, layout, is_checker_open } = props;
+    let &BannerProps { ref trail, page, theme, layout, is_checker_open, is_editing } = props;
     let toggle = |label, is_on, change: LayoutChange| {
         html! {
             <button type="button" class="tab" aria-pressed={flag(is_on)} onclick={send(dispatch, change)}>{ localized(label) }</button>
@@ -54,7 +56,7 @@ pub fn Banner(props: &BannerProps) -> Html {
             if has_run {
                 { skip_links() }
             }
-            <a class="brand" href={write_route(&Route::Home)}>{ logo() }{ "Paxoscope" }</a>
+            <a class="brand" href={write_route(&Route::Home)}>{ logo() }<span>{ site_name() }</span></a>
             <p class="trail">
                 for (index, crumb) in trail.iter().enumerate() {
                     if index + 1 < trail.len() {
@@ -77,7 +79,7 @@ pub fn Banner(props: &BannerProps) -> Html {
                     { toggle("nav-setup", layout.is_setup_open && !is_checker_open, LayoutChange::ToggleSetup) }
                 }
                 if has_run {
-                    { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) }
+                    if !is_editing { { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) } }
                     <button type="button" class="tab" title={format!("{} (L)", say("command-share", &[]))}
                         onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Share))}>{ localized("nav-share") }</button>
                     <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}

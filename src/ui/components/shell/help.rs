@@ -1,5 +1,6 @@
 //! The help dialog: keyboard shortcuts and a legend for the stage.
 
+use super::backup::backup_controls;
 use super::offline::about;
 use crate::app::{PreferenceChange, Progress, Session, ViewChange, commands};
 use crate::protocol::MessageKind;
@@ -70,6 +71,8 @@ pub fn HelpDialog(HelpProps { kinds, terms, has_single_keys }: &HelpProps) -> Ht
                         { button("line", localized("tour-again"), send(&dispatch, ViewChange::Tour(true))) }
                         <a class="button line" href={write_route(&Route::Glossary(String::new()))}>{ localized("help-glossary") }</a>
                     </p>
+                    { leaf("h3", "", localized("backup-title")) }
+                    { backup_controls(&dispatch) }
                     { about() }
                 </section>
             </div>

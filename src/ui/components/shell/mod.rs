@@ -1,9 +1,11 @@
 //! The parts that surround every page: the banner, dialogs and notices.
 
 pub mod announcement;
+pub mod backup;
 pub mod banner;
 pub mod help;
 pub mod offline;
+pub mod preview;
 pub mod problem;
 pub mod rules;
 pub mod share;

@@ -3,7 +3,7 @@
 use crate::app::{Problem, ViewChange};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{leaf, localized_attr};
+use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::hooks::tools::retry_button;
 use crate::ui::platform::{url, window};
 use crate::ui::store::{Dispatch, Store, send};
@@ -23,6 +23,20 @@ pub fn problem_bar(dispatch: &Dispatch, problem: Option<&Problem>) -> Html {
                     onclick={send(dispatch, ViewChange::Close)}>
                     { icon("close") }
                 </button>
+            }
+        </div>
+    }
+}
+
+/// Renders a message that something has succeeded.
+pub fn notice(dispatch: &Dispatch, text: Option<&str>) -> Html {
+    html! {
+        <div class="update notice" role="status">
+            if let Some(text) = text {
+                <div>
+                    { leaf("p", "", text) }
+                    { button("line small", localized("command-close"), send(dispatch, ViewChange::Close)) }
+                </div>
             }
         </div>
     }

@@ -37,6 +37,15 @@ pub(crate) struct PlannedBallot {
 
 /// Returns the ballots that lead to the target, or the obstacle. Plans with few hidden ballots are tried first.
 pub(crate) fn plan(target: &Target) -> Result<Result<Vec<PlannedBallot>, Obstacle>, ReachError> {
+    plan_within(target, &mut { VoteTable::STATES_MAX })
+}
+
+/// Like [`plan`], but gives up after `budget` tables, and subtracts those that it visits.
+pub(crate) fn plan_within(
+    target: &Target,
+    budget: &mut u32,
+) -> Result<Result<Vec<PlannedBallot>, Obstacle>, ReachError> {
+    let limit = *budget;
     let visible: Set<&LastVote> = target.votes.iter().flatten().collect();
     let visible: Vec<&LastVote> = visible.iter().copied().collect();
     let mut queue = VecDeque::from([(0, Vec::<PlannedBallot>::new())]);
@@ -60,7 +69,8 @@ pub(crate) fn plan(target: &Target) -> Result<Result<Vec<PlannedBallot>, Obstacl
                 if is_visible { queue.push_front(longer) } else { queue.push_back(longer) }
             }
         }
-        if seen.len() > VoteTable::STATES_MAX as usize {
+        *budget = limit.saturating_sub(u32::try_from(seen.len()).unwrap_or(u32::MAX));
+        if seen.len() > limit as usize {
             return Err(ReachError::TooHard);
         }
     }

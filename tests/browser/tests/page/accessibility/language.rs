@@ -98,13 +98,13 @@ async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
     let folder =
         std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
     let copy = tempfile::tempdir()?;
-    let [translated, untranslated] =
-        ["de", "en"].map(|tag| format!("fünf Acceptoren und ein Speicher.\t{tag}").into_bytes());
+    // Without a title, the translation is unusable.
+    let (translated, untranslated) = (b"title: Siebzehn Knoten", b"titel: Siebzehn Knoten");
     for file in fs::read_dir(folder)? {
         let file = file?;
         let Ok(mut bytes) = fs::read(file.path()) else { continue };
         if let Some(at) = bytes.windows(translated.len()).position(|window| window == translated) {
-            bytes[at..at + translated.len()].copy_from_slice(&untranslated);
+            bytes[at..at + translated.len()].copy_from_slice(untranslated);
         }
         fs::write(copy.path().join(file.file_name()), bytes)?;
     }
@@ -117,8 +117,6 @@ async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
             "document.querySelector('.lesson').textContent.includes('Diesen Text gibt es bisher nur auf Englisch.')",
         )
         .await?;
-    let title = session.evaluate("document.querySelector('.lesson h2:not([lang])').textContent").await?;
-    ensure!(title == "Siebzehn Knoten", "the title should still be German: {title}");
     Ok(())
 }
 

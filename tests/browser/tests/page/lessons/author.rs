@@ -1,4 +1,4 @@
-//! The lesson editor.
+//! Custom lessons, and printing.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Browser;
@@ -31,66 +31,6 @@ pub async fn wait_for_own_lesson(page: &crate::support::Visit, stop: usize) -> R
     let end = if stop == 0 { String::new() } else { format!("\\/{stop}") };
     page.wait_until(&format!("/^#\\/own\\/[^/]+{end}$/.test(location.hash)")).await?;
     page.settle().await
-}
-
-async fn wait_for_editor_message(page: &crate::support::Visit, text: &str) -> Result<()> {
-    page.wait_until(&format!(
-        "document.querySelector('.own-mistake')?.textContent.includes({})",
-        serde_json::json!(text)
-    ))
-    .await
-}
-
-#[tokio::test]
-async fn authored_lesson_is_recorded_edited_reloaded_and_linked() -> Result<()> {
-    visit("#/sandbox", async |page| {
-        for _ in 0..6 {
-            page.key("ArrowRight").await?;
-        }
-        page.key("l").await?;
-        page.click("button", "Record as a lesson").await?;
-        wait_for_own_lesson(page, 0).await?;
-        wait_for_editor_message(page, "The lesson runs without errors").await?;
-        page.key("PageDown").await?;
-        wait_for_own_lesson(page, 1).await?;
-        // PageDown in the editor scrolls the source and does not step the lesson.
-        page.evaluate("document.querySelector('.own-source').focus()").await?;
-        page.key("PageDown").await?;
-        page.evaluate("document.activeElement.blur()").await?;
-        page.key("PageDown").await?;
-        wait_for_own_lesson(page, 2).await?;
-        // An error is reported with its position, and the run stays on screen.
-        page.evaluate(
-            "(() => { const field = document.querySelector('.own-source');
-                field.value = field.value.replace('```run', '```figure');
-                field.dispatchEvent(new Event('input', { bubbles: true })); })()",
-        )
-        .await?;
-        page.wait_until("/^\\d+:\\d+: /.test(document.querySelector('.own-mistake')?.textContent)").await?;
-        ensure!(
-            page.holds("document.querySelectorAll('.card').length > 3").await?,
-            "the stage has disappeared"
-        );
-        page.evaluate(
-            "(() => { const field = document.querySelector('.own-source');
-                field.value = field.value.replace('```figure', '```run').replace('## ', '## My part: ');
-                field.dispatchEvent(new Event('input', { bubbles: true })); })()",
-        )
-        .await?;
-        page.wait_until("document.querySelector('.lesson h2').textContent.startsWith('My part: ')").await?;
-        page.click("button", "Link").await?;
-        let link = page.wait_for(".own-link").await?.prop("value").await?.unwrap_or_default();
-        ensure!(link.contains("#/own/"), "{link}");
-        // The URL is updated after a short delay.
-        page.wait_until(&format!("{}.includes(location.hash.split('/')[2])", serde_json::json!(link)))
-            .await?;
-        page.client.refresh().await?;
-        page.wait_until("document.querySelector('.lesson h2')?.textContent.startsWith('My part: ')").await?;
-        page.open(&page.server.url("/#/")).await?;
-        page.open(&link).await?;
-        page.wait_until("document.querySelector('.lesson h2')?.textContent.startsWith('My part: ')").await
-    })
-    .await
 }
 
 #[tokio::test]
@@ -223,28 +163,27 @@ async fn unsaved_draft_shows_a_warning() -> Result<()> {
 }
 
 #[tokio::test]
-async fn math_and_tables_render_and_errors_link_to_their_line() -> Result<()> {
-    let source = TEA.replace(
+async fn math_and_tables_render_and_html_stays_text() -> Result<()> {
+    let source = TEA.replace("Is there tea?", "Is $n \\geq 3$?").replace(
         "```run",
-        "$n < \\frac{a}{2} \\text{<img src=x>}$ <i>raw</i>\n\n| a |\n|-|\n| 1 |\n\n```run",
+        "$n < \\frac{a}{2} \\text{<img src=x>}$ <i>raw</i> $\\big(\\cancel{n=1}\\big) \\color{red}{n}$\n\n\
+         $$\\begin{aligned}a&=b\\\\cde&=f\\end{aligned}$$\n\n| a |\n|-|\n| 1 |\n\n```run",
     );
     let link = paxoscope::share::write_own_link(&source).unwrap();
     visit(&format!("{link})."), async |page| {
         page.wait_for(".told math mfrac").await?;
         page.wait_for(".told table td").await?;
-        ensure!(page.holds("document.querySelector('mfrac') instanceof MathMLElement").await?);
-        ensure!(page.holds("!document.querySelector('.told :is(img, i)')").await?);
-        page.shows("Lesson", "<i>raw</i>").await?;
-        page.click_in("Lesson", "button", "Edit the lesson").await?;
-        let edit = "const it = document.querySelector('.own-source');
-            it.value = it.value.replace('A prepares', 'Z prepares');
-            it.dispatchEvent(new InputEvent('input', { bubbles: true }))";
-        page.client.execute(edit, Vec::new()).await?;
-        wait_for_editor_message(page, "Z prepares").await?;
-        page.click_in("Lesson", "button", "Go to line 20").await?;
-        let selected = "(it => it.value.slice(it.selectionStart, it.selectionEnd))(document.activeElement)";
-        assert_eq!(page.eval_text(selected).await?.trim(), "Z prepares 1");
-        Ok(())
+        page.wait_for(".lesson h2 math").await?;
+        for condition in [
+            "document.querySelector('mfrac') instanceof MathMLElement",
+            "!document.querySelector('.told :is(img, i, code)')",
+            "getComputedStyle(document.querySelector('.mop-negated')).backgroundImage.includes('gradient')",
+            "[...document.querySelectorAll('mi')].some(it => getComputedStyle(it).color === 'rgb(255, 0, 0)')",
+            "new Set([...document.querySelectorAll('mtd > mo')].map(it => Math.round(it.getBoundingClientRect().left))).size === 1",
+        ] {
+            ensure!(page.holds(condition).await?, "{condition}");
+        }
+        page.shows("Lesson", "<i>raw</i>").await
     })
     .await
 }

@@ -3,6 +3,7 @@
 pub mod author;
 pub mod catalogue;
 pub mod course;
+pub mod editor;
 pub mod glossary;
 pub mod lesson;
 pub mod questions;

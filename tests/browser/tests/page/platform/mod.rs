@@ -1,8 +1,10 @@
 //! Loading, addresses, offline use and robustness.
 
+pub mod course_sites;
 pub mod loading;
 pub mod mistakes;
 pub mod monkey;
 pub mod offline;
 pub mod places;
 pub mod single;
+pub mod storage;

@@ -75,7 +75,7 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-async fn wait_for_offline_state(session: &Session, state: &str) -> Result<()> {
+pub async fn wait_for_offline_state(session: &Session, state: &str) -> Result<()> {
     session.wait_until(&format!("document.documentElement.dataset.offline === '{state}'")).await
 }
 
@@ -93,7 +93,7 @@ async fn wait_for_build(session: &Session, build: &str) -> Result<()> {
 }
 
 /// Reloads from within the page. The driver's refresh command bypasses the service worker in Firefox.
-async fn reload(session: &Session) -> Result<()> {
+pub async fn reload(session: &Session) -> Result<()> {
     session.evaluate("void (window.isOld = true, setTimeout(() => location.reload()))").await?;
     session.wait_until("!window.isOld && document.readyState === 'complete'").await
 }

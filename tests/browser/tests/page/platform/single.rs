@@ -107,6 +107,7 @@ async fn single_file_supports_import_specification_editor_and_printing() -> Resu
     session
         .wait_until("document.querySelector('.own-mistake')?.textContent.includes('runs without errors')")
         .await?;
+    session.wait_until("document.querySelector('source-editor').value?.includes('```run')").await?;
     drop_file(session, "tea.md", TEA).await?;
     session
         .wait_until("document.querySelector(':is(.lesson, .story) h2')?.textContent === 'Is there tea?'")

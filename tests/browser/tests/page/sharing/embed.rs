@@ -79,7 +79,7 @@ async fn drive_deck(path: &str) -> Result<()> {
     session.press("ArrowLeft").await?;
     wait_for_step("14").await.context("after a click in the frame")?;
     ensure!(
-        session.evaluate("localStorage.getItem('paxoscope.progress.2')").await?.is_null(),
+        session.evaluate("localStorage.getItem('paxoscope.progress.2@/')").await?.is_null(),
         "a frame should not store progress"
     );
     ensure!(

@@ -293,7 +293,8 @@ async fn run_is_restored_after_closing_the_tab() -> Result<()> {
         make_a_run(page).await?;
         page.keys(&["ArrowLeft", "4"]).await?;
         let status = page.status().await?;
-        page.wait_until("localStorage.getItem('paxoscope.run.1')?.split('\\n')[1]?.startsWith('1')").await?;
+        page.wait_until("localStorage.getItem('paxoscope.run.1@/')?.split('\\n')[1]?.startsWith('1')")
+            .await?;
         page.open(&page.server.url("/#/")).await?;
         let link = page.wait_for(".hero .starts a:last-child").await?;
         ensure!(link.text().await?.starts_with("Continue where you were"), "{}", link.text().await?);

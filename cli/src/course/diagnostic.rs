@@ -1,0 +1,52 @@
+//! Errors and warnings about the files of a course.
+
+use std::fmt;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Severity {
+    /// The course cannot be published.
+    Error,
+    Warning,
+}
+
+/// A message about a file. It prints like a compiler's, so that editors can jump to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnostic {
+    pub severity: Severity,
+    file: String,
+    /// The line and column, from 1.
+    position: Option<(usize, usize)>,
+    message: String,
+}
+
+impl Diagnostic {
+    pub fn new(severity: Severity, file: &str, message: String) -> Self {
+        Diagnostic { severity, file: file.to_owned(), position: None, message }
+    }
+
+    pub fn at(self, line: usize, column: usize) -> Self {
+        Diagnostic { position: Some((line, column)), ..self }
+    }
+
+    /// Sets the position to a byte offset in the file's text.
+    pub fn at_offset(self, text: &str, offset: usize) -> Self {
+        let before = &text[..text.floor_char_boundary(offset)];
+        let column = before.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
+        self.at(before.matches('\n').count() + 1, column)
+    }
+}
+
+impl fmt::Display for Diagnostic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let position = self.position.map(|(line, column)| format!(":{line}:{column}")).unwrap_or_default();
+        let label = if self.severity == Severity::Warning { "warning: " } else { "" };
+        write!(f, "{}{position}: {label}{}", self.file, self.message)
+    }
+}
+
+/// Returns a sentence that suggests the name closest to a misspelt one, or an empty string.
+pub fn suggestion<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> String {
+    let nearest = known.map(|other| (strsim::osa_distance(name, other), other)).min();
+    let nearest = nearest.filter(|(distance, _)| *distance <= name.len().div_ceil(3));
+    nearest.map(|(_, other)| format!(" Did you mean \"{other}\"?")).unwrap_or_default()
+}

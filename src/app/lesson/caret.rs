@@ -1,0 +1,133 @@
+//! The editor's caret. It follows the current stop, and the stop follows it.
+
+use crate::app::{AppState, AuthorAction, Page};
+use crate::lesson::editing::insert_block;
+use crate::text::say;
+use std::rc::Rc;
+
+/// A request about the caret of the lesson editor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum EditorAction {
+    /// The author has moved the caret to this line, counted from 1.
+    MoveCaret(usize),
+    /// Inserts a paragraph that appears at the caret's stop.
+    AddText,
+    /// Inserts a question there.
+    AddQuestion,
+    /// Selects the line of the error.
+    GoToError,
+}
+
+/// The editor's state, besides [`Author`](crate::app::Author).
+#[derive(Clone, Debug, Default)]
+pub(in crate::app) struct Editor {
+    /// The line of the error, from 1.
+    pub error_line: Option<usize>,
+    pub warnings: Rc<[String]>,
+    /// The line of each stop of the lesson on screen.
+    pub stop_lines: Rc<[usize]>,
+    /// The caret as the author placed it. It holds until the stop changes.
+    pub caret: Option<Caret>,
+    /// The number of selections so far.
+    selections: u32,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::app) struct Caret {
+    line: usize,
+    stop: usize,
+    selection: Option<Selection>,
+}
+
+/// A request to focus the editor and select the caret's line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Selection {
+    /// Distinguishes this request from earlier ones.
+    pub serial: u32,
+}
+
+/// What the editor shows besides the source.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct EditorView {
+    /// The line of the caret, from 1.
+    pub caret_line: usize,
+    /// The line of the current stop. It is unknown while the source has an error.
+    pub stop_line: Option<usize>,
+    /// The line of the error.
+    pub error_line: Option<usize>,
+    /// The pending selection, if any.
+    pub selection: Option<Selection>,
+    /// The warnings, each as `line:column: message`.
+    pub warnings: Rc<[String]>,
+}
+
+impl AppState {
+    /// The editor, if it is open.
+    pub fn editor(&self) -> Option<EditorView> {
+        let (editor, stop) =
+            (&self.extension().editor, self.page.shown_lesson().filter(|_| self.is_writing())?.stop);
+        let (caret, stop_line) =
+            (editor.caret.filter(|caret| caret.stop == stop), editor.stop_lines.get(stop).copied());
+        Some(EditorView {
+            caret_line: caret.map(|caret| caret.line).or(stop_line).unwrap_or(1),
+            stop_line: stop_line.filter(|_| self.author.mistake.is_empty()),
+            error_line: self.draft_error_line(),
+            selection: caret.and_then(|caret| caret.selection),
+            warnings: Rc::clone(&editor.warnings),
+        })
+    }
+
+    pub(in crate::app) fn handle_caret_action(&mut self, action: EditorAction) {
+        let Some(editor) = self.editor() else { return };
+        match action {
+            EditorAction::MoveCaret(line) => self.move_caret(line, None),
+            EditorAction::AddText => self.insert_at(editor.caret_line, &say("own-new-text", &[]), 0),
+            EditorAction::AddQuestion => {
+                let [question, right, wrong, consequence, explanation] = [
+                    "own-new-question",
+                    "own-new-right",
+                    "own-new-wrong",
+                    "own-new-consequence",
+                    "own-new-explanation",
+                ]
+                .map(|key| say(key, &[]));
+                let block = format!(
+                    "```ask\n{question}\n+ {right}\n- {wrong}\n> {consequence}\n= {explanation}\n```"
+                );
+                self.insert_at(editor.caret_line, &block, 1);
+            }
+            EditorAction::GoToError => self.select_line(editor.error_line.unwrap_or(editor.caret_line)),
+        }
+    }
+
+    /// Inserts a block and selects one of its lines, counted from 0, so that typing replaces it.
+    fn insert_at(&mut self, line: usize, block: &str, selected: usize) {
+        let (source, first_line) = insert_block(&self.author.source, line, block);
+        self.handle_editor_action(&AuthorAction::Edit(source.into()));
+        self.select_line(first_line + selected);
+    }
+
+    fn select_line(&mut self, line: usize) {
+        let editor = &mut self.extension_mut().editor;
+        editor.selections += 1;
+        let serial = editor.selections;
+        self.move_caret(line, Some(Selection { serial }));
+    }
+
+    /// Places the caret, and goes to the last stop at or before its line.
+    fn move_caret(&mut self, line: usize, selection: Option<Selection>) {
+        let lines = Rc::clone(&self.extension().editor.stop_lines);
+        let Page::Lesson(page) = &mut self.page else { return };
+        let stop = lines.iter().rposition(|start| *start <= line).unwrap_or(0);
+        // A line may have several stops. Moving within it does not choose among them.
+        if self.author.mistake.is_empty() && stop != page.stop && lines.get(page.stop) != Some(&line) {
+            page.session.is_playing = false;
+            page.go(stop);
+        }
+        let stop = page.stop;
+        self.extension_mut().editor.caret = Some(Caret { line, stop, selection });
+    }
+}

@@ -1,0 +1,95 @@
+//! A file with all drafts and progress, for another browser or for one that has cleared its storage.
+
+use super::drafts::Drafts;
+use crate::app::{AppState, ExportFormat, Progress, Scores};
+use crate::text::say;
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+
+const VERSION: u32 = 1;
+
+/// A user's drafts and progress.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Backup {
+    #[serde(rename = "paxoscope-backup")]
+    version: u32,
+    #[serde(default)]
+    progress: Progress,
+    #[serde(default)]
+    scores: Scores,
+    /// The source of each draft, newest first.
+    #[serde(default)]
+    drafts: Vec<String>,
+}
+
+impl Backup {
+    /// Creates a backup. The drafts are in their storage format.
+    pub fn new(progress: Progress, scores: Scores, drafts: &str) -> Self {
+        let drafts = Drafts::parse(drafts).into_iter().map(str::to_owned).collect();
+        Backup { version: VERSION, progress, scores, drafts }
+    }
+
+    /// Whether a file is meant to be a backup.
+    pub(crate) fn is_meant(text: &str) -> bool {
+        #[derive(Deserialize)]
+        struct Probe {
+            #[serde(rename = "paxoscope-backup")]
+            _version: IgnoredAny,
+        }
+        const KEY: &str = "\"paxoscope-backup\"";
+        // A truncated file is not JSON, but still starts with the key.
+        let start = text.trim_start_matches(['\u{feff}', '{', ' ', '\t', '\r', '\n']);
+        start.starts_with(KEY) || text.contains(KEY) && serde_json::from_str::<Probe>(text).is_ok()
+    }
+
+    fn parse(text: &str) -> Result<Self, String> {
+        match serde_json::from_str::<Backup>(text.trim_start_matches('\u{feff}')) {
+            Ok(backup) if backup.version > VERSION => Err(say("backup-newer", &[])),
+            Ok(backup) => Ok(backup),
+            Err(error) => Err(say("backup-damaged", &[("why", error.to_string().into())])),
+        }
+    }
+}
+
+impl AppState {
+    /// Downloads this tab's drafts and progress, together with those that other tabs have `stored`.
+    pub(crate) fn export_backup(&mut self, stored: &Backup) {
+        self.add_backup(stored);
+        let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept);
+        let text = serde_json::to_string_pretty(&backup).expect("a backup is serializable");
+        self.errands.offer(ExportFormat::Run, "paxoscope-backup.json".to_owned(), text.into());
+    }
+
+    /// Adds the contents of a backup file, and says what it held.
+    pub(crate) fn import_backup(&mut self, text: &str) {
+        self.sheet = None;
+        match Backup::parse(text) {
+            Ok(backup) => {
+                self.add_backup(&backup);
+                let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX).into();
+                let args = [
+                    ("drafts", count(backup.drafts.len())),
+                    ("lessons", count(backup.progress.lessons.iter().count())),
+                ];
+                self.extension_mut().notice = Some(say("backup-imported", &args));
+            }
+            Err(reason) => self.report_error(reason),
+        }
+    }
+
+    /// Adds drafts and results. Nothing is replaced by anything worse, and the settings stay.
+    fn add_backup(&mut self, backup: &Backup) {
+        self.progress.add_results(&backup.progress);
+        self.progress.has_toured |= backup.progress.has_toured;
+        self.progress.latest = self.progress.latest.take().or_else(|| backup.progress.latest.clone());
+        self.scores_mut().add(&backup.scores);
+        let added: Vec<String> = backup.drafts.iter().map(|draft| Drafts::storable(draft)).collect();
+        self.author.kept =
+            Drafts::parse(&self.author.kept).append(added.iter().map(String::as_str)).write().into();
+    }
+
+    /// A message that something has succeeded, until the user moves on.
+    pub fn notice(&self) -> Option<&str> {
+        self.extension().notice.as_deref()
+    }
+}

@@ -1,0 +1,74 @@
+//! A lecturer's course, as the `paxoscope` command passes it to the page.
+
+use super::listing::Listing;
+use serde::{Deserialize, Serialize};
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The contents of a course folder.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Syllabus {
+    /// The name of the site.
+    pub title: String,
+    /// The text below the title on the home page.
+    pub description: String,
+    /// The slugs of the course's lessons, in teaching order. Those without a source are built in.
+    pub order: Vec<String>,
+    /// The Markdown of the course's own lessons, by slug.
+    pub sources: BTreeMap<String, String>,
+    /// The built-in lessons that the home page offers below the course. `None` means all.
+    pub built_in: Option<BTreeSet<String>>,
+    /// The URL of each picture or lesson file, by the path with which lessons refer to it.
+    pub addresses: BTreeMap<String, String>,
+    /// The errors and warnings that a preview shows.
+    pub diagnostics: Vec<String>,
+}
+
+thread_local! {
+    static INSTALLED: Cell<Option<(&'static Syllabus, &'static [Listing])>> = const { Cell::new(None) };
+}
+
+impl Syllabus {
+    /// Adds the course to this thread's catalogue, in place of any earlier one. Its memory is never freed.
+    pub fn install(self) {
+        let syllabus: &'static Syllabus = Box::leak(Box::new(self));
+        let own =
+            syllabus.order.iter().filter_map(|slug| Some(Listing::new(slug, syllabus.sources.get(slug)?)));
+        INSTALLED.set(Some((syllabus, own.collect::<Vec<_>>().leak())));
+    }
+
+    /// The position of a lesson in the course.
+    pub(crate) fn position(&self, slug: &str) -> Option<usize> {
+        self.order.iter().position(|other| other == slug)
+    }
+
+    /// Whether a built-in lesson appears anywhere on the site.
+    pub(super) fn lists(&self, slug: &str) -> bool {
+        self.position(slug).is_some() || self.offers(slug)
+    }
+
+    fn offers(&self, slug: &str) -> bool {
+        self.built_in.as_ref().is_none_or(|slugs| slugs.contains(slug))
+    }
+}
+
+/// The installed course, if any.
+pub(crate) fn syllabus() -> Option<&'static Syllabus> {
+    INSTALLED.get().map(|(syllabus, _)| syllabus)
+}
+
+/// Whether the site offers a built-in lesson in its usual place: under its deck, or in Learn Paxos.
+pub(crate) fn is_offered(slug: &str) -> bool {
+    syllabus().is_none_or(|syllabus| syllabus.offers(slug))
+}
+
+/// The URL of a file in the course folder. A lesson can load nothing else.
+pub(crate) fn course_address(path: &str) -> Option<&'static str> {
+    syllabus()?.addresses.get(path).map(String::as_str)
+}
+
+pub(super) fn own_listings() -> &'static [Listing] {
+    INSTALLED.get().map(|(_, listings)| listings).unwrap_or_default()
+}

@@ -1,0 +1,18 @@
+//! The errors and warnings of the course that `paxoscope serve` is showing.
+
+use crate::lesson::syllabus;
+use crate::ui::components::common::words::{leaf, localized};
+use yew::prelude::*;
+
+pub fn diagnostics() -> Html {
+    let lines = syllabus().map(|syllabus| &syllabus.diagnostics[..]).unwrap_or_default();
+    html! {
+        if !lines.is_empty() {
+            <details class="diagnostics" open=true>
+                <summary>{ localized("preview-title") }{ format!(" ({})", lines.len()) }</summary>
+                <pre role="alert" tabindex="0">{ lines.join("\n") }</pre>
+                { leaf("p", "quiet", localized("preview-stale")) }
+            </details>
+        }
+    }
+}

@@ -1,0 +1,2 @@
+// The types of the bundle.
+export * from "../tests/javascript/codemirror";

@@ -1,0 +1,60 @@
+//! Browser storage: data from earlier releases, full storage, and backups.
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+use super::offline::reload;
+use crate::lessons::author::TEA;
+use crate::sharing::share::{CAPTURE_DOWNLOADS, drop_file, saved};
+use crate::support::{Visit, first_visit};
+
+async fn wait_for_text(page: &Visit, text: &str) -> Result<()> {
+    page.wait_until(&format!("document.body.innerText.includes({})", json!(text))).await
+}
+
+#[tokio::test]
+async fn draft_of_an_earlier_release_is_inherited_and_left_unchanged() -> Result<()> {
+    first_visit("#/", async |page| {
+        page.evaluate(&format!("localStorage.setItem('paxoscope.lesson.1', {})", json!(TEA))).await?;
+        reload(page).await?;
+        wait_for_text(page, "Continue editing: Tea").await?;
+        page.click("button", "Continue editing: Tea").await?;
+        page.wait_until("document.querySelector('source-editor')?.value").await?;
+        page.evaluate("document.querySelector('source-editor').focus()").await?;
+        page.keys(&["Control+Home", "ArrowDown", "End", "m"]).await?;
+        page.goto_route("#/").await?;
+        reload(page).await?;
+        wait_for_text(page, "Continue editing: Team").await?;
+        let stored = page
+            .evaluate("['', '@/'].map(scope => localStorage.getItem('paxoscope.lesson.1' + scope))")
+            .await?;
+        assert_eq!(stored, json!([TEA, TEA.replacen("Tea", "Team", 1)]));
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn unsaved_progress_is_reported_and_a_backup_restores_it() -> Result<()> {
+    const REFUSE: &str = "Storage.prototype.setItem = () => { throw new Error('full'); };
+        StorageManager.prototype.persist = async () => window.hasAsked = true";
+    first_visit("#/lesson/one-proposer/0", async |page| {
+        page.client.execute(&[CAPTURE_DOWNLOADS, REFUSE].concat(), Vec::new()).await?;
+        page.key("End").await?;
+        wait_for_text(page, "Your progress is not saved").await?;
+        ensure!(page.holds("window.hasAsked === true").await?, "the page should ask for persistent storage");
+        page.click("button", "Export a backup").await?;
+        let (name, backup) = saved(page, 1).await?;
+        page.goto_route("#/deck/marshall").await?;
+        reload(page).await?;
+        page.wait_until(
+            "document.querySelector('.chapters') && !document.querySelector('[data-reading=done]')",
+        )
+        .await?;
+        drop_file(page, &name, backup).await?;
+        wait_for_text(page, "Imported 0 drafts and your progress in 1 lesson.").await?;
+        reload(page).await?;
+        page.wait_for("[data-reading=done]").await.map(drop)
+    })
+    .await
+}

@@ -1,0 +1,76 @@
+//! What must hold for any input to a parser. The property tests and `tests/fuzz` share these checks. Each returns whether
+//! the input was accepted.
+
+use paxoscope::check::VoteTable;
+use paxoscope::lesson::{Markup, examine, mathml, parse, record, references, run, warnings};
+use paxoscope::share::{Route, parse_file, parse_route, write_file, write_route};
+use paxoscope::sim::History;
+
+/// Every message points into the source, and a lesson that plays can be recorded and played again.
+pub fn lesson(source: &str) -> bool {
+    let last_line = source.matches(['\n', '\r']).count() + 1;
+    let parsed = parse("case", source);
+    let (played, errors) = match &parsed {
+        Ok(lesson) => examine(lesson),
+        Err(error) => (paxoscope::lesson::Run::default(), vec![error.clone()]),
+    };
+    for message in errors.iter().chain(&warnings(source)) {
+        assert!(
+            (1..=last_line).contains(&message.line) && message.column > 0 && !message.message.is_empty(),
+            "{message}"
+        );
+    }
+    assert!(references(source).iter().all(|it| it.place.line <= last_line));
+    let Some(lesson) = parsed.ok().filter(|_| errors.is_empty()) else { return false };
+    assert!(played.stops.is_sorted_by_key(|stop| (stop.part, stop.events)) && !played.stops.is_empty());
+    let mut history = History::new(lesson.setup);
+    for event in &played.events {
+        history.act(event).expect("the lesson has played this event");
+    }
+    if let Ok(recorded) = record("T", &history, lesson.terms) {
+        let replayed = parse("recorded", &recorded).and_then(|lesson| run(&lesson));
+        assert_eq!(replayed.map(|run| run.events), Ok(played.events), "{recorded}");
+    }
+    true
+}
+
+/// Like [`lesson`], for the lines of a `run` block.
+pub fn script(lines: &str) -> bool {
+    lesson(&format!(
+        "---\ntitle: T\nproposers: A wants foo; B wants bar\nacceptors: x y z\nlearners: L\n---\n```run\n{lines}\n```\n"
+    ))
+}
+
+/// A table is read back from its plain form.
+pub fn table(text: &str) -> bool {
+    let Ok(table) = text.parse::<VoteTable>() else { return false };
+    let cells = table
+        .votes()
+        .iter()
+        .map(|vote| vote.as_ref().map_or("-".to_owned(), |it| format!("{}:{}", it.ballot, it.value)));
+    let plain = cells.collect::<Vec<_>>().join(" ");
+    assert_eq!(plain.parse().as_ref(), Ok(&table), "{plain}");
+    true
+}
+
+/// A link is written back to the same route, and its run replays or is refused.
+pub fn link(text: &str) -> bool {
+    let Ok(route) = parse_route(text) else { return false };
+    if let Route::Run(run) = &route {
+        return run.history().is_ok();
+    }
+    assert_eq!(parse_route(&write_route(&route)).as_ref(), Ok(&route));
+    true
+}
+
+/// A run file survives being written and read again.
+pub fn run_file(text: &str) -> bool {
+    let Ok(run) = parse_file(text) else { return false };
+    assert_eq!(parse_file(&write_file(&run)), Ok(run));
+    true
+}
+
+/// A formula is typeset or refused.
+pub fn formula(tex: &str) -> bool {
+    mathml(tex, Markup::Math).is_some()
+}
