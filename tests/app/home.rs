@@ -47,7 +47,7 @@ fn every_deck_is_listed_with_its_coverage() {
     assert!(home.decks.last().is_some_and(|view| view.deck.is_none()), "lessons without a deck come last");
 }
 
-/// The index from the build script must match the parsed lessons.
+/// The outlines in the index must match the parsed lessons.
 #[test]
 fn index_lists_chapters_parts_and_scenes() {
     for (lesson, entry) in library().iter().zip(index()) {

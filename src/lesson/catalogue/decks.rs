@@ -37,14 +37,18 @@ pub enum SceneKind {
     Concept,
 }
 
-/// Returns the key, the name and the scene lines of each deck.
-fn sections() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    include_str!("../../../static/scenes.txt").split("\n[").skip(1).map(|section| {
+/// Each deck with its scenes.
+static DECKS: LazyLock<(Vec<Deck>, Vec<Vec<Scene>>)> = LazyLock::new(|| {
+    let deck = |section: &'static str| {
         let (heading, scenes) = section.split_once('\n').expect("a deck has scenes");
         let (key, name) = heading.split_once("] ").expect("a deck has a name");
-        (key, name, scenes)
-    })
-}
+        let (title, by) = name.split_once(" / ").expect("a deck has an author");
+        let scenes: Vec<Scene> = parse_scenes(scenes).collect();
+        let scene_count = u32::try_from(scenes.len()).expect("a deck is short");
+        (Deck { key, title, by, scene_count, covered: scene_count }, scenes)
+    };
+    include_str!("../../../static/scenes.txt").split("\n[").skip(1).map(deck).unzip()
+});
 
 /// Parses `id kind title` lines.
 fn parse_scenes(lines: &'static str) -> impl Iterator<Item = Scene> {
@@ -58,26 +62,18 @@ fn parse_scenes(lines: &'static str) -> impl Iterator<Item = Scene> {
 
 /// Returns the decks in teaching order.
 pub fn decks() -> &'static [Deck] {
-    static DECKS: LazyLock<Vec<Deck>> = LazyLock::new(|| {
-        let deck = |(key, name, scenes): (_, &'static str, _)| {
-            let (title, by) = name.split_once(" / ").expect("a deck has an author");
-            let scene_count = u32::try_from(parse_scenes(scenes).count()).expect("a deck is short");
-            Deck { key, title, by, scene_count, covered: scene_count }
-        };
-        sections().map(deck).collect()
-    });
-    &DECKS
+    &DECKS.0
 }
 
 /// Returns the scenes of all decks in order.
 pub fn scenes() -> Vec<Scene> {
-    sections().flat_map(|(.., scenes)| parse_scenes(scenes)).collect()
+    DECKS.1.concat()
 }
 
 impl Deck {
     /// Returns the ids of the deck's scenes in slide order.
     pub fn scenes(&self) -> impl Iterator<Item = &'static str> + use<> {
-        let lines = sections().find(|(key, ..)| *key == self.key).map(|(.., scenes)| scenes);
-        parse_scenes(lines.unwrap_or_default()).map(|scene| scene.id)
+        let position = decks().iter().position(|deck| deck.key == self.key);
+        position.into_iter().flat_map(|at| &DECKS.1[at]).map(|scene| scene.id)
     }
 }

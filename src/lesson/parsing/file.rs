@@ -105,7 +105,8 @@ fn read_parts(
         };
         match piece {
             Piece::Heading(place, text) => {
-                parts.push(heading(untitled(), place, &text, front.deck, warnings));
+                let (title, scenes) = split_heading(place, &text, front.deck, warnings);
+                parts.push(Part { title: title.unwrap_or(&front.title).to_owned(), scenes, ..untitled() });
             }
             Piece::Prose(block) => match parts.last_mut() {
                 Some(part) => part.items.push(Item::Prose((&block).into())),
@@ -134,27 +135,25 @@ fn read_parts(
     Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })
 }
 
-/// Gives a section its title. Braces at the end hold scenes of the deck or an anchor; otherwise they are text.
-fn heading(
-    mut part: Part,
+/// Returns a section's title, unless it is empty, and its scenes. Braces at the end hold scenes of the deck or an anchor;
+/// otherwise they are text.
+pub(super) fn split_heading<'a>(
     place: Span<'_>,
-    mut text: &str,
+    mut text: &'a str,
     deck: Option<&Deck>,
     warnings: &mut Vec<LessonError>,
-) -> Part {
+) -> (Option<&'a str>, Vec<String>) {
+    let mut scenes = Vec::new();
     if let Some((title, braced)) = text.strip_suffix('}').and_then(|text| text.rsplit_once('{')) {
         let ids = braced.split(',').map(str::trim);
         match deck.map(|deck| ids.clone().find(|id| deck.scenes().all(|scene| scene != *id))) {
             _ if braced.starts_with(['#', '.']) => text = title,
-            Some(None) => (text, part.scenes) = (title, ids.map(str::to_owned).collect()),
+            Some(None) => (text, scenes) = (title, ids.map(str::to_owned).collect()),
             Some(Some(stray)) => {
                 warnings.push(place.error("lesson-unknown-scene", &[("text", stray.into())]));
             }
             None => {}
         }
     }
-    if !text.trim().is_empty() {
-        text.trim().clone_into(&mut part.title);
-    }
-    part
+    (Some(text.trim()).filter(|text| !text.is_empty()), scenes)
 }

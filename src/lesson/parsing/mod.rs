@@ -7,5 +7,6 @@ pub(super) mod file;
 pub(super) mod front;
 mod lint;
 pub(super) mod markdown;
+pub(super) mod outline;
 mod task;
 pub(super) mod yaml;

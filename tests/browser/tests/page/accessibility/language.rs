@@ -92,13 +92,12 @@ async fn link_sets_the_language_and_share_links_keep_it() -> Result<()> {
     .await
 }
 
-/// All texts are translated, so this test patches the module's index to mark one as untranslated.
+/// All texts are translated, so this test patches the module to make one translation unusable.
 #[tokio::test]
 async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
     let folder =
         std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
     let copy = tempfile::tempdir()?;
-    // Without a title, the translation is unusable.
     let (translated, untranslated) = (b"title: Siebzehn Knoten", b"titel: Siebzehn Knoten");
     for file in fs::read_dir(folder)? {
         let file = file?;

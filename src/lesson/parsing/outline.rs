@@ -1,0 +1,79 @@
+//! Parses what the catalogue shows and searches. It skips most scripts and questions, which take three quarters of the time.
+
+use super::file::split_heading;
+use super::markdown::{self, Fence, Piece};
+use super::{front, task};
+use crate::lesson::script::line;
+use crate::lesson::source::Span;
+use crate::lesson::{Block, LessonError, Line, Order, Wish};
+use crate::text::Notation;
+use std::collections::BTreeMap;
+
+#[derive(Default)]
+pub(in crate::lesson) struct Outline {
+    /// The prose before the first part.
+    pub intro: String,
+    /// The title and prose of each part.
+    pub parts: Vec<(String, String)>,
+    /// The distinct ids of the scenes that the parts cover.
+    pub scenes: Vec<String>,
+    /// The keys of the properties whose last expectation is `broken`.
+    pub violated: Vec<&'static str>,
+    /// The number of questions and tasks.
+    pub graded_count: usize,
+}
+
+pub(in crate::lesson) fn parse(source: &str) -> Result<Outline, LessonError> {
+    let (source, warnings) = (front::normalize(source), &mut Vec::new());
+    let front = front::parse(&source, warnings)?;
+    let notation = Notation { setup: &front.setup, terms: front.terms };
+    let (mut outline, mut holds) = (Outline::default(), BTreeMap::new());
+    for piece in markdown::parse(Span::within(&source, front.end..source.len()), warnings)? {
+        match piece {
+            Piece::Heading(place, text) => {
+                let (title, scenes) = split_heading(place, &text, front.deck, warnings);
+                outline.parts.push((title.unwrap_or(&front.title).to_owned(), String::new()));
+                for scene in scenes {
+                    if !outline.scenes.contains(&scene) {
+                        outline.scenes.push(scene);
+                    }
+                }
+            }
+            Piece::Prose(block) => {
+                let prose = outline.parts.last_mut().map_or(&mut outline.intro, |(_, prose)| prose);
+                prose.extend([&Block::from(&block).plain(), " "]);
+            }
+            Piece::Fence(content, fence) => {
+                if outline.parts.is_empty() {
+                    outline.parts.push((front.title.clone(), String::new()));
+                }
+                match fence {
+                    Fence::Run => holds.extend(content.lines().filter_map(|line| verdict(&notation, line))),
+                    Fence::Ask => outline.graded_count += 1,
+                    Fence::Task => {
+                        outline.graded_count += usize::from(cfg!(feature = "full") && task::has_goal(content));
+                    }
+                    Fence::Figure | Fence::Notes => {}
+                }
+            }
+        }
+    }
+    outline.violated = holds.into_iter().filter(|(_, holds)| !holds).map(|(key, _)| key).collect();
+    Ok(outline)
+}
+
+/// Returns the key of the property that a line is about, and whether the line expects it to hold.
+fn verdict(notation: &Notation<'_>, text: Span<'_>) -> Option<(&'static str, bool)> {
+    // Such a line has three words, and neither a field nor a message.
+    let words = text.text.split_whitespace().take_while(|word| !word.starts_with('#'));
+    if words.clone().count() != 3 || words.clone().any(|word| word.contains([':', '=', '>'])) {
+        return None;
+    }
+    match &line::parse(notation, text).ok()?[..] {
+        [Line { order: Order::Expect(expectation), .. }] => match expectation.wish {
+            Wish::Property(property, holds) => Some((property.key(), holds)),
+            _ => None,
+        },
+        _ => None,
+    }
+}
