@@ -133,8 +133,14 @@ class SourceEditor extends HTMLElement {
       const height = view.scrollDOM.clientHeight;
       if (top < 0 || top > height * 0.8) view.scrollDOM.scrollTop += top - height / 3;
       view.dispatch({ selection, scrollIntoView: selects, annotations });
-      if (selects) view.focus();
+      if (selects) this.#reveal();
     }
+  }
+
+  /** On a phone the editor is below the stage, and may be out of view. */
+  #reveal() {
+    this.focus();
+    requestAnimationFrame(() => this.parentElement?.scrollIntoView({ block: "nearest" }));
   }
 
   /**

@@ -23,7 +23,8 @@ pub fn dist(Dist { folder, course, single_file }: &Dist) -> Result<()> {
     let course = course.as_deref().map(|course| checked(course, folder)).transpose()?;
     let site = course.as_ref().map_or_else(site, |course| course.add_to(site()?))?;
     site.write(folder)?;
-    if *single_file {
+    // A single file from an earlier build would otherwise go on showing the old lessons.
+    if *single_file || paxoscope_site::has_single_file(folder) {
         site.write_single_file(folder)?;
     }
     let what = if course.is_some() { "course" } else { "page" };
@@ -34,6 +35,11 @@ pub fn dist(Dist { folder, course, single_file }: &Dist) -> Result<()> {
 /// Reads a course and plays its lessons. Any error stops the build before it touches `out`.
 fn checked(folder: &Path, out: &Path) -> Result<Course> {
     let mut course = Course::read(folder)?;
+    ensure!(
+        out.canonicalize().ok() != Some(folder.canonicalize()?),
+        "{} is the course folder; write the site to another one",
+        out.display()
+    );
     course.play();
     for diagnostic in &course.diagnostics {
         eprintln!("{diagnostic}");

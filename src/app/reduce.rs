@@ -88,6 +88,12 @@ impl AppState {
     fn transfer(&mut self, transfer: Transfer) {
         match transfer {
             Transfer::Import(text) => self.open_text(&text),
+            Transfer::ImportFile { name, text } => {
+                self.open_text(&text);
+                if self.author.source == text {
+                    self.extension_mut().editor.file_name = Some(name);
+                }
+            }
             Transfer::ExportBackup(stored) => self.export_backup(&stored),
             Transfer::ContinueImport => self.continue_import(),
             Transfer::ExportGrid(format, title) => self.export_grid(format, &title),

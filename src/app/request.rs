@@ -238,6 +238,13 @@ pub enum PreferenceChange {
 pub enum Transfer {
     /// Import a run, a lesson or a backup from text.
     Import(Rc<str>),
+    /// Like [`Transfer::Import`], for a file. A lesson is saved under the same name.
+    ImportFile {
+        /// The file's name.
+        name: String,
+        /// The file's contents.
+        text: Rc<str>,
+    },
     /// Download all drafts and progress, including these from browser storage.
     ExportBackup(Rc<Backup>),
     /// Replay the next slice of a long run that is being imported.

@@ -2,6 +2,7 @@
 
 use super::parsing::markdown::{Fence, outline};
 use super::parsing::{front, yaml};
+use super::source::Span;
 use super::{Item, Lesson, Order};
 use std::ops::RangeInclusive;
 
@@ -82,6 +83,22 @@ pub(crate) fn insert_block(source: &str, line: usize, block: &str) -> (String, u
     let first_line = text.lines().count() + 2;
     let text = format!("{text}\n\n{block}\n\n{}", rest.trim_start_matches('\n'));
     (format!("{}\n", text.trim_end()), first_line)
+}
+
+/// Splits a command that lists nodes, such as `deliver promise x, y, z -> A`, into two lines after `count` of them.
+pub(crate) fn split_line(source: &str, line: usize, count: usize) -> Option<String> {
+    let source = front::normalize(source);
+    let mut lines: Vec<&str> = source.split('\n').collect();
+    let text = *lines.get(line.checked_sub(1)?)?;
+    let items: Vec<&str> =
+        Span::within(text, 0..text.len()).without_comment().split(',').iter().map(|it| it.text).collect();
+    let (first, second) = items.split_at_checked(count)?;
+    let prefix = first.first()?.rsplit_once(' ')?.0;
+    let suffix = second.last()?.split_once(' ').map_or("", |(_, suffix)| suffix);
+    let both =
+        format!("{}\n{prefix} {}", [&first.join(", "), suffix].join(" ").trim_end(), second.join(", "));
+    lines[line - 1] = &both;
+    Some(lines.join("\n"))
 }
 
 /// Whether a line of a script takes a step. The other lines belong to the step before them.

@@ -3,7 +3,8 @@
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
 use crate::app::{
-    AppState, CourseAction, DialogKind, LayoutChange, LocaleSource, Page, PreferenceChange, Scores,
+    AppState, CourseAction, DialogKind, LayoutChange, LocaleSource, Navigation, Page, PreferenceChange,
+    Request, Scores,
 };
 use crate::sim::Restrictions;
 use crate::text::spoken;
@@ -133,7 +134,13 @@ fn initial_state() -> Store {
         state.handle(action);
     }
     state.restore_custom_lesson(&load_tab(TAB_LESSON_KEY));
-    open_current_url(|action| state.handle(action));
+    let is_reload = url::is_reload();
+    open_current_url(|request| match request {
+        Request::Navigation(Navigation::Arrive(hash)) if is_reload => {
+            state.handle(Navigation::Arrive(state.address_after_reload(&hash)));
+        }
+        request => state.handle(request),
+    });
     state.restore_tab(&load_tab(TAB_KEY));
     Store(Rc::new(state))
 }

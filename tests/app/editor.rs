@@ -97,11 +97,46 @@ fn added_text_and_questions_appear_at_the_current_step_and_change_no_event() {
 }
 
 #[test]
-fn question_added_in_the_middle_of_a_round_is_shown_after_the_round() {
-    let mut state = editing(SOURCE);
-    state.handle(Jump::Seek(2));
-    state.handle(EditorAction::AddQuestion);
-    assert_eq!((page(&state).stop, state.current_question().is_some()), (3, true));
+fn question_added_in_the_middle_of_a_round_splits_its_line() {
+    let source = SOURCE.replace("promise x -> A", "promise (1,A) x, y -> A");
+    for (stop, before, after) in [
+        (2, "prepare A -> x\n```", "run\ndeliver prepare A -> y\n"),
+        (4, "(1,A) x -> A\n```", "(1,A) y -> A\n"),
+    ] {
+        let mut state = editing(&source);
+        state.handle(Jump::Seek(stop));
+        state.handle(EditorAction::AddQuestion);
+        assert_eq!((page(&state).stop, state.current_question().is_some()), (stop, true));
+        assert!([before, after].iter().all(|it| state.author.source.contains(it)), "{}", state.author.source);
+    }
+}
+
+#[test]
+fn reload_keeps_an_edit_that_the_url_does_not_have_yet() {
+    for edited in [SOURCE.replace("Ask", "Tell"), SOURCE.replace("A prepares", "A prepars")] {
+        let mut state = editing(SOURCE);
+        let old_address = state.address();
+        state.handle(AuthorAction::Edit(edited.as_str().into()));
+        let mut after = AppState::new(Progress::default());
+        after.restore_custom_lesson(&state.custom_lesson_state());
+        after.handle(Navigation::Arrive(after.address_after_reload(&old_address)));
+        assert_eq!((&*after.author.source, after.is_writing()), (&*edited, true));
+    }
+}
+
+#[test]
+fn lesson_is_saved_under_the_name_of_its_file_or_else_its_title() {
+    let mut state = AppState::new(Progress::default());
+    state.handle(Transfer::ImportFile { name: "Week 2.md".to_owned(), text: SOURCE.into() });
+    state.handle(AuthorAction::Edit(SOURCE.replace("Ask", "Tell").into()));
+    state = reloaded(&state, "");
+    state.handle(AuthorAction::Save);
+    state.handle(AuthorAction::Resume(SOURCE.into()));
+    state.handle(AuthorAction::Save);
+    assert_eq!(
+        state.errands.finished().iter().map(|it| &*it.name).collect::<Vec<_>>(),
+        ["Week 2.md", "mine.md"]
+    );
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use paxoscope::check::VoteTable;
 use paxoscope::lesson::{Markup, examine, mathml, parse, record, references, run, warnings};
-use paxoscope::share::{Route, parse_file, parse_route, write_file, write_route};
+use paxoscope::share::{Route, parse_file, parse_own_link, parse_route, write_file, write_route};
 use paxoscope::sim::History;
 
 /// Every message points into the source, and a lesson that plays can be recorded and played again.
@@ -53,11 +53,13 @@ pub fn table(text: &str) -> bool {
     true
 }
 
-/// A link is written back to the same route, and its run replays or is refused.
+/// A link is written back to the same route. If it holds a run or a lesson, that opens or is refused.
 pub fn link(text: &str) -> bool {
     let Ok(route) = parse_route(text) else { return false };
-    if let Route::Run(run) = &route {
-        return run.history().is_ok();
+    match &route {
+        Route::Run(run) => return run.history().is_ok(),
+        Route::Own(place) => return parse_own_link(&place.code).is_some(),
+        _ => {}
     }
     assert_eq!(parse_route(&write_route(&route)).as_ref(), Ok(&route));
     true

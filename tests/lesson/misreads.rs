@@ -201,3 +201,18 @@ fn dense_json_is_refused_before_it_is_parsed() {
         assert!(error.contains("more JSON values"), "{cell}: {error}");
     }
 }
+
+#[test]
+fn picture_or_link_that_markdown_reads_as_text_gets_a_warning() {
+    for (text, cause) in [
+        ("![shot](pictures/Screen Shot 1.PNG)", "(<pictures/Screen Shot 1.PNG>)"),
+        ("- See [*this*](Übung 1.md).", "(<Übung 1.md>)"),
+        ("<img src=\"a.png\" width=200>", "![description](<a.png>)"),
+        ("A <img src='b.svg'> here", "![description](<b.svg>)"),
+    ] {
+        assert_one(&warned(&source(CLUSTER, text)), cause);
+    }
+    for text in ["![a](<b c.png>)", "log[i](the entry)", "`[a](b c.md)`", "<!-- <img src=\"a.png\"> -->"] {
+        assert_eq!(warned(&source(CLUSTER, text)), [""; 0], "{text}");
+    }
+}

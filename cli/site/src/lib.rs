@@ -18,6 +18,7 @@ use std::io::{self, Write as _};
 use std::path::Path;
 
 pub use course::picture_name;
+pub use single_file::has_single_file;
 
 /// The name of the page as a single file.
 pub const SINGLE_FILE: &str = "paxoscope.html";

@@ -20,6 +20,11 @@ pub(super) const PACKED: [&str; 7] = [
     "codemirror.js",
 ];
 
+/// Whether a folder holds a [`SINGLE_FILE`] that [`Site::write_single_file`] wrote.
+pub fn has_single_file(folder: &Path) -> bool {
+    std::fs::read_to_string(folder.join(SINGLE_FILE)).is_ok_and(|page| page.contains(r#"id="module.wasm""#))
+}
+
 impl Site {
     /// Writes [`SINGLE_FILE`] into a folder.
     pub fn write_single_file(&self, folder: &Path) -> Result<()> {

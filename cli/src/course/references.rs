@@ -2,7 +2,7 @@
 
 use super::diagnostic::{Diagnostic, Severity, suggestion};
 use super::lesson_files::{LessonFile, is_markdown, slug_of};
-use paxoscope::lesson::{Entry, Reference, references};
+use paxoscope::lesson::{Entry, Reference, parse, references, run};
 use paxoscope::share::{FILE_MAX, Route, parse_route, write_route};
 use paxoscope_site::picture_name;
 use percent_encoding::percent_decode_str;
@@ -11,6 +11,8 @@ use std::fs;
 use std::path::Path;
 
 const PICTURE_TYPES: [&str; 7] = ["png", "jpg", "jpeg", "gif", "svg", "webp", "avif"];
+
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
 type Problem = (Severity, String);
 
@@ -53,14 +55,17 @@ impl<'a> Resolver<'a> {
         } else if to.starts_with('#') {
             return match parse_route(to) {
                 Ok(Route::Lesson { slug, .. }) if Entry::find(&slug).is_none() => {
-                    self.lesson_address(&slug).map(drop)
+                    self.lesson_address(&slug, "").map(drop)
                 }
                 _ => Ok(()),
             };
         } else if is_remote || to.starts_with('/') || to.starts_with("../") {
             return Ok(());
         } else if is_markdown(Path::new(&*path)) {
-            self.lesson_address(&slug_of(path.trim_start_matches("./")))?
+            self.lesson_address(
+                &slug_of(path.trim_start_matches("./")),
+                to.split_once('#').map_or("", |(_, anchor)| anchor),
+            )?
         } else if self.folder.join(&*path).is_file() {
             self.add_picture(&path).map_err(|_| {
                 (
@@ -75,16 +80,24 @@ impl<'a> Resolver<'a> {
         Ok(())
     }
 
-    fn lesson_address(&self, slug: &str) -> Result<String, Problem> {
-        let slugs = || self.files.iter().map(|file| file.slug.as_str());
-        if slugs().all(|other| other != slug) {
-            let hint = suggestion(slug, slugs());
-            return Err((
-                Severity::Warning,
-                format!("This link leads nowhere: the course has no lesson \"{slug}\".{hint}"),
-            ));
+    /// Returns the address of a lesson. An anchor, as in `week2.md#two-phases`, names a part by its heading.
+    fn lesson_address(&self, slug: &str, anchor: &str) -> Result<String, Problem> {
+        let nowhere = |why: String| (Severity::Warning, format!("This link leads nowhere: {why}"));
+        let Some(file) = self.files.iter().find(|file| file.slug == slug) else {
+            let hint = suggestion(slug, self.files.iter().map(|file| file.slug.as_str()));
+            return Err(nowhere(format!("the course has no lesson \"{slug}\".{hint}")));
+        };
+        let mut stop = 0;
+        if !anchor.is_empty()
+            && let Ok((played, lesson)) =
+                parse(slug, &file.source).and_then(|lesson| Ok((run(&lesson)?, lesson)))
+        {
+            let anchors: Vec<String> = lesson.parts.iter().map(|part| slug::slugify(&part.title)).collect();
+            let wanted = slug::slugify(percent_decode_str(anchor).decode_utf8_lossy());
+            stop = (played.stops.iter().position(|stop| anchors[stop.part] == wanted))
+                .ok_or_else(|| nowhere(format!("the parts of \"{slug}\" are #{}.", anchors.join(", #"))))?;
         }
-        Ok(write_route(&Route::Lesson { slug: slug.to_owned(), stop: 0 }))
+        Ok(write_route(&Route::Lesson { slug: slug.to_owned(), stop }))
     }
 
     /// Reads a picture and returns its name on the site.
@@ -97,7 +110,9 @@ impl<'a> Resolver<'a> {
             ));
         }
         let unreadable = |error| format!("Cannot read the picture {path}: {error}");
-        let file = self.folder.join(path).canonicalize().map_err(unreadable)?;
+        let file = self.folder.join(path).canonicalize().map_err(|_| {
+            format!("Cannot read the picture {path}. Give its path within the course folder, as in pictures/map.png, in the same letter case.")
+        })?;
         if !file.starts_with(self.folder.canonicalize().map_err(unreadable)?) {
             return Err(format!("The picture {path} is outside the course folder. Copy it there."));
         }
@@ -106,6 +121,14 @@ impl<'a> Resolver<'a> {
             return Err(format!("The picture {path} must be a file of at most {} MB.", FILE_MAX / 1_000_000));
         }
         let bytes = fs::read(&file).map_err(unreadable)?;
+        if extension == "svg" && !String::from_utf8_lossy(&bytes).contains(SVG_NAMESPACE) {
+            return Err(format!(
+                "Browsers can't show {path}: its <svg> element needs xmlns=\"{SVG_NAMESPACE}\"."
+            ));
+        }
+        if extension != "svg" && imagesize::blob_size(&bytes).is_err() {
+            return Err(format!("The picture {path} is damaged, or is not a picture."));
+        }
         let name = picture_name(&extension, &bytes);
         self.pictures.insert(name.clone(), bytes);
         Ok(name)

@@ -50,8 +50,16 @@ impl Settings {
         let text = path.exists().then(|| crate::files::read(&path)).transpose()?;
         let source = text.as_deref().unwrap_or_default();
         let values = toml::from_str(source).map_err(|error| {
-            let diagnostic =
-                Diagnostic::new(Severity::Error, &path.display().to_string(), error.message().to_owned());
+            let hint = if error.message().contains("string") {
+                ". Put text in quotes, as in title = \"My course\"."
+            } else {
+                ""
+            };
+            let diagnostic = Diagnostic::new(
+                Severity::Error,
+                &path.display().to_string(),
+                error.message().to_owned() + hint,
+            );
             anyhow!("{}", diagnostic.at_offset(source, error.span().unwrap_or_default().start))
         })?;
         Ok(Settings { folder: folder.to_owned(), text, values })

@@ -6,6 +6,9 @@ use tempfile::TempDir;
 
 const LESSON: &str = "---\ntitle: T\nproposers: A wants foo\nacceptors: x y z\n---\n\n## Part\n\n";
 
+const GIF: &str = "GIF89a\x01\0\x01\0\0\0\0;";
+const SVG: &str = r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#;
+
 fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in [("course.toml", "")].iter().chain(files) {
@@ -96,6 +99,8 @@ fn mistakes_name_their_file_and_cause() {
         ),
         ("b.md", with("[next](#/lesson/nothing/2)"), "the course has no lesson \"nothing\""),
         ("b.md", with("[settings](course.toml)"), "warning: course.toml is linked but not published"),
+        ("b.md", with("[next](a.md#prat)"), "the parts of \"a\" are #part."),
+        ("course.toml", "title = CS 451".to_owned(), "Put text in quotes"),
         ("old/b.md", with(""), "warning: Lessons in subfolders are not published"),
     ] {
         let found = diagnostics(&[("a.md", LESSON), (name, &text)]);
@@ -106,18 +111,35 @@ fn mistakes_name_their_file_and_cause() {
 #[test]
 fn only_the_pictures_that_lessons_show_are_published() {
     let text = format!(
-        "{LESSON}![one](img/a%20b.png) [next](./b.md#top)\n\n```ask\n![two](<c.SVG>)?\n+ yes\n- no\n= so\n```"
+        "{LESSON}![one](img/a%20b.png) [next](./b.md#two-phases)\n\n```ask\n![two](<c.SVG>)?\n+ yes\n- no\n= so\n```"
     );
-    let files =
-        [("a.md", &*text), ("b.md", LESSON), ("img/a b.png", "1"), ("c.SVG", "2"), ("secret.png", "3")];
+    let files = [
+        ("a.md", &*text),
+        ("b.md", &format!("{LESSON}## Two phases")),
+        ("img/a b.png", GIF),
+        ("c.SVG", SVG),
+        ("secret.svg", SVG),
+    ];
     let course = Course::read(folder(&files).path()).unwrap();
     assert_eq!(course.diagnostics, []);
     let addresses = &course.syllabus.addresses;
     assert_eq!(
         [&course.pictures[&addresses["img/a%20b.png"]], &course.pictures[&addresses["c.SVG"]]],
-        [b"1", b"2"]
+        [GIF.as_bytes(), SVG.as_bytes()]
     );
-    assert_eq!((course.pictures.len(), &*addresses["./b.md#top"]), (2, "#/lesson/b/0"));
+    assert_eq!((course.pictures.len(), &*addresses["./b.md#two-phases"]), (2, "#/lesson/b/1"));
+}
+
+#[test]
+fn picture_that_browsers_cannot_show_is_an_error() {
+    for (name, contents, cause) in [
+        ("x.png", "", "is damaged"),
+        ("x.jpg", "some text, no picture", "is damaged"),
+        ("x.svg", "<svg/>", "needs xmlns"),
+    ] {
+        let found = diagnostics(&[("a.md", &format!("{LESSON}![]({name})")), (name, contents)]);
+        assert!(matches!(&found[..], [only] if only.contains(cause)), "{found:?}");
+    }
 }
 
 #[test]

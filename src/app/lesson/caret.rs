@@ -1,7 +1,8 @@
 //! The editor's caret. It follows the current stop, and the stop follows it.
 
-use crate::app::{AppState, AuthorAction, Page};
-use crate::lesson::editing::insert_block;
+use crate::app::{AppState, AuthorAction, Course, Page};
+use crate::lesson::editing::{insert_block, split_line};
+use crate::share::OWN;
 use crate::text::say;
 use std::rc::Rc;
 
@@ -28,13 +29,22 @@ pub(in crate::app) struct Editor {
     /// The line of each stop of the lesson on screen.
     pub stop_lines: Rc<[usize]>,
     /// The caret as the author placed it. It holds until the stop changes.
-    pub caret: Option<Caret>,
+    caret: Option<Caret>,
+    /// The name of the file that the lesson came from, if any.
+    pub file_name: Option<String>,
     /// The number of selections so far.
     selections: u32,
 }
 
+impl Editor {
+    /// Forgets the caret and the name of the previous lesson.
+    pub fn begin_file(&mut self) {
+        (self.caret, self.file_name) = (None, None);
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
-pub(in crate::app) struct Caret {
+struct Caret {
     line: usize,
     stop: usize,
     selection: Option<Selection>,
@@ -105,9 +115,22 @@ impl AppState {
 
     /// Inserts a block and selects one of its lines, counted from 0, so that typing replaces it.
     fn insert_at(&mut self, line: usize, block: &str, selected: usize) {
-        let (source, first_line) = insert_block(&self.author.source, line, block);
+        let source = self.source_split_at_stop(line);
+        let (source, first_line) =
+            insert_block(source.as_deref().unwrap_or(&self.author.source), line, block);
         self.handle_editor_action(&AuthorAction::Edit(source.into()));
         self.select_line(first_line + selected);
+    }
+
+    /// If the current stop is in the middle of `line`, returns the source with that line split there.
+    fn source_split_at_stop(&self, line: usize) -> Option<String> {
+        let (page, lines) = (self.page.shown_lesson()?, &self.extension().editor.stop_lines);
+        let is_within =
+            lines.get(page.stop..page.stop + 2) == Some(&[line; 2]) && self.author.mistake.is_empty();
+        let done = lines.iter().take(page.stop + 1).filter(|other| **other == line).count();
+        let source = split_line(&self.author.source, line, done).filter(|_| is_within)?;
+        let (course, _) = Course::play(OWN, &source).ok()?;
+        (course.run.events == page.course.run.events).then_some(source)
     }
 
     fn select_line(&mut self, line: usize) {

@@ -107,7 +107,7 @@ impl AppState {
 
     fn resume_draft(&mut self, draft: &str, stop: Option<usize>) {
         self.author.is_open = true;
-        self.extension_mut().editor.caret = None;
+        self.extension_mut().editor.begin_file();
         self.store_draft(draft, "");
         self.play_draft(stop);
         if self.draft_error_line().is_some() {
@@ -151,7 +151,7 @@ impl AppState {
             Ok(course) => {
                 self.author.source = source.into();
                 (self.author.mistake, self.author.link) = (Rc::default(), None);
-                self.extension_mut().editor.caret = None;
+                self.extension_mut().editor.begin_file();
                 self.show_custom_lesson(course, stop);
             }
             Err(_) if stop.is_none() && could_be_repaired(source) => self.resume_draft(source, Some(0)),

@@ -2,7 +2,7 @@
 
 use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox};
 use crate::scene::Target;
-use crate::share::OWN;
+use crate::share::{OWN, OwnPlace, Route, parse_route, write_route};
 use crate::sim::{MomentId, MsgId};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -30,6 +30,7 @@ struct Exploration {
 struct CustomLesson {
     source: String,
     is_editing: bool,
+    file_name: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -112,20 +113,44 @@ impl AppState {
         }
     }
 
-    /// Serializes the tab's custom lesson for [`AppState::restore_custom_lesson`]. It changes only with [`AppState::author`].
+    /// Serializes the tab's custom lesson for [`AppState::restore_custom_lesson`]. It changes only when the source does, or
+    /// the editor opens or closes.
     pub fn custom_lesson_state(&self) -> String {
-        let lesson = CustomLesson { source: self.author.source.to_string(), is_editing: self.author.is_open };
+        let lesson = CustomLesson {
+            source: self.author.source.to_string(),
+            is_editing: self.author.is_open,
+            file_name: self.extension().editor.file_name.clone(),
+        };
         serde_json::to_string(&lesson).expect("a lesson is serializable")
     }
 
     /// Loads the custom lesson that the tab had before a reload. Call it before the address is opened.
     pub fn restore_custom_lesson(&mut self, text: &str) {
-        if let Ok(CustomLesson { source, is_editing }) = serde_json::from_str(text)
+        if let Ok(CustomLesson { source, is_editing, file_name }) = serde_json::from_str(text)
             && !source.is_empty()
         {
             (self.author.source, self.author.is_open) = (source.into(), is_editing);
+            self.extension_mut().editor.file_name = file_name;
             self.load_draft(true);
         }
+    }
+
+    /// Returns the address to open after a reload. The URL lags behind the editor, so it may hold an older text.
+    pub fn address_after_reload(&self, hash: &str) -> String {
+        let stop = match parse_route(hash) {
+            Ok(Route::Own(place)) => place.stop,
+            Ok(Route::Lesson { slug, stop }) if slug == OWN => stop,
+            _ => return hash.to_owned(),
+        };
+        let Some(course) = self.shelf.course(OWN).filter(|_| self.author.is_open) else {
+            return hash.to_owned();
+        };
+        let stop = stop.min(course.last_stop());
+        write_route(&if course.code.is_empty() || !self.author.mistake.is_empty() {
+            Route::Lesson { slug: OWN.to_owned(), stop }
+        } else {
+            Route::Own(OwnPlace { code: course.code.to_string(), stop })
+        })
     }
 
     /// Restores counted hands and the challenge in progress. Call it after the address has been opened.

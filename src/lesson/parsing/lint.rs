@@ -65,3 +65,25 @@ fn value(value: Span<'_>) -> Option<LessonError> {
         || text.split([' ', '(']).skip(1).any(names_ballot);
     is_suspect.then(|| value.quoting_error("lesson-suspect-value"))
 }
+
+/// Finds a link or picture that Markdown reads as text, and that starts within `length` bytes. Returns the key of the warning
+/// and the file's path.
+pub(super) fn reference(text: &str, length: usize) -> Option<(&'static str, &str)> {
+    const PATH_MAX: usize = 200;
+    let is_file = |path: &&str| {
+        let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension).to_lowercase();
+        ["md", "png", "jpg", "jpeg", "gif", "svg", "webp", "avif", "pdf"].contains(&&*extension)
+    };
+    let until = |start: usize, ends: &[char]| {
+        let rest = text.get(start..)?;
+        rest[..rest.floor_char_boundary(PATH_MAX)].split_once(ends).map(|(path, _)| path).filter(is_file)
+    };
+    let own = &text[..length];
+    if own.contains("<img ") && !own.starts_with("<!--") {
+        return Some(("lesson-html-picture", until(own.find("src=")? + "src=\"".len(), &['"', '\''])?));
+    }
+    let (at, _) = own.match_indices(']').find(|(at, _)| text[*at..].starts_with("]("))?;
+    until(at + "](".len(), &[')'])
+        .filter(|path| path.contains(' '))
+        .map(|path| ("lesson-path-with-spaces", path))
+}

@@ -2,6 +2,7 @@
 //! images become links unless the course supplies them, and comments are dropped.
 
 use super::dollars::{mask, unmask};
+use super::lint;
 use crate::lesson::editing::{BlockKind, Extent};
 use crate::lesson::markup::convert;
 use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle};
@@ -198,9 +199,12 @@ impl<'a, 'm> Reader<'a, 'm> {
             Tag::List(first) => Block::List(first, self.children(|reader, _| reader.blocks(depth + 1))),
             Tag::Heading { .. } => Block::Heading(self.inlines(depth)),
             Tag::Table(columns) => self.table(&columns, range),
-            Tag::HtmlBlock => alone(Inline::Text(
-                Some(without_comments(&self.verbatim(range))).filter(|it| !it.is_empty())?,
-            )),
+            Tag::HtmlBlock => {
+                self.lint_reference(range);
+                alone(Inline::Text(
+                    Some(without_comments(&self.verbatim(range))).filter(|it| !it.is_empty())?,
+                ))
+            }
             Tag::CodeBlock(kind) => {
                 if let Piece::Prose(block) = self.code(&kind, range) {
                     return Some(block);
@@ -294,6 +298,9 @@ impl<'a, 'm> Reader<'a, 'm> {
 
     fn inline(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize, content: &mut Vec<Inline>) {
         let text = |text: &str| Inline::Text(unmask(text));
+        if matches!(event, Event::Text(_) | Event::InlineHtml(_)) {
+            self.lint_reference(range);
+        }
         let inline = match event {
             Event::Text(it) => text(&it),
             Event::Html(it) | Event::InlineHtml(it) => text(&without_comments(&it)),
@@ -308,6 +315,12 @@ impl<'a, 'm> Reader<'a, 'm> {
         match (content.last_mut(), &inline) {
             (Some(Inline::Text(before)), Inline::Text(more)) => before.push_str(more),
             _ => content.push(inline),
+        }
+    }
+
+    fn lint_reference(&mut self, range: &Range<usize>) {
+        if let Some((key, path)) = lint::reference(&self.body[range.start..], range.len()) {
+            self.warnings.push(self.at(range).error(key, &[("text", path.into())]));
         }
     }
 

@@ -51,7 +51,8 @@ pub(in crate::lesson) fn parse(source: &str) -> Result<Outline, LessonError> {
                     Fence::Run => holds.extend(content.lines().filter_map(|line| verdict(&notation, line))),
                     Fence::Ask => outline.graded_count += 1,
                     Fence::Task => {
-                        outline.graded_count += usize::from(cfg!(feature = "full") && task::has_goal(content));
+                        outline.graded_count +=
+                            usize::from(cfg!(feature = "full") && task::has_goal(content));
                     }
                     Fence::Figure | Fence::Notes => {}
                 }

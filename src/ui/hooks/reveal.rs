@@ -10,8 +10,12 @@ const STACKED: &str = "(width < 900px)";
 /// Scrolls the lesson's current focus into view after a step or an answer.
 #[hook]
 pub fn use_reveal(state: &AppState) {
-    let place =
-        state.page.lesson().map(|page| (page.course.lesson.slug.clone(), (page.stop, page.is_on_path())));
+    // An author's caret changes the step, and must stay in view.
+    let place = state
+        .page
+        .lesson()
+        .filter(|_| !state.is_writing())
+        .map(|page| (page.course.lesson.slug.clone(), (page.stop, page.is_on_path())));
     let previous = use_mut_ref(|| None);
     use_effect_with((place, state.lesson_focus()), move |(place, focus)| {
         let lesson = place.as_ref().map(|(slug, _)| slug.clone());

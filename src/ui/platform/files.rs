@@ -97,10 +97,10 @@ pub fn read_file(file: &File, dispatch: &Dispatch) {
         dispatch.dispatch(ViewChange::ShowError(Problem::TooLarge(size)));
         return;
     }
-    let dispatch = dispatch.clone();
+    let (dispatch, name) = (dispatch.clone(), file.name());
     let read =
         Closure::once_into_js(move |buffer: JsValue| match decode_text(&Uint8Array::new(&buffer).to_vec()) {
-            Ok(text) => dispatch.dispatch(Transfer::Import(text.into())),
+            Ok(text) => dispatch.dispatch(Transfer::ImportFile { name, text: text.into() }),
             Err(error) => {
                 dispatch.dispatch(ViewChange::ShowError(Problem::Refused(error.to_string().into())));
             }

@@ -34,6 +34,15 @@ pub fn address_without_hash() -> String {
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
+/// Whether the page was reloaded, rather than opened by a link or from the history.
+pub fn is_reload() -> bool {
+    let entry =
+        window().performance().map(|performance| performance.get_entries_by_type("navigation").get(0));
+    entry
+        .and_then(|entry| js_sys::Reflect::get(&entry, &"type".into()).ok())
+        .is_some_and(|kind| kind == "reload")
+}
+
 /// Whether the page was opened from `file://`.
 pub fn is_file() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")

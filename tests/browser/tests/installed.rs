@@ -58,10 +58,12 @@ async fn new_course_is_published_and_previewed() -> Result<()> {
         command.current_dir(&folder).args(line.split(' '));
         command
     };
-    for line in ["new course", "lessons course", "dist site --course course"] {
+    for line in ["new course", "lessons course", "dist site --single-file", "dist site --course course"] {
         let output = command(line).output()?;
         ensure!(output.status.success(), "{line}: {output:?}");
     }
+    let single_file = std::fs::read_to_string(folder.path().join("site/paxoscope.html"))?;
+    ensure!(single_file.contains("<title>course</title>"), "the single file is stale");
     let (mut host, session) =
         (PageServer::serve(&folder.path().join("site")).await?, Session::start().await?);
     session.open(&host.url(SUB_PATH)).await?;

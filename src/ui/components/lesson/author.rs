@@ -83,7 +83,7 @@ pub fn LessonEditor(LessonEditorProps { author, view }: &LessonEditorProps) -> H
                         <summary>{ localized("own-drafts") }{ format!(" ({})", others.len()) }</summary>
                         <p class="actions">
                             for (title, draft) in others {
-                                { button("line small", say("own-resume", &[("title", title.into())]), send(dispatch, AuthorAction::Resume(draft.into()))) }
+                                { button("line small", say("own-draft", &[("title", title.into()), ("lines", draft.lines().count().to_string().into())]), send(dispatch, AuthorAction::Resume(draft.into()))) }
                             }
                         </p>
                     </details>

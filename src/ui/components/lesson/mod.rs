@@ -163,7 +163,7 @@ fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
     }
 }
 
-/// Returns the narration of the current stop, without the pictures that [`figure`] shows.
+/// Returns the narration of the current stop, without the pictures, which [`figure`] shows.
 pub fn text_of(state: &AppState) -> impl Iterator<Item = &Block> {
     state.narration().into_iter().filter(|block| !prose::is_picture(block))
 }
@@ -176,7 +176,12 @@ pub fn figure(state: &AppState) -> Option<Html> {
         _ => None,
     };
     let figure = page.visible().iter().enumerate().find_map(is_shown).map(|it| figure_html(page, it));
-    let pictures = state.narration().into_iter().filter(|block| prose::is_picture(block));
+    let news = page.readable().iter().enumerate().filter_map(|(index, item)| match item {
+        Item::Prose(block) if page.is_news(index) => Some(block),
+        _ => None,
+    });
+    let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0);
+    let pictures = intro.chain(news).filter(|block| prose::is_picture(block));
     let content: Vec<Html> =
         figure.into_iter().chain(pictures.map(|it| prose::block(it, &Met::all()))).collect();
     (page.is_on_path() && !content.is_empty())

@@ -69,5 +69,6 @@ async fn single_file_shows_the_course_with_its_pictures() -> Result<()> {
     session.open(&format!("file://{}/course.html#/lesson/week1/0?present", file.path().display())).await?;
     session.wait_until(SHOWS_PICTURE).await?;
     ensure!(session.client.title().await? == "Tea · Alone");
-    Ok(())
+    session.press("ArrowRight").await?;
+    session.wait_until("document.querySelector('.card') && !document.querySelector('img')").await
 }
