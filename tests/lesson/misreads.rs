@@ -216,3 +216,13 @@ fn picture_or_link_that_markdown_reads_as_text_gets_a_warning() {
         assert_eq!(warned(&source(CLUSTER, text)), [""; 0], "{text}");
     }
 }
+
+#[test]
+fn table_that_is_nearly_all_padding_is_shown_as_source() {
+    let table = format!("{}|\n{}|\n{}", "|a".repeat(100), "|-".repeat(100), "b\n".repeat(100));
+    let lesson = parse("case", &source(CLUSTER, &table)).expect("a lesson");
+    assert_eq!(
+        lesson.parts[0].items,
+        [paxoscope::lesson::Item::Prose(paxoscope::lesson::Block::Code(table))]
+    );
+}

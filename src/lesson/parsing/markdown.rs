@@ -245,7 +245,12 @@ impl<'a, 'm> Reader<'a, 'm> {
             };
             Cell { alignment, content: reader.inlines(0) }
         };
-        Block::Table(self.children(|reader, _| reader.children(cell)))
+        let rows = self.children(|reader, _| reader.children(cell));
+        // Short rows are padded, so a few kilobytes can make more cells than a page can draw.
+        if rows.len() * columns.len() > range.len() {
+            return Block::Code(self.body[range.clone()].to_owned());
+        }
+        Block::Table(rows)
     }
 
     /// Skips to the end of the current element and returns its source.

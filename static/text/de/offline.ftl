@@ -2,7 +2,7 @@
 offline-version = Paxoscope { $version }.
 offline-ready = Geht auch ohne Netz.
 offline-filling = Wird für den Gebrauch ohne Netz vorbereitet …
-offline-take = Für den Gebrauch ohne Netz behalten (1 MB)
+offline-take = Für den Gebrauch ohne Netz behalten (2 MB)
 offline-update = Eine neue Version ist da. Dein Lauf bleibt.
 offline-update-now = Aktualisieren
 offline-update-later = Später

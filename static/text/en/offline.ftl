@@ -2,7 +2,7 @@
 offline-version = Paxoscope { $version }.
 offline-ready = Available offline.
 offline-filling = Saving for offline use…
-offline-take = Save for offline use (1 MB)
+offline-take = Save for offline use (2 MB)
 offline-update = A new version is ready. Updating keeps your run.
 offline-update-now = Update
 offline-update-later = Later
