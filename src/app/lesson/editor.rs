@@ -80,11 +80,9 @@ impl AppState {
             AuthorAction::Resume(draft) => self.resume_draft(draft, Some(0)),
             AuthorAction::Toggle => self.author.is_open = !self.author.is_open,
             AuthorAction::Save => {
-                let (name, text) = (
-                    ExportFormat::Lesson.file_name(title(&self.author.source)),
-                    Rc::clone(&self.author.source),
-                );
-                self.errands.offer(ExportFormat::Lesson, name, text);
+                let name = self.extension().editor.file_name.clone();
+                let name = name.unwrap_or_else(|| ExportFormat::Lesson.file_name(title(&self.author.source)));
+                self.errands.offer(ExportFormat::Lesson, name, Rc::clone(&self.author.source));
             }
             AuthorAction::Link => match drafts::link(&self.author.source) {
                 Ok(link) => self.author.link = Some(link.into()),
