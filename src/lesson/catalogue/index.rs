@@ -23,6 +23,7 @@ pub struct Entry {
     /// Whether this is a scenario, which opens at its end in the sandbox instead of being stepped through.
     pub is_start: bool,
     listing: &'static Listing,
+    is_own: bool,
     /// The key of the lesson's protocol.
     pub protocol: &'static str,
     /// The language tag of the title and summary. It is empty, like that of the text, for a course's own lesson.
@@ -78,6 +79,7 @@ impl Entry {
             chapter: head.map_or("", |head| &head.chapter),
             is_start: false,
             listing,
+            is_own: true,
             protocol: head.map_or("", |head| head.protocol),
             language: "",
             text_language: "",
@@ -87,7 +89,7 @@ impl Entry {
     fn built_in(listing: &'static Listing) -> Self {
         let entry = Entry::of(listing);
         let chapter = phrase(entry.chapter).unwrap_or(entry.chapter);
-        let entry = Entry { chapter, language: ENGLISH, text_language: ENGLISH, ..entry };
+        let entry = Entry { chapter, is_own: false, language: ENGLISH, text_language: ENGLISH, ..entry };
         let language = spoken();
         if let Some(head) = translation(language, entry.slug).and_then(Listing::head) {
             return Entry {
@@ -119,7 +121,7 @@ impl Entry {
 
     /// Whether the lesson comes from a course folder.
     pub(crate) fn is_own(&self) -> bool {
-        self.language.is_empty()
+        self.is_own
     }
 
     /// Returns the keys of the properties that are violated at the end.
