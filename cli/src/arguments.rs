@@ -5,6 +5,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{ArgGroup, Args, CommandFactory, Parser, Subcommand};
 use paxoscope::check::spec::Broken;
+use paxoscope::protocol::script::Stage;
 use std::path::PathBuf;
 
 /// An interactive teaching visualizer for Paxos
@@ -29,6 +30,27 @@ pub enum Command {
     /// Decide whether Paxos can leave the acceptors with these last votes
     #[command(after_help = "The last line is `reachable` or `unreachable`; both exit with 0.")]
     Reach(Reach),
+    /// Check students' Paxos programs, written in Rhai
+    #[command(
+        after_help = "Exit status: 0 if all pass, 3 for a violation, a stall or a runtime error, 1 if a file cannot be read or parsed."
+    )]
+    Check(Check),
+}
+
+#[derive(Args)]
+pub struct Check {
+    /// Rhai source files; a run file or a link that contains code also works
+    #[arg(required = true, value_name = "FILE")]
+    pub files: Vec<PathBuf>,
+    /// Supply the handlers that this stage of the lab supplies (default: none)
+    #[arg(long, value_name = "STAGE", value_parser = stage())]
+    pub stage: Option<Stage>,
+    /// Print the verdicts as a JSON array, with one object per file
+    #[arg(long)]
+    pub json: bool,
+    /// The address of your Paxoscope page, which links then start with
+    #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]
+    pub site: String,
 }
 
 #[derive(Args)]
@@ -248,6 +270,10 @@ pub struct ExploreSpec {
 fn setting(text: &str) -> Result<(String, String), &'static str> {
     let (key, value) = text.split_once('=').ok_or("expected KEY=VALUE")?;
     Ok((key.trim().to_owned(), value.trim().to_owned()))
+}
+
+fn stage() -> impl TypedValueParser<Value = Stage> {
+    PossibleValuesParser::new(Stage::all().map(Stage::key)).map(|name| name.parse().expect("a possible value"))
 }
 
 fn bug() -> impl TypedValueParser<Value = Broken> {

@@ -1,6 +1,7 @@
 //! The `paxoscope` command.
 
 mod arguments;
+mod check;
 mod course;
 mod explore;
 mod export;
@@ -22,6 +23,7 @@ fn main() -> ExitCode {
         Command::Lessons(options) => lessons::run(&options),
         Command::Export(options) => export::run(&options).map(done),
         Command::Reach(options) => reach::run(&options).map(done),
+        Command::Check(options) => check::run(&options),
         Command::Explore(options) => explore::run(&options),
     };
     result.unwrap_or_else(|error| {

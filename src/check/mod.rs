@@ -3,8 +3,10 @@
 //!
 //! `properties/` defines the properties, `search/` explores simulator states exhaustively and `random/` samples deeper
 //! runs. `spec/` explores the TLA+ specification, and `protocols/` holds the protocol-specific parts.
+//! `lab/` combines the searches to judge a student's code.
 
 mod experiments;
+pub mod lab;
 mod preset;
 mod properties;
 mod protocols;

@@ -1,74 +1,87 @@
 //! The macro behind the registry.
 
-/// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`.
+/// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`. A line
+/// that ends in `if "full"` exists only with that feature.
 macro_rules! protocols {
-    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident,)*) => {
+    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)?,)*) => {
         /// A cluster: a protocol with its nodes and options.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        pub enum Setup { $($(#[$doc])* $variant($module::Config),)* }
+        #[cfg_attr(feature = "full", non_exhaustive)]
+        pub enum Setup { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Config),)* }
 
         /// A node of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        pub enum Node { $($(#[$doc])* $variant($module::$node),)* }
+        #[cfg_attr(feature = "full", non_exhaustive)]
+        pub enum Node { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::$node),)* }
 
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        pub enum Message { $($(#[$doc])* $variant($module::Message),)* }
+        #[cfg_attr(feature = "full", non_exhaustive)]
+        pub enum Message { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Message),)* }
 
         /// A rule that a handler applied.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        pub enum Rule { $($(#[$doc])* $variant($module::Rule),)* }
+        #[cfg_attr(feature = "full", non_exhaustive)]
+        pub enum Rule { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Rule),)* }
 
         $(
+            $(#[cfg(feature = $feature)])?
             conversions!(Message::$variant($module::Message));
+            $(#[cfg(feature = $feature)])?
             conversions!(Rule::$variant($module::Rule));
         )*
 
         impl Setup {
             /// The default cluster for one of [`Setup::KEYS`].
             pub fn usual(key: &str) -> Option<Setup> {
-                None$(.or_else(|| $module::Config::usual(key).map(Setup::$variant)))*
+                $(
+                    $(#[cfg(feature = $feature)])?
+                    if let Some(config) = $module::Config::usual(key) {
+                        return Some(Setup::$variant(config));
+                    }
+                )*
+                None
             }
 
             /// The cluster's nodes, quorums and settings.
             pub fn cluster(&self) -> &dyn Cluster {
-                match self { $(Setup::$variant(config) => config,)* }
+                match self { $($(#[cfg(feature = $feature)])? Setup::$variant(config) => config,)* }
             }
 
             /// The cluster, for changing its settings.
             pub fn cluster_mut(&mut self) -> &mut dyn Cluster {
-                match self { $(Setup::$variant(config) => config,)* }
+                match self { $($(#[cfg(feature = $feature)])? Setup::$variant(config) => config,)* }
             }
 
             /// The initial state of each node, by id.
             pub fn start(&self) -> Vec<Node> {
                 match self {
-                    $(Setup::$variant(config) => $module::$node::start(config).into_iter().map(Node::$variant).collect(),)*
+                    $($(#[cfg(feature = $feature)])? Setup::$variant(config) => $module::$node::start(config).into_iter().map(Node::$variant).collect(),)*
                 }
             }
         }
 
         impl Message {
             pub(super) fn inner(&self) -> &dyn ProtocolMessage {
-                match self { $(Message::$variant(message) => message,)* }
+                match self { $($(#[cfg(feature = $feature)])? Message::$variant(message) => message,)* }
             }
         }
 
         impl Rule {
             pub(super) fn inner(&self) -> &dyn Cited {
-                match self { $(Rule::$variant(rule) => rule,)* }
+                match self { $($(#[cfg(feature = $feature)])? Rule::$variant(rule) => rule,)* }
             }
 
             /// The keys of every protocol's rules.
             pub fn keys() -> impl Iterator<Item = &'static str> {
-                [$($module::Rule::KEYS),*].into_iter().flatten().copied()
+                [$($(#[cfg(feature = $feature)])? $module::Rule::KEYS),*].into_iter().flatten().copied()
             }
         }
 
         /// Evaluates an expression on the protocol's own node type.
         macro_rules! with_node {
             ($any:expr, |$inner:ident| $body:expr) => {
-                match $any { $(Node::$variant($inner) => $body,)* }
+                match $any { $($(#[cfg(feature = $feature)])? Node::$variant($inner) => $body,)* }
             };
         }
 
@@ -76,7 +89,7 @@ macro_rules! protocols {
         macro_rules! with_context {
             ($any:expr, $setup:expr, $me:expr, |$inner:ident, $context:ident| $body:expr) => {
                 match ($any, $setup) {
-                    $((Node::$variant($inner), Setup::$variant(config)) => {
+                    $($(#[cfg(feature = $feature)])? (Node::$variant($inner), Setup::$variant(config)) => {
                         let $context = Context { config, me: $me };
                         $body
                     })*

@@ -36,6 +36,8 @@ impl Setup {
             Setup::Pmmc(config) => Some(config.first_slot),
             Setup::Bank(config) => Some((config.order == bank::Order::Arrival).into()),
             Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) => None,
+#[cfg(feature = "full")]
+Setup::Script(_) => None,
         }
     }
 
@@ -47,6 +49,8 @@ impl Setup {
             Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Pmmc(_) => {
                 false
             }
+#[cfg(feature = "full")]
+Setup::Script(_) => false,
         }
     }
 }
@@ -71,6 +75,8 @@ impl Node {
             | Node::Election(_)
             | Node::Ladder(_)
             | Node::Pmmc(_) => 0,
+#[cfg(feature = "full")]
+Node::Script(_) => 0,
         }
     }
 
@@ -86,6 +92,8 @@ impl Node {
             | Node::Bank(_)
             | Node::Ladder(_)
             | Node::Pmmc(_) => false,
+#[cfg(feature = "full")]
+Node::Script(_) => false,
         }
     }
 
@@ -142,6 +150,8 @@ impl Node {
                 | Node::Pmmc(_),
                 _,
             ) => accepted(),
+#[cfg(feature = "full")]
+(Node::Script(_), _) => None,
         }
     }
 }

@@ -139,6 +139,15 @@ impl Rule {
         self.inner().key()
     }
 
+    /// The rule as the record of a student's code, if it is one.
+    pub(crate) fn script(&self) -> Option<&super::script::Rule> {
+        #[cfg(feature = "full")]
+        if let Rule::Script(rule) = self {
+            return Some(rule);
+        }
+        None
+    }
+
     /// The arguments for the rule's explanation.
     pub fn facts(&self) -> Vec<(&'static str, Fact)> {
         self.inner().facts()

@@ -29,6 +29,7 @@ pub(crate) mod log_entry;
 mod message;
 mod node;
 pub mod pmmc;
+pub mod script;
 mod sequence;
 mod settings;
 mod setup;

@@ -130,7 +130,18 @@ impl Node {
                 | Node::Pmmc(_),
                 _,
             ) => None,
+#[cfg(feature = "full")]
+(Node::Script(_), _) => None,
         }
+    }
+
+    /// The node as one that runs a student's code, if it is one.
+    pub fn script(&self) -> Option<&super::script::Node> {
+        #[cfg(feature = "full")]
+        if let Node::Script(node) = self {
+            return Some(node);
+        }
+        None
     }
 
     /// The node as a server on the ladder, if it is one.

@@ -3,6 +3,8 @@
 //!
 //! After adding a line, follow the compiler's errors; docs/developing.md describes the steps.
 
+#[cfg(feature = "full")]
+use super::script;
 use super::{Cited, Cluster, ProtocolMessage, attempts, bank, commit, election, ladder, pmmc, synod};
 
 protocols! {
@@ -20,10 +22,12 @@ protocols! {
     Ladder: ladder::Node,
     /// Paxos Made Moderately Complex.
     Pmmc: pmmc::Node,
+    /// Single-decree Paxos with handlers that a student has written.
+    Script: script::Node if "full",
 }
 
 impl Setup {
-    /// The names of all protocols and their variants, as lessons and links write them. New names go at the end.
+    /// The names of the built-in protocols and their variants, as lessons and links write them.
     pub const KEYS: [&'static str; 30] = [
         "synod",
         "attempt-1",

@@ -1,6 +1,6 @@
 //! Protocol-independent queries on a cluster configuration.
 
-use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, synod};
+use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, script, synod};
 use unicode_normalization::UnicodeNormalization;
 
 impl Setup {
@@ -11,6 +11,24 @@ impl Setup {
             Setup::Synod(config) if config.layout == synod::Layout::Apart => Some(config),
             _ => None,
         }
+    }
+
+    /// The configuration, if the nodes run a student's code.
+    pub fn script(&self) -> Option<&script::Config> {
+        #[cfg(feature = "full")]
+        if let Setup::Script(config) = self {
+            return Some(config);
+        }
+        None
+    }
+
+    /// Returns the cluster that runs a student's code. It exists only with the feature `full`.
+    #[allow(unused_variables, clippy::needless_pass_by_value, reason = "depends on the feature")]
+    pub fn of_script(config: script::Config) -> Option<Setup> {
+        #[cfg(feature = "full")]
+        return Some(Setup::Script(config));
+        #[cfg(not(feature = "full"))]
+        None
     }
 
     /// This protocol's key.

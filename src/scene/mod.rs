@@ -5,6 +5,7 @@ mod controls;
 mod diagram;
 mod drawing;
 mod illustration;
+pub mod lab;
 mod motion;
 mod narration;
 mod panels;

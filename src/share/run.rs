@@ -42,7 +42,7 @@ pub enum RunError {
     Parent(u32),
     /// This moment does not exist or is not on the current branch.
     Moment(u32),
-    /// Replay reached the memory limit at this moment.
+    /// Replay reached the limit on memory, or on the work of a student's code, at this moment.
     TooLarge(u32),
 }
 
@@ -162,16 +162,37 @@ impl Run {
     }
 }
 
+/// Limits the work that a student's code may do while a run is replayed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct WorkLimit {
+    start: u64,
+}
+
+impl WorkLimit {
+    /// The allowances, in operations. A step of the reference solution takes about 70.
+    const BASE: u64 = 200_000;
+    const PER_EVENT: u64 = 500;
+
+    pub fn of(setup: &Setup) -> Self {
+        WorkLimit { start: setup.script().map_or(0, |config| config.program().work()) }
+    }
+
+    pub fn is_exceeded(self, setup: &Setup, events: u32) -> bool {
+        Self::of(setup).start - self.start > Self::BASE + Self::PER_EVENT * u64::from(events)
+    }
+}
+
 /// Builds a history event by event, within the page's memory limit.
 #[derive(Clone, Debug)]
 pub(super) struct HistoryBuilder {
     history: History,
     weight: usize,
+    work: WorkLimit,
 }
 
 impl HistoryBuilder {
     pub fn new(setup: &Rc<Setup>) -> Self {
-        HistoryBuilder { history: History::new(Rc::clone(setup)), weight: 0 }
+        HistoryBuilder { history: History::new(Rc::clone(setup)), weight: 0, work: WorkLimit::of(setup) }
     }
 
     /// Returns the history with the run's names, branch and cursor. All events must have been added.
@@ -196,7 +217,8 @@ impl HistoryBuilder {
         let moment = u32::try_from(self.history.len()).unwrap_or(u32::MAX);
         let id = self.history.grow(parent, event).map_err(|why| RunError::NotEnabled { moment, why })?;
         self.weight += weight_of(self.world(parent), event, self.world(id));
-        if self.weight > WEIGHT_MAX { Err(RunError::TooLarge(moment)) } else { Ok(()) }
+        let is_too_large = self.weight > WEIGHT_MAX || self.work.is_exceeded(self.world(id).setup(), moment);
+        if is_too_large { Err(RunError::TooLarge(moment)) } else { Ok(()) }
     }
 }
 

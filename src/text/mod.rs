@@ -10,6 +10,7 @@ mod language;
 mod notation;
 mod places;
 mod pvalues;
+mod script;
 mod states;
 
 pub use catalogue::{Arg, has, keys, say, say_as};
@@ -18,6 +19,7 @@ pub use glossary::{Met, Piece, Term, mentions, terms};
 pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
 pub(crate) use language::{SOURCES, phrase};
 pub use notation::{Notation, Terms, node_label, state_word};
+pub use script::{misspelling, script_error};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::text::{

@@ -67,7 +67,8 @@ impl Job {
                 (SearchState::Found(goal), self.packed(History::new(Rc::clone(root.setup())), events))
             }
             (None, Some(Outcome::Found(goal, events))) => {
-                is_inaccurate = !RandomSearch::admits(self.before.world(), events);
+                let root = self.before.world();
+is_inaccurate = RandomSearch::assumes_accurate_timeouts(root.setup()) && !RandomSearch::admits(root, events);
                 (SearchState::Found(goal.clone()), self.packed(self.before.clone(), events))
             }
             (None, outcome) => (SearchState::of(outcome.filter(|_| self.search.has_ended())), String::new()),

@@ -16,8 +16,9 @@ use crate::protocol::{
 use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBreach, World};
 
 /// A property that is checked live on the current run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "kebab-case")]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Property {
     /// Only a single value is chosen.
     Agreement,
@@ -63,6 +64,9 @@ pub enum Property {
     Linearizable,
     /// A server executes only the command chosen for each slot.
     ExecutedIsChosen,
+    /// No node has stopped with an error in a student's code. Evaluated on the current state only.
+    #[cfg(feature = "full")]
+    CodeRuns,
 }
 
 /// Returns the properties that a cluster must satisfy, under the names that its lecture deck uses.
@@ -71,7 +75,7 @@ pub fn properties(setup: &Setup) -> &'static [Property] {
 }
 
 impl Property {
-    /// All properties, in display order.
+    /// The properties of the built-in protocols, in display order.
     pub const ALL: [Property; 20] = [
         Property::Agreement,
         Property::Validity,
@@ -116,12 +120,19 @@ impl Property {
             | Property::NonBlocking
             | Property::ClientsAgree
             | Property::Linearizable => properties(setup).contains(&self),
+#[cfg(feature = "full")]
+Property::CodeRuns => setup.script().is_some(),
         }
+    }
+
+    /// Returns every property.
+    pub fn all() -> impl Iterator<Item = Property> {
+        <Self as strum::VariantArray>::VARIANTS.iter().copied()
     }
 
     /// Returns the property with this key.
     pub fn named(key: &str) -> Option<Property> {
-        Property::ALL.into_iter().find(|property| property.key() == key)
+        Property::all().find(|property| property.key() == key)
     }
 
     /// The property's key in the text catalogue and in lessons.
@@ -132,6 +143,7 @@ impl Property {
 
 /// Whether a property holds so far, with a witness if it is violated.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Verdict {
     /// The property holds.
     Holds,
@@ -171,6 +183,9 @@ pub enum Verdict {
     SlotBroken(SlotBreach),
     /// No linearization explains the response to the call at this index.
     NoOrder(usize),
+    /// This node has stopped with an error in a student's code.
+#[cfg(feature = "full")]
+CodeFailed(NodeId),
 }
 
 impl Verdict {
@@ -188,6 +203,7 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         Property::Agreement | Property::Consistency => agreement(ledger),
         Property::Immutability => immutability(ledger),
         Property::Durability => durability(world),
+        Property::Validity if world.setup().script().is_some() => chosen_is_proposed(ledger),
         Property::Validity => validity(ledger),
         Property::LearnedIsChosen | Property::ExecutedIsChosen => learned_is_chosen(ledger),
         Property::PromisesKept => promises_kept(ledger),
@@ -205,6 +221,8 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         Property::ServersAgree | Property::LogsAgree => servers_agree(world),
         Property::SlotAgreement => ledger.slots.breach.clone().map_or(Verdict::Holds, Verdict::SlotBroken),
         Property::Linearizable => linearizability::judge(world),
+#[cfg(feature = "full")]
+Property::CodeRuns => super::lab::first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node)),
     }
 }
 
@@ -305,6 +323,12 @@ fn validity(ledger: &Ledger) -> Verdict {
     let mut values = ledger.acceptances.keys().map(|proposal| &proposal.value);
     let stray = values.find(|&value| !ledger.proposed.contains(value)).or(ledger.slots.stray.as_ref());
     stray.map_or(Verdict::Holds, |value| Verdict::NeverProposed(value.clone()))
+}
+
+/// A student's code is judged by its outcome, so an unproposed value counts only once it is chosen.
+fn chosen_is_proposed(ledger: &Ledger) -> Verdict {
+    let stray = ledger.chosen.iter().find(|choice| !ledger.proposed.contains(&choice.proposal.value));
+    stray.map_or(Verdict::Holds, |choice| Verdict::NeverProposed(choice.proposal.value.clone()))
 }
 
 fn learned_is_chosen(ledger: &Ledger) -> Verdict {

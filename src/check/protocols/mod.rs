@@ -6,6 +6,8 @@ pub(crate) mod commit;
 pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
+#[cfg(feature = "full")]
+mod script;
 pub(crate) mod synod;
 
 use super::Property;
@@ -57,6 +59,8 @@ pub(crate) enum NoLivelock {
     OneCoordinator,
     DrivenByClocks,
     NoQuorums,
+#[cfg(feature = "full")]
+UnknownCode,
 }
 
 /// Returns the nodes that are up.
@@ -73,5 +77,7 @@ pub(crate) fn checks(setup: &Setup) -> Checks<'_> {
         Setup::Bank(config) => bank::checks(config),
         Setup::Ladder(config) => ladder::checks(config),
         Setup::Pmmc(config) => pmmc::checks(config),
+#[cfg(feature = "full")]
+Setup::Script(config) => script::checks(config),
     }
 }

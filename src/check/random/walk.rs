@@ -152,7 +152,7 @@ impl<'a> Walk<'a> {
             Move::Event(Event::Deliver(id), _) => {
                 world.packet(*id).is_some_and(|packet| !world.is_down(packet.to))
             }
-            Move::Event(Event::Act(..), _) => true,
+            Move::Event(event @ Event::Act(..), _) => admits(event),
             Move::Event(event, _) => world.check(event).is_ok() && admits(event),
         }
     }

@@ -22,7 +22,7 @@ pub(crate) trait Workload {
         false
     }
 
-    /// Whether the protocol's assumptions allow a timeout or a fault. Most protocols allow all of them.
+    /// Whether the protocol's assumptions allow a timeout, a fault or a local step. Most protocols allow all of them.
     fn admits(&self, _world: &World, _event: &Event) -> bool {
         true
     }

@@ -169,6 +169,11 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
     let notation = view.notation();
     match verdict {
         Verdict::Holds => String::new(),
+#[cfg(feature = "full")]
+Verdict::CodeFailed(node) => {
+let error = view.world.node(*node).script().and_then(|it| it.error()).map(crate::text::script_error);
+say("broken-code-runs", &[("node", notation.node(*node).into()), ("error", error.unwrap_or_default().into())])
+}
         Verdict::TwoChosen(a, b) => {
             let args = [("a", Arg::from(notation.proposal(a))), ("b", notation.proposal(b).into())];
             say(&format!("broken-{}", property.key()), &args)

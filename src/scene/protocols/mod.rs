@@ -6,6 +6,8 @@ pub(crate) mod commit;
 pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
+#[cfg(feature = "full")]
+mod script;
 pub(crate) mod synod;
 
 use super::stage::card::{CardBuilder, Line};
@@ -37,6 +39,8 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
         Setup::Bank(config) => config,
         Setup::Ladder(config) => config,
         Setup::Pmmc(config) => config,
+#[cfg(feature = "full")]
+Setup::Script(config) => config,
     }
 }
 

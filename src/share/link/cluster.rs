@@ -3,7 +3,7 @@
 
 use super::bits::{BitReader, BitWriter};
 use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{Setup, Value};
+use crate::protocol::{Cluster, Setup, Value, script};
 use crate::share::keys::{TERMS, Table, index_and_name};
 use crate::share::route::cluster::{default_synod, format_settings, parse_as_listed};
 use crate::share::{ClusterError, LinkError, NAME_MAX, Run};
@@ -38,6 +38,8 @@ const COMPACT_QUERY: u64 = 2;
 /// Like [`COMPACT_QUERY`], marked as [`Rules::Corrected`]. [`SYNOD`] needs no mark, because no correction changes the
 /// meaning of its events.
 const CORRECTED: u64 = 3;
+/// A student's code: the other settings as in [`COMPACT_QUERY`], then the deflated source.
+const SCRIPT: u64 = 4;
 /// The maximum length of a query, in characters.
 const QUERY_MAX: usize = 1200;
 
@@ -45,12 +47,32 @@ const QUERY_MAX: usize = 1200;
 pub(crate) fn write_cluster(bits: &mut BitWriter, run: &Run, rules: Rules) {
     if let Some(config) = run.setup.apart() {
         write_synod(bits, config);
+    } else if let Some(config) = run.setup.script() {
+        write_script(bits, config);
     } else {
         bits.number(if rules == Rules::Corrected { CORRECTED } else { COMPACT_QUERY }, 0);
         bits.mixed(&format_settings(&run.setup, |value| value.replace('%', "%25").replace('&', "%26")));
     }
     bits.number(index_and_name(&TERMS, &run.terms).0 as u64, 0);
     write_schedule(bits, run.schedule.as_ref());
+}
+
+fn write_script(bits: &mut BitWriter, config: &script::Config) {
+    bits.number(SCRIPT, 0);
+    let settings = config.settings().into_iter().filter(|(key, _)| *key != script::Config::CODE);
+    bits.mixed(&settings.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("&"));
+    let source = miniz_oxide::deflate::compress_to_vec(config.program().source().as_bytes(), 9);
+    bits.number(source.len() as u64, 8);
+    source.into_iter().for_each(|byte| bits.bits(byte.into(), 8));
+}
+
+fn read_script(bits: &mut BitReader<'_>) -> Result<Setup, LinkError> {
+    let mut setup = parse_query(&format!("protocol={}&{}", script::Config::KEY, bits.mixed(QUERY_MAX)?))?;
+    let packed = (0..bits.number(8)?).map(|_| Ok(bits.bits(8)?.to_le_bytes()[0])).collect::<Result<Vec<u8>, LinkError>>()?;
+    let source = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, script::limits::SOURCE).ok();
+    let source = source.and_then(|bytes| String::from_utf8(bytes).ok()).ok_or(LinkError::Damaged)?;
+    setup.cluster_mut().set(script::Config::CODE, &source).map_err(|_| LinkError::Damaged)?;
+    Ok(setup)
 }
 
 fn write_synod(bits: &mut BitWriter, config: &Config) {
@@ -74,6 +96,7 @@ pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> 
         SYNOD => Setup::Synod(read_synod(bits)?),
         URL_QUERY => parse_query(&bits.text(QUERY_MAX)?)?,
         COMPACT_QUERY | CORRECTED => parse_query(&["protocol=", &bits.mixed(QUERY_MAX)?].concat())?,
+        SCRIPT => read_script(bits)?,
         _ => return Err(LinkError::Newer),
     };
     let terms = choose(bits, &TERMS)?;

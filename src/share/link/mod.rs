@@ -22,6 +22,7 @@ pub(crate) mod packed;
 pub(crate) mod qr;
 
 use super::migration::read_unmarked;
+use super::run::WorkLimit;
 use super::{Run, RunError};
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::{MomentId, World};
@@ -33,6 +34,9 @@ use std::rc::Rc;
 
 /// The maximum length of a link, in characters from `#`. Some applications truncate longer URLs.
 pub const LINK_MAX: usize = 2000;
+
+/// The maximum length of a link that contains a student's code.
+const CODE_LINK_MAX: usize = 4 * LINK_MAX;
 
 const PREFIX: &str = "#/run/";
 
@@ -94,7 +98,11 @@ fn encode_link(run: &Run, rules: Rules) -> Result<String, LinkTooLong> {
     bits.append(&events);
     bits.bit(false);
     let link = [PREFIX, &seal(bits)].concat();
-    if link.len() > LINK_MAX { Err(LinkTooLong { length: link.len() }) } else { Ok(link) }
+    if link.len() > length_limit(&run.setup) { Err(LinkTooLong { length: link.len() }) } else { Ok(link) }
+}
+
+fn length_limit(setup: &Setup) -> usize {
+    if setup.script().is_some() { CODE_LINK_MAX } else { LINK_MAX }
 }
 
 /// Parses a link starting at `#`.
@@ -105,11 +113,15 @@ pub fn parse_link(link: &str) -> Result<Run, LinkError> {
 /// Parses the text after `#/run/`.
 pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     let length = PREFIX.len() + payload.len();
-    if length > LINK_MAX {
+    if length > CODE_LINK_MAX {
         return Err(LinkError::TooLong(length));
     }
-    let (bytes, mut position) = (unseal(payload)?, 0);
-    let head = BitReader::resume(&bytes, &mut position, read_cluster)?;
+    let mut position = 0;
+    let opened = unseal(payload).and_then(|bytes| Ok((BitReader::resume(&bytes, &mut position, read_cluster)?, bytes)));
+    if length > opened.as_ref().map_or(LINK_MAX, |(head, _)| length_limit(&head.setup)) {
+        return Err(LinkError::TooLong(length));
+    }
+    let (head, bytes) = opened?;
     let read = |setup| BitReader::resume(&bytes, &mut position.clone(), |bits| read_run(bits, &head, setup));
     match head.rules {
         Rules::Unmarked => read_unmarked(&head.setup, read),
@@ -165,10 +177,14 @@ fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, 
     let count = count.ok_or(LinkError::Damaged)?;
     let position = if bits.bit()? { bits.below(count)? } else { count };
     let mut world = World::new(Rc::clone(&setup));
-    let mut events = Vec::new();
+    let (mut events, work) = (Vec::new(), WorkLimit::of(&setup));
     for moment in 1..=u32::try_from(count).map_err(|_| LinkError::Damaged)? {
         let event = read_event(bits, &world)?;
         world.apply(&event).map_err(|why| LinkError::Run(RunError::NotEnabled { moment, why }))?;
+        // An event may take a single bit, so a link gets no allowance for its length.
+        if work.is_exceeded(&setup, 0) {
+            return Err(LinkError::Run(RunError::TooLarge(moment)));
+        }
         events.push((MomentId(moment - 1), event));
     }
     if bits.bit()? {

@@ -1,0 +1,161 @@
+//! `check`: judges students' programs as the lab does. docs/lab.md describes the output.
+
+use crate::arguments::Check;
+use anyhow::{Context, Result, anyhow, bail};
+use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, Report, Requirement, Status};
+use paxoscope::protocol::Setup;
+use paxoscope::protocol::script::{Config, Stage};
+use paxoscope::scene::lab::{coverage, failure_view, requirement_text};
+use paxoscope::share::{Run, write_link};
+use paxoscope::text::{Terms, misspelling, say, script_error};
+use serde::Serialize;
+use std::fmt::Write;
+use std::path::Path;
+use std::process::ExitCode;
+
+/// The grade of a file that cannot be read or parsed.
+const INVALID: &str = "invalid";
+
+#[derive(Default, Serialize)]
+struct Checked {
+    file: String,
+    verdict: &'static str,
+    /// Why there are no verdicts, or not all of them.
+    error: Option<String>,
+    stage: Option<Stage>,
+    warnings: Vec<String>,
+    checks: Vec<Verdict>,
+    covered: Option<Covered>,
+}
+
+#[derive(Serialize)]
+struct Verdict {
+    name: &'static str,
+    status: &'static str,
+    message: String,
+    #[serde(flatten)]
+    failure: Option<Failure>,
+}
+
+#[derive(Serialize)]
+struct Failure {
+    step: usize,
+    explanation: String,
+    lines: Vec<u32>,
+    /// `None` if the code is too long for a link.
+    link: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Covered {
+    /// `None` unless the exhaustive search was completed.
+    exhaustive_states: Option<u64>,
+    random_runs: u64,
+    progress_runs: u32,
+    script_calls: u64,
+    summary: Vec<String>,
+}
+
+pub fn run(options: &Check) -> Result<ExitCode> {
+    let mut results = Vec::new();
+    for file in &options.files {
+        let mut checked = check(file, options).unwrap_or_else(|error| Checked {
+            verdict: INVALID,
+            error: Some(format!("{error:#}")),
+            ..Checked::default()
+        });
+        checked.file = file.display().to_string();
+        if !options.json {
+            print(&checked)?;
+        }
+        results.push(checked);
+    }
+    if options.json {
+        crate::files::write("-".as_ref(), &(serde_json::to_string_pretty(&results)? + "\n"))?;
+    }
+    let has = |is_kind: fn(&str) -> bool| results.iter().any(|it| is_kind(it.verdict));
+    Ok(if has(|it| it == INVALID) { 1 } else if has(|it| it != Grade::Safe.key()) { 3 } else { 0 }.into())
+}
+
+/// Reads the code from a source file, or from a run that contains it.
+fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
+    let name = file.to_string_lossy();
+    let is_link = name.contains("#/run/") && !file.exists();
+    let mut source = if is_link { name.into_owned() } else { crate::files::read(file)? };
+    let text = source.trim_start_matches('\u{feff}').trim();
+    if text.starts_with('{') && text.contains("\"paxoscope\"") || text.contains("#/run/") && !text.contains(char::is_whitespace) {
+        let run = paxoscope::tools::read_run(text).map_err(|error| anyhow!(error.words()))?;
+        // The run's own stage is ignored, or a student could choose to have handlers supplied.
+        run.setup.script().context("the run contains no code")?.program().source().clone_into(&mut source);
+    }
+    Setup::of_script(Config::new(&source, stage.unwrap_or_default())).context("this build runs no scripts")
+}
+
+fn check(file: &Path, options: &Check) -> Result<Checked> {
+    let setup = read(file, options.stage)?;
+    let (program, check) = setup.script().map(Config::program).zip(CodeCheck::new(&setup)).context("the cluster runs no code")?;
+    if let Some(error) = program.error().filter(|error| error.is_syntax()) {
+        bail!(script_error(error));
+    }
+    let report = check.run();
+    let mut warnings: Vec<String> = program.misspellings().iter().map(misspelling).collect();
+    let fits = |stage: &Stage| Config::new(program.source(), *stage).program().error().is_none();
+    if options.stage.is_none() && program.error().is_some() && Stage::all().any(|stage| fits(&stage)) {
+        warnings.push("If the file is from one of the lab's earlier stages, name it with --stage.".to_owned());
+    }
+    Ok(Checked {
+        file: String::new(),
+        verdict: report.grade().context("the check has not ended")?.key(),
+        error: report.is_too_slow.then(|| say("lab-too-slow", &[])),
+        stage: Some(program.stage()),
+        warnings,
+        checks: report.verdicts.iter().map(|(requirement, status)| verdict(*requirement, status, &options.site)).collect(),
+        covered: Some(covered(&report, program.calls())),
+    })
+}
+
+fn verdict(requirement: Requirement, status: &Status, site: &str) -> Verdict {
+    let (mut message, mut failure) = (requirement_text(requirement), None);
+    if let Status::Failed(history) = status {
+        let (view, mut history) = (failure_view(requirement, history), history.clone());
+        history.seek(view.step);
+        let site = site.split('#').next().unwrap_or_default();
+        let link = write_link(&Run::of_line(&history, Terms::Standard, None)).ok().map(|link| format!("{site}{link}"));
+        message = view.headline;
+        failure = Some(Failure { step: view.step, explanation: view.sentence, lines: view.lines, link });
+    }
+    Verdict { name: requirement.key(), status: status.key(), message, failure }
+}
+
+fn covered(report: &Report, script_calls: u64) -> Covered {
+    Covered {
+        exhaustive_states: if let Exhaustive::Complete { states } = report.exhaustive { Some(states) } else { None },
+        random_runs: report.runs,
+        progress_runs: report.scenarios,
+        script_calls,
+        summary: coverage(report),
+    }
+}
+
+fn print(checked: &Checked) -> Result<()> {
+    if checked.verdict == INVALID {
+        anstream::eprintln!("error: {}: {}", checked.file, checked.error.as_deref().unwrap_or_default());
+    }
+    let mut text = format!("{}: {}\n", checked.file, checked.verdict);
+    for note in checked.warnings.iter().chain(checked.error.iter().filter(|_| checked.verdict != INVALID)) {
+        writeln!(text, "  note     {note}")?;
+    }
+    for Verdict { status, message, failure, .. } in &checked.checks {
+        writeln!(text, "  {status:<8} {message}")?;
+        if let Some(Failure { step, explanation, link, .. }) = failure {
+            let place = if *step == 0 { String::new() } else { format!("Step {step}: ") };
+            writeln!(text, "{:11}{place}{explanation}", "")?;
+            writeln!(text, "{:11}{}", "", link.as_deref().unwrap_or("The run is too long for a link."))?;
+        }
+    }
+    let has_pass = checked.checks.iter().any(|it| it.status == Status::<()>::Passed.key());
+    for sentence in checked.covered.iter().filter(|_| has_pass).flat_map(|it| &it.summary) {
+        writeln!(text, "  covered  {sentence}")?;
+    }
+    crate::files::write("-".as_ref(), &text)
+}

@@ -1,0 +1,198 @@
+//! The verdicts on a student's code, and what the check covered.
+
+use crate::check::Property;
+use crate::sim::History;
+use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
+
+/// A requirement on a student's code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Requirement {
+    /// The code runs without errors.
+    Runs,
+    /// At most one value is chosen.
+    Agreement,
+    /// Only a proposed value is chosen.
+    Validity,
+    /// `decide` names only a chosen value.
+    Decision,
+    /// A lone proposer decides.
+    LoneProposer,
+    /// A lone proposer decides while a minority of the acceptors is down.
+    MinorityDown,
+    /// A proposer decides in a ballot that follows another.
+    LaterProposer,
+}
+
+impl Requirement {
+    /// The requirement's name in JSON and in the text catalogue.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+
+    /// Whether the requirement is about progress.
+    pub fn is_progress(self) -> bool {
+        matches!(self, Requirement::LoneProposer | Requirement::MinorityDown | Requirement::LaterProposer)
+    }
+
+    pub(super) fn of(property: Property) -> Self {
+        match property {
+            Property::Agreement => Requirement::Agreement,
+            Property::Validity => Requirement::Validity,
+            Property::LearnedIsChosen => Requirement::Decision,
+            _ => Requirement::Runs,
+        }
+    }
+}
+
+/// The verdict on one requirement. `R` holds a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Status<R = History> {
+    /// The check is still looking for a failure.
+    Pending,
+    /// The check found no failure.
+    Passed,
+    /// This run fails.
+    Failed(R),
+    /// An error ended the check first.
+    Skipped,
+}
+
+impl<R> Status<R> {
+    /// The status's name in JSON and in the text catalogue.
+    pub fn key(&self) -> &'static str {
+        match self {
+            Status::Pending => "pending",
+            Status::Passed => "passed",
+            Status::Failed(_) => "failed",
+            Status::Skipped => "skipped",
+        }
+    }
+}
+
+/// The verdict on a whole program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Grade {
+    /// Every requirement passed.
+    Safe,
+    /// A safety property is violated.
+    Unsafe,
+    /// The code fails with an error, or is too slow to check.
+    Error,
+    /// No safety violation was found, but a proposer fails to decide.
+    Stuck,
+}
+
+impl Grade {
+    /// The grade's name in JSON.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// The result of the search of all schedules of two ballots on three acceptors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Exhaustive {
+    /// The search has not ended.
+    Unfinished,
+    /// The code has too many states.
+    Abandoned,
+    /// No state violates a property that has passed.
+    Complete {
+        /// The number of states, after partial-order reduction.
+        states: u64,
+    },
+}
+
+/// The state of a check. `R` holds a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Report<R = History> {
+    /// The verdict on each requirement.
+    pub verdicts: Vec<(Requirement, Status<R>)>,
+    /// How far the exhaustive search got.
+    pub exhaustive: Exhaustive,
+    /// The number of random runs.
+    pub runs: u64,
+    /// The number of progress scenarios.
+    pub scenarios: u32,
+    /// Whether the code took too much work for a meaningful check.
+    pub is_too_slow: bool,
+    /// An estimate of how far the check is.
+    pub percent: u32,
+}
+
+impl<R> Report<R> {
+    /// Returns the report of a check that has just begun.
+    pub(crate) fn pending() -> Self {
+        let verdicts = Requirement::VARIANTS.iter().map(|&it| (it, Status::Pending)).collect();
+        Report { verdicts, exhaustive: Exhaustive::Unfinished, runs: 0, scenarios: 0, is_too_slow: false, percent: 0 }
+    }
+
+    /// The failed requirements with their runs, the most serious first.
+    pub fn failures(&self) -> impl Iterator<Item = (Requirement, &R)> {
+        self.verdicts.iter().filter_map(|(it, status)| if let Status::Failed(run) = status { Some((*it, run)) } else { None })
+    }
+
+    /// The run that fails a requirement, if any.
+    pub fn failure(&self, requirement: Requirement) -> Option<&R> {
+        self.failures().find(|(other, _)| *other == requirement).map(|(_, run)| run)
+    }
+
+    /// The overall verdict, once the check has ended.
+    pub fn grade(&self) -> Option<Grade> {
+        let fails = |is_kind: fn(Requirement) -> bool| self.failures().any(|(it, _)| is_kind(it));
+        Some(match () {
+            () if self.verdicts.iter().any(|(_, status)| matches!(status, Status::Pending)) => return None,
+            () if fails(|it| it != Requirement::Runs && !it.is_progress()) => Grade::Unsafe,
+            () if self.is_too_slow || fails(|it| it == Requirement::Runs) => Grade::Error,
+            () if fails(Requirement::is_progress) => Grade::Stuck,
+            () => Grade::Safe,
+        })
+    }
+
+    /// Converts the runs. Returns `None` if a conversion does.
+    pub(crate) fn map<S>(&self, convert: impl Fn(&R) -> Option<S>) -> Option<Report<S>> {
+        let verdict = |(requirement, status): &(Requirement, Status<R>)| {
+            let status = match status {
+                Status::Pending => Status::Pending,
+                Status::Passed => Status::Passed,
+                Status::Failed(run) => Status::Failed(convert(run)?),
+                Status::Skipped => Status::Skipped,
+            };
+            Some((*requirement, status))
+        };
+        let Report { exhaustive, runs, scenarios, is_too_slow, percent, .. } = *self;
+        let verdicts = self.verdicts.iter().map(verdict).collect::<Option<_>>()?;
+        Some(Report { verdicts, exhaustive, runs, scenarios, is_too_slow, percent })
+    }
+
+    pub(super) fn fail(&mut self, requirement: Requirement, run: R) {
+        let verdict = self.verdicts.iter_mut().find(|(other, _)| *other == requirement);
+        verdict.expect("every requirement is listed").1 = Status::Failed(run);
+    }
+
+    pub(super) fn pass_progress(&mut self) {
+        self.settle(Requirement::is_progress, || Status::Passed);
+    }
+
+    pub(super) fn finish(&mut self) {
+        let is_cut_short = self.is_too_slow || self.failure(Requirement::Runs).is_some();
+        self.settle(|_| true, || if is_cut_short { Status::Skipped } else { Status::Passed });
+        self.percent = 100;
+    }
+
+    fn settle(&mut self, is_due: fn(Requirement) -> bool, verdict: impl Fn() -> Status<R>) {
+        for (requirement, status) in &mut self.verdicts {
+            if is_due(*requirement) && matches!(status, Status::Pending) {
+                *status = verdict();
+            }
+        }
+    }
+}

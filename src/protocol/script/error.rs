@@ -1,0 +1,111 @@
+//! The errors in a script. `text/script.rs` words them for a student.
+
+use super::Handler;
+use crate::protocol::MessageKind;
+
+/// An error in a student's code.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct ScriptError {
+    /// The line in the student's code, from 1.
+    pub line: Option<u32>,
+    /// The supplied handler that failed on the student's state, if the error is not in the student's code.
+    pub supplied: Option<Handler>,
+    /// What went wrong.
+    pub cause: Cause,
+}
+
+impl ScriptError {
+    pub(super) fn at(line: Option<u32>, cause: Cause) -> Self {
+        ScriptError { line, supplied: None, cause }
+    }
+
+    /// Whether the source cannot be parsed.
+    pub fn is_syntax(&self) -> bool {
+        matches!(
+            self.cause,
+            Cause::Syntax(_)
+                | Cause::Missing(_)
+                | Cause::Unclosed
+                | Cause::Reserved(_)
+                | Cause::Fraction
+                | Cause::Nesting
+                | Cause::TooLong
+        )
+    }
+}
+
+/// The cause of a [`ScriptError`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
+pub enum Cause {
+    /// A syntax error, in the parser's words.
+    Syntax(String),
+    /// This token is missing.
+    Missing(String),
+    /// A block is never closed.
+    Unclosed,
+    /// A word or symbol that Rhai lacks, or that is disabled.
+    Reserved(String),
+    /// A number with a decimal point.
+    Fraction,
+    /// Blocks or expressions are nested too deeply.
+    Nesting,
+    /// The source is too long.
+    TooLong,
+    /// A statement outside any function.
+    TopLevel,
+    /// A handler is not defined.
+    NoHandler { handler: Handler, similar: Option<String> },
+    /// A handler has the wrong number of parameters.
+    Parameters(Handler),
+    /// A field is read that does not exist.
+    UnknownField { name: String, similar: Option<String> },
+    /// A variable does not exist. `field` is the path of a field with its name.
+    UnknownVariable { name: String, field: Option<String> },
+    /// No function has this name and these argument types. `usage` is the signature of a similar one.
+    UnknownFunction { call: String, usage: Option<String> },
+    /// Two values that have no order are compared.
+    Comparison { left: String, operator: &'static str, right: String },
+    /// A value has the wrong type.
+    Type { expected: String, found: String },
+    /// A helper uses `this`, but was not called as a method.
+    UnboundThis,
+    /// An index is outside an array.
+    Index { index: i64, length: usize },
+    /// A node's state is not a map.
+    NotAMap(Handler),
+    /// The state or a message holds a value of this type, which is not plain data.
+    NotPlain(String),
+    /// A message has this in place of a ballot.
+    NotABallot(String),
+    /// A message is sent to this, which is not the number of a node.
+    NotANode(String),
+    /// The other role sends this kind of message.
+    WrongSender(MessageKind),
+    /// The function for the initial state sends or decides.
+    SendsAtStart,
+    /// A step takes too many operations.
+    Operations,
+    /// Calls are nested too deeply.
+    Recursion,
+    /// A value is too large or too deeply nested.
+    Size,
+    /// A step sends too many messages.
+    Messages,
+    /// Any other error, in the interpreter's words.
+    Other(String),
+}
+
+/// A field that is assigned but never read, and whose name is close to that of another field. The code still runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Misspelling {
+    /// The line of the assignment, from 1.
+    pub line: u32,
+    /// The assigned field.
+    pub name: String,
+    /// The field that was probably meant.
+    pub similar: String,
+}

@@ -1,0 +1,121 @@
+//! Configures Rhai: its library, its limits, and the places where it must be stricter than usual.
+
+use super::convert::describe;
+use super::host::{self, Fallible, Trace, Tracer};
+use crate::protocol::script::{Cause, limits};
+use rhai::debugger::{DebuggerCommand, DebuggerEvent};
+use rhai::packages::{self, Package};
+use rhai::{Array, Dynamic, Engine, FnPtr, INT, ImmutableString, Map, NativeCallContext};
+use std::any::TypeId;
+
+pub struct Interpreter {
+    pub engine: Engine,
+    tracer: Tracer,
+}
+
+impl Interpreter {
+    pub fn new() -> Self {
+        let (mut engine, tracer) = (Engine::new_raw(), Tracer::default());
+        add_library(&mut engine);
+        set_limits(&mut engine, &tracer);
+        reject_unordered_comparisons(&mut engine, &tracer);
+        replace_sorting(&mut engine);
+        trace_lines(&mut engine, &tracer);
+        host::register(&mut engine, &tracer);
+        engine.set_fail_on_invalid_map_property(true);
+        Interpreter { engine, tracer }
+    }
+
+    /// Runs a script function, and returns its result with the trace of what it did.
+    pub fn traced<T>(&self, trace: Trace, run: impl FnOnce(&Engine) -> T) -> (T, Trace) {
+        self.tracer.begin(trace);
+        (run(&self.engine), self.tracer.end())
+    }
+}
+
+/// Adds the standard library, except for `sleep`, `exit` and reflection, which are in the core package.
+fn add_library(engine: &mut Engine) {
+    packages::ArithmeticPackage::new().register_into_engine(engine);
+    packages::LogicPackage::new().register_into_engine(engine);
+    packages::BasicMathPackage::new().register_into_engine(engine);
+    packages::BasicIteratorPackage::new().register_into_engine(engine);
+    packages::BasicStringPackage::new().register_into_engine(engine);
+    packages::MoreStringPackage::new().register_into_engine(engine);
+    packages::BasicArrayPackage::new().register_into_engine(engine);
+    packages::BasicMapPackage::new().register_into_engine(engine);
+    // `curry` can double a value in a way that the size limits miss.
+    engine.disable_symbol("eval").disable_symbol("curry");
+}
+
+/// Sets every limit, because Rhai's defaults differ between debug and release builds.
+fn set_limits(engine: &mut Engine, tracer: &Tracer) {
+    engine
+        .set_max_call_levels(limits::CALL_DEPTH)
+        .set_max_expr_depths(limits::EXPRESSION_DEPTH, limits::EXPRESSION_DEPTH)
+        .set_max_variables(limits::VARIABLES)
+        .set_max_array_size(limits::ITEMS)
+        .set_max_map_size(limits::ITEMS)
+        .set_max_string_size(limits::TEXT);
+    let tracer = tracer.clone();
+    engine.on_progress(move |_| tracer.count_operation().err().map(|_| Dynamic::UNIT));
+}
+
+/// Makes `1 > ()` an error. Rhai evaluates it to `false`.
+fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
+    let ordered = [TypeId::of::<INT>(), TypeId::of::<ImmutableString>(), TypeId::of::<bool>()];
+    let unordered = [TypeId::of::<()>(), TypeId::of::<Array>(), TypeId::of::<Map>()];
+    let types = || ordered.into_iter().chain(unordered);
+    // Built-in operators would otherwise take precedence.
+    engine.set_fast_operators(false);
+    for pair in types().flat_map(|left| types().map(move |right| [left, right])) {
+        for operator in ["<", "<=", ">", ">="].into_iter().filter(|_| pair[0] != pair[1] || unordered.contains(&pair[0])) {
+            let tracer = tracer.clone();
+            engine.register_raw_fn(operator, pair, move |_, operands| -> Fallible<bool> {
+                Err(tracer.fail(Cause::Comparison { left: describe(operands[0]), operator, right: describe(operands[1]) }))
+            });
+        }
+    }
+}
+
+/// Replaces the functions that sort with a comparer. Rhai's own panic if it is not a total order, and hide its errors.
+fn replace_sorting(engine: &mut Engine) {
+    for name in ["sort", "sort_by"] {
+        engine.register_fn(name, sort).register_fn(name, |context: NativeCallContext<'_>, items: &mut Array, comparer: &str| {
+            sort(context, items, FnPtr::new(comparer)?)
+        });
+    }
+    for name in ["order", "order_by"] {
+        engine.register_fn(name, |context: NativeCallContext<'_>, mut items: Array, comparer: FnPtr| {
+            sort(context, &mut items, comparer).map(|()| items)
+        });
+    }
+}
+
+/// A stable insertion sort. The comparer returns a positive number or `false` if its arguments are out of order.
+#[expect(clippy::needless_pass_by_value, reason = "Rhai passes arguments by value")]
+fn sort(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> Fallible<()> {
+    for end in 1..items.len() {
+        for at in (1..=end).rev() {
+            let order = comparer.call_raw(&context, None, [items[at - 1].clone(), items[at].clone()])?;
+            if !order.as_int().map_or(order.as_bool() == Ok(false), |order| order > 0) {
+                break;
+            }
+            items.swap(at - 1, at);
+        }
+    }
+    Ok(())
+}
+
+fn trace_lines(engine: &mut Engine, tracer: &Tracer) {
+    let tracer = tracer.clone();
+    #[expect(deprecated, reason = "Rhai marks its debugger as volatile in this way")]
+    engine.register_debugger(
+        |_, debugger| debugger,
+        move |_, event, _, _, position| {
+            if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) {
+                tracer.visit(position);
+            }
+            Ok(DebuggerCommand::StepInto)
+        },
+    );
+}

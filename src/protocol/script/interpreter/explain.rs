@@ -1,0 +1,114 @@
+//! Turns Rhai's errors into causes, with suggestions for misspelt names.
+
+use super::host::SIGNATURES;
+use super::outline::Outline;
+use crate::protocol::script::call::Call;
+use crate::protocol::script::data::shortened;
+use crate::protocol::script::{Cause, Data, Handler, ScriptError};
+use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType, Position};
+use std::collections::BTreeMap;
+
+/// The length of a name or message that an error quotes.
+const QUOTE_LENGTH: usize = 160;
+
+pub fn line(position: Position) -> Option<u32> {
+    u32::try_from(position.line()?).ok()
+}
+
+fn quoted(text: &str) -> String {
+    shortened(text, QUOTE_LENGTH)
+}
+
+/// Returns the candidate that `name` is probably a misspelling of.
+pub fn similar<'a>(name: &str, candidates: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    let name = Some(name).filter(|name| name.len() < 40)?;
+    let limit = if name.len() > 4 { 2 } else { 1 };
+    let close = candidates.filter(|other| *other != name && other.len().abs_diff(name.len()) <= limit);
+    let (distance, nearest) = close.map(|other| (strsim::osa_distance(&name.to_lowercase(), &other.to_lowercase()), other)).min()?;
+    (distance <= limit).then_some(nearest)
+}
+
+pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
+    let ParseError(kind, position) = error;
+    let lines: Vec<&str> = source.lines().collect();
+    let index = position.line().unwrap_or(1).clamp(1, lines.len().max(1)) - 1;
+    let text = lines.get(index).copied().unwrap_or_default();
+    let column = position.position().unwrap_or(1).saturating_sub(1);
+    let (before, after) = text.split_at(text.char_indices().nth(column).map_or(text.len(), |(at, _)| at));
+    let is_digit = |c: char| c.is_ascii_digit();
+    let at = |index: usize, cause| ScriptError::at(u32::try_from(index + 1).ok(), cause);
+    let cause = match &**kind {
+        _ if before.strip_suffix('.').is_some_and(|it| it.ends_with(is_digit)) && after.starts_with(is_digit) => Cause::Fraction,
+        ParseErrorType::UnexpectedEOF => Cause::Unclosed,
+        ParseErrorType::MissingToken(token, why) if token == "}" && why.contains("block") => Cause::Unclosed,
+        // The parser notices an unclosed function at the next one.
+        ParseErrorType::WrongFnDefinition => return at(previous_code_line(&lines, index), Cause::Unclosed),
+        // It notices a missing token at the next one, which may be on a later line.
+        ParseErrorType::MissingToken(token, _) if token == ";" && before.trim().is_empty() => {
+            return at(previous_code_line(&lines, index), Cause::Missing(token.clone()));
+        }
+        ParseErrorType::Reserved(word) => Cause::Reserved(quoted(word)),
+        ParseErrorType::BadInput(LexError::ImproperSymbol(symbol, _)) if !symbol.is_empty() => Cause::Reserved(quoted(symbol)),
+        ParseErrorType::ExprTooDeep => Cause::Nesting,
+        other => Cause::Syntax(quoted(&other.to_string())),
+    };
+    at(index, cause)
+}
+
+fn previous_code_line(lines: &[&str], index: usize) -> usize {
+    let is_code = |line: &&str| !line.trim().is_empty() && !line.trim().starts_with("//");
+    lines[..index].iter().rposition(is_code).unwrap_or(index)
+}
+
+pub fn missing(handler: Handler, outline: &Outline) -> ScriptError {
+    let others = || outline.functions.iter().filter(|it| Handler::all().all(|handler| handler.name() != it.name));
+    let name = similar(handler.name(), others().map(|it| it.name.as_str()));
+    let line = others().find(|it| Some(&*it.name) == name).and_then(|it| it.line);
+    ScriptError::at(line, Cause::NoHandler { handler, similar: name.map(str::to_owned) })
+}
+
+/// Explains an error. `last_line` stands in for a missing position.
+pub fn runtime(error: &EvalAltResult, last_line: Option<u32>, outline: &Outline, call: &Call) -> ScriptError {
+    let cause = match error {
+        EvalAltResult::ErrorPropertyNotFound(name, _) => {
+            let fields = outline.fields.iter().map(String::as_str);
+            let moved = field_path(call, name);
+            Cause::UnknownField { name: quoted(name), similar: moved.or_else(|| similar(name, fields).map(str::to_owned)) }
+        }
+        EvalAltResult::ErrorVariableNotFound(name, _) => Cause::UnknownVariable { name: quoted(name), field: field_path(call, name) },
+        EvalAltResult::ErrorFunctionNotFound(signature, _) => unknown_function(signature, outline),
+        EvalAltResult::ErrorMismatchDataType(expected, found, _) => Cause::Type { expected: readable(expected), found: readable(found) },
+        EvalAltResult::ErrorUnboundThis(_) => Cause::UnboundThis,
+        EvalAltResult::ErrorArrayBounds(length, index, _) => Cause::Index { index: *index, length: *length },
+        EvalAltResult::ErrorStackOverflow(_) => Cause::Recursion,
+        EvalAltResult::ErrorDataTooLarge(..) | EvalAltResult::ErrorTooManyVariables(_) => Cause::Size,
+        other => {
+            let (message, position) = (other.to_string(), format!(" ({})", other.position()));
+            Cause::Other(readable(message.strip_suffix(&position).unwrap_or(&message)))
+        }
+    };
+    ScriptError::at(line(error.position()).or(last_line), cause)
+}
+
+/// Replaces the Rust names of types.
+fn readable(text: &str) -> String {
+    quoted(&text.replace("&str | ImmutableString | String", "string").replace("i64", "integer"))
+}
+
+/// Returns `this.NAME` or `this.disk.NAME` if the state had such a field at the start of the call.
+fn field_path(call: &Call, name: &str) -> Option<String> {
+    let fields: &BTreeMap<String, Data> = &call.state.as_ref()?.fields;
+    let is_on_disk = matches!(fields.get("disk"), Some(Data::Map(disk)) if disk.contains_key(name));
+    let prefix = if fields.contains_key(name) { "this" } else { is_on_disk.then_some("this.disk")? };
+    Some(format!("{prefix}.{}", quoted(name)))
+}
+
+fn unknown_function(signature: &str, outline: &Outline) -> Cause {
+    let name = signature.split(" (").next().unwrap_or_default();
+    let own = outline.functions.iter().map(|it| format!("{}({})", it.name, it.parameters.join(", ")));
+    let usages: Vec<String> = SIGNATURES.map(str::to_owned).into_iter().chain(own).collect();
+    let names = || usages.iter().filter_map(|usage| usage.split('(').next());
+    let meant = names().find(|other| *other == name).or_else(|| similar(name, names()));
+    let usage = names().position(|other| Some(other) == meant).map(|at| quoted(&usages[at]));
+    Cause::UnknownFunction { call: readable(&signature.replacen(" (", "(", 1)), usage }
+}

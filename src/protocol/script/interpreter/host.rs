@@ -1,0 +1,163 @@
+//! The functions that the host offers to scripts, and the record of one call.
+
+use super::convert::{describe, to_data};
+use super::explain::line;
+use crate::protocol::script::call::{Call, Effect, Input};
+use crate::protocol::script::cluster::Size;
+use crate::protocol::script::data::shortened;
+use crate::protocol::script::message::Payload;
+use crate::protocol::script::{Cause, Message, ScriptError, limits};
+use crate::protocol::{ProtocolMessage, Role, synod};
+use rhai::{Dynamic, Engine, EvalAltResult, INT, Position};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+pub type Fallible<T> = Result<T, Box<EvalAltResult>>;
+
+/// The host's functions, as errors show their usage.
+pub const SIGNATURES: [&str; 8] = [
+    "send(to, message)",
+    "broadcast(message)",
+    "decide(value)",
+    "acceptor_count()",
+    "prepare(ballot)",
+    "promise(ballot, voted, value)",
+    "accept(ballot, value)",
+    "accepted(ballot, value)",
+];
+
+/// The length of a printed line, in characters.
+const PRINT_LENGTH: usize = 120;
+
+/// What a call has done so far.
+pub struct Trace {
+    size: Size,
+    /// The node's role, or `None` while its initial state is built.
+    role: Option<Role>,
+    pub effects: Vec<Effect>,
+    pub prints: Vec<String>,
+    pub lines: BTreeSet<u32>,
+    /// The line that ran last.
+    pub line: Option<u32>,
+    pub operations: u32,
+    /// The first error that the host raised. A script cannot catch it.
+    pub failure: Option<ScriptError>,
+}
+
+impl Trace {
+    pub fn new(call: &Call) -> Self {
+        Trace {
+            size: call.size,
+            role: (!matches!(call.input, Input::Start(_))).then(|| call.handler().role()),
+            effects: Vec::new(),
+            prints: Vec::new(),
+            lines: BTreeSet::new(),
+            line: None,
+            operations: 0,
+            failure: None,
+        }
+    }
+
+    /// Sends a message to the node with this number, or else to all nodes of the other role.
+    fn send(&mut self, to: Option<&Dynamic>, payload: Payload) -> Result<(), Cause> {
+        let (size, receiver) = (self.size, payload.handler().role());
+        let message = Message::new(payload, |round| size.ballot(round));
+        if self.role == Some(receiver) {
+            return Err(Cause::WrongSender(message.kind()));
+        }
+        let Some(to) = to else {
+            return size.nodes(receiver).try_for_each(|node| self.add(Effect::Send(node, message.clone())));
+        };
+        let node = size.nodes(receiver).find(|&node| to.as_int() == Ok(size.number(node).into()));
+        self.add(Effect::Send(node.ok_or_else(|| Cause::NotANode(describe(to)))?, message))
+    }
+
+    fn add(&mut self, effect: Effect) -> Result<(), Cause> {
+        self.role.ok_or(Cause::SendsAtStart)?;
+        self.effects.push(effect);
+        if self.effects.len() > limits::MESSAGES { Err(Cause::Messages) } else { Ok(()) }
+    }
+}
+
+/// Gives the engine's callbacks access to the trace of the current call.
+#[derive(Clone, Default)]
+pub struct Tracer(Rc<RefCell<Option<Trace>>>);
+
+impl Tracer {
+    pub fn begin(&self, trace: Trace) {
+        self.0.replace(Some(trace));
+    }
+
+    pub fn end(&self) -> Trace {
+        self.0.take().expect("a call has begun")
+    }
+
+    fn with<T>(&self, act: impl FnOnce(&mut Trace) -> T) -> T {
+        act(self.0.borrow_mut().as_mut().expect("scripts run only within a call"))
+    }
+
+    fn attempt<T>(&self, act: impl FnOnce(&mut Trace) -> Result<T, Cause>) -> Fallible<T> {
+        self.with(act).map_err(|cause| self.fail(cause))
+    }
+
+    /// Records an error at the current line, and returns one that ends the script.
+    #[expect(clippy::unnecessary_box_returns, reason = "Rhai's errors are boxed")]
+    pub fn fail(&self, cause: Cause) -> Box<EvalAltResult> {
+        self.with(|trace| {
+            trace.failure.get_or_insert(ScriptError::at(trace.line, cause));
+        });
+        EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into()
+    }
+
+    pub fn visit(&self, position: Position) {
+        self.with(|trace| {
+            trace.line = line(position).or(trace.line);
+            trace.lines.extend(trace.line);
+        });
+    }
+
+    pub fn count_operation(&self) -> Fallible<()> {
+        self.attempt(|trace| {
+            trace.operations += 1;
+            if trace.operations > limits::OPERATIONS { Err(Cause::Operations) } else { Ok(()) }
+        })
+    }
+
+    fn print(&self, text: &str) {
+        self.with(|trace| {
+            if trace.prints.len() < limits::PRINTS {
+                trace.prints.push(shortened(text, PRINT_LENGTH));
+            }
+        });
+    }
+}
+
+fn ballot(value: &Dynamic) -> Result<u32, Cause> {
+    let number = value.as_int().ok().and_then(|number| u32::try_from(number).ok());
+    number.filter(|&it| it <= synod::Config::ROUND_MAX).ok_or_else(|| Cause::NotABallot(describe(value)))
+}
+
+pub fn register(engine: &mut Engine, tracer: &Tracer) {
+    macro_rules! function {
+        ($name:literal, |$trace:pat_param $(, $argument:ident: $type:ty)*| $body:expr) => {{
+            let tracer = tracer.clone();
+            engine.register_fn($name, move |$($argument: $type),*| tracer.attempt(|$trace| $body));
+        }};
+    }
+    function!("send", |trace, to: Dynamic, payload: Payload| trace.send(Some(&to), payload));
+    function!("broadcast", |trace, payload: Payload| trace.send(None, payload));
+    function!("decide", |trace, value: Dynamic| trace.add(Effect::Decide(to_data(&value)?.to_value())));
+    function!("acceptor_count", |trace| Ok(INT::from(trace.size.acceptors)));
+    function!("prepare", |_, n: Dynamic| Ok(Payload::Prepare { ballot: ballot(&n)? }));
+    function!("promise", |_, n: Dynamic, voted: Dynamic, value: Dynamic| {
+        Ok(Payload::Promise { ballot: ballot(&n)?, voted: to_data(&voted)?, value: to_data(&value)? })
+    });
+    function!("accept", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accept { ballot: ballot(&n)?, value: to_data(&value)? }));
+    function!("accepted", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accepted { ballot: ballot(&n)?, value: to_data(&value)? }));
+    let (printer, debugger) = (tracer.clone(), tracer.clone());
+    engine
+        .register_type_with_name::<Payload>("message")
+        .on_print(move |text| printer.print(text))
+        .on_debug(move |text, _, _| debugger.print(text));
+}

@@ -1,0 +1,92 @@
+//! Compiles and runs scripts with Rhai. No Rhai type leaves this module.
+
+mod convert;
+mod engine;
+mod explain;
+mod host;
+mod outline;
+
+use super::call::{Call, Reaction, State};
+use super::{Cause, Data, Handler, Misspelling, ScriptError, Stage};
+use engine::Interpreter;
+use host::Trace;
+use outline::Outline;
+use rhai::{AST, CallFnOptions, Dynamic, Scope, Stmt};
+use std::rc::Rc;
+
+thread_local! {
+    static INTERPRETER: Interpreter = Interpreter::new();
+    static REFERENCE: Script = Script::compile(&Stage::Whole.solution(), Stage::Whole).expect("the reference compiles");
+}
+
+/// A compiled script that has every handler which its stage does not supply.
+pub(super) struct Script {
+    ast: AST,
+    outline: Outline,
+}
+
+impl Script {
+    pub fn compile(source: &str, stage: Stage) -> Result<Self, ScriptError> {
+        let ast = INTERPRETER.with(|it| it.engine.compile(source)).map_err(|error| explain::syntax(&error, source))?;
+        if let Some(stray) = ast.statements().iter().find(|it| !matches!(it, Stmt::Noop(_))) {
+            return Err(ScriptError::at(explain::line(stray.position()), Cause::TopLevel));
+        }
+        let mut outline = Outline::of(&ast);
+        for handler in Handler::all().filter(|&handler| outline.definition(handler).is_none()) {
+            if let Some(function) = outline.functions.iter().find(|it| it.name == handler.name()) {
+                return Err(ScriptError::at(function.line, Cause::Parameters(handler)));
+            } else if !stage.supplies(handler) {
+                return Err(explain::missing(handler, &outline));
+            }
+        }
+        if stage != Stage::Whole {
+            REFERENCE.with(|reference| outline.fields.extend_from_slice(reference.field_names()));
+        }
+        Ok(Script { ast, outline })
+    }
+
+    /// The names of the declared fields, in source order.
+    pub fn field_names(&self) -> &[String] {
+        &self.outline.fields
+    }
+
+    pub fn misspellings(&self) -> &[Misspelling] {
+        &self.outline.misspellings
+    }
+
+    pub fn run(&self, call: &Call) -> Reaction {
+        let handler = call.handler();
+        let Some(function) = self.outline.definition(handler) else { return run_supplied(call) };
+        let mut this = call.state.as_ref().map_or(Dynamic::UNIT, |state| convert::to_map(&state.fields));
+        let arguments: Vec<Dynamic> = call.arguments().iter().map(convert::to_dynamic).collect();
+        let options = CallFnOptions::new().eval_ast(false);
+        let options = if call.state.is_some() { options.bind_this_ptr(&mut this) } else { options };
+        let (result, trace) = INTERPRETER.with(|interpreter| {
+            interpreter.traced(Trace::new(call), |engine| {
+                engine.call_fn_with_options::<Dynamic>(options, &mut Scope::new(), &self.ast, handler.name(), arguments)
+            })
+        });
+        let last_line = trace.line.or(function.line);
+        let state = match (trace.failure, result) {
+            (Some(error), _) => Err(error),
+            (None, Err(error)) => Err(explain::runtime(error.unwrap_inner(), last_line, &self.outline, call)),
+            (None, Ok(returned)) => match convert::to_data(if call.state.is_some() { &this } else { &returned }) {
+                Ok(Data::Map(fields)) => Ok(State::new(fields)),
+                Ok(_) => Err(ScriptError::at(last_line, Cause::NotAMap(Handler::constructor(handler.role())))),
+                Err(cause) => Err(ScriptError::at(last_line, cause)),
+            },
+        };
+        // An empty handler is marked by its first line.
+        let lines = if trace.lines.is_empty() { function.line.into_iter().collect() } else { trace.lines.into_iter().collect() };
+        Reaction { state: state.map_err(Rc::new), effects: trace.effects, prints: trace.prints, lines, operations: trace.operations }
+    }
+}
+
+/// Runs the reference solution's handler, whose lines the student does not see.
+fn run_supplied(call: &Call) -> Reaction {
+    let reaction = REFERENCE.with(|reference| reference.run(call));
+    let blame = |error: Rc<ScriptError>| {
+        Rc::new(ScriptError { line: None, supplied: Some(call.handler()), cause: error.cause.clone() })
+    };
+    Reaction { state: reaction.state.map_err(blame), lines: Vec::new(), ..reaction }
+}

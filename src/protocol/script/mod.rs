@@ -1,0 +1,51 @@
+//! Single-decree Paxos with handlers that a student writes in Rhai. docs/lab.md describes the interface.
+//!
+//! The host assigns ballots, routes messages and keeps `this.disk` across a crash. It judges the code only by what it
+//! sends and decides. The protocol is in the registry only with the feature `full`.
+
+mod call;
+mod cluster;
+mod data;
+mod error;
+mod handler;
+#[cfg_attr(not(feature = "full"), path = "no_interpreter.rs")]
+mod interpreter;
+mod message;
+mod node;
+mod program;
+mod rule;
+mod stage;
+
+pub use cluster::Config;
+pub use data::Data;
+pub use error::{Cause, Misspelling, ScriptError};
+pub use handler::Handler;
+pub use message::Message;
+pub use node::{Node, Variable};
+pub use program::Program;
+pub use rule::Rule;
+pub use stage::Stage;
+
+/// The limits on a student's code. They are the same in every build.
+pub mod limits {
+    /// The length of the source, in bytes.
+    pub const SOURCE: usize = 20_000;
+    /// The interpreter's operations in one step.
+    pub const OPERATIONS: u32 = 5_000;
+    /// The depth of function calls.
+    pub const CALL_DEPTH: usize = 12;
+    /// The nesting of blocks and expressions.
+    pub const EXPRESSION_DEPTH: usize = 48;
+    /// The local variables in scope.
+    pub const VARIABLES: usize = 100;
+    /// The array elements in a value, and likewise its fields.
+    pub const ITEMS: usize = 500;
+    /// The text in a value, in bytes.
+    pub const TEXT: usize = 2_000;
+    /// The nesting of a node's state.
+    pub const DATA_DEPTH: usize = 8;
+    /// The messages and decisions in one step.
+    pub const MESSAGES: usize = 30;
+    /// The printed lines that are kept of one step.
+    pub const PRINTS: usize = 4;
+}

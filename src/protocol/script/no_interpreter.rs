@@ -1,0 +1,24 @@
+//! Replaces `interpreter/` without the feature `full`, so that the library does not depend on Rhai. No script compiles.
+
+use super::call::{Call, Reaction};
+use super::{Cause, Misspelling, ScriptError, Stage};
+
+pub(super) enum Script {}
+
+impl Script {
+    pub fn compile(_: &str, _: Stage) -> Result<Self, ScriptError> {
+        Err(ScriptError::at(None, Cause::Other("scripts need the Cargo feature `full`".to_owned())))
+    }
+
+    pub fn field_names(&self) -> &[String] {
+        match *self {}
+    }
+
+    pub fn misspellings(&self) -> &[Misspelling] {
+        match *self {}
+    }
+
+    pub fn run(&self, _: &Call) -> Reaction {
+        match *self {}
+    }
+}

@@ -1,0 +1,139 @@
+//! A student's code, compiled on first use, with a cache of its handlers' results.
+
+use super::call::{Call, Reaction, State, fingerprint};
+use super::interpreter::Script;
+use super::{Cause, Data, Misspelling, ScriptError, Stage, limits};
+use std::cell::{Cell, OnceCell, RefCell};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+/// The cache is emptied when it holds about this many values, which take some tens of megabytes.
+const CACHE_SIZE: usize = 1_500_000;
+/// The overhead of a call, in values and in operations.
+const CALL_COST: usize = 10;
+
+/// The code of a stage. Two programs are equal if their sources and stages are.
+pub struct Program {
+    source: String,
+    stage: Stage,
+    script: OnceCell<Result<Script, ScriptError>>,
+    cache: RefCell<Cache>,
+    calls: Cell<u64>,
+    work: Cell<u64>,
+}
+
+/// Handlers are pure, so a search of a million states needs only a few thousand calls.
+#[derive(Default)]
+struct Cache {
+    reactions: BTreeMap<u64, (Call, Rc<Reaction>)>,
+    /// Equal states share their memory, which also makes them quick to compare.
+    states: BTreeMap<u64, Rc<State>>,
+    size: usize,
+}
+
+impl Program {
+    pub(super) fn new(source: &str, stage: Stage) -> Self {
+        Program {
+            source: source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"),
+            stage,
+            script: OnceCell::new(),
+            cache: RefCell::default(),
+            calls: Cell::new(0),
+            work: Cell::new(0),
+        }
+    }
+
+    /// The source, with Unix line ends.
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+
+    /// The stage, which supplies the missing handlers.
+    pub fn stage(&self) -> Stage {
+        self.stage
+    }
+
+    /// The error that keeps the code from running at all, if any.
+    pub fn error(&self) -> Option<&ScriptError> {
+        self.script().err()
+    }
+
+    /// The fields that are probably misspelt where they are assigned.
+    pub fn misspellings(&self) -> &[Misspelling] {
+        self.script().map(Script::misspellings).unwrap_or_default()
+    }
+
+    /// The number of times the interpreter has been called. Cached results do not count.
+    pub fn calls(&self) -> u64 {
+        self.calls.get()
+    }
+
+    /// The work of those calls, in operations. It is a deterministic measure of their time.
+    pub(crate) fn work(&self) -> u64 {
+        self.work.get()
+    }
+
+    /// The position of a field's first declaration, by which cards order their lines.
+    pub(super) fn rank(&self, field: &str) -> usize {
+        let names = self.script().map(Script::field_names).unwrap_or_default();
+        names.iter().position(|name| name == field).unwrap_or(names.len())
+    }
+
+    fn script(&self) -> Result<&Script, &ScriptError> {
+        let compile = || {
+            if self.source.len() > limits::SOURCE {
+                return Err(ScriptError::at(None, Cause::TooLong));
+            }
+            Script::compile(&self.source, self.stage)
+        };
+        self.script.get_or_init(compile).as_ref()
+    }
+
+    /// Returns the result of a call, from the cache if possible.
+    pub(super) fn react(&self, call: Call) -> Rc<Reaction> {
+        let (key, mut cache) = (fingerprint(&call), self.cache.borrow_mut());
+        if let Some((_, reaction)) = cache.reactions.get(&key).filter(|(known, _)| *known == call) {
+            return Rc::clone(reaction);
+        }
+        let mut reaction = self.script().map_or_else(|error| Reaction::failure(error.clone()), |it| it.run(&call));
+        let mut size = CALL_COST + reaction.effects.len();
+        if let Ok(state) = &mut reaction.state {
+            size += state.fields.values().map(Data::size).sum::<usize>();
+            let known = cache.states.entry(fingerprint(state)).or_insert_with(|| Rc::clone(state));
+            if known == state {
+                *state = Rc::clone(known);
+            }
+        }
+        self.calls.update(|calls| calls + 1);
+        self.work.update(|work| work + u64::from(reaction.operations) + size as u64);
+        if cache.size > CACHE_SIZE {
+            *cache = Cache::default();
+        }
+        let reaction = Rc::new(reaction);
+        cache.size += size;
+        cache.reactions.insert(key, (call, Rc::clone(&reaction)));
+        reaction
+    }
+}
+
+impl PartialEq for Program {
+    fn eq(&self, other: &Self) -> bool {
+        (self.stage, &self.source) == (other.stage, &other.source)
+    }
+}
+
+impl Eq for Program {}
+
+impl Hash for Program {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.stage, &self.source).hash(hasher);
+    }
+}
+
+impl fmt::Debug for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Program").field("stage", &self.stage).field("source", &self.source).finish_non_exhaustive()
+    }
+}

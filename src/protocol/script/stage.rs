@@ -1,0 +1,85 @@
+//! The stages of the exercise. Links name a stage, so its supplied handlers must never change their behaviour.
+
+use super::Handler;
+use crate::protocol::Role;
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
+
+/// A stage of the exercise. It supplies the handlers that the student does not write yet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(EnumString, IntoStaticStr, VariantArray, VariantNames)]
+#[strum(serialize_all = "kebab-case")]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Stage {
+    /// Write `on_prepare`.
+    Promise,
+    /// Write `on_accept`.
+    Accept,
+    /// Write `on_promise`.
+    Choose,
+    /// Write `on_accepted`.
+    Decide,
+    /// Move an acceptor's state to its disk.
+    Crash,
+    /// Write everything, on a blank page.
+    #[default]
+    Whole,
+}
+
+impl Stage {
+    /// Returns the stages in order.
+    pub fn all() -> impl Iterator<Item = Stage> {
+        <Self as VariantArray>::VARIANTS.iter().copied()
+    }
+
+    /// The stage's name in addresses, file names and the text catalogue.
+    pub fn key(self) -> &'static str {
+        self.into()
+    }
+
+    /// The stage's position, from 1.
+    pub fn number(self) -> u32 {
+        self as u32 + 1
+    }
+
+    /// The stage after this one, if any.
+    pub fn next(self) -> Option<Stage> {
+        Self::all().find(|stage| *stage > self)
+    }
+
+    /// Whether the reference solution's handler runs if the student's code has none of that name.
+    pub fn supplies(self, handler: Handler) -> bool {
+        let is_proposers = handler.role() == Role::Proposer;
+        match self {
+            Stage::Promise => is_proposers || handler == Handler::OnAccept,
+            Stage::Accept | Stage::Crash => is_proposers,
+            Stage::Choose => !is_proposers || handler == Handler::OnAccepted,
+            Stage::Decide => !is_proposers,
+            Stage::Whole => false,
+        }
+    }
+
+    /// The code that the stage starts with.
+    pub fn starting_code(self) -> &'static str {
+        match self {
+            Stage::Promise => include_str!("../../../static/lab/promise.rhai"),
+            Stage::Accept => include_str!("../../../static/lab/accept.rhai"),
+            Stage::Choose => include_str!("../../../static/lab/choose.rhai"),
+            Stage::Decide => include_str!("../../../static/lab/decide.rhai"),
+            Stage::Crash => include_str!("../../../static/lab/crash.rhai"),
+            Stage::Whole => "",
+        }
+    }
+
+    /// The reference solution, without the handlers that the stage supplies.
+    pub fn solution(self) -> String {
+        // Blank lines separate the functions. The only helper belongs to the proposer.
+        let is_needed = |function: &&str| {
+            let handler = Handler::all().find(|it| function.contains(&format!("fn {}(", it.name())));
+            !self.supplies(handler.unwrap_or(Handler::OnPromise))
+        };
+        let reference = include_str!("../../../static/lab/reference.rhai").replace('\r', "");
+        reference.trim_end().split("\n\n").filter(is_needed).collect::<Vec<_>>().join("\n\n") + "\n"
+    }
+}

@@ -1,0 +1,132 @@
+//! The sentences for the verdicts on a student's code, and the lines that a step ran.
+
+use super::View;
+use crate::check::lab::{Diagnosis, Exhaustive, Mistake, Report, Requirement, diagnose};
+use crate::protocol::{Ballot, Context, Input, NodeId, Proposal, Value};
+use crate::sim::{Event, History, Step, World};
+use crate::text::{Arg, Notation, Terms, say, script_error};
+
+/// A failed requirement, in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FailureView {
+    /// What the run shows, such as "Agreement: this run chooses both x and y".
+    pub headline: String,
+    /// The first step that went wrong, from 1. It is 0 if the code fails before the run begins.
+    pub step: usize,
+    /// What went wrong in that step. Code is set in backticks.
+    pub sentence: String,
+    /// The lines of the student's code that ran in that step, or the line of the error.
+    pub lines: Vec<u32>,
+}
+
+/// States a requirement.
+pub fn requirement_text(requirement: Requirement) -> String {
+    say(&format!("requirement-{}", requirement.key()), &[])
+}
+
+/// Describes a run that fails a requirement at the end of its current branch.
+pub fn failure_view(requirement: Requirement, history: &History) -> FailureView {
+    let diagnosis = diagnose(requirement, history);
+    let at = |position: usize| View::at(history, history.line()[position], Terms::Standard);
+    let (end, wrong) = (at(history.line().len() - 1), at(diagnosis.step));
+    let lines = match &diagnosis.mistake {
+        Mistake::Error(error) => error.line.into_iter().collect(),
+        _ => wrong.before.zip(wrong.step).map(|(before, step)| lines_run(before, step)).unwrap_or_default(),
+    };
+    let (headline, sentence) = (headline(requirement, end.world), sentence(&diagnosis, &end.notation()));
+    FailureView { headline, step: diagnosis.step, sentence, lines }
+}
+
+/// Returns the lines of a student's code that a step ran.
+pub fn lines_run(before: &World, step: &Step) -> Vec<u32> {
+    let input = match (&step.event, &step.consumed) {
+        (Event::Act(_, act), _) => Input::Act(*act),
+        (Event::Deliver(_), Some(packet)) => Input::Message(packet.from, &packet.message),
+        _ => return Vec::new(),
+    };
+    let lines = |me| Some(before.node(me).script()?.lines(Context { config: before.setup().script()?, me }, &input));
+    step.place().and_then(lines).unwrap_or_default()
+}
+
+fn acceptor_count(notation: &Notation<'_>) -> u32 {
+    notation.setup.quorums().map_or(0, |quorums| quorums.voters.len())
+}
+
+fn headline(requirement: Requirement, end: &World) -> String {
+    let (ledger, notation) = (end.ledger(), Notation { setup: end.setup(), terms: Terms::Standard });
+    let text = |value: Option<&Value>| Arg::from(value.map_or("", Value::as_str));
+    let chosen = || ledger.chosen.iter().map(|choice| &choice.proposal.value);
+    let unchosen = ledger.learned.iter().find(|learning| !learning.was_chosen);
+    let args = [
+        ("first", text(ledger.chosen_value())),
+        ("second", text(chosen().find(|value| Some(*value) != ledger.chosen_value()))),
+        ("stray", text(chosen().find(|value| !ledger.proposed.contains(value)))),
+        ("node", unchosen.map(|it| notation.node(it.node)).unwrap_or_default().into()),
+        ("decided", text(unchosen.map(|it| &it.value))),
+        ("down", end.down().len().into()),
+        ("of", acceptor_count(&notation).into()),
+    ];
+    say(&format!("requirement-{}.failed", requirement.key()), &args)
+}
+
+fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>) -> String {
+    let ballot = |name, ballot: &Ballot| (name, Arg::from(notation.ballot(*ballot)));
+    let value = |name, value: &Value| (name, Arg::from(value.as_str()));
+    let proposal = |it: &Proposal| vec![ballot("ballot", &it.ballot), value("value", &it.value)];
+    let from = |node: &NodeId| ("from", Arg::from(notation.node(*node)));
+    let kind = |kind: &crate::protocol::MessageKind| ("kind", Arg::from(kind.key()));
+    let have = |have: &u32| ("have", Arg::from(*have));
+    let vote = |name, vote: Option<&Proposal>| {
+        (name, vote.map_or_else(|| say("mistake-no-vote", &[]), |it| say("mistake-vote", &proposal(it))).into())
+    };
+    let (key, mut args, crash) = match mistake {
+        Mistake::Error(error) => return script_error(error),
+        Mistake::PromisesLower { ballot: n, promised } => ("mistake-promises-lower", vec![ballot("ballot", n), ballot("other", promised)], None),
+        Mistake::BreaksPromise { ballot: n, promised, crash } => ("mistake-breaks-promise", vec![ballot("ballot", n), ballot("other", promised)], *crash),
+        Mistake::AcceptsLower { ballot: n, voted, crash } => ("mistake-accepts-lower", vec![ballot("ballot", n), ballot("other", voted)], *crash),
+        Mistake::Misreports { ballot: n, reported, vote: last, crash } => {
+            let key = if last.is_some() { "mistake-misreports" } else { "mistake-invents-vote" };
+            (key, vec![ballot("ballot", n), vote("reported", reported.as_ref()), vote("vote", last.as_ref())], *crash)
+        }
+        Mistake::PromisesOther { ballot: n, asked } => ("mistake-promises-other", vec![ballot("ballot", n), ballot("other", asked)], None),
+        Mistake::AcceptsOther(it) => ("mistake-accepts-other", proposal(it), None),
+        Mistake::ForeignBallot(n) => ("mistake-foreign-ballot", vec![ballot("ballot", n)], None),
+        Mistake::CountsTwice { kind: it, from: sender } => ("mistake-counts-twice", vec![kind(it), from(sender)], None),
+        Mistake::CountsStale { kind: it, from: sender, stale, ballot: n } => {
+            ("mistake-counts-stale", vec![kind(it), from(sender), ballot("other", stale), ballot("ballot", n)], None)
+        }
+        Mistake::AcceptsEarly { ballot: n, have: count } => ("mistake-accepts-early", vec![ballot("ballot", n), have(count)], None),
+        Mistake::IgnoresVote { proposal: it, vote: highest, from: sender } => {
+            ("mistake-ignores-vote", [proposal(it), vec![vote("vote", Some(highest)), from(sender)]].concat(), None)
+        }
+        Mistake::InventsValue(it) => ("mistake-invents-value", proposal(it), None),
+        Mistake::SecondValue { proposal: it, first } => ("mistake-second-value", [proposal(it), vec![value("other", first)]].concat(), None),
+        Mistake::DecidesEarly { value: it, have: count } => ("mistake-decides-early", vec![value("value", it), have(count)], None),
+        Mistake::DecidesOther { value: it, chosen } => ("mistake-decides-other", vec![value("value", it), value("other", chosen)], None),
+        Mistake::TooFewRequests { kind: it, have: count } => ("mistake-too-few-requests", vec![kind(it), have(count)], None),
+        Mistake::Silent { kind: it, ballot: n } => ("mistake-silent", vec![kind(it), ballot("ballot", n)], None),
+        Mistake::Waits { kind: it, have: count } => ("mistake-waits", vec![kind(it), have(count)], None),
+        Mistake::Endless => ("mistake-endless", Vec::new(), None),
+        Mistake::Unknown => ("mistake-unknown", Vec::new(), None),
+    };
+    args.extend([("node", notation.node(*node).into()), ("of", acceptor_count(notation).into())]);
+    let sentence = say(key, &args);
+    match crash {
+        Some(step) => say("mistake-after-crash", &[("mistake", sentence.into()), ("step", step.to_string().into())]),
+        None => sentence + ".",
+    }
+}
+
+/// Says what a finished check has covered, one sentence per part.
+pub fn coverage<R>(report: &Report<R>) -> Vec<String> {
+    let number = |count: u64| Arg::from(u32::try_from(count).unwrap_or(u32::MAX));
+    let exhaustive = match report.exhaustive {
+        Exhaustive::Unfinished => None,
+        Exhaustive::Abandoned => Some(say("covered-abandoned", &[])),
+        Exhaustive::Complete { states } => Some(say("covered-exhaustive", &[("states", number(states))])),
+    };
+    let counts = [("covered-random", report.runs), ("covered-progress", report.scenarios.into())];
+    let counts = counts.into_iter().filter(|(_, count)| *count > 0);
+    exhaustive.into_iter().chain(counts.map(|(key, count)| say(key, &[("count", number(count))]))).collect()
+}

@@ -1,0 +1,106 @@
+//! The display of a student's code. Cards show the script's own fields.
+
+use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use crate::protocol::script::{Config, Data, Node, Rule, Variable};
+use crate::protocol::{self, Act, Actor, Cluster, Context, NodeId, Out, Role, Value};
+use crate::scene::stage::card::{CardBuilder, Line};
+use crate::scene::stage::measure::text_width;
+use crate::text::say;
+
+/// The most lines on a card. The inspector lists every field in full.
+const LINES_MAX: usize = 6;
+/// The most characters of a field's name, and of its value.
+const NAME_MAX: usize = 14;
+const VALUE_MAX: usize = 9;
+
+impl Depiction for Config {
+    fn style(&self) -> Style {
+        Style {
+            summary: Summary::Value,
+            entries: None,
+            has_self_messages: false,
+            has_acceptor_legend: false,
+            adopts_reports: false,
+            has_routine_steps: false,
+            served_key: None,
+            learner_message: None,
+            breaks_agreement: None,
+        }
+    }
+
+    fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
+        let Some(node) = builder.view.world.node(builder.node).script() else { return Default::default() };
+        let before = builder.view.before.and_then(|world| world.node(builder.node).script()).map(|it| it.variables(self));
+        let line = |variable: &Variable<'_>| {
+            let is_changed = before.as_ref().is_some_and(|before| !before.contains(variable));
+            let value = self.values().into_iter().find(|it| matches!(variable.value, Data::Text(text) if text == it.as_str()));
+            let text = if value.is_some() { String::new() } else { brief(variable.value) };
+            Line { label: label(variable), text, value: value.map(|it| builder.pill(it)), dots: None, is_changed }
+        };
+        let mut lines: Vec<Line> = node.variables(self).iter().map(line).collect();
+        let room = usize::from(self.text_size(role, 0.0).lines);
+        if lines.len() > room {
+            let rest = lines.split_off(room - 1);
+            let text = say("card-more-fields", &[("count", u32::try_from(rest.len()).unwrap_or(u32::MAX).into())]);
+            lines.push(Line { label: String::new(), text, value: None, dots: None, is_changed: rest.iter().any(|it| it.is_changed) });
+        }
+        (headline(builder, node, role), lines)
+    }
+
+    fn text_size(&self, role: Role, _: f32) -> TextSize {
+        let node = sample(self, role);
+        let variables = node.variables(self);
+        let width = |variable: &Variable<'_>| {
+            let value = if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0000" };
+            text_width(&label(variable)) + 6.0 + text_width(value).max(text_width(&brief(variable.value)))
+        };
+        let wide = variables.iter().take(LINES_MAX).map(width).fold(104.0, f32::max);
+        TextSize { wide, narrow: wide, lines: u8::try_from(variables.len().clamp(2, LINES_MAX)).expect("a few lines") }
+    }
+
+    fn pseudocode(&self) -> Pseudocode {
+        Pseudocode::of(self.key())
+    }
+
+    fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
+        matches!(<&Rule>::try_from(rule), Ok(Rule::Ignore {})).then_some(Refusal::Unexplained)
+    }
+}
+
+/// Returns a node whose fields determine the size of its role's cards. A proposer may add fields when it proposes.
+fn sample(config: &Config, role: Role) -> Node {
+    let mut nodes = Node::start(config);
+    if role == Role::Proposer {
+        nodes[0].on_act(Context { config, me: NodeId(0) }, Act::Prepare { round: 1 }, &mut Out::default());
+        nodes.truncate(1);
+    }
+    nodes.pop().expect("a cluster has both roles")
+}
+
+fn headline(builder: &CardBuilder<'_>, node: &Node, role: Role) -> String {
+    match node.decided().map(Value::as_str) {
+        _ if node.error().is_some() => say("card-failed", &[]),
+        Some(value) => say("card-decided", &[("value", value.into())]),
+        None if role == Role::Proposer => builder.wants(),
+        None => String::new(),
+    }
+}
+
+fn label(variable: &Variable<'_>) -> String {
+    cut(&variable.name, NAME_MAX)
+}
+
+fn brief(value: &Data) -> String {
+    let text = value.to_string();
+    match value {
+        _ if text.chars().count() <= VALUE_MAX => text,
+        Data::Array(_) if text.replace(' ', "").chars().count() <= VALUE_MAX => text.replace(' ', ""),
+        Data::Array(items) => format!("[…] {}", items.len()),
+        Data::Map(fields) => format!("#{{…}} {}", fields.len()),
+        _ => cut(&text, VALUE_MAX),
+    }
+}
+
+fn cut(text: &str, length: usize) -> String {
+    if text.chars().count() > length { text.chars().take(length - 1).chain(['…']).collect() } else { text.to_owned() }
+}

@@ -1,0 +1,113 @@
+# Der Code von Studierenden: seine Fehler und die Urteile darüber. Backticks markieren Code. Die Texte der Übung stehen in lab.ftl.
+
+protocol-script = Eigenes Paxos
+property-code-runs = Der Code läuft ohne Fehler
+broken-code-runs = { $node } ist stehen geblieben. { $error }
+check-no-livelock-script = Die Livelock-Suche ist auf eigenen Code nicht anwendbar.
+card-failed = Fehler
+card-decided = entschied { $value }
+card-more-fields = { $count } weitere Felder
+refusal-ignored = ignoriert
+cluster-stage = Etappe
+
+## Fehler
+
+script-at-line = Zeile { $line }: { $why }
+script-in-supplied = Die vorgegebene Funktion `{ $name }` passt nicht zu deinem Code. { $why }
+script-did-you-mean = Meinst du `{ $name }`?
+script-syntax = Syntaxfehler. Rhai meldet: { $name }.
+script-missing = Hier fehlt ein `{ $name }`.
+script-unclosed = Hier ist noch eine `{ "{" }` offen. Ergänze die fehlende `{ "}" }`.
+script-reserved = `{ $name }` ist hier nicht erlaubt.
+script-fraction = Es gibt nur ganze Zahlen. Die Division rundet ab: `5 / 2` ist 2.
+script-nesting = Der Code ist zu tief verschachtelt.
+script-too-long = Der Code ist länger als { $limit } Bytes.
+script-top-level = Code außerhalb einer Funktion läuft nie, und Funktionen sehen ihn nicht. Der Zustand eines Knotens gehört in `this`.
+script-no-handler = Die Funktion `{ $name }` fehlt.
+script-misnamed-handler = Es gibt keine Funktion `{ $name }`. Ist `{ $found }` falsch geschrieben?
+script-parameters = Diese Funktion braucht die Parameter von `{ $name }`.
+script-no-field = Es gibt kein Feld `{ $name }`.
+script-declare-field = Gib ihm einen Anfangswert oder prüfe es vorher mit `in`.
+script-never-read = Das Feld `{ $name }` wird gesetzt, aber nie gelesen.
+script-no-variable = Es gibt keine Variable `{ $name }`.
+script-no-function = `{ $name }` gibt es für diese Argumente nicht.
+script-compares-nothing = `{ $name }` hat kein Ergebnis, denn `()` ist keine Zahl. Prüfe mit `==` auf `()` oder beginne mit 0.
+script-compares-types = `{ $name }` hat kein Ergebnis. Ordnen lassen sich nur zwei Zahlen oder zwei Strings; die Länge eines Arrays ist `.len()`.
+script-not-condition = Eine Bedingung muss `true` oder `false` sein, diese hat aber den Typ `{ $name }`.
+script-map-key = Die Schlüssel einer Map sind Strings. Wandle die Zahl mit `.to_string()` um.
+script-type = Erwartet war der Typ `{ $expected }`, gefunden wurde `{ $found }`.
+script-unbound-this = Diese Funktion hat kein `this`. Rufe eine Hilfsfunktion als `this.helper()` auf oder übergib ihr, was sie braucht.
+script-index = Der Index { $index } liegt außerhalb eines Arrays der Länge { $length }.
+script-not-a-map = Der Zustand eines Knotens muss eine Map sein. `{ $name }()` muss mit `#{ "{ … }" }` enden, und `this` muss eine bleiben.
+script-not-plain = Zustand und Nachrichten enthalten nur Zahlen, Strings, Wahrheitswerte, Arrays, Maps und `()`, nicht `{ $name }`.
+script-not-a-ballot = `{ $name }` ist kein Ballot. Das erste Argument einer Nachricht ist die Nummer des Ballots.
+script-not-a-node = `{ $name }` ist nicht die Nummer eines Knotens. Antworte mit `send(from, …)`.
+script-proposers-send = Nur Proposer senden `{ $name }`. Acceptoren antworten mit `promise` und `accepted`.
+script-acceptors-send = Nur Acceptoren senden `{ $name }`. Proposer senden `prepare` und `accept`.
+script-sends-at-start = Diese Funktion liefert nur den Anfangszustand. Sie kann weder senden noch entscheiden.
+script-operations = Dieser Schritt braucht mehr als { $limit } Operationen. Gibt es eine Endlosschleife?
+script-recursion = Aufrufe sind mehr als { $limit } Ebenen tief verschachtelt. Ruft sich eine Funktion endlos selbst auf?
+script-size = Ein Wert ist zu groß oder zu tief verschachtelt. Wächst er ohne Ende?
+script-messages = Dieser Schritt sendet mehr als { $limit } Nachrichten.
+script-other = Rhai meldet: { $name }.
+
+## Urteile
+
+requirement-runs = Der Code läuft ohne Fehler
+    .failed = Der Code bricht mit einem Fehler ab
+requirement-agreement = Höchstens ein Wert wird gewählt
+    .failed = Übereinstimmung: Dieser Ablauf wählt sowohl { $first } als auch { $second }
+requirement-validity = Nur vorgeschlagene Werte werden gewählt
+    .failed = Gültigkeit: Dieser Ablauf wählt { $stray }, was niemand vorgeschlagen hat
+requirement-decision = Nur gewählte Werte werden entschieden
+    .failed = Entscheidung: { $node } entscheidet { $decided }, was nicht gewählt ist
+requirement-lone-proposer = Ein einzelner Proposer entscheidet
+    .failed = Fortschritt: Ein einzelner Proposer mit { $of } Acceptoren entscheidet nie
+requirement-minority-down = Auch wenn eine Minderheit ausfällt
+    .failed = Fortschritt: keine Entscheidung, wenn { $down } von { $of } Acceptoren ausfallen
+requirement-later-proposer = Auch ein späteres Ballot entscheidet
+    .failed = Fortschritt: Ein späteres Ballot entscheidet nie
+
+covered-exhaustive = Jeder Ablauf von 2 Ballots auf 3 Acceptoren, mit verzögerten und verlorenen Nachrichten ({ $states } Zustände).
+covered-abandoned = Keine vollständige Suche: Der Code hat zu viele Zustände.
+covered-random = { $count } zufällige Abläufe mit bis zu 6 Ballots und 5 Acceptoren, Duplikaten, Abstürzen und Neustarts. Das ist eine Stichprobe, kein Beweis.
+covered-progress = { $count } Abläufe auf 3 bis 5 Acceptoren, in denen ein Proposer entscheiden muss.
+
+## Der erste falsche Schritt. $node macht ihn, und es gibt $of Acceptoren. Den Punkt ergänzt der Code.
+
+mistake-after-crash = { $mistake }: Beim Absturz in Schritt { $step } ging Zustand verloren.
+mistake-no-vote = keine Stimme
+mistake-vote = eine Stimme für { $value } in Ballot { $ballot }
+mistake-promises-lower = { $node } geht auf ein Prepare für Ballot { $ballot } ein, nachdem er Ballot { $other } versprochen hat
+mistake-breaks-promise = { $node } akzeptiert Ballot { $ballot }, nachdem er Ballot { $other } versprochen hat
+mistake-accepts-lower = { $node } akzeptiert Ballot { $ballot }, nachdem er Ballot { $other } akzeptiert hat
+mistake-misreports = { $node } meldet im Versprechen für Ballot { $ballot } { $reported }, obwohl er { $vote } abgegeben hat
+mistake-invents-vote = { $node } meldet im Versprechen für Ballot { $ballot } { $reported }, obwohl er nie abgestimmt hat
+mistake-promises-other = { $node } beantwortet ein Prepare für Ballot { $other } mit einem Versprechen für Ballot { $ballot }
+mistake-accepts-other = { $node } stimmt in Ballot { $ballot } für { $value }, worum ihn niemand gebeten hat
+mistake-foreign-ballot = { $node } benutzt Ballot { $ballot }, das ihm nicht zugeteilt wurde
+mistake-counts-twice = { $node } zählt { $kind ->
+    [promise] das Versprechen
+   *[accepted] die Stimme
+} von { $from } ein zweites Mal
+mistake-counts-stale = { $node } zählt { $kind ->
+    [promise] das Versprechen
+   *[accepted] die Stimme
+} von { $from } aus Ballot { $other } für Ballot { $ballot } mit
+mistake-accepts-early = { $node } sendet Accept für Ballot { $ballot } mit Versprechen von nur { $have } der { $of } Acceptoren
+mistake-ignores-vote = { $node } sendet in Ballot { $ballot } den Wert { $value }, obwohl { $from } { $vote } gemeldet hat, die höchste in den Versprechen
+mistake-invents-value = { $node } sendet in Ballot { $ballot } den Wert { $value }, den kein Versprechen gemeldet und niemand vorgeschlagen hat
+mistake-second-value = { $node } sendet in Ballot { $ballot } den Wert { $value }, nachdem er im selben Ballot { $other } gesendet hat
+mistake-decides-early = { $node } entscheidet { $value } mit Stimmen von nur { $have } der { $of } Acceptoren in einem Ballot
+mistake-decides-other = { $node } entscheidet { $value }, obwohl eine Mehrheit für { $other } gestimmt hat
+mistake-too-few-requests = { $have ->
+    [0] { $node } sendet keinem laufenden Acceptor ein { $kind }
+   *[other] { $node } sendet { $kind } nur an { $have } der { $of } Acceptoren, ausgefallene nicht mitgezählt
+}
+mistake-silent = { $node } beantwortet das { $kind } für Ballot { $ballot } nicht, obwohl er kein höheres Ballot gesehen hat
+mistake-waits = { $kind ->
+    [promise] { $node } hat jetzt Versprechen einer Mehrheit, sendet aber kein Accept, selbst mit { $have } von { $of }
+   *[accepted] { $node } hat jetzt Stimmen einer Mehrheit, entscheidet aber nicht, selbst mit { $have } von { $of }
+}
+mistake-endless = Die Knoten senden immer weiter Nachrichten, und niemand entscheidet
+mistake-unknown = Mit diesem Schritt von { $node } ist die Verletzung vollständig

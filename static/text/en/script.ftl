@@ -1,0 +1,113 @@
+# A student's code: its errors, and the verdicts on it. Backticks mark code. The exercise's own texts are in lab.ftl.
+
+protocol-script = Your own Paxos
+property-code-runs = The code runs without errors
+broken-code-runs = { $node } has stopped. { $error }
+check-no-livelock-script = The livelock search does not apply to your own code.
+card-failed = error
+card-decided = decided { $value }
+card-more-fields = { $count } more fields
+refusal-ignored = ignored
+cluster-stage = Stage
+
+## Errors
+
+script-at-line = Line { $line }: { $why }
+script-in-supplied = The supplied `{ $name }` cannot work with your code. { $why }
+script-did-you-mean = Did you mean `{ $name }`?
+script-syntax = Syntax error. { $name }.
+script-missing = A `{ $name }` is missing.
+script-unclosed = A `{ "{" }` is still open here. Add the missing `{ "}" }`.
+script-reserved = `{ $name }` cannot be used here.
+script-fraction = Numbers must be integers. Division rounds down: `5 / 2` is 2.
+script-nesting = The code is nested too deeply.
+script-too-long = The code is longer than { $limit } bytes.
+script-top-level = Code outside a function never runs, and functions cannot see it. Keep a node’s state in `this`.
+script-no-handler = The function `{ $name }` is missing.
+script-misnamed-handler = There is no function `{ $name }`. Is `{ $found }` misspelt?
+script-parameters = This function must have the parameters of `{ $name }`.
+script-no-field = There is no field `{ $name }`.
+script-declare-field = Give it an initial value, or test for it first with `in`.
+script-never-read = The field `{ $name }` is set but never read.
+script-no-variable = There is no variable `{ $name }`.
+script-no-function = `{ $name }` does not exist for these arguments.
+script-compares-nothing = `{ $name }` has no answer, because `()` is not a number. Test for `()` with `==`, or start from 0.
+script-compares-types = `{ $name }` has no answer. Only two numbers or two strings can be ordered; the length of an array is `.len()`.
+script-not-condition = A condition must be `true` or `false`, but this one has the type `{ $name }`.
+script-map-key = The keys of a map are strings. Convert the number with `.to_string()`.
+script-type = Expected the type `{ $expected }`, but found `{ $found }`.
+script-unbound-this = This function has no `this`. Call a helper as `this.helper()`, or pass it what it needs.
+script-index = The index { $index } is outside an array of length { $length }.
+script-not-a-map = A node’s state must be a map. `{ $name }()` must end with `#{ "{ … }" }`, and `this` must stay one.
+script-not-plain = State and messages can hold only numbers, strings, booleans, arrays, maps and `()`, not `{ $name }`.
+script-not-a-ballot = `{ $name }` is not a ballot. A message’s first argument is the ballot’s number.
+script-not-a-node = `{ $name }` is not the number of a node. Reply with `send(from, …)`.
+script-proposers-send = Only proposers send `{ $name }`. Acceptors reply with `promise` and `accepted`.
+script-acceptors-send = Only acceptors send `{ $name }`. Proposers send `prepare` and `accept`.
+script-sends-at-start = This function only returns the initial state. It cannot send or decide.
+script-operations = This step takes more than { $limit } operations. Is there an endless loop?
+script-recursion = Calls are nested more than { $limit } deep. Does a function call itself without end?
+script-size = A value has grown too large or too deeply nested. Does it grow without end?
+script-messages = This step sends more than { $limit } messages.
+script-other = { $name }.
+
+## Verdicts
+
+requirement-runs = The code runs without errors
+    .failed = The code stops with an error
+requirement-agreement = At most one value is chosen
+    .failed = Agreement: this run chooses both { $first } and { $second }
+requirement-validity = Only proposed values are chosen
+    .failed = Validity: this run chooses { $stray }, which nobody proposed
+requirement-decision = Only chosen values are decided
+    .failed = Decision: { $node } decides { $decided }, which is not chosen
+requirement-lone-proposer = A lone proposer decides
+    .failed = Progress: a lone proposer with { $of } acceptors never decides
+requirement-minority-down = It still decides with a minority down
+    .failed = Progress: no decision with { $down } of { $of } acceptors down
+requirement-later-proposer = A later ballot decides too
+    .failed = Progress: a later ballot never decides
+
+covered-exhaustive = Every schedule of 2 ballots on 3 acceptors, with delayed and lost messages ({ $states } states).
+covered-abandoned = No exhaustive search: the code has too many states.
+covered-random = { $count } random runs with up to 6 ballots and 5 acceptors, duplicates, crashes and restarts. They are a sample, not a proof.
+covered-progress = { $count } runs on 3 to 5 acceptors in which a proposer must decide.
+
+## The first wrong step. $node takes it, and there are $of acceptors. The code adds the full stop.
+
+mistake-after-crash = { $mistake }: it lost state when it crashed in step { $step }.
+mistake-no-vote = no vote
+mistake-vote = a vote for { $value } in ballot { $ballot }
+mistake-promises-lower = { $node } acts on a prepare for ballot { $ballot } after promising ballot { $other }
+mistake-breaks-promise = { $node } accepts ballot { $ballot } after promising ballot { $other }
+mistake-accepts-lower = { $node } accepts ballot { $ballot } after accepting ballot { $other }
+mistake-misreports = { $node } reports { $reported } in its promise for ballot { $ballot }, although it has cast { $vote }
+mistake-invents-vote = { $node } reports { $reported } in its promise for ballot { $ballot }, although it has never voted
+mistake-promises-other = { $node } answers a prepare for ballot { $other } with a promise for ballot { $ballot }
+mistake-accepts-other = { $node } votes for { $value } in ballot { $ballot }, which nobody asked it to accept
+mistake-foreign-ballot = { $node } uses ballot { $ballot }, which it was not given
+mistake-counts-twice = { $node } counts the { $kind ->
+    [promise] promise
+   *[accepted] vote
+} of { $from } a second time
+mistake-counts-stale = { $node } counts the { $kind ->
+    [promise] promise
+   *[accepted] vote
+} of { $from } for ballot { $other } towards ballot { $ballot }
+mistake-accepts-early = { $node } sends accept for ballot { $ballot } with promises from only { $have } of { $of } acceptors
+mistake-ignores-vote = { $node } sends { $value } in ballot { $ballot }, although { $from } reported { $vote }, the highest in its promises
+mistake-invents-value = { $node } sends { $value } in ballot { $ballot }, although no promise reported a vote for it and nobody proposed it
+mistake-second-value = { $node } sends { $value } in ballot { $ballot } after sending { $other } in the same ballot
+mistake-decides-early = { $node } decides { $value } with votes from only { $have } of { $of } acceptors in one ballot
+mistake-decides-other = { $node } decides { $value }, although a majority has voted for { $other }
+mistake-too-few-requests = { $have ->
+    [0] { $node } sends no { $kind } to a running acceptor
+   *[other] { $node } sends { $kind } to only { $have } of { $of } acceptors, not counting any that are down
+}
+mistake-silent = { $node } does not answer the { $kind } for ballot { $ballot }, although it has seen no higher ballot
+mistake-waits = { $kind ->
+    [promise] { $node } now has promises from a majority, but it sends no accept, even with { $have } of { $of }
+   *[accepted] { $node } now has votes from a majority, but it does not decide, even with { $have } of { $of }
+}
+mistake-endless = The nodes keep sending messages, and nobody decides
+mistake-unknown = The violation is complete after this step of { $node }
