@@ -1,16 +1,21 @@
 // Defines <source-editor>, a code editor built on CodeMirror. `src/ui/components/common/source_editor.rs` controls it through
-// its attributes. It sends `edit` after the user changes the text, and `caret` after that or a move to another line.
+// its attributes. It sends `edit` after the user changes the text, `caret` after that or a move to another line, and
+// `run` for Ctrl+Enter in code.
 //
 // The editor lives in a shadow root, where CodeMirror uses constructed style sheets, which the content security policy allows.
 
 import {
   Annotation, Compartment, Decoration, EditorState, EditorView, HighlightStyle, StreamLanguage, defaultKeymap, history,
-  historyKeymap, keymap, lineNumbers, syntaxHighlighting, tags,
+  historyKeymap, indentOnInput, indentUnit, keymap, lineNumbers, syntaxHighlighting, tags,
 } from "./codemirror.js";
 import { lesson } from "./lesson-syntax.js";
+import { rhai } from "./rhai-syntax.js";
 
 /** @type {Record<string, import("./codemirror.js").StreamParser<any>>} */
-const SYNTAXES = { lesson };
+const SYNTAXES = { lesson, rhai };
+
+/** The editor does not scroll to the current lines for this long after an edit, in milliseconds. */
+const TYPING_MS = 400;
 
 /** Marks the transactions that come from the attributes, which are not reported back. */
 const fromPage = Annotation.define();
@@ -53,13 +58,14 @@ function difference(before, after) {
 }
 
 class SourceEditor extends HTMLElement {
-  static observedAttributes = ["text", "label", "caret-line", "current-line", "error-line", "selection"];
+  static observedAttributes = ["text", "label", "caret-line", "current-lines", "error-line", "selection"];
 
   /** @type {EditorView | undefined} */
   #view;
   #marks = new Compartment();
   /** The attributes that have changed since the last update. */
   #changed = new Set();
+  #editedAt = -TYPING_MS;
 
   get value() {
     return this.#view?.state.doc.toString() ?? "";
@@ -77,11 +83,14 @@ class SourceEditor extends HTMLElement {
   connectedCallback() {
     if (this.#view) return;
     const root = this.attachShadow({ mode: "open" });
+    const syntax = this.getAttribute("syntax") ?? "";
+    const run = { key: "Mod-Enter", run: () => this.dispatchEvent(new Event("run")) };
     const extensions = [
+      syntax === "lesson" ? [] : [keymap.of([run]), indentUnit.of("    "), indentOnInput()],
       lineNumbers(),
       history(),
       keymap.of([...defaultKeymap, ...historyKeymap]),
-      StreamLanguage.define(SYNTAXES[this.getAttribute("syntax") ?? ""]),
+      StreamLanguage.define(SYNTAXES[syntax]),
       syntaxHighlighting(colours),
       theme,
       EditorView.lineWrapping,
@@ -107,7 +116,10 @@ class SourceEditor extends HTMLElement {
   /** @param {import("./codemirror.js").ViewUpdate} update */
   #report(update) {
     if (update.transactions.some((transaction) => transaction.annotation(fromPage))) return;
-    if (update.docChanged) this.dispatchEvent(new Event("edit"));
+    if (update.docChanged) {
+      this.#editedAt = performance.now();
+      this.dispatchEvent(new Event("edit"));
+    }
     if (update.docChanged || (update.selectionSet && this.caretLine !== this.getAttribute("caret-line"))) {
       this.dispatchEvent(new Event("caret"));
     }
@@ -124,17 +136,31 @@ class SourceEditor extends HTMLElement {
     }
     view.dispatch({ effects: this.#marks.reconfigure(this.#decorations(view.state)), annotations });
 
-    const line = this.#line(view.state, "caret-line");
+    if (!this.hasAttribute("caret-line") && performance.now() - this.#editedAt > TYPING_MS) {
+      const name = ["error-line", "current-lines"].find((name) => changed.has(name) && this.getAttribute(name));
+      if (name) this.#scrollTo(view, this.#lines(view.state, name)[0].from, 0.6);
+    }
+
+    const [line] = this.#lines(view.state, "caret-line");
     const selects = changed.has("selection") && this.hasAttribute("selection");
     if (line && (selects || (changed.has("caret-line") && String(line.number) !== this.caretLine))) {
       const selection = { anchor: selects ? line.from : line.to, head: line.to };
-      // Stepping must not scroll the page away from the stage, so only the editor scrolls.
-      const top = view.lineBlockAt(line.from).top - view.scrollDOM.scrollTop;
-      const height = view.scrollDOM.clientHeight;
-      if (top < 0 || top > height * 0.8) view.scrollDOM.scrollTop += top - height / 3;
+      this.#scrollTo(view, line.from, 0.8);
       view.dispatch({ selection, scrollIntoView: selects, annotations });
       if (selects) this.#reveal();
     }
+  }
+
+  /**
+   * Scrolls a position into the upper part of the editor. The page itself must stay at the stage.
+   * @param {EditorView} view
+   * @param {number} position
+   * @param {number} share The share of the editor's height in which the position may stay.
+   */
+  #scrollTo(view, position, share) {
+    const top = view.lineBlockAt(position).top - view.scrollDOM.scrollTop;
+    const height = view.scrollDOM.clientHeight;
+    if (top < 0 || top > height * share) view.scrollDOM.scrollTop += top - (height * share) / 2.4;
   }
 
   /** On a phone the editor is below the stage, and may be out of view. */
@@ -144,23 +170,22 @@ class SourceEditor extends HTMLElement {
   }
 
   /**
-   * Returns the line whose number an attribute holds.
+   * Returns the lines whose numbers an attribute holds.
    * @param {EditorState} state
    * @param {string} attribute
    */
-  #line(state, attribute) {
-    const number = Number(this.getAttribute(attribute));
-    return number >= 1 ? state.doc.line(Math.min(number, state.doc.lines)) : undefined;
+  #lines(state, attribute) {
+    const numbers = (this.getAttribute(attribute) ?? "").split(" ").map(Number).filter((number) => number >= 1);
+    return numbers.map((number) => state.doc.line(Math.min(number, state.doc.lines)));
   }
 
   /** @param {EditorState} state */
   #decorations(state) {
     const marked = (/** @type {EditorState} */ now) =>
-      ["current-line", "error-line"].flatMap((name) => {
-        const line = this.#line(now, name);
-        return line ? [Decoration.line({ class: name }).range(line.from)] : [];
-      });
-    const isInvalid = String(Boolean(this.#line(state, "error-line")));
+      [["current-lines", "current-line"], ["error-line", "error-line"]].flatMap(([attribute, name]) =>
+        this.#lines(now, attribute).map((line) => Decoration.line({ class: name }).range(line.from)),
+      );
+    const isInvalid = String(this.#lines(state, "error-line").length > 0);
     return [
       EditorView.decorations.compute(["doc"], (now) => Decoration.set(marked(now), true)),
       EditorView.contentAttributes.of({ "aria-label": this.getAttribute("label") ?? "", "aria-invalid": isInvalid, tabindex: "0" }),

@@ -41,7 +41,7 @@ const openWindow = window.open.bind(window);
 window.open = (url, ...options) => openWindow(String(url).replace(/^speaker\.html/, speakerUrl), ...options);
 
 let editor = await unpack("editor.js").text();
-for (const name of ["lesson-syntax.js", "codemirror.js"]) {
+for (const name of ["lesson-syntax.js", "rhai-syntax.js", "codemirror.js"]) {
   const url = moduleUrl(await unpack(name).text());
   editor = editor.replace(`from "./${name}"`, () => `from "${url}"`);
 }

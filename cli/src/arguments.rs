@@ -273,7 +273,8 @@ fn setting(text: &str) -> Result<(String, String), &'static str> {
 }
 
 fn stage() -> impl TypedValueParser<Value = Stage> {
-    PossibleValuesParser::new(Stage::all().map(Stage::key)).map(|name| name.parse().expect("a possible value"))
+    PossibleValuesParser::new(Stage::all().map(Stage::key))
+        .map(|name| name.parse().expect("a possible value"))
 }
 
 fn bug() -> impl TypedValueParser<Value = Broken> {

@@ -74,7 +74,14 @@ pub fn run(options: &Check) -> Result<ExitCode> {
         crate::files::write("-".as_ref(), &(serde_json::to_string_pretty(&results)? + "\n"))?;
     }
     let has = |is_kind: fn(&str) -> bool| results.iter().any(|it| is_kind(it.verdict));
-    Ok(if has(|it| it == INVALID) { 1 } else if has(|it| it != Grade::Safe.key()) { 3 } else { 0 }.into())
+    Ok(if has(|it| it == INVALID) {
+        1
+    } else if has(|it| it != Grade::Safe.key()) {
+        3
+    } else {
+        0
+    }
+    .into())
 }
 
 /// Reads the code from a source file, or from a run that contains it.
@@ -83,7 +90,9 @@ fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
     let is_link = name.contains("#/run/") && !file.exists();
     let mut source = if is_link { name.into_owned() } else { crate::files::read(file)? };
     let text = source.trim_start_matches('\u{feff}').trim();
-    if text.starts_with('{') && text.contains("\"paxoscope\"") || text.contains("#/run/") && !text.contains(char::is_whitespace) {
+    if text.starts_with('{') && text.contains("\"paxoscope\"")
+        || text.contains("#/run/") && !text.contains(char::is_whitespace)
+    {
         let run = paxoscope::tools::read_run(text).map_err(|error| anyhow!(error.words()))?;
         // The run's own stage is ignored, or a student could choose to have handlers supplied.
         run.setup.script().context("the run contains no code")?.program().source().clone_into(&mut source);
@@ -93,7 +102,11 @@ fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
 
 fn check(file: &Path, options: &Check) -> Result<Checked> {
     let setup = read(file, options.stage)?;
-    let (program, check) = setup.script().map(Config::program).zip(CodeCheck::new(&setup)).context("the cluster runs no code")?;
+    let (program, check) = setup
+        .script()
+        .map(Config::program)
+        .zip(CodeCheck::new(&setup))
+        .context("the cluster runs no code")?;
     if let Some(error) = program.error().filter(|error| error.is_syntax()) {
         bail!(script_error(error));
     }
@@ -101,7 +114,8 @@ fn check(file: &Path, options: &Check) -> Result<Checked> {
     let mut warnings: Vec<String> = program.misspellings().iter().map(misspelling).collect();
     let fits = |stage: &Stage| Config::new(program.source(), *stage).program().error().is_none();
     if options.stage.is_none() && program.error().is_some() && Stage::all().any(|stage| fits(&stage)) {
-        warnings.push("If the file is from one of the lab's earlier stages, name it with --stage.".to_owned());
+        warnings
+            .push("If the file is from one of the lab's earlier stages, name it with --stage.".to_owned());
     }
     Ok(Checked {
         file: String::new(),
@@ -109,7 +123,11 @@ fn check(file: &Path, options: &Check) -> Result<Checked> {
         error: report.is_too_slow.then(|| say("lab-too-slow", &[])),
         stage: Some(program.stage()),
         warnings,
-        checks: report.verdicts.iter().map(|(requirement, status)| verdict(*requirement, status, &options.site)).collect(),
+        checks: report
+            .verdicts
+            .iter()
+            .map(|(requirement, status)| verdict(*requirement, status, &options.site))
+            .collect(),
         covered: Some(covered(&report, program.calls())),
     })
 }
@@ -120,7 +138,9 @@ fn verdict(requirement: Requirement, status: &Status, site: &str) -> Verdict {
         let (view, mut history) = (failure_view(requirement, history), history.clone());
         history.seek(view.step);
         let site = site.split('#').next().unwrap_or_default();
-        let link = write_link(&Run::of_line(&history, Terms::Standard, None)).ok().map(|link| format!("{site}{link}"));
+        let link = write_link(&Run::of_line(&history, Terms::Standard, None))
+            .ok()
+            .map(|link| format!("{site}{link}"));
         message = view.headline;
         failure = Some(Failure { step: view.step, explanation: view.sentence, lines: view.lines, link });
     }
@@ -129,7 +149,11 @@ fn verdict(requirement: Requirement, status: &Status, site: &str) -> Verdict {
 
 fn covered(report: &Report, script_calls: u64) -> Covered {
     Covered {
-        exhaustive_states: if let Exhaustive::Complete { states } = report.exhaustive { Some(states) } else { None },
+        exhaustive_states: if let Exhaustive::Complete { states } = report.exhaustive {
+            Some(states)
+        } else {
+            None
+        },
         random_runs: report.runs,
         progress_runs: report.scenarios,
         script_calls,

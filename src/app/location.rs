@@ -3,6 +3,7 @@
 use super::catalogue::section::segments;
 use super::{AppState, CHALLENGES, Section};
 use crate::check::Experiment;
+use crate::protocol::script::Stage;
 use crate::share::{Route, RouteError, parse_route, repaired, write_route};
 use std::fmt;
 use std::str::FromStr;
@@ -19,12 +20,14 @@ pub enum Location {
     Challenge(&'static str),
     /// The experiment with this key, which opens in the sandbox.
     Experiment(&'static str),
+    /// The student's own code for a stage of the lab, by default the first that has not passed.
+    Lab(Option<Stage>),
 }
 
 impl Location {
     /// Whether opening this location leads to another address.
     pub fn is_redirect(&self) -> bool {
-        matches!(self, Location::Challenge(_) | Location::Experiment(_))
+        matches!(self, Location::Challenge(_) | Location::Experiment(_) | Location::Lab(None))
     }
 }
 
@@ -43,6 +46,10 @@ impl FromStr for Location {
                 CHALLENGES.iter().find(|it| it.key == key).map(|it| Self::Challenge(it.key))
             }
             ["experiments", key] => Experiment::named(key).map(|it| Self::Experiment(it.key)),
+            ["lab"] => Some(Self::Lab(None)),
+            ["lab", name] => Stage::all()
+                .find(|it| it.key() == name || it.number().to_string() == name)
+                .map(|it| Self::Lab(Some(it))),
             _ => Section::parse(hash).map(Self::Section),
         };
         location.map_or_else(|| parse_route(hash).map(Self::from), Ok)
@@ -56,6 +63,8 @@ impl fmt::Display for Location {
             Location::Route(route) => f.write_str(&write_route(route)),
             Location::Challenge(key) => write!(f, "#/challenges/{key}"),
             Location::Experiment(key) => write!(f, "#/experiments/{key}"),
+            Location::Lab(None) => f.write_str("#/lab"),
+            Location::Lab(Some(stage)) => write!(f, "#/lab/{}", stage.key()),
         }
     }
 }
@@ -65,6 +74,7 @@ impl AppState {
     pub fn location(&self) -> Location {
         match self.section() {
             Some(section) => Location::Section(section.clone()),
+            None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
             None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
         }
     }

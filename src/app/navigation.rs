@@ -18,6 +18,7 @@ impl AppState {
             Navigation::Go(Location::Challenge(key)) => return self.handle(CheckAction::TakeUp(key)),
             Navigation::Go(Location::Experiment(key)) => return self.handle(CheckAction::Try(key)),
             Navigation::Go(Location::Section(section)) => self.open_section(section),
+            Navigation::Go(Location::Lab(stage)) => self.open_lab(stage),
             Navigation::Go(Location::Route(route)) => self.go(&route),
             Navigation::Explore => self.explore(),
             Navigation::Return => self.return_to_lesson(),

@@ -49,6 +49,7 @@ impl AppState {
             Request::StandardCheck => self.run_preset(),
             Request::Author(action) => self.handle_editor_action(&action),
             Request::Editor(action) => self.handle_caret_action(action),
+            Request::Lab(action) => self.act_in_lab(action),
             Request::Presentation(action) => self.present(action),
         }
         self.after_change(is_step, is_check);
@@ -56,6 +57,7 @@ impl AppState {
 
     /// Updates the state that is derived from the run.
     pub(super) fn after_change(&mut self, is_step: bool, is_check: bool) {
+        self.follow_lab();
         self.translate_lesson();
         self.apply_terms();
         self.fit_checker();
@@ -88,6 +90,9 @@ impl AppState {
     fn transfer(&mut self, transfer: Transfer) {
         match transfer {
             Transfer::Import(text) => self.open_text(&text),
+            Transfer::ImportFile { name, text } if name.to_lowercase().ends_with(".rhai") => {
+                self.import_code(&name, &text);
+            }
             Transfer::ImportFile { name, text } => {
                 self.open_text(&text);
                 if self.author.source == text {

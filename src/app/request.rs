@@ -1,7 +1,7 @@
 //! The requests that components, the playback clock and the address bar send to the reducer.
 
 use super::{
-    AuthorAction, Backup, CheckAction, CourseAction, DialogKind, EditorAction, ExportFormat, Goal,
+    AuthorAction, Backup, CheckAction, CourseAction, DialogKind, EditorAction, ExportFormat, Goal, LabAction,
     LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction, TaskAction,
     TimeChange, ToolsAction,
 };
@@ -50,6 +50,8 @@ pub enum Request {
     Author(AuthorAction),
     /// Move the editor's caret, or insert something at it.
     Editor(EditorAction),
+    /// Act in the lab.
+    Lab(LabAction),
     /// Control presentation mode.
     Presentation(PresentationAction),
 }
@@ -238,7 +240,7 @@ pub enum PreferenceChange {
 pub enum Transfer {
     /// Import a run, a lesson or a backup from text.
     Import(Rc<str>),
-    /// Like [`Transfer::Import`], for a file. A lesson is saved under the same name.
+    /// Like [`Transfer::Import`], for a file. A lesson is saved under the same name, and a `.rhai` file opens in the lab.
     ImportFile {
         /// The file's name.
         name: String,
@@ -267,6 +269,7 @@ impl Request {
             | Request::Editor(_)
             | Request::Author(_) => true,
             Request::Playback(playback) => *playback != Playback::Tick,
+            Request::Lab(action) => !matches!(action, LabAction::Report(..) | LabAction::Refused(..)),
             Request::Transfer(transfer) => *transfer != Transfer::ContinueImport,
             Request::View(change) => !matches!(
                 change,

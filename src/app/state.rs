@@ -4,6 +4,7 @@
 //! sandbox run keeps the previous one for undo.
 
 use super::course::review::Review;
+use super::lab::Lab;
 use super::lesson::caret::Editor;
 use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
@@ -80,6 +81,7 @@ pub(super) struct Extension {
     pub section: Section,
     pub layout: Layout,
     pub editor: Editor,
+    pub lab: Lab,
     /// See [`AppState::notice`].
     pub notice: Option<String>,
     /// The steps that the last gesture took.
@@ -220,8 +222,17 @@ impl Kept {
         &self.pages
     }
 
+    pub(super) fn lab(&self) -> &Lab {
+        &self.extension.lab
+    }
+
+    pub(super) fn lab_mut(&mut self) -> &mut Lab {
+        &mut self.extension.lab
+    }
+
     /// Retains a page that the user leaves, if it has a run. An unmodified shared run never replaces the user's own.
-    pub(super) fn put(&mut self, mut page: Page) {
+    pub(super) fn put(&mut self, page: Page) {
+        let Some(mut page) = self.extension.lab.keep(page) else { return };
         let route = page.route();
         let is_same = |kept: &Page| is_same_page(&kept.route(), &route);
         if !page.has_changes() && self.pages.iter().any(|kept| is_same(kept) && kept.has_changes()) {

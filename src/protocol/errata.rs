@@ -68,8 +68,8 @@ impl Setup {
             Setup::Synod(config) => synod_erratum(config),
             Setup::Election(config) => synod_erratum(&config.paxos),
             Setup::Attempt(_) | Setup::Bank(_) => None,
-#[cfg(feature = "full")]
-Setup::Script(_) => None,
+            #[cfg(feature = "full")]
+            Setup::Script(_) => None,
         };
         let (key, value) = erratum?.setting();
         let mut released = self.clone();
@@ -84,8 +84,8 @@ Setup::Script(_) => None,
             Setup::Synod(config) => config.rank_proposers(),
             Setup::Election(config) => config.paxos.rank_proposers(),
             Setup::Attempt(_) | Setup::Commit(_) | Setup::Bank(_) | Setup::Ladder(_) | Setup::Pmmc(_) => {}
-#[cfg(feature = "full")]
-Setup::Script(_) => {}
+            #[cfg(feature = "full")]
+            Setup::Script(_) => {}
         }
         self
     }

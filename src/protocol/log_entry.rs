@@ -36,8 +36,8 @@ impl Setup {
             Setup::Pmmc(config) => Some(config.first_slot),
             Setup::Bank(config) => Some((config.order == bank::Order::Arrival).into()),
             Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) => None,
-#[cfg(feature = "full")]
-Setup::Script(_) => None,
+            #[cfg(feature = "full")]
+            Setup::Script(_) => None,
         }
     }
 
@@ -49,8 +49,8 @@ Setup::Script(_) => None,
             Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Pmmc(_) => {
                 false
             }
-#[cfg(feature = "full")]
-Setup::Script(_) => false,
+            #[cfg(feature = "full")]
+            Setup::Script(_) => false,
         }
     }
 }
@@ -75,8 +75,8 @@ impl Node {
             | Node::Election(_)
             | Node::Ladder(_)
             | Node::Pmmc(_) => 0,
-#[cfg(feature = "full")]
-Node::Script(_) => 0,
+            #[cfg(feature = "full")]
+            Node::Script(_) => 0,
         }
     }
 
@@ -92,8 +92,8 @@ Node::Script(_) => 0,
             | Node::Bank(_)
             | Node::Ladder(_)
             | Node::Pmmc(_) => false,
-#[cfg(feature = "full")]
-Node::Script(_) => false,
+            #[cfg(feature = "full")]
+            Node::Script(_) => false,
         }
     }
 
@@ -150,8 +150,8 @@ Node::Script(_) => false,
                 | Node::Pmmc(_),
                 _,
             ) => accepted(),
-#[cfg(feature = "full")]
-(Node::Script(_), _) => None,
+            #[cfg(feature = "full")]
+            (Node::Script(_), _) => None,
         }
     }
 }

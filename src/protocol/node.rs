@@ -130,8 +130,8 @@ impl Node {
                 | Node::Pmmc(_),
                 _,
             ) => None,
-#[cfg(feature = "full")]
-(Node::Script(_), _) => None,
+            #[cfg(feature = "full")]
+            (Node::Script(_), _) => None,
         }
     }
 

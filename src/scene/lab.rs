@@ -45,7 +45,8 @@ pub fn lines_run(before: &World, step: &Step) -> Vec<u32> {
         (Event::Deliver(_), Some(packet)) => Input::Message(packet.from, &packet.message),
         _ => return Vec::new(),
     };
-    let lines = |me| Some(before.node(me).script()?.lines(Context { config: before.setup().script()?, me }, &input));
+    let lines =
+        |me| Some(before.node(me).script()?.lines(Context { config: before.setup().script()?, me }, &input));
     step.place().and_then(lines).unwrap_or_default()
 }
 
@@ -70,6 +71,7 @@ fn headline(requirement: Requirement, end: &World) -> String {
     say(&format!("requirement-{}.failed", requirement.key()), &args)
 }
 
+#[expect(clippy::too_many_lines, reason = "one arm per mistake")]
 fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>) -> String {
     let ballot = |name, ballot: &Ballot| (name, Arg::from(notation.ballot(*ballot)));
     let value = |name, value: &Value| (name, Arg::from(value.as_str()));
@@ -78,34 +80,67 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
     let kind = |kind: &crate::protocol::MessageKind| ("kind", Arg::from(kind.key()));
     let have = |have: &u32| ("have", Arg::from(*have));
     let vote = |name, vote: Option<&Proposal>| {
-        (name, vote.map_or_else(|| say("mistake-no-vote", &[]), |it| say("mistake-vote", &proposal(it))).into())
+        (
+            name,
+            vote.map_or_else(|| say("mistake-no-vote", &[]), |it| say("mistake-vote", &proposal(it))).into(),
+        )
     };
     let (key, mut args, crash) = match mistake {
         Mistake::Error(error) => return script_error(error),
-        Mistake::PromisesLower { ballot: n, promised } => ("mistake-promises-lower", vec![ballot("ballot", n), ballot("other", promised)], None),
-        Mistake::BreaksPromise { ballot: n, promised, crash } => ("mistake-breaks-promise", vec![ballot("ballot", n), ballot("other", promised)], *crash),
-        Mistake::AcceptsLower { ballot: n, voted, crash } => ("mistake-accepts-lower", vec![ballot("ballot", n), ballot("other", voted)], *crash),
+        Mistake::PromisesLower { ballot: n, promised } => {
+            ("mistake-promises-lower", vec![ballot("ballot", n), ballot("other", promised)], None)
+        }
+        Mistake::BreaksPromise { ballot: n, promised, crash } => {
+            ("mistake-breaks-promise", vec![ballot("ballot", n), ballot("other", promised)], *crash)
+        }
+        Mistake::AcceptsLower { ballot: n, voted, crash } => {
+            ("mistake-accepts-lower", vec![ballot("ballot", n), ballot("other", voted)], *crash)
+        }
         Mistake::Misreports { ballot: n, reported, vote: last, crash } => {
             let key = if last.is_some() { "mistake-misreports" } else { "mistake-invents-vote" };
-            (key, vec![ballot("ballot", n), vote("reported", reported.as_ref()), vote("vote", last.as_ref())], *crash)
+            (
+                key,
+                vec![ballot("ballot", n), vote("reported", reported.as_ref()), vote("vote", last.as_ref())],
+                *crash,
+            )
         }
-        Mistake::PromisesOther { ballot: n, asked } => ("mistake-promises-other", vec![ballot("ballot", n), ballot("other", asked)], None),
+        Mistake::PromisesOther { ballot: n, asked } => {
+            ("mistake-promises-other", vec![ballot("ballot", n), ballot("other", asked)], None)
+        }
         Mistake::AcceptsOther(it) => ("mistake-accepts-other", proposal(it), None),
         Mistake::ForeignBallot(n) => ("mistake-foreign-ballot", vec![ballot("ballot", n)], None),
-        Mistake::CountsTwice { kind: it, from: sender } => ("mistake-counts-twice", vec![kind(it), from(sender)], None),
-        Mistake::CountsStale { kind: it, from: sender, stale, ballot: n } => {
-            ("mistake-counts-stale", vec![kind(it), from(sender), ballot("other", stale), ballot("ballot", n)], None)
+        Mistake::CountsTwice { kind: it, from: sender } => {
+            ("mistake-counts-twice", vec![kind(it), from(sender)], None)
         }
-        Mistake::AcceptsEarly { ballot: n, have: count } => ("mistake-accepts-early", vec![ballot("ballot", n), have(count)], None),
-        Mistake::IgnoresVote { proposal: it, vote: highest, from: sender } => {
-            ("mistake-ignores-vote", [proposal(it), vec![vote("vote", Some(highest)), from(sender)]].concat(), None)
+        Mistake::CountsStale { kind: it, from: sender, stale, ballot: n } => (
+            "mistake-counts-stale",
+            vec![kind(it), from(sender), ballot("other", stale), ballot("ballot", n)],
+            None,
+        ),
+        Mistake::AcceptsEarly { ballot: n, have: count } => {
+            ("mistake-accepts-early", vec![ballot("ballot", n), have(count)], None)
         }
+        Mistake::IgnoresVote { proposal: it, vote: highest, from: sender } => (
+            "mistake-ignores-vote",
+            [proposal(it), vec![vote("vote", Some(highest)), from(sender)]].concat(),
+            None,
+        ),
         Mistake::InventsValue(it) => ("mistake-invents-value", proposal(it), None),
-        Mistake::SecondValue { proposal: it, first } => ("mistake-second-value", [proposal(it), vec![value("other", first)]].concat(), None),
-        Mistake::DecidesEarly { value: it, have: count } => ("mistake-decides-early", vec![value("value", it), have(count)], None),
-        Mistake::DecidesOther { value: it, chosen } => ("mistake-decides-other", vec![value("value", it), value("other", chosen)], None),
-        Mistake::TooFewRequests { kind: it, have: count } => ("mistake-too-few-requests", vec![kind(it), have(count)], None),
-        Mistake::Silent { kind: it, ballot: n } => ("mistake-silent", vec![kind(it), ballot("ballot", n)], None),
+        Mistake::SecondValue { proposal: it, first } => {
+            ("mistake-second-value", [proposal(it), vec![value("other", first)]].concat(), None)
+        }
+        Mistake::DecidesEarly { value: it, have: count } => {
+            ("mistake-decides-early", vec![value("value", it), have(count)], None)
+        }
+        Mistake::DecidesOther { value: it, chosen } => {
+            ("mistake-decides-other", vec![value("value", it), value("other", chosen)], None)
+        }
+        Mistake::TooFewRequests { kind: it, have: count } => {
+            ("mistake-too-few-requests", vec![kind(it), have(count)], None)
+        }
+        Mistake::Silent { kind: it, ballot: n } => {
+            ("mistake-silent", vec![kind(it), ballot("ballot", n)], None)
+        }
         Mistake::Waits { kind: it, have: count } => ("mistake-waits", vec![kind(it), have(count)], None),
         Mistake::Endless => ("mistake-endless", Vec::new(), None),
         Mistake::Unknown => ("mistake-unknown", Vec::new(), None),
@@ -113,7 +148,9 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
     args.extend([("node", notation.node(*node).into()), ("of", acceptor_count(notation).into())]);
     let sentence = say(key, &args);
     match crash {
-        Some(step) => say("mistake-after-crash", &[("mistake", sentence.into()), ("step", step.to_string().into())]),
+        Some(step) => {
+            say("mistake-after-crash", &[("mistake", sentence.into()), ("step", step.to_string().into())])
+        }
         None => sentence + ".",
     }
 }

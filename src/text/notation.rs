@@ -48,8 +48,8 @@ impl Terms {
             Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Bank(_) => {
                 Terms::Standard
             }
-#[cfg(feature = "full")]
-Setup::Script(_) => Terms::Standard,
+            #[cfg(feature = "full")]
+            Setup::Script(_) => Terms::Standard,
         }
     }
 

@@ -40,15 +40,18 @@ fn cause(cause: &Cause) -> String {
         Cause::Syntax(message) => about("script-syntax", message.trim_end_matches('.')),
         Cause::Missing(token) => about("script-missing", token),
         Cause::Unclosed => say("script-unclosed", &[]),
-        Cause::Reserved(word) => with_guess(about("script-reserved", word), replacement(word).map(str::to_owned).as_ref()),
+        Cause::Reserved(word) => {
+            with_guess(about("script-reserved", word), replacement(word).map(str::to_owned).as_ref())
+        }
         Cause::Fraction => say("script-fraction", &[]),
         Cause::Nesting => say("script-nesting", &[]),
         Cause::TooLong => limit("script-too-long", limits::SOURCE),
         Cause::TopLevel => say("script-top-level", &[]),
         Cause::NoHandler { handler, similar: None } => about("script-no-handler", &handler.signature()),
-        Cause::NoHandler { handler, similar: Some(found) } => {
-            say("script-misnamed-handler", &[("name", handler.name().into()), ("found", found.as_str().into())])
-        }
+        Cause::NoHandler { handler, similar: Some(found) } => say(
+            "script-misnamed-handler",
+            &[("name", handler.name().into()), ("found", found.as_str().into())],
+        ),
         Cause::Parameters(handler) => about("script-parameters", &handler.signature()),
         Cause::UnknownField { name, similar: None } => {
             format!("{} {}", about("script-no-field", name), say("script-declare-field", &[]))
@@ -58,13 +61,21 @@ fn cause(cause: &Cause) -> String {
             let guess = field.clone().or_else(|| replacement(name).map(str::to_owned));
             with_guess(about("script-no-variable", name), guess.as_ref())
         }
-        Cause::UnknownFunction { call, usage } => with_guess(about("script-no-function", call), usage.as_ref()),
+        Cause::UnknownFunction { call, usage } => {
+            with_guess(about("script-no-function", call), usage.as_ref())
+        }
         Cause::Comparison { left, operator, right } => {
-            let key = if [left, right].contains(&&"()".to_owned()) { "script-compares-nothing" } else { "script-compares-types" };
+            let key = if [left, right].contains(&&"()".to_owned()) {
+                "script-compares-nothing"
+            } else {
+                "script-compares-types"
+            };
             about(key, &format!("{left} {operator} {right}"))
         }
         Cause::Type { expected, found } if expected == "bool" => about("script-not-condition", found),
-        Cause::Type { expected, found } if (&**expected, &**found) == ("string", "integer") => say("script-map-key", &[]),
+        Cause::Type { expected, found } if (&**expected, &**found) == ("string", "integer") => {
+            say("script-map-key", &[])
+        }
         Cause::Type { expected, found } => {
             say("script-type", &[("expected", expected.as_str().into()), ("found", found.as_str().into())])
         }
@@ -76,7 +87,9 @@ fn cause(cause: &Cause) -> String {
         Cause::NotPlain(name) => about("script-not-plain", name),
         Cause::NotABallot(value) => about("script-not-a-ballot", value),
         Cause::NotANode(value) => about("script-not-a-node", value),
-        Cause::WrongSender(kind @ (MessageKind::Prepare | MessageKind::Accept)) => about("script-proposers-send", kind.key()),
+        Cause::WrongSender(kind @ (MessageKind::Prepare | MessageKind::Accept)) => {
+            about("script-proposers-send", kind.key())
+        }
         Cause::WrongSender(kind) => about("script-acceptors-send", kind.key()),
         Cause::SendsAtStart => say("script-sends-at-start", &[]),
         Cause::Operations => limit("script-operations", limits::OPERATIONS as usize),

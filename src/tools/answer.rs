@@ -1,5 +1,7 @@
 //! Handles worker requests.
 
+use super::check::SearchJob;
+use super::lab::LabJob;
 use super::{Job, Picture, Reply, Task, WorkerRequest, Writing, apply_locale, drafts, read_run, write_reply};
 use crate::lesson;
 use crate::picture::{Subject, Wanted, export, export_grid};
@@ -27,8 +29,13 @@ pub fn begin(request: &str) -> Begun {
         return Begun::Answered(None);
     }
     let (id, job) = match Task::parse(request) {
-        Some((id, Some(Task::StandardCheck(run)))) => (id, Job::begin_standard(id, run)),
-        Some((id, Some(Task::Request(WorkerRequest::Check(check))))) => (id, Job::begin(id, &check)),
+        Some((id, Some(Task::StandardCheck(run)))) => {
+            (id, SearchJob::begin_standard(id, run).map(Job::search))
+        }
+        Some((id, Some(Task::CodeCheck(run)))) => (id, LabJob::begin(id, run).map(Job::lab)),
+        Some((id, Some(Task::Request(WorkerRequest::Check(check))))) => {
+            (id, SearchJob::begin(id, &check).map(Job::search))
+        }
         _ => return Begun::Answered(answer(request)),
     };
     match job {
@@ -46,7 +53,7 @@ pub fn answer(request: &str) -> Option<String> {
         Some(Task::DrawGrid(picture, at)) => draw(&picture, |subject, wanted| {
             export_grid(subject, at, wanted.form, wanted.theme).ok_or_else(|| say("export-no-grid", &[]))
         }),
-        Some(Task::StandardCheck(_)) | None => Err(say("problem-tools-other", &[])),
+        Some(Task::StandardCheck(_) | Task::CodeCheck(_)) | None => Err(say("problem-tools-other", &[])),
     };
     Some(match done {
         Ok(text) => write_reply(Reply::Done(id, &text)),

@@ -11,8 +11,7 @@ use crate::sim::{Event, History};
 use crate::text::{Terms, say};
 use std::rc::Rc;
 
-/// A long-running request, processed in slices.
-pub struct Job {
+pub(super) struct SearchJob {
     id: u32,
     search: StandardCheck,
     /// The run up to where the exhaustive search starts.
@@ -20,9 +19,9 @@ pub struct Job {
     terms: Terms,
 }
 
-impl Job {
+impl SearchJob {
     /// Starts a search, or returns an error message.
-    pub(super) fn begin(id: u32, check: &Check<'_>) -> Result<Job, String> {
+    pub(super) fn begin(id: u32, check: &Check<'_>) -> Result<Self, String> {
         let run = parse_packed(check.run).map_err(LinkError::words)?;
         let mut before = run.history().map_err(RunError::words)?;
         before.seek(check.at);
@@ -37,16 +36,16 @@ impl Job {
         }
         let spent = if check.is_hint { Spent::by(before.events()) } else { Spent::default() };
         let search = Finder::after(spent, (**world).clone(), bounds, goals);
-        Ok(Job { id, search: StandardCheck::exhaustive_only(search), terms: run.terms, before })
+        Ok(SearchJob { id, search: StandardCheck::exhaustive_only(search), terms: run.terms, before })
     }
 
     /// Starts the standard check of a packed run's cluster.
-    pub(super) fn begin_standard(id: u32, run: &str) -> Result<Job, String> {
+    pub(super) fn begin_standard(id: u32, run: &str) -> Result<Self, String> {
         let run = parse_packed(run).map_err(LinkError::words)?;
         let preset = Preset::of(&run.setup);
         let (before, search) =
             preset.start().ok().zip(preset.check().ok()).expect("a preset's opening is enabled");
-        Ok(Job { id, search, before, terms: run.terms })
+        Ok(SearchJob { id, search, before, terms: run.terms })
     }
 
     /// Expands about this many states. Returns whether there is more work to do.
@@ -68,7 +67,8 @@ impl Job {
             }
             (None, Some(Outcome::Found(goal, events))) => {
                 let root = self.before.world();
-is_inaccurate = RandomSearch::assumes_accurate_timeouts(root.setup()) && !RandomSearch::admits(root, events);
+                is_inaccurate = RandomSearch::assumes_accurate_timeouts(root.setup())
+                    && !RandomSearch::admits(root, events);
                 (SearchState::Found(goal.clone()), self.packed(self.before.clone(), events))
             }
             (None, outcome) => (SearchState::of(outcome.filter(|_| self.search.has_ended())), String::new()),

@@ -7,6 +7,9 @@ use crate::text::{Terms, say};
 
 /// Writes the current branch of a run as a lesson.
 pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, String> {
+    if history.world().setup().script().is_some() {
+        return Err(say("lab-not-a-lesson", &[]));
+    }
     let step = |step| say("record-ambiguous", &[("step", u32::try_from(step).unwrap_or(u32::MAX).into())]);
     lesson::record(title.lines().next().unwrap_or_default(), history, terms).map_err(step)
 }

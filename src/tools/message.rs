@@ -39,6 +39,8 @@ pub(crate) enum Task<'a> {
     Request(WorkerRequest<'a>),
     /// Runs the standard check of a packed run's cluster.
     StandardCheck(&'a str),
+    /// Checks the student's code in a packed run.
+    CodeCheck(&'a str),
     /// Draws the log grid or the ballot table at this step.
     DrawGrid(Picture<'a>, usize),
 }
@@ -112,6 +114,7 @@ enum RequestKind {
     Draw(Wanted),
     Check { at: usize, is_hint: bool },
     StandardCheck,
+    CodeCheck,
     DrawGrid(Wanted, usize),
 }
 
@@ -134,6 +137,7 @@ impl<'a> Task<'a> {
         let drawing = |it: &Picture<'a>| [it.lanes, it.title.lines().next().unwrap_or_default(), it.run];
         let (kind, texts): (_, &[&str]) = match self {
             Task::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
+            Task::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
             Task::DrawGrid(picture, at) => (RequestKind::DrawGrid(picture.wanted, *at), &drawing(picture)),
             Task::Request(request) => match *request {
                 WorkerRequest::Code(text) => (RequestKind::Code, &[text]),
@@ -158,6 +162,7 @@ impl<'a> Task<'a> {
         let ((id, kind), texts) = frame::parse(message)?;
         let task = match (kind, &texts[..]) {
             (RequestKind::StandardCheck, [run]) => Task::StandardCheck(run),
+            (RequestKind::CodeCheck, [run]) => Task::CodeCheck(run),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }

@@ -7,13 +7,16 @@ mod answer;
 mod check;
 pub(crate) mod drafts;
 mod frame;
+mod job;
+pub(crate) mod lab;
 mod message;
 mod reading;
 mod report;
 
 pub use answer::{Begun, answer, begin};
-pub use check::{Job, words as words_of_bounds};
+pub use check::words as words_of_bounds;
 pub use drafts::without_errors;
+pub use job::Job;
 pub use message::{
     BUILD, Check, Picture, Reply, WorkerRequest, Writing, apply_locale, parse_reply, parse_request,
     write_locale, write_reply, write_request,

@@ -3,8 +3,8 @@
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
 use crate::app::{
-    AppState, CourseAction, DialogKind, LayoutChange, LocaleSource, Navigation, Page, PreferenceChange,
-    Request, Scores,
+    AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
+    PreferenceChange, Request, Scores,
 };
 use crate::sim::Restrictions;
 use crate::text::spoken;
@@ -29,6 +29,7 @@ use crate::ui::hooks::saving::{
 };
 use crate::ui::hooks::tools::{busy_note, use_tools};
 use crate::ui::pages::glossary::{GlossaryPage, TermNote};
+use crate::ui::pages::lab::LabPage;
 use crate::ui::pages::ladder::LadderPage;
 use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::print::printable_lesson;
@@ -119,6 +120,7 @@ fn initial_state() -> Store {
     let mut state = AppState::new(saved::load_progress());
     state.handle(CourseAction::Restore(Scores::from_json(&saved::SCORES.load())));
     state.author.kept = Rc::from(saved::DRAFTS.load());
+    state.handle(LabAction::Load(LabRecord::from_json(&saved::LAB.load())));
     state.take_up(&saved::RUNS.load());
     match saved::load_language() {
         Some(tag) => state.handle(PreferenceChange::Language(tag, LocaleSource::Person)),
@@ -155,6 +157,9 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         Page::Glossary(term) => html! { <GlossaryPage at={term.clone()} /> },
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
+        }
+        Page::Sandbox(_) if state.lab_stage().is_some() => {
+            html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Page::Lesson(_) | Page::Sandbox(_) => {
             html! { <RunPage state={state.clone()} deferred={deferred.clone()} /> }

@@ -1,6 +1,6 @@
 //! The title and heading of the current page.
 
-use crate::app::{AppState, Page, Sandbox, Section};
+use crate::app::{AppState, Page, Sandbox, Section, stage_title};
 use crate::lesson::syllabus;
 use crate::text::say;
 
@@ -10,6 +10,7 @@ pub fn page_key(state: &AppState) -> &'static str {
         Page::Ladder => "ladder",
         Page::Glossary(_) => "glossary",
         Page::Lesson(_) => "lesson",
+        Page::Sandbox(_) if state.lab_stage().is_some() => "lab",
         Page::Sandbox(_) => "sandbox",
     }
 }
@@ -34,6 +35,9 @@ pub fn trail(state: &AppState) -> Vec<String> {
                 lesson.deck.filter(|_| syllabus().is_none_or(|it| it.position(&lesson.slug).is_none()));
             let deck = deck.map(|deck| deck.title.to_owned());
             deck.into_iter().chain([page.course.title().to_owned()]).collect()
+        }
+        Page::Sandbox(_) if let Some(stage) = state.lab_stage() => {
+            vec![say("lab-title", &[]), stage_title(stage)]
         }
         Page::Sandbox(Sandbox { start: Some(start), .. }) => {
             vec![say("nav-sandbox", &[]), start.title().to_owned()]
@@ -70,5 +74,8 @@ pub fn shows_presentation(state: &AppState) -> bool {
 }
 
 pub fn slug(state: &AppState) -> String {
+    if let Some(stage) = state.lab_stage() {
+        return stage.key().to_owned();
+    }
     state.section().map_or_else(|| state.route().text().unwrap_or_default().to_owned(), Section::address)
 }

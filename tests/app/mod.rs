@@ -22,6 +22,7 @@ mod tour;
 mod syllabus;
 mod tab;
 mod verdicts;
+mod lab;
 mod layout;
 mod location;
 mod monkey;

@@ -6,6 +6,8 @@ mod every_search;
 mod experiments;
 mod abstraction;
 mod abstraction_anywhere;
+mod lab;
+mod lab_mutants;
 mod ladder_search;
 mod linear;
 mod livelock;

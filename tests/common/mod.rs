@@ -6,6 +6,7 @@
 //! `crash`, `restart`, `cut`, `mend`, `split` and `heal` precede their arguments.
 
 pub mod cases;
+pub mod lab;
 pub mod lessons;
 pub mod stage;
 pub mod student;

@@ -3,8 +3,13 @@
 
 use paxoscope::check::VoteTable;
 use paxoscope::lesson::{Markup, examine, mathml, parse, record, references, run, warnings};
-use paxoscope::share::{Route, parse_file, parse_own_link, parse_route, write_file, write_route};
-use paxoscope::sim::History;
+use paxoscope::check::lab::first_error;
+use paxoscope::protocol::Setup;
+use paxoscope::protocol::script::{Config, Stage, limits};
+use paxoscope::scene::{View, spoken};
+use paxoscope::text::{Terms, script_error};
+use paxoscope::share::{Route, Run, parse_link, write_link, parse_file, parse_own_link, parse_route, write_file, write_route};
+use paxoscope::sim::{History, Schedule};
 
 /// Every message points into the source, and a lesson that plays can be recorded and played again.
 pub fn lesson(source: &str) -> bool {
@@ -75,4 +80,27 @@ pub fn run_file(text: &str) -> bool {
 /// A formula is typeset or refused.
 pub fn formula(tex: &str) -> bool {
     mathml(tex, Markup::Math).is_some()
+}
+
+/// A student's code runs or fails with an error inside its source, and every step can be shown and shared.
+pub fn code(source: &str) -> bool {
+    let config = Config::new(source, Stage::Whole);
+    let compiles = config.program().error().is_none();
+    let mut history = History::new(Setup::Script(config).into());
+    while let Some(event) = Schedule::InOrder.next(history.world()).filter(|_| history.position() < 16) {
+        history.act(&event).expect("the scheduler takes enabled events");
+        assert!(!spoken(&View::of(&history, Terms::Standard)).contains("[rule-"));
+    }
+    if let Some((_, error)) = first_error(history.world()) {
+        let last_line = source.matches(['\n', '\r']).count() + 1;
+        assert!(error.line.is_none_or(|line| (1..=last_line).contains(&(line as usize))), "{error:?}");
+        assert!(!script_error(error).contains("[script-"), "{error:?}");
+    }
+    let run = Run::of_line(&history, Terms::Standard, None);
+    if let Ok(link) = write_link(&run)
+        && source.len() <= limits::SOURCE
+    {
+        assert_eq!(parse_link(&link), Ok(run));
+    }
+    compiles
 }

@@ -12,7 +12,8 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
         Ok("link") => parsers::link,
         Ok("run-file") => parsers::run_file,
         Ok("formula") => parsers::formula,
-        _ => panic!("set PARSER to lesson, script, table, link, run-file or formula"),
+        Ok("code") => parsers::code,
+        _ => panic!("set PARSER to lesson, script, table, link, run-file, formula or code"),
     };
     check(text);
 });

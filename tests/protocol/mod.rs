@@ -8,5 +8,6 @@ mod errata;
 mod ladder;
 mod pmmc;
 mod registry;
+mod script;
 mod synod;
 mod termination;

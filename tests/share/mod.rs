@@ -1,5 +1,6 @@
 //! Links, run files and traces.
 
+mod code;
 mod files;
 mod fuzz;
 mod links;

@@ -78,9 +78,9 @@ fn every_name_has_a_message() {
     assert_exactly("phase-", phases.map(Phase::key));
     assert_exactly("timer-", Timer::ALL.map(Timer::key).into_iter().chain(["of"]));
     let states = ["holds", "broken"];
-    assert_exactly("property-", Property::ALL.map(Property::key).into_iter().chain(states));
-    assert_exactly("broken-", Property::ALL.map(Property::key));
-    assert_exactly("protocol-", Setup::KEYS);
+    assert_exactly("property-", Property::all().map(Property::key).chain(states));
+    assert_exactly("broken-", Property::all().map(Property::key));
+    assert_exactly("protocol-", Setup::KEYS.into_iter().chain(["script"]));
     assert_exactly("state-", NodeState::ALL.map(NodeState::key));
     assert_exactly("role-", Role::ALL.into_iter().flat_map(|role| [role.key(), role.plural()]));
 }

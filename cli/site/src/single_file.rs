@@ -10,13 +10,14 @@ use std::path::Path;
 const LOADER: &str = include_str!("../../../static/single-file.js");
 
 /// The files that the loader unpacks, besides the module and its bindings.
-pub(super) const PACKED: [&str; 7] = [
+pub(super) const PACKED: [&str; 8] = [
     "worker.js",
     "speaker.html",
     "speaker.css",
     "speaker.js",
     "editor.js",
     "lesson-syntax.js",
+    "rhai-syntax.js",
     "codemirror.js",
 ];
 

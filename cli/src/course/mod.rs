@@ -1,6 +1,7 @@
-//! Course folders: Markdown lessons, their pictures and `course.toml`. docs/writing-lessons.md describes them.
+//! Course folders: Markdown lessons, their pictures, the lab's starting code and `course.toml`. docs/writing-lessons.md describes them.
 
 mod diagnostic;
+mod lab;
 mod lesson_files;
 mod preview;
 mod references;
@@ -51,7 +52,8 @@ impl Course {
             settings::FILE
         );
         let slugs: Vec<&str> = files.iter().map(|file| file.slug.as_str()).collect();
-        let syllabus = settings.syllabus(&slugs, &mut diagnostics);
+        let mut syllabus = settings.syllabus(&slugs, &mut diagnostics);
+        syllabus.lab = lab::read(folder, &mut diagnostics);
         Ok(Course { files, diagnostics, syllabus, pictures: BTreeMap::new() })
     }
 

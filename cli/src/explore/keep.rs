@@ -57,6 +57,7 @@ pub(super) fn print_and_save(
         files::write(file, &write_file(&run))?;
     }
     if let Some(file) = &options.lesson {
+        ensure!(run.setup.script().is_none(), say("lab-not-a-lesson", &[]));
         let title =
             format!("A counterexample for {} ({goal})", say(&format!("protocol-{}", run.setup.key()), &[]));
         let lesson = record(&title, &history, terms).map_err(|step| {

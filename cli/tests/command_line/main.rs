@@ -1,5 +1,6 @@
 //! Runs the `paxoscope` command as a user would.
 
+mod check;
 mod course;
 mod exit_codes;
 mod explore;

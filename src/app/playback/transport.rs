@@ -109,7 +109,7 @@ impl AppState {
             page.has_just_decided()
                 || page.task().is_some_and(|task| [task.start, task.end].contains(&page.stop))
         };
-        let is_at_result = self.is_at_finding() || self.is_at_consequence_end();
+        let is_at_result = self.is_at_finding() || self.is_at_consequence_end() || self.is_at_lab_stop();
         if !has_stepped || is_tick && (is_at_result || self.page.shown_lesson().is_some_and(needs_attention))
         {
             self.pause();

@@ -1,7 +1,7 @@
 //! The cluster form's draft, which holds the input as typed until it is applied.
 
 use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{Map, Member, SettingError, Setup, Value};
+use crate::protocol::{Map, Member, SettingError, Setup, Value, script};
 use crate::share::{ClusterError, escaped, parse_cluster};
 
 /// The settings of a cluster that is being edited.
@@ -55,7 +55,10 @@ pub struct WordsDraft {
 
 impl WordsDraft {
     fn of(setup: &Setup) -> Self {
-        WordsDraft { setup: setup.clone(), settings: setup.all_settings() }
+        let mut settings = setup.all_settings();
+        // The lab's editor sets these.
+        settings.retain(|(key, _)| ![script::Config::CODE, script::Config::STAGE].contains(key));
+        WordsDraft { setup: setup.clone(), settings }
     }
 
     /// Returns the keys of the settings that switch a rule off.

@@ -1,7 +1,7 @@
 //! A file with all drafts and progress, for another browser or for one that has cleared its storage.
 
 use super::drafts::Drafts;
-use crate::app::{AppState, ExportFormat, Progress, Scores};
+use crate::app::{AppState, ExportFormat, LabRecord, Progress, Scores};
 use crate::text::say;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
@@ -20,13 +20,21 @@ pub struct Backup {
     /// The source of each draft, newest first.
     #[serde(default)]
     drafts: Vec<String>,
+    #[serde(default)]
+    lab: LabRecord,
 }
 
 impl Backup {
     /// Creates a backup. The drafts are in their storage format.
     pub fn new(progress: Progress, scores: Scores, drafts: &str) -> Self {
         let drafts = Drafts::parse(drafts).into_iter().map(str::to_owned).collect();
-        Backup { version: VERSION, progress, scores, drafts }
+        Backup { version: VERSION, progress, scores, drafts, lab: LabRecord::default() }
+    }
+
+    /// Adds the student's work in the lab.
+    #[must_use]
+    pub fn with_lab(self, lab: LabRecord) -> Self {
+        Backup { lab, ..self }
     }
 
     /// Whether a file is meant to be a backup.
@@ -55,7 +63,8 @@ impl AppState {
     /// Downloads this tab's drafts and progress, together with those that other tabs have `stored`.
     pub(crate) fn export_backup(&mut self, stored: &Backup) {
         self.add_backup(stored);
-        let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept);
+        let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept)
+            .with_lab(LabRecord::clone(self.lab_record()));
         let text = serde_json::to_string_pretty(&backup).expect("a backup is serializable");
         self.errands.offer(ExportFormat::Run, "paxoscope-backup.json".to_owned(), text.into());
     }
@@ -83,6 +92,7 @@ impl AppState {
         self.progress.has_toured |= backup.progress.has_toured;
         self.progress.latest = self.progress.latest.take().or_else(|| backup.progress.latest.clone());
         self.scores_mut().add(&backup.scores);
+        self.add_lab_record(&backup.lab);
         let added: Vec<String> = backup.drafts.iter().map(|draft| Drafts::storable(draft)).collect();
         self.author.kept =
             Drafts::parse(&self.author.kept).append(added.iter().map(String::as_str)).write().into();

@@ -25,7 +25,7 @@ impl Session {
 impl Page {
     /// Whether the page's run has steps or names that the user added, which would be lost unless saved.
     pub(crate) fn has_changes(&self) -> bool {
-        let Some(session) = self.session() else { return false };
+        let Some(session) = self.session().filter(|_| !self.is_own_lab()) else { return false };
         // Steps supplied by a lesson, scenario, link or file can be recovered from that source.
         let given = match self {
             Page::Lesson(page) => page.course.run.events.len(),

@@ -33,7 +33,12 @@ impl AppState {
             }
             _ => None,
         };
-        announcements.extend(question.into_iter().chain(self.describe_task()).map(|text| (None, text)));
+        let verdict = self
+            .lab_verdicts()
+            .map(|verdicts| verdicts.summary().replace('`', ""))
+            .filter(|it| !it.is_empty());
+        announcements
+            .extend(question.into_iter().chain(self.describe_task()).chain(verdict).map(|text| (None, text)));
         announcements
     }
 

@@ -83,7 +83,12 @@ impl<'a> Action<'a> {
     }
 
     pub fn sent(&self, kind: MessageKind) -> impl Iterator<Item = &'a Packet> + use<'a> {
-        self.step.sent.iter().chain(&self.step.lost).map(|it| &**it).filter(move |it| it.message.kind() == kind)
+        self.step
+            .sent
+            .iter()
+            .chain(&self.step.lost)
+            .map(|it| &**it)
+            .filter(move |it| it.message.kind() == kind)
     }
 
     fn rules(&self) -> impl Iterator<Item = &'a script::Rule> + use<'a> {
@@ -95,7 +100,11 @@ impl<'a> Action<'a> {
     }
 
     pub fn proposes(&self) -> Option<Ballot> {
-        if let Event::Act(proposer, Act::Prepare { round }) = self.step.event { Some(Ballot { round, proposer }) } else { None }
+        if let Event::Act(proposer, Act::Prepare { round }) = self.step.event {
+            Some(Ballot { round, proposer })
+        } else {
+            None
+        }
     }
 
     pub fn blame(&self, mistake: Mistake) -> Diagnosis {
@@ -117,7 +126,8 @@ pub fn diagnose(requirement: Requirement, history: &History) -> Diagnosis {
         None if requirement.is_progress() => stall::diagnose(&actions, end),
         None => {
             let at = |index: usize| {
-                let past: Vec<&Action<'_>> = actions[..=index].iter().filter(|it| it.node == actions[index].node).collect();
+                let past: Vec<&Action<'_>> =
+                    actions[..=index].iter().filter(|it| it.node == actions[index].node).collect();
                 actions[index].rules().find_map(|rule| Past(&past).check(rule))
             };
             (0..actions.len()).find_map(at)
@@ -146,7 +156,9 @@ impl<'a> Past<'a> {
             script::Rule::Report { n, vote } => self.check_promise(*n, Some(vote)),
             script::Rule::Accepted { proposal } if proposal.ballot.round > 0 => self.check_vote(proposal),
             script::Rule::Prepare { n } => self.check_ballot(*n),
-            script::Rule::Accept { proposal } => self.check_ballot(proposal.ballot).or_else(|| self.check_accept(proposal)),
+            script::Rule::Accept { proposal } => {
+                self.check_ballot(proposal.ballot).or_else(|| self.check_accept(proposal))
+            }
             script::Rule::Decide { value } => self.check_decision(value),
             _ => None,
         }
@@ -154,7 +166,9 @@ impl<'a> Past<'a> {
 
     /// Returns the node's earlier message of this kind with the highest ballot, and the step that sent it.
     fn highest_sent(self, kind: MessageKind) -> Option<(usize, &'a Message)> {
-        let sent = self.earlier().flat_map(|action| action.sent(kind).map(|packet| (action.number, &packet.message)));
+        let sent = self
+            .earlier()
+            .flat_map(|action| action.sent(kind).map(|packet| (action.number, &packet.message)));
         sent.max_by_key(|(_, message)| message.ballot())
     }
 
@@ -162,17 +176,22 @@ impl<'a> Past<'a> {
     fn crash_after(self, since: usize) -> Option<usize> {
         let erases = |pair: &&[&Action<'_>]| {
             let [before, after] = [pair[0], pair[1]].map(|it| it.before.node(it.node).script());
-            matches!(pair[0].step.event, Event::Crash(_)) && before.zip(after).is_some_and(|(a, b)| !a.has_state_of(b))
+            matches!(pair[0].step.event, Event::Crash(_))
+                && before.zip(after).is_some_and(|(a, b)| !a.has_state_of(b))
         };
         self.0.windows(2).filter(erases).map(|pair| pair[0].number).find(|&step| step > since)
     }
 
     fn check_promise(self, ballot: Ballot, reported: Option<&Proposal>) -> Option<Diagnosis> {
         let now = self.now();
-        if let Some(asked) = now.received(MessageKind::Prepare).and_then(|it| it.message.ballot()).filter(|it| *it > ballot) {
+        if let Some(asked) =
+            now.received(MessageKind::Prepare).and_then(|it| it.message.ballot()).filter(|it| *it > ballot)
+        {
             return Some(now.blame(Mistake::PromisesOther { ballot, asked }));
         }
-        let last = self.highest_sent(MessageKind::Accepted).filter(|(_, it)| it.ballot().is_some_and(|it| it.round > 0));
+        let last = self
+            .highest_sent(MessageKind::Accepted)
+            .filter(|(_, it)| it.ballot().is_some_and(|it| it.round > 0));
         let vote = last.and_then(|(_, message)| message.proposal());
         let crash = last.and_then(|(step, _)| self.crash_after(step));
         let mistake = Mistake::Misreports { ballot, reported: reported.cloned(), vote: vote.cloned(), crash };
@@ -198,14 +217,23 @@ impl<'a> Past<'a> {
         };
         // The promise may have been lowered by a prepare in between.
         let lowers = |action: &'a Action<'a>| {
-            let ballot = action.received(MessageKind::Prepare)?.message.ballot().filter(|it| *it < promised)?;
-            (action.number > since && crash.is_none() && !action.is_ignored()).then(|| action.blame(Mistake::PromisesLower { ballot, promised }))
+            let ballot =
+                action.received(MessageKind::Prepare)?.message.ballot().filter(|it| *it < promised)?;
+            (action.number > since && crash.is_none() && !action.is_ignored())
+                .then(|| action.blame(Mistake::PromisesLower { ballot, promised }))
         };
-        self.earlier().find_map(lowers).or(Some(now.blame(Mistake::BreaksPromise { ballot, promised, crash })))
+        self.earlier().find_map(lowers).or(Some(now.blame(Mistake::BreaksPromise {
+            ballot,
+            promised,
+            crash,
+        })))
     }
 
     fn check_ballot(self, ballot: Ballot) -> Option<Diagnosis> {
-        self.0.iter().all(|action| action.proposes() != Some(ballot)).then(|| self.now().blame(Mistake::ForeignBallot(ballot)))
+        self.0
+            .iter()
+            .all(|action| action.proposes() != Some(ballot))
+            .then(|| self.now().blame(Mistake::ForeignBallot(ballot)))
     }
 
     /// The replies of a kind that the proposer has received.
@@ -220,8 +248,12 @@ impl<'a> Past<'a> {
         self.0[start..].iter().filter(|action| !action.is_ignored()).find_map(|action| {
             let Packet { from, message, .. } = action.received(kind)?;
             match message.ballot()? {
-                stale if stale != ballot => Some(action.blame(Mistake::CountsStale { kind, from: *from, stale, ballot })),
-                _ => (!counted.insert(*from)).then(|| action.blame(Mistake::CountsTwice { kind, from: *from })),
+                stale if stale != ballot => {
+                    Some(action.blame(Mistake::CountsStale { kind, from: *from, stale, ballot }))
+                }
+                _ => {
+                    (!counted.insert(*from)).then(|| action.blame(Mistake::CountsTwice { kind, from: *from }))
+                }
             }
         })
     }
@@ -230,25 +262,37 @@ impl<'a> Past<'a> {
         let (now, ballot) = (self.now(), proposal.ballot);
         let promises = self.replies(MessageKind::Promise).filter(|it| it.message.ballot() == Some(ballot));
         let voted = |packet: &Packet| packet.message.proposal().map(|vote| vote.ballot);
-        let senders = |limit| promises.clone().filter(|it| voted(it) <= limit).map(|it| it.from).collect::<NodeSet>();
+        let senders =
+            |limit| promises.clone().filter(|it| voted(it) <= limit).map(|it| it.from).collect::<NodeSet>();
         let is_quorum = |nodes| now.before.setup().chooses(nodes);
         let highest = promises.clone().max_by_key(|it| voted(it));
         let all = senders(highest.and_then(voted));
         if !is_quorum(all) {
-            return self.miscount(MessageKind::Promise).or(Some(now.blame(Mistake::AcceptsEarly { ballot, have: all.len() })));
+            return self
+                .miscount(MessageKind::Promise)
+                .or(Some(now.blame(Mistake::AcceptsEarly { ballot, have: all.len() })));
         }
-        let mut sent = self.earlier().flat_map(|it| it.sent(MessageKind::Accept)).filter_map(|it| it.message.proposal());
+        let mut sent =
+            self.earlier().flat_map(|it| it.sent(MessageKind::Accept)).filter_map(|it| it.message.proposal());
         if let Some(first) = sent.find(|it| it.ballot == ballot && it.value != proposal.value) {
-            return Some(now.blame(Mistake::SecondValue { proposal: proposal.clone(), first: first.value.clone() }));
+            return Some(
+                now.blame(Mistake::SecondValue { proposal: proposal.clone(), first: first.value.clone() }),
+            );
         }
         // Any majority of the promises may justify the value.
-        let justifies = |it: &Packet| it.message.proposal().is_some_and(|vote| vote.value == proposal.value) && is_quorum(senders(voted(it)));
+        let justifies = |it: &Packet| {
+            it.message.proposal().is_some_and(|vote| vote.value == proposal.value)
+                && is_quorum(senders(voted(it)))
+        };
         if promises.clone().any(justifies) {
             return None;
         }
         match highest.and_then(|it| Some((it.from, it.message.proposal()?.clone()))) {
-            Some((from, vote)) if !is_quorum(senders(None)) => Some(now.blame(Mistake::IgnoresVote { proposal: proposal.clone(), vote, from })),
-            _ => (!now.before.ledger().proposed.contains(&proposal.value)).then(|| now.blame(Mistake::InventsValue(proposal.clone()))),
+            Some((from, vote)) if !is_quorum(senders(None)) => {
+                Some(now.blame(Mistake::IgnoresVote { proposal: proposal.clone(), vote, from }))
+            }
+            _ => (!now.before.ledger().proposed.contains(&proposal.value))
+                .then(|| now.blame(Mistake::InventsValue(proposal.clone()))),
         }
     }
 
@@ -257,12 +301,18 @@ impl<'a> Past<'a> {
         if ledger.chosen_values().contains(&value) {
             return None;
         }
-        let votes = self.replies(MessageKind::Accepted);
-        let voters = |of: &Packet| votes.clone().filter(|it| it.message == of.message).map(|it| it.from).collect::<NodeSet>();
-        let best = votes.clone().map(voters).max_by_key(|nodes| nodes.len()).unwrap_or_default();
+        let replies = self.replies(MessageKind::Accepted);
+        let voters = |of: &Packet| {
+            replies.clone().filter(|it| it.message == of.message).map(|it| it.from).collect::<NodeSet>()
+        };
+        let best = replies.clone().map(voters).max_by_key(|nodes| nodes.len()).unwrap_or_default();
         match ledger.chosen_value() {
-            Some(chosen) if now.before.setup().chooses(best) => Some(now.blame(Mistake::DecidesOther { value: value.clone(), chosen: chosen.clone() })),
-            _ => self.miscount(MessageKind::Accepted).or(Some(now.blame(Mistake::DecidesEarly { value: value.clone(), have: best.len() }))),
+            Some(chosen) if now.before.setup().chooses(best) => {
+                Some(now.blame(Mistake::DecidesOther { value: value.clone(), chosen: chosen.clone() }))
+            }
+            _ => self
+                .miscount(MessageKind::Accepted)
+                .or(Some(now.blame(Mistake::DecidesEarly { value: value.clone(), have: best.len() }))),
         }
     }
 }

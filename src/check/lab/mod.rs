@@ -24,11 +24,14 @@ enum Part {
     Progress,
     /// All schedules of two ballots on three acceptors. With any fault besides delay and loss, there are too many.
     Exhaustive,
-    Random { runs: u64 },
+    Random {
+        runs: u64,
+    },
 }
 
 /// The parts in order, each with its share of the time in percent. Searches that find short runs come first.
-const PLAN: [(Part, u32); 3] = [(Part::Progress, 5), (Part::Exhaustive, 10), (Part::Random { runs: 40_000 }, 85)];
+const PLAN: [(Part, u32); 3] =
+    [(Part::Progress, 5), (Part::Exhaustive, 10), (Part::Random { runs: 40_000 }, 85)];
 
 /// The search for the other safety properties, once one is violated.
 const FOLLOW_UP: [(Part, u32); 2] = [(Part::Exhaustive, 0), (Part::Random { runs: 2_000 }, 0)];
@@ -72,7 +75,8 @@ impl CodeCheck {
     pub fn new(setup: &Setup) -> Option<Self> {
         let config = setup.script()?.clone();
         let work = config.program().work();
-        let mut check = CodeCheck { config, work, parts: PLAN.into(), search: None, report: Report::pending() };
+        let mut check =
+            CodeCheck { config, work, parts: PLAN.into(), search: None, report: Report::pending() };
         let root = check.root(1, 3);
         if first_error(&root).is_some() {
             check.fail(Requirement::Runs, &root, &[]);
@@ -114,7 +118,8 @@ impl CodeCheck {
     }
 
     fn root(&self, proposers: u8, acceptors: u8) -> World {
-        let setup = Setup::of_script(self.config.resized(proposers, acceptors)).expect("the code came from such a cluster");
+        let setup = Setup::of_script(self.config.resized(proposers, acceptors))
+            .expect("the code came from such a cluster");
         World::new(Rc::new(setup))
     }
 
@@ -129,7 +134,10 @@ impl CodeCheck {
             Part::Progress => Search::Progress(progress::scenarios().into_iter()),
             Part::Exhaustive => {
                 let root = self.root(2, 3);
-                Search::Exhaustive(root.clone(), Finder::new(root.clone(), Bounds::default(), self.goals(root.setup())))
+                Search::Exhaustive(
+                    root.clone(),
+                    Finder::new(root.clone(), Bounds::default(), self.goals(root.setup())),
+                )
             }
             Part::Random { runs } => {
                 let roots = SAMPLED.map(|(proposers, acceptors)| self.root(proposers, acceptors));
@@ -160,7 +168,9 @@ impl CodeCheck {
                 let has_ended = random.advance(1);
                 self.report.runs = random.progress().runs;
                 match random.counterexample() {
-                    Some(found) if matches!(found.violation, Violation::Goal(_)) => return self.violate(&found.root, &found.events),
+                    Some(found) if matches!(found.violation, Violation::Goal(_)) => {
+                        return self.violate(&found.root, &found.events);
+                    }
                     _ if has_ended => {}
                     _ => return percent(self.report.runs, runs),
                 }
@@ -188,10 +198,15 @@ impl CodeCheck {
     /// Records a run that ends in a violation, and continues briefly with the other properties.
     fn violate(&mut self, root: &World, events: &[Event]) -> Option<u32> {
         // A completed search has covered the other properties already.
-        self.parts = FOLLOW_UP[usize::from(self.report.exhaustive != Exhaustive::Unfinished)..].iter().copied().collect();
+        self.parts = FOLLOW_UP[usize::from(self.report.exhaustive != Exhaustive::Unfinished)..]
+            .iter()
+            .copied()
+            .collect();
         let history = replay(root, events);
         for &property in properties(root.setup()) {
-            if !judge(property, history.world()).holds() && self.report.failure(Requirement::of(property)).is_none() {
+            if !judge(property, history.world()).holds()
+                && self.report.failure(Requirement::of(property)).is_none()
+            {
                 self.fail(Requirement::of(property), root, events);
             }
         }

@@ -47,12 +47,15 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 scenarios.push(Scenario { requirement, acceptors, down, earlier, seed });
             };
             add(Requirement::LoneProposer, NodeSet::default(), None);
-            let minorities = (1..1 << acceptors).map(NodeSet).filter(|down| 2 * down.len() < acceptors.into());
+            let minorities =
+                (1..1 << acceptors).map(NodeSet).filter(|down| 2 * down.len() < acceptors.into());
             for down in minorities.rev() {
                 add(Requirement::MinorityDown, down, None);
             }
             // A ballot has four messages per acceptor.
-            let lengths = [STEPS_MAX / 2].into_iter().chain((0..4 * usize::from(acceptors)).step_by(if seed.is_some() { 3 } else { 1 }));
+            let lengths = [STEPS_MAX / 2]
+                .into_iter()
+                .chain((0..4 * usize::from(acceptors)).step_by(if seed.is_some() { 3 } else { 1 }));
             for (deliveries, is_retried) in lengths.flat_map(|length| [(length, false), (length, true)]) {
                 let earlier = EarlierBallot { deliveries, is_lost: seed.is_none(), is_retried };
                 add(Requirement::LaterProposer, NodeSet::default(), Some(earlier));
@@ -69,7 +72,8 @@ impl Scenario {
 
     /// Plays the scenario from the initial state of its cluster.
     pub fn play(&self, root: &World) -> (Ending, Vec<Event>) {
-        let mut run = Run { world: root.clone(), events: Vec::new(), rng: self.seed.map(SeededRng::for_search) };
+        let mut run =
+            Run { world: root.clone(), events: Vec::new(), rng: self.seed.map(SeededRng::for_search) };
         for (index, node) in (0..).zip(root.setup().with_role(Role::Acceptor)) {
             if self.down.contains(NodeId(index)) {
                 run.apply(Event::Crash(node));
@@ -79,7 +83,9 @@ impl Scenario {
         if let Some(earlier) = self.earlier {
             run.propose(first);
             run.deliver(earlier.deliveries, last);
-            while let Some(packet) = run.world.in_flight().first().filter(|_| earlier.is_lost && !run.is_over(last)) {
+            while let Some(packet) =
+                run.world.in_flight().first().filter(|_| earlier.is_lost && !run.is_over(last))
+            {
                 run.apply(Event::Drop(packet.id));
             }
         }
@@ -116,7 +122,8 @@ impl Run {
 
     /// Whether the proposer has decided, or any node has failed.
     fn is_over(&self, proposer: NodeId) -> bool {
-        self.world.node(proposer).script().is_some_and(|it| it.decided().is_some()) || first_error(&self.world).is_some()
+        self.world.node(proposer).script().is_some_and(|it| it.decided().is_some())
+            || first_error(&self.world).is_some()
     }
 
     fn deliver(&mut self, count: usize, proposer: NodeId) {

@@ -57,7 +57,7 @@ pub enum Status<R = History> {
     Passed,
     /// This run fails.
     Failed(R),
-    /// An error ended the check first.
+    /// The check ended early, after an error or because it was cancelled.
     Skipped,
 }
 
@@ -132,12 +132,21 @@ impl<R> Report<R> {
     /// Returns the report of a check that has just begun.
     pub(crate) fn pending() -> Self {
         let verdicts = Requirement::VARIANTS.iter().map(|&it| (it, Status::Pending)).collect();
-        Report { verdicts, exhaustive: Exhaustive::Unfinished, runs: 0, scenarios: 0, is_too_slow: false, percent: 0 }
+        Report {
+            verdicts,
+            exhaustive: Exhaustive::Unfinished,
+            runs: 0,
+            scenarios: 0,
+            is_too_slow: false,
+            percent: 0,
+        }
     }
 
     /// The failed requirements with their runs, the most serious first.
     pub fn failures(&self) -> impl Iterator<Item = (Requirement, &R)> {
-        self.verdicts.iter().filter_map(|(it, status)| if let Status::Failed(run) = status { Some((*it, run)) } else { None })
+        self.verdicts
+            .iter()
+            .filter_map(|(it, status)| if let Status::Failed(run) = status { Some((*it, run)) } else { None })
     }
 
     /// The run that fails a requirement, if any.
@@ -153,6 +162,7 @@ impl<R> Report<R> {
             () if fails(|it| it != Requirement::Runs && !it.is_progress()) => Grade::Unsafe,
             () if self.is_too_slow || fails(|it| it == Requirement::Runs) => Grade::Error,
             () if fails(Requirement::is_progress) => Grade::Stuck,
+            () if self.verdicts.iter().any(|(_, status)| matches!(status, Status::Skipped)) => return None,
             () => Grade::Safe,
         })
     }
@@ -171,6 +181,11 @@ impl<R> Report<R> {
         let Report { exhaustive, runs, scenarios, is_too_slow, percent, .. } = *self;
         let verdicts = self.verdicts.iter().map(verdict).collect::<Option<_>>()?;
         Some(Report { verdicts, exhaustive, runs, scenarios, is_too_slow, percent })
+    }
+
+    /// Ends a check that was cancelled.
+    pub(crate) fn cancel(&mut self) {
+        self.settle(|_| true, || Status::Skipped);
     }
 
     pub(super) fn fail(&mut self, requirement: Requirement, run: R) {

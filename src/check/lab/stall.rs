@@ -18,10 +18,14 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
     // The step at which the proposer had a majority of these replies, and should have gone on.
     let waits = |kind| {
         let mut nodes = NodeSet::default();
-        let completes = |action: &&Action<'_>| action.received(kind).is_some_and(|it| nodes.insert(it.from)) && is_quorum(nodes);
+        let completes = |action: &&Action<'_>| {
+            action.received(kind).is_some_and(|it| nodes.insert(it.from)) && is_quorum(nodes)
+        };
         Some(receiving(kind).find(completes)?.blame(Mistake::Waits { kind, have: senders(kind).len() }))
     };
-    for (request, reply) in [(MessageKind::Prepare, MessageKind::Promise), (MessageKind::Accept, MessageKind::Accepted)] {
+    for (request, reply) in
+        [(MessageKind::Prepare, MessageKind::Promise), (MessageKind::Accept, MessageKind::Accepted)]
+    {
         let asked: NodeSet = receiving(request).map(|action| action.node).collect();
         if !is_quorum(asked) {
             let sending = actions.iter().rfind(|action| action.sent(request).next().is_some());
@@ -30,15 +34,21 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
             }
             let action = sending.unwrap_or(&actions[0]);
             let other = action.sent(request).find(|it| !is_current(it)).and_then(|it| it.message.ballot());
-            return Some(action.blame(other.map_or(Mistake::TooFewRequests { kind: request, have: asked.len() }, Mistake::ForeignBallot)));
+            return Some(action.blame(other.map_or(
+                Mistake::TooFewRequests { kind: request, have: asked.len() },
+                Mistake::ForeignBallot,
+            )));
         }
         if !is_quorum(senders(reply)) {
             let action = receiving(request).find(|action| !senders(reply).contains(action.node))?;
-            let mistake = match action.sent(reply).map(|it| &it.message).find(|it| it.ballot() != Some(ballot)) {
-                Some(other) if reply == MessageKind::Promise => Mistake::PromisesOther { ballot: other.ballot()?, asked: ballot },
-                Some(other) => Mistake::AcceptsOther(other.proposal()?.clone()),
-                None => Mistake::Silent { kind: request, ballot },
-            };
+            let mistake =
+                match action.sent(reply).map(|it| &it.message).find(|it| it.ballot() != Some(ballot)) {
+                    Some(other) if reply == MessageKind::Promise => {
+                        Mistake::PromisesOther { ballot: other.ballot()?, asked: ballot }
+                    }
+                    Some(other) => Mistake::AcceptsOther(other.proposal()?.clone()),
+                    None => Mistake::Silent { kind: request, ballot },
+                };
             return Some(action.blame(mistake));
         }
     }

@@ -120,8 +120,8 @@ impl Property {
             | Property::NonBlocking
             | Property::ClientsAgree
             | Property::Linearizable => properties(setup).contains(&self),
-#[cfg(feature = "full")]
-Property::CodeRuns => setup.script().is_some(),
+            #[cfg(feature = "full")]
+            Property::CodeRuns => setup.script().is_some(),
         }
     }
 
@@ -184,8 +184,8 @@ pub enum Verdict {
     /// No linearization explains the response to the call at this index.
     NoOrder(usize),
     /// This node has stopped with an error in a student's code.
-#[cfg(feature = "full")]
-CodeFailed(NodeId),
+    #[cfg(feature = "full")]
+    CodeFailed(NodeId),
 }
 
 impl Verdict {
@@ -221,8 +221,10 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         Property::ServersAgree | Property::LogsAgree => servers_agree(world),
         Property::SlotAgreement => ledger.slots.breach.clone().map_or(Verdict::Holds, Verdict::SlotBroken),
         Property::Linearizable => linearizability::judge(world),
-#[cfg(feature = "full")]
-Property::CodeRuns => super::lab::first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node)),
+        #[cfg(feature = "full")]
+        Property::CodeRuns => {
+            super::lab::first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node))
+        }
     }
 }
 

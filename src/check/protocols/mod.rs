@@ -59,8 +59,8 @@ pub(crate) enum NoLivelock {
     OneCoordinator,
     DrivenByClocks,
     NoQuorums,
-#[cfg(feature = "full")]
-UnknownCode,
+    #[cfg(feature = "full")]
+    UnknownCode,
 }
 
 /// Returns the nodes that are up.
@@ -77,7 +77,7 @@ pub(crate) fn checks(setup: &Setup) -> Checks<'_> {
         Setup::Bank(config) => bank::checks(config),
         Setup::Ladder(config) => ladder::checks(config),
         Setup::Pmmc(config) => pmmc::checks(config),
-#[cfg(feature = "full")]
-Setup::Script(config) => script::checks(config),
+        #[cfg(feature = "full")]
+        Setup::Script(config) => script::checks(config),
     }
 }

@@ -96,8 +96,8 @@ impl Goal {
                 fingerprint_of(&node.executed())
             }
             Goal::Breaks(Property::UnanimousCommit) => 0,
-#[cfg(feature = "full")]
-Goal::Breaks(Property::CodeRuns) => node.script().is_some_and(|it| it.error().is_some()).into(),
+            #[cfg(feature = "full")]
+            Goal::Breaks(Property::CodeRuns) => node.script().is_some_and(|it| it.error().is_some()).into(),
             // Execution stays visible, because coverage counts it.
             _ if self.is_ledger_only() => fingerprint_of(&node.executed()),
             // Any other goal may read everything.

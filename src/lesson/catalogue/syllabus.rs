@@ -1,6 +1,7 @@
 //! A lecturer's course, as the `paxoscope` command passes it to the page.
 
 use super::listing::Listing;
+use crate::protocol::script::Stage;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,6 +23,8 @@ pub struct Syllabus {
     pub built_in: Option<BTreeSet<String>>,
     /// The URL of each picture or lesson file, by the path with which lessons refer to it.
     pub addresses: BTreeMap<String, String>,
+    /// The course's own starting code for stages of the lab.
+    pub lab: BTreeMap<Stage, String>,
     /// The errors and warnings that a preview shows.
     pub diagnostics: Vec<String>,
 }

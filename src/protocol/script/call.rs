@@ -67,7 +67,9 @@ impl Call {
         };
         match message.payload() {
             Payload::Prepare { ballot } => vec![from, int(ballot)],
-            Payload::Promise { ballot, voted, value } => vec![from, int(ballot), voted.clone(), value.clone()],
+            Payload::Promise { ballot, voted, value } => {
+                vec![from, int(ballot), voted.clone(), value.clone()]
+            }
             Payload::Accept { ballot, value } | Payload::Accepted { ballot, value } => {
                 vec![from, int(ballot), value.clone()]
             }
@@ -89,7 +91,13 @@ pub(super) struct Reaction {
 
 impl Reaction {
     pub fn failure(error: ScriptError) -> Self {
-        Reaction { state: Err(error.into()), effects: Vec::new(), prints: Vec::new(), lines: Vec::new(), operations: 0 }
+        Reaction {
+            state: Err(error.into()),
+            effects: Vec::new(),
+            prints: Vec::new(),
+            lines: Vec::new(),
+            operations: 0,
+        }
     }
 }
 

@@ -2,10 +2,10 @@
 
 use super::{Program, Stage, limits};
 use crate::protocol::{
-    Ballot, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, SettingError, Value,
+    Ballot, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
+    Value,
 };
 use std::rc::Rc;
-use strum::VariantNames;
 
 const PROPOSERS: [&str; 5] = ["P1", "P2", "P3", "P4", "P5"];
 const ACCEPTORS: [&str; 9] = ["A1", "A2", "A3", "A4", "A5", "A6", "A7", "A8", "A9"];
@@ -29,7 +29,11 @@ pub(super) struct Size {
 impl Size {
     /// The ids of a role's nodes. Scripts number them from 1.
     pub fn nodes(self, role: Role) -> impl Iterator<Item = NodeId> + Clone {
-        let ids = if role == Role::Proposer { 0..self.proposers } else { self.proposers..self.proposers + self.acceptors };
+        let ids = if role == Role::Proposer {
+            0..self.proposers
+        } else {
+            self.proposers..self.proposers + self.acceptors
+        };
         ids.map(NodeId)
     }
 
@@ -151,7 +155,9 @@ impl Cluster for Config {
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
-        let count = |most: usize| value.parse::<u8>().ok().filter(|&it| usize::from(it) <= most).ok_or(SettingError::Bad);
+        let count = |most: usize| {
+            value.parse::<u8>().ok().filter(|&it| usize::from(it) <= most).ok_or(SettingError::Bad)
+        };
         match key {
             "proposers" => self.size.proposers = count(PROPOSERS.len())?,
             "acceptors" => self.size.acceptors = count(ACCEPTORS.len())?,
@@ -164,9 +170,5 @@ impl Cluster for Config {
             _ => return Err(SettingError::Unknown),
         }
         Ok(())
-    }
-
-    fn options(&self, key: &str) -> &'static [&'static str] {
-        if key == Self::STAGE { Stage::VARIANTS } else { &[] }
     }
 }

@@ -47,7 +47,11 @@ impl Data {
 /// Returns one line of at most `length` characters.
 pub(super) fn shortened(text: &str, length: usize) -> String {
     let line = text.chars().map(|c| if c.is_control() { ' ' } else { c });
-    if text.chars().count() > length { line.take(length - 1).chain(['…']).collect() } else { line.collect() }
+    if text.chars().count() > length {
+        line.take(length - 1).chain(['…']).collect()
+    } else {
+        line.collect()
+    }
 }
 
 /// Writes the data as Rhai source.
@@ -59,7 +63,9 @@ impl fmt::Display for Data {
             Data::Int(number) => write!(f, "{number}"),
             Data::Char(c) => write!(f, "{c:?}"),
             Data::Text(text) => write!(f, "{text:?}"),
-            Data::Array(items) => write!(f, "[{}]", items.iter().map(Data::to_string).collect::<Vec<_>>().join(", ")),
+            Data::Array(items) => {
+                write!(f, "[{}]", items.iter().map(Data::to_string).collect::<Vec<_>>().join(", "))
+            }
             Data::Map(fields) => {
                 let fields = fields.iter().map(|(name, value)| format!("{}: {value}", name.escape_debug()));
                 write!(f, "#{{{}}}", fields.collect::<Vec<_>>().join(", "))

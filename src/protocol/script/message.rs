@@ -41,7 +41,8 @@ impl Message {
             Payload::Prepare { ballot } => synod::Message::Prepare(owned(*ballot)),
             Payload::Promise { ballot, voted, value } => {
                 // Scripts write "no vote" as 0, -1 or ().
-                let voted = if let Data::Int(voted @ 1..) = voted { u32::try_from(*voted).ok() } else { None };
+                let voted =
+                    if let Data::Int(voted @ 1..) = voted { u32::try_from(*voted).ok() } else { None };
                 synod::Message::Promise(owned(*ballot), voted.map(|voted| proposal(voted, value)))
             }
             Payload::Accept { ballot, value } => synod::Message::Accept(proposal(*ballot, value)),

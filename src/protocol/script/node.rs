@@ -4,7 +4,8 @@ use super::call::{Call, Effect, Input, Reaction, State};
 use super::message::Payload;
 use super::{Config, Data, Message, Rule, ScriptError};
 use crate::protocol::{
-    self, Act, Actor, Ballot, Cluster, Field, FieldKey, FieldValue, NodeId, Observation, Phase, Proposal, Role, Value, synod,
+    self, Act, Actor, Ballot, Cluster, Field, FieldKey, FieldValue, NodeId, Observation, Phase, Proposal,
+    Role, Value, synod,
 };
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -81,12 +82,14 @@ impl Node {
             value,
             is_stable,
         };
-        let flattened = sorted(config, &self.state.fields).into_iter().flat_map(|(name, value)| match value {
-            Data::Map(fields) if name == DISK && !fields.is_empty() => {
-                sorted(config, fields).into_iter().map(|(name, value)| variable("disk.", name, value, true)).collect()
-            }
-            _ => vec![variable("", name, value, name == DISK)],
-        });
+        let flattened =
+            sorted(config, &self.state.fields).into_iter().flat_map(|(name, value)| match value {
+                Data::Map(fields) if name == DISK && !fields.is_empty() => sorted(config, fields)
+                    .into_iter()
+                    .map(|(name, value)| variable("disk.", name, value, true))
+                    .collect(),
+                _ => vec![variable("", name, value, name == DISK)],
+            });
         flattened.collect()
     }
 
@@ -98,9 +101,13 @@ impl Node {
     /// The lines of the student's code that this input runs. Empty if a supplied handler takes it.
     pub fn lines(&self, context: Context<'_>, input: &protocol::Input<'_>) -> Vec<u32> {
         let input = match *input {
-            protocol::Input::Act(Act::Prepare { round }) => Input::Propose(round, context.config.value_of(context.me).clone()),
+            protocol::Input::Act(Act::Prepare { round }) => {
+                Input::Propose(round, context.config.value_of(context.me).clone())
+            }
             #[cfg(feature = "full")]
-            protocol::Input::Message(from, protocol::Message::Script(message)) => Input::Message(from, message.clone()),
+            protocol::Input::Message(from, protocol::Message::Script(message)) => {
+                Input::Message(from, message.clone())
+            }
             _ => return Vec::new(),
         };
         self.react(context.config, input).map(|reaction| reaction.lines.clone()).unwrap_or_default()
@@ -160,12 +167,15 @@ impl Node {
             }
             synod::Message::Accepted(proposal) => {
                 if is_vote(message, input) {
-                    (self.promised, self.vote) = (self.promised.max(Some(proposal.ballot)), Some(proposal.clone()));
+                    (self.promised, self.vote) =
+                        (self.promised.max(Some(proposal.ballot)), Some(proposal.clone()));
                     out.observe(Observation::Accepted(proposal.clone()));
                 }
                 out.rule(Rule::Accepted { proposal });
             }
-            synod::Message::Success(_) | synod::Message::Reject(..) => unreachable!("scripts cannot build this message"),
+            synod::Message::Success(_) | synod::Message::Reject(..) => {
+                unreachable!("scripts cannot build this message")
+            }
         }
     }
 }
@@ -189,7 +199,8 @@ impl Actor for Node {
 
     fn acts(&self, context: Context<'_>) -> Vec<Act> {
         let stride = u32::from(context.config.counts().proposers);
-        let next = Act::Prepare { round: self.round.map_or(u32::from(context.me.0) + 1, |last| last + stride) };
+        let next =
+            Act::Prepare { round: self.round.map_or(u32::from(context.me.0) + 1, |last| last + stride) };
         if self.allows(context, next) { vec![next] } else { Vec::new() }
     }
 
@@ -225,8 +236,10 @@ impl Actor for Node {
 
     /// The host's fields. [`Node::variables`] has the script's own.
     fn fields(&self, context: Context<'_>) -> Vec<Field> {
-        let field = |key, value: &Value| Field { key, value: FieldValue::Value(Some(value.clone())), stable: false };
-        let wants = (context.config.role(context.me) == Role::Proposer).then(|| context.config.value_of(context.me));
+        let field =
+            |key, value: &Value| Field { key, value: FieldValue::Value(Some(value.clone())), stable: false };
+        let wants =
+            (context.config.role(context.me) == Role::Proposer).then(|| context.config.value_of(context.me));
         let wants = wants.map(|value| field(FieldKey::Wants, value));
         wants.into_iter().chain(self.decided().map(|value| field(FieldKey::Learned, value))).collect()
     }

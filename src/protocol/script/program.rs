@@ -97,7 +97,8 @@ impl Program {
         if let Some((_, reaction)) = cache.reactions.get(&key).filter(|(known, _)| *known == call) {
             return Rc::clone(reaction);
         }
-        let mut reaction = self.script().map_or_else(|error| Reaction::failure(error.clone()), |it| it.run(&call));
+        let mut reaction =
+            self.script().map_or_else(|error| Reaction::failure(error.clone()), |it| it.run(&call));
         let mut size = CALL_COST + reaction.effects.len();
         if let Ok(state) = &mut reaction.state {
             size += state.fields.values().map(Data::size).sum::<usize>();
@@ -134,6 +135,9 @@ impl Hash for Program {
 
 impl fmt::Debug for Program {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Program").field("stage", &self.stage).field("source", &self.source).finish_non_exhaustive()
+        f.debug_struct("Program")
+            .field("stage", &self.stage)
+            .field("source", &self.source)
+            .finish_non_exhaustive()
     }
 }

@@ -157,7 +157,9 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
         offer(Verb::Crash, "offer-crash", Event::Crash(node))
     });
     #[cfg(feature = "full")]
-    if world.is_down(node) && world.fields(node).iter().any(|field| field.stable) {
+    if world.is_down(node)
+        && crate::scene::panels::field_rows(&view.notation(), world, node).iter().any(|it| it.is_stable)
+    {
         offers.push(offer(Verb::Wipe, "offer-wipe", Event::Wipe(node)));
     }
     offers

@@ -5,6 +5,7 @@
 
 use crate::protocol::{NodeId, Setup};
 use crate::scene::narration::describe_setting;
+use crate::scene::panels::field_rows;
 use crate::scene::protocols::depiction;
 use crate::sim::transpose;
 use crate::sim::{Event, History, Packet, Step, World};
@@ -163,10 +164,10 @@ fn cluster_variants(setup: &Setup) -> Vec<(String, Rc<Setup>)> {
 /// starting state, which differ only for answers that assume an earlier state.
 fn outcome(notation: &Notation<'_>, node: NodeId, before: [&World; 2], after: &World, step: &Step) -> String {
     let mut parts = Vec::new();
-    let [now, then] = before.map(|world| world.fields(node));
-    for ((now, then), new) in now.iter().zip(&then).zip(after.fields(node)) {
-        if now.value != new.value && then.value != new.value {
-            let args = [("field", notation.terms.field(new.key)), ("value", notation.value(&new.value))];
+    let [now, then] = before.map(|world| field_rows(notation, world, node));
+    for new in field_rows(notation, after, node) {
+        if !new.is_in(&now) && !new.is_in(&then) {
+            let args = [("field", new.label), ("value", new.value)];
             parts.push(say("predict-field", &args.map(|(key, text)| (key, Arg::from(text)))));
         }
     }

@@ -4,6 +4,7 @@ use super::{Lane, Scope, lane_of};
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};
 use crate::scene::drawing::Sign;
 use crate::scene::narration::choice_text;
+use crate::scene::panels::field_rows;
 use crate::scene::stage::refusals::{Severity, refusal};
 use crate::scene::{event_words, owner_slot, value_slot};
 use crate::sim::{Event, Step, World};
@@ -209,13 +210,13 @@ impl Scope<'_> {
 
     /// Describes the state that a node keeps and loses in the crash at this step.
     fn crash_summary(&self, at: usize, node: NodeId) -> String {
-        let after = self.world(at).fields(node);
+        let [before, after] = [at - 1, at].map(|at| field_rows(&self.notation(), self.world(at), node));
         let (mut kept, mut lost) = (Vec::new(), Vec::new());
-        for (before, after) in self.world(at - 1).fields(node).iter().zip(&after) {
-            if before.stable {
-                kept.push(self.notation().field(before));
-            } else if before.value != after.value {
-                lost.push(self.notation().field(before));
+        for field in before {
+            if field.is_stable {
+                kept.push(field.text());
+            } else if !field.is_in(&after) {
+                lost.push(field.text());
             }
         }
         let describe = |fields: Vec<String>| {

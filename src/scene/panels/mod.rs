@@ -12,8 +12,8 @@ use super::narration::{lost_text, message_spoken, notice_key, notice_text};
 use super::stage::card::role_key;
 use super::{View, spoken};
 use crate::protocol::{Content, MessageKind, NodeId, Role};
-use crate::sim::{Event, MsgId};
-use crate::text::{Arg, say};
+use crate::sim::{Event, MsgId, World};
+use crate::text::{Arg, Notation, say};
 
 /// The "In flight" panel. Its entries are numbered consecutively: local steps, then messages, then timers.
 #[derive(Clone, Debug, PartialEq)]
@@ -130,23 +130,38 @@ pub struct FieldRow {
     pub is_changed: bool,
 }
 
+impl FieldRow {
+    /// Formats the name and value: `promised = 3`.
+    pub(crate) fn text(&self) -> String {
+        format!("{} = {}", self.label, self.value)
+    }
+
+    /// Whether `others` has this field with the same value.
+    pub(crate) fn is_in(&self, others: &[FieldRow]) -> bool {
+        others.iter().any(|other| (&other.label, &other.value) == (&self.label, &self.value))
+    }
+}
+
+/// Returns a node's fields, including those that a student's code has declared. None is marked as changed.
+pub(crate) fn field_rows(notation: &Notation<'_>, world: &World, node: NodeId) -> Vec<FieldRow> {
+    let row = |label, value, is_stable| FieldRow { label, value, is_stable, is_changed: false };
+    let fields = world.fields(node).into_iter();
+    let fields = fields.map(|it| row(notation.terms.field(it.key), notation.value(&it.value), it.stable));
+    fields
+        .chain(world.variables(node).into_iter().map(|it| row(it.name, it.value.to_string(), it.is_stable)))
+        .collect()
+}
+
 /// Builds the inspector panel for a node.
 pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
     let notation = view.notation();
     let role = view.setup().role(node);
-    let before = view.before.map(|before| before.fields(node)).unwrap_or_default();
-    let fields: Vec<FieldRow> = view
-        .world
-        .fields(node)
-        .iter()
-        .enumerate()
-        .map(|(index, field)| FieldRow {
-            label: view.terms.field(field.key),
-            value: notation.value(&field.value),
-            is_stable: field.stable,
-            is_changed: before.get(index).is_some_and(|old| old.value != field.value),
-        })
-        .collect();
+    let mut fields = field_rows(&notation, view.world, node);
+    if let Some(before) = view.before.map(|before| field_rows(&notation, before, node)) {
+        for field in &mut fields {
+            field.is_changed = !field.is_in(&before);
+        }
+    }
     let stable: Vec<&str> = fields.iter().filter(|f| f.is_stable).map(|f| f.label.as_str()).collect();
     let stable_args = || [("fields", Arg::from(stable.join(", ")))];
     let storage = match role {

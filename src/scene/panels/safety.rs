@@ -165,15 +165,20 @@ fn row(view: &View<'_>, property: Property) -> PropertyRow {
 }
 
 /// Explains a violation; empty if the property holds.
+#[cfg_attr(feature = "full", expect(clippy::too_many_lines, reason = "one arm per verdict"))]
 fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
     let notation = view.notation();
     match verdict {
         Verdict::Holds => String::new(),
-#[cfg(feature = "full")]
-Verdict::CodeFailed(node) => {
-let error = view.world.node(*node).script().and_then(|it| it.error()).map(crate::text::script_error);
-say("broken-code-runs", &[("node", notation.node(*node).into()), ("error", error.unwrap_or_default().into())])
-}
+        #[cfg(feature = "full")]
+        Verdict::CodeFailed(node) => {
+            let error =
+                view.world.node(*node).script().and_then(|it| it.error()).map(crate::text::script_error);
+            say(
+                "broken-code-runs",
+                &[("node", notation.node(*node).into()), ("error", error.unwrap_or_default().into())],
+            )
+        }
         Verdict::TwoChosen(a, b) => {
             let args = [("a", Arg::from(notation.proposal(a))), ("b", notation.proposal(b).into())];
             say(&format!("broken-{}", property.key()), &args)

@@ -39,8 +39,8 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
         Setup::Bank(config) => config,
         Setup::Ladder(config) => config,
         Setup::Pmmc(config) => config,
-#[cfg(feature = "full")]
-Setup::Script(config) => config,
+        #[cfg(feature = "full")]
+        Setup::Script(config) => config,
     }
 }
 

@@ -1,6 +1,7 @@
 //! The content of a node's card: abbreviated state in the deck's notation, with marks that are legible on a projector.
 
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
+use crate::scene::panels::{FieldRow, field_rows};
 use crate::scene::protocols::depiction;
 use crate::scene::{View, node_slot, owner_slot, value_slot};
 use crate::text::say;
@@ -93,7 +94,7 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let chose =
         choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && !view.is_secret);
     let name = notation.node(node);
-    let state = fields.iter().map(|field| notation.field(field)).collect::<Vec<_>>().join(", ");
+    let state = field_rows(&notation, world, node).iter().map(FieldRow::text).collect::<Vec<_>>().join(", ");
     let is_down = world.is_down(node);
     let mut state = if is_down { say("card-down", &[]) } else { state };
     if chose.is_some() {

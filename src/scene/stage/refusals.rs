@@ -16,8 +16,8 @@ pub(crate) enum Refusal {
     OutOfOrder,
     NotAdopted,
     /// A student's code did nothing, for a reason that only the student knows.
-#[cfg(feature = "full")]
-Unexplained,
+    #[cfg(feature = "full")]
+    Unexplained,
 }
 
 /// Whether ignoring a message denies its sender anything.
@@ -58,8 +58,8 @@ pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag
             Refusal::Taken => ("refusal-taken", Severity::Refused),
             Refusal::OutOfOrder => ("refusal-out-of-order", Severity::Refused),
             Refusal::NotAdopted => ("refusal-not-adopted", Severity::Refused),
-#[cfg(feature = "full")]
-Refusal::Unexplained => ("refusal-ignored", Severity::Harmless),
+            #[cfg(feature = "full")]
+            Refusal::Unexplained => ("refusal-ignored", Severity::Harmless),
         };
         Some(RefusalTag { text: say(key, &[]), severity })
     })

@@ -63,12 +63,16 @@ fn write_script(bits: &mut BitWriter, config: &script::Config) {
     bits.mixed(&settings.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("&"));
     let source = miniz_oxide::deflate::compress_to_vec(config.program().source().as_bytes(), 9);
     bits.number(source.len() as u64, 8);
-    source.into_iter().for_each(|byte| bits.bits(byte.into(), 8));
+    for byte in source {
+        bits.bits(byte.into(), 8);
+    }
 }
 
 fn read_script(bits: &mut BitReader<'_>) -> Result<Setup, LinkError> {
     let mut setup = parse_query(&format!("protocol={}&{}", script::Config::KEY, bits.mixed(QUERY_MAX)?))?;
-    let packed = (0..bits.number(8)?).map(|_| Ok(bits.bits(8)?.to_le_bytes()[0])).collect::<Result<Vec<u8>, LinkError>>()?;
+    let packed = (0..bits.number(8)?)
+        .map(|_| Ok(bits.bits(8)?.to_le_bytes()[0]))
+        .collect::<Result<Vec<u8>, LinkError>>()?;
     let source = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, script::limits::SOURCE).ok();
     let source = source.and_then(|bytes| String::from_utf8(bytes).ok()).ok_or(LinkError::Damaged)?;
     setup.cluster_mut().set(script::Config::CODE, &source).map_err(|_| LinkError::Damaged)?;

@@ -117,7 +117,8 @@ pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
         return Err(LinkError::TooLong(length));
     }
     let mut position = 0;
-    let opened = unseal(payload).and_then(|bytes| Ok((BitReader::resume(&bytes, &mut position, read_cluster)?, bytes)));
+    let opened = unseal(payload)
+        .and_then(|bytes| Ok((BitReader::resume(&bytes, &mut position, read_cluster)?, bytes)));
     if length > opened.as_ref().map_or(LINK_MAX, |(head, _)| length_limit(&head.setup)) {
         return Err(LinkError::TooLong(length));
     }

@@ -14,6 +14,7 @@ pub use parts::Parts;
 use super::schedule::turn::Turn;
 use super::step::{Notice, Step};
 use super::{Costs, Event, Ledger, MsgId, NotEnabled};
+use crate::protocol::script::Variable;
 use crate::protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
     TimerChange,
@@ -120,6 +121,15 @@ impl World {
     /// Returns a node's state as named fields.
     pub fn fields(&self, id: NodeId) -> Vec<Field> {
         self.node(id).fields(&self.setup, id)
+    }
+
+    /// Returns the fields that a student's code keeps at a node. They are not among [`World::fields`].
+    pub fn variables(&self, id: NodeId) -> Vec<Variable<'_>> {
+        self.node(id)
+            .script()
+            .zip(self.setup.script())
+            .map(|(node, config)| node.variables(config))
+            .unwrap_or_default()
     }
 
     /// Whether a node is down.

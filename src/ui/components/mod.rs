@@ -2,6 +2,7 @@
 
 pub mod common;
 pub mod companion;
+pub mod lab;
 pub mod lesson;
 pub mod panels;
 pub mod sandbox;

@@ -78,8 +78,7 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let tag =
         if element.local_name() == source_editor::TAG { "TEXTAREA".to_owned() } else { element.tag_name() };
     let kind = element.get_attribute("type").or_else(|| element.get_attribute("role")).unwrap_or_default();
-    // A presentation remote sends these keys, so they step wherever the focus is. The exception is a text editor,
-    // which presentation mode never shows.
+    // A presentation remote sends these keys, so they step wherever the focus is. The exception is a text editor.
     if matches!(press.key.as_str(), "PageUp" | "PageDown") && tag != "TEXTAREA" {
         return false;
     }

@@ -1,6 +1,9 @@
 //! Saves runs, drafts and progress, and imports files that are dropped on the page.
 
-use crate::app::{AppState, AuthorAction, Problem, Progress, Scores, Transfer, ViewChange, eviction_notice};
+use crate::app::{
+    AppState, AuthorAction, LabAction, LabRecord, Problem, Progress, Scores, Transfer, ViewChange,
+    eviction_notice,
+};
 use crate::ui::components::common::words::{button, localized};
 use crate::ui::platform::files::read_file;
 use crate::ui::platform::{saved, storage, url, window};
@@ -88,14 +91,23 @@ pub fn use_drop(dispatch: &Dispatch) {
     });
 }
 
-/// Stores the drafts, progress and scores. Returns a warning for as long as the browser refuses them.
+/// Stores the drafts, the lab's code, progress and scores. Returns a warning for as long as the browser refuses them.
 #[hook]
 pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
-    let [drafts, progress, scores, is_dismissed] =
-        [use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false)];
+    let [drafts, code, progress, scores, is_dismissed] = [
+        use_state_eq(|| false),
+        use_state_eq(|| false),
+        use_state_eq(|| false),
+        use_state_eq(|| false),
+        use_state_eq(|| false),
+    ];
     let is_refused = drafts.setter();
     use_effect_with(Rc::clone(&state.author.kept), move |drafts| {
         is_refused.set(!saved::DRAFTS.save(drafts) && !drafts.is_empty());
+    });
+    let is_refused = code.setter();
+    use_effect_with(Rc::clone(state.lab_record()), move |lab| {
+        is_refused.set(**lab != LabRecord::default() && !saved::LAB.save(&lab.to_json()) && lab.has_code());
     });
     let is_refused = progress.setter();
     use_effect_with(state.progress.clone(), move |progress| {
@@ -106,12 +118,16 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
         is_refused.set(**scores != Scores::default() && !saved::SCORES.save(&scores.to_json()));
     });
     // Firefox asks the user, so wait until there is something to lose.
-    use_effect_with(!state.author.kept.is_empty() || has_results(&state.progress), |has_work| {
-        if *has_work {
-            storage::request_persistence();
-        }
-    });
+    use_effect_with(
+        !state.author.kept.is_empty() || state.lab_record().has_code() || has_results(&state.progress),
+        |has_work| {
+            if *has_work {
+                storage::request_persistence();
+            }
+        },
+    );
     let dismiss = is_dismissed.setter();
+    let dismiss = Callback::from(move |_| dismiss.set(true));
     html! {
         if *drafts {
             <div class="update unsaved" role="alert">
@@ -120,12 +136,20 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
                     { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
                 </div>
             </div>
+        } else if *code && state.lab_stage().is_some() && !*is_dismissed {
+            <div class="update unsaved" role="alert">
+                <div>
+                    <p>{ localized("lab-not-stored") }</p>
+                    { button("solid small", localized("lab-download"), send(dispatch, LabAction::Download)) }
+                    { button("line small", localized("command-close"), dismiss) }
+                </div>
+            </div>
         } else if (*progress || *scores) && !*is_dismissed && !url::is_framed() {
             <div class="update unsaved" role="alert">
                 <div>
                     <p>{ localized("progress-not-stored") }</p>
                     { button("solid small", localized("backup-export"), export_backup(dispatch)) }
-                    { button("line small", localized("command-close"), Callback::from(move |_| dismiss.set(true))) }
+                    { button("line small", localized("command-close"), dismiss) }
                 </div>
             </div>
         }

@@ -1,6 +1,6 @@
 //! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
-use crate::app::{AppState, CheckAction, ExportFormat, Request, ToolsAction, Transfer};
+use crate::app::{AppState, CheckAction, ExportFormat, LabAction, Request, ToolsAction, Transfer};
 use crate::text::say;
 use crate::tools::Reply;
 use crate::ui::components::common::words::localized;
@@ -51,6 +51,22 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Unavailable => CheckAction::Lost,
             WorkerEvent::Reply(Reply::Ready(_)) => return,
         }));
+    });
+    let requests = Requests {
+        pending: state.lab_request().into_iter().collect(),
+        generation: state.lab_worker_generation(),
+        on_main_thread: false,
+    };
+    let to_lab = dispatch.clone();
+    use_worker(requests, move |event| {
+        to_lab.dispatch(match event {
+            WorkerEvent::Reply(Reply::Done(id, report) | Reply::Progress(id, report)) => {
+                LabAction::Report(id, report.into())
+            }
+            WorkerEvent::Reply(Reply::Failed(id, message)) => LabAction::Refused(id, message.into()),
+            WorkerEvent::Crashed(id) => LabAction::Refused(id, say("problem-tools-lost", &[]).into()),
+            WorkerEvent::Reply(Reply::Ready(_)) | WorkerEvent::Unavailable => return,
+        });
     });
     use_effect_with(queue.finished().last().map(|finished| finished.id), {
         let (finished, dispatch) = (queue.finished().to_vec(), dispatch.clone());

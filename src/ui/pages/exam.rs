@@ -60,6 +60,9 @@ pub fn ExamPage(&ExamProps { seed, ref scores, course }: &ExamProps) -> Html {
             } else if course.missed > 0 {
                 <p class="actions">{ leaf("span", "", localized("test-review")) }{ review_button(dispatch, course) }</p>
             }
+            if sitting.score.is_some() {
+                <p class="actions">{ leaf("span", "", localized("lab-invitation")) }{ super::learn::lab_link() }</p>
+            }
             <ol>
                 for (index, it) in problems.iter().enumerate() {
                     { problem(dispatch, (seed, index), it, given(index), sitting.score.is_some()) }

@@ -3,8 +3,8 @@
 use super::catalogue;
 use super::learn::{self, Record};
 use crate::app::{
-    AuthorAction, FIRST_LESSON, Home, Navigation, Progress, Scores, Section, SyllabusView, ViewChange,
-    deck_progress, first_sandbox, home, learning_path, resume, syllabus_view,
+    AuthorAction, FIRST_LESSON, Home, Location, Navigation, Progress, Scores, Section, SyllabusView,
+    ViewChange, deck_progress, first_sandbox, home, learning_path, resume, syllabus_view,
 };
 use crate::lesson::{decks, is_offered, syllabus};
 use crate::share::{Route, write_route};
@@ -114,6 +114,7 @@ fn activities() -> Html {
                 <div class="tiles">
                     { tile(write_route(&first_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
                     { section(Section::Scenarios, "home-scenarios") }
+                    { tile(Location::Lab(None).to_string(), say("lab-title", &[]), "lab-lead") }
                 </div>
             </section>
             <section>

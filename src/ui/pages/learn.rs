@@ -2,7 +2,7 @@
 
 use super::{catalogue::reading_keys, section::link};
 use crate::app::{
-    CoursePart, LayoutChange, PathLesson, Progress, Reading, Score, Scores, Section, learning_path,
+    CoursePart, LayoutChange, Location, PathLesson, Progress, Reading, Score, Scores, Section, learning_path,
 };
 use crate::lesson::{Entry, PracticeRole};
 use crate::share::{Route, write_route};
@@ -62,12 +62,17 @@ pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Htm
                 }
             </div>
             <p class="starts">
-                { link(&Section::Test(scores.next_test())) }{ link(&PRACTICE) }
+                { link(&Section::Test(scores.next_test())) }{ lab_link() }{ link(&PRACTICE) }
                 { button("line", localized("command-rules"), send(dispatch, LayoutChange::ToggleRules)) }
                 { link(&Section::Raft) }
             </p>
         </>
     }
+}
+
+/// Renders the link to the lab, which follows the course.
+pub fn lab_link() -> Html {
+    html! { <a class="button line" href={Location::Lab(None).to_string()}>{ localized("lab-title") }</a> }
 }
 
 fn part_key(part: CoursePart) -> &'static str {

@@ -5,6 +5,7 @@ pub mod challenges;
 mod exam;
 pub mod glossary;
 pub mod home;
+pub mod lab;
 pub mod ladder;
 pub mod learn;
 pub mod practice;

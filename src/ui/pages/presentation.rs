@@ -13,6 +13,7 @@ use crate::ui::components::common::words::{
     button, flag, icon_button, leaf, localized, localized_attr, nothing,
 };
 use crate::ui::components::companion::Companion;
+use crate::ui::components::lab::pane::LabPane;
 use crate::ui::components::lesson::narration::counters;
 use crate::ui::components::lesson::{figure, text_of};
 use crate::ui::components::lesson::{quiz, task};
@@ -62,6 +63,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                     { leaf("h1", "", prose::title(&title)) }
                     { leaf("p", "quiet", above) }
                 </header>
+                if state.lab_stage().is_some() { <LabPane shown={state.clone()} /> }
                 <div class="middle" data-time={flag(presentation.has_diagram())}>
                     if presentation.has_stage() {
                         { figure(state).unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }

@@ -58,7 +58,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
 
 /// The transport. It shows the actual state, so that it confirms a press while the stage is still moving.
 #[component]
-fn Controls() -> Html {
+pub fn Controls() -> Html {
     let actual = use_context::<Motion>().map(|motion| motion.actual);
     html! { if let Some(state) = actual { <ActualTransport {state} /> } }
 }
@@ -97,7 +97,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
 
 /// The safety badge, above the selected node's inspector, the lesson's figure or the companion view.
 #[component]
-fn Beside(StateProps { state }: &StateProps) -> Html {
+pub fn Beside(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let Some(run) = OpenRun::of(state) else { return nothing() };
     html! {

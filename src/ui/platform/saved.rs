@@ -2,7 +2,7 @@
 
 use super::storage::{self, Slot, scoped};
 use super::window;
-use crate::app::{Backup, Progress, Scores, merge_changed, merge_drafts, merge_fields};
+use crate::app::{Backup, LabRecord, Progress, Scores, merge_changed, merge_drafts, merge_fields};
 
 /// Lesson progress, challenge results and settings.
 pub const PROGRESS: Slot = Slot::of_site("paxoscope.progress.2", |here, base, stored| {
@@ -18,6 +18,7 @@ pub const SCORES: Slot = Slot::of_site("paxoscope.scores.1", |here, base, stored
 
 pub const RUNS: Slot = Slot::of_site("paxoscope.run.1", merge_changed);
 pub const DRAFTS: Slot = Slot::of_site("paxoscope.lesson.1", merge_drafts);
+pub const LAB: Slot = Slot::of_site("paxoscope.lab.1", merge_fields);
 pub const LAYOUT: Slot = Slot::shared("paxoscope.layout.1", merge_fields);
 pub const EDITOR_WIDTH: Slot = Slot::shared("paxoscope.editor.1", |here, _, _| here.to_owned());
 
@@ -33,6 +34,7 @@ pub fn stored_backup() -> Backup {
         Scores::from_json(&SCORES.read()),
         &DRAFTS.read(),
     )
+    .with_lab(LabRecord::from_json(&LAB.read()))
 }
 
 const LANGUAGE_KEY: &str = "paxoscope.language.1";

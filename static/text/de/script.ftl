@@ -8,7 +8,6 @@ card-failed = Fehler
 card-decided = entschied { $value }
 card-more-fields = { $count } weitere Felder
 refusal-ignored = ignoriert
-cluster-stage = Etappe
 
 ## Fehler
 

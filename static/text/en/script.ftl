@@ -8,7 +8,6 @@ card-failed = error
 card-decided = decided { $value }
 card-more-fields = { $count } more fields
 refusal-ignored = ignored
-cluster-stage = Stage
 
 ## Errors
 

@@ -9,7 +9,8 @@ use crate::protocol::{Act, Node, Setup};
 use crate::sim::{Event, World};
 
 /// Only outcomes are checked. A safe program need not keep the invariants of the usual proof.
-const PROPERTIES: [Property; 4] = [Property::Agreement, Property::Validity, Property::LearnedIsChosen, Property::CodeRuns];
+const PROPERTIES: [Property; 4] =
+    [Property::Agreement, Property::Validity, Property::LearnedIsChosen, Property::CodeRuns];
 
 /// The highest ballot in a random run. With few ballots, runs are short and most handler calls are cached.
 const BALLOT_MAX: u32 = 6;

@@ -68,10 +68,16 @@ fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
     // Built-in operators would otherwise take precedence.
     engine.set_fast_operators(false);
     for pair in types().flat_map(|left| types().map(move |right| [left, right])) {
-        for operator in ["<", "<=", ">", ">="].into_iter().filter(|_| pair[0] != pair[1] || unordered.contains(&pair[0])) {
+        for operator in
+            ["<", "<=", ">", ">="].into_iter().filter(|_| pair[0] != pair[1] || unordered.contains(&pair[0]))
+        {
             let tracer = tracer.clone();
             engine.register_raw_fn(operator, pair, move |_, operands| -> Fallible<bool> {
-                Err(tracer.fail(Cause::Comparison { left: describe(operands[0]), operator, right: describe(operands[1]) }))
+                Err(tracer.fail(Cause::Comparison {
+                    left: describe(operands[0]),
+                    operator,
+                    right: describe(operands[1]),
+                }))
             });
         }
     }
@@ -80,9 +86,12 @@ fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
 /// Replaces the functions that sort with a comparer. Rhai's own panic if it is not a total order, and hide its errors.
 fn replace_sorting(engine: &mut Engine) {
     for name in ["sort", "sort_by"] {
-        engine.register_fn(name, sort).register_fn(name, |context: NativeCallContext<'_>, items: &mut Array, comparer: &str| {
-            sort(context, items, FnPtr::new(comparer)?)
-        });
+        engine.register_fn(name, sort).register_fn(
+            name,
+            |context: NativeCallContext<'_>, items: &mut Array, comparer: &str| {
+                sort(context, items, FnPtr::new(comparer)?)
+            },
+        );
     }
     for name in ["order", "order_by"] {
         engine.register_fn(name, |context: NativeCallContext<'_>, mut items: Array, comparer: FnPtr| {

@@ -24,7 +24,9 @@ pub fn similar<'a>(name: &str, candidates: impl Iterator<Item = &'a str>) -> Opt
     let name = Some(name).filter(|name| name.len() < 40)?;
     let limit = if name.len() > 4 { 2 } else { 1 };
     let close = candidates.filter(|other| *other != name && other.len().abs_diff(name.len()) <= limit);
-    let (distance, nearest) = close.map(|other| (strsim::osa_distance(&name.to_lowercase(), &other.to_lowercase()), other)).min()?;
+    let (distance, nearest) = close
+        .map(|other| (strsim::osa_distance(&name.to_lowercase(), &other.to_lowercase()), other))
+        .min()?;
     (distance <= limit).then_some(nearest)
 }
 
@@ -38,7 +40,11 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
     let is_digit = |c: char| c.is_ascii_digit();
     let at = |index: usize, cause| ScriptError::at(u32::try_from(index + 1).ok(), cause);
     let cause = match &**kind {
-        _ if before.strip_suffix('.').is_some_and(|it| it.ends_with(is_digit)) && after.starts_with(is_digit) => Cause::Fraction,
+        _ if before.strip_suffix('.').is_some_and(|it| it.ends_with(is_digit))
+            && after.starts_with(is_digit) =>
+        {
+            Cause::Fraction
+        }
         ParseErrorType::UnexpectedEOF => Cause::Unclosed,
         ParseErrorType::MissingToken(token, why) if token == "}" && why.contains("block") => Cause::Unclosed,
         // The parser notices an unclosed function at the next one.
@@ -48,7 +54,9 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
             return at(previous_code_line(&lines, index), Cause::Missing(token.clone()));
         }
         ParseErrorType::Reserved(word) => Cause::Reserved(quoted(word)),
-        ParseErrorType::BadInput(LexError::ImproperSymbol(symbol, _)) if !symbol.is_empty() => Cause::Reserved(quoted(symbol)),
+        ParseErrorType::BadInput(LexError::ImproperSymbol(symbol, _)) if !symbol.is_empty() => {
+            Cause::Reserved(quoted(symbol))
+        }
         ParseErrorType::ExprTooDeep => Cause::Nesting,
         other => Cause::Syntax(quoted(&other.to_string())),
     };
@@ -61,7 +69,8 @@ fn previous_code_line(lines: &[&str], index: usize) -> usize {
 }
 
 pub fn missing(handler: Handler, outline: &Outline) -> ScriptError {
-    let others = || outline.functions.iter().filter(|it| Handler::all().all(|handler| handler.name() != it.name));
+    let others =
+        || outline.functions.iter().filter(|it| Handler::all().all(|handler| handler.name() != it.name));
     let name = similar(handler.name(), others().map(|it| it.name.as_str()));
     let line = others().find(|it| Some(&*it.name) == name).and_then(|it| it.line);
     ScriptError::at(line, Cause::NoHandler { handler, similar: name.map(str::to_owned) })
@@ -73,11 +82,18 @@ pub fn runtime(error: &EvalAltResult, last_line: Option<u32>, outline: &Outline,
         EvalAltResult::ErrorPropertyNotFound(name, _) => {
             let fields = outline.fields.iter().map(String::as_str);
             let moved = field_path(call, name);
-            Cause::UnknownField { name: quoted(name), similar: moved.or_else(|| similar(name, fields).map(str::to_owned)) }
+            Cause::UnknownField {
+                name: quoted(name),
+                similar: moved.or_else(|| similar(name, fields).map(str::to_owned)),
+            }
         }
-        EvalAltResult::ErrorVariableNotFound(name, _) => Cause::UnknownVariable { name: quoted(name), field: field_path(call, name) },
+        EvalAltResult::ErrorVariableNotFound(name, _) => {
+            Cause::UnknownVariable { name: quoted(name), field: field_path(call, name) }
+        }
         EvalAltResult::ErrorFunctionNotFound(signature, _) => unknown_function(signature, outline),
-        EvalAltResult::ErrorMismatchDataType(expected, found, _) => Cause::Type { expected: readable(expected), found: readable(found) },
+        EvalAltResult::ErrorMismatchDataType(expected, found, _) => {
+            Cause::Type { expected: readable(expected), found: readable(found) }
+        }
         EvalAltResult::ErrorUnboundThis(_) => Cause::UnboundThis,
         EvalAltResult::ErrorArrayBounds(length, index, _) => Cause::Index { index: *index, length: *length },
         EvalAltResult::ErrorStackOverflow(_) => Cause::Recursion,

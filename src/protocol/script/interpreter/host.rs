@@ -153,8 +153,14 @@ pub fn register(engine: &mut Engine, tracer: &Tracer) {
     function!("promise", |_, n: Dynamic, voted: Dynamic, value: Dynamic| {
         Ok(Payload::Promise { ballot: ballot(&n)?, voted: to_data(&voted)?, value: to_data(&value)? })
     });
-    function!("accept", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accept { ballot: ballot(&n)?, value: to_data(&value)? }));
-    function!("accepted", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accepted { ballot: ballot(&n)?, value: to_data(&value)? }));
+    function!("accept", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accept {
+        ballot: ballot(&n)?,
+        value: to_data(&value)?
+    }));
+    function!("accepted", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accepted {
+        ballot: ballot(&n)?,
+        value: to_data(&value)?
+    }));
     let (printer, debugger) = (tracer.clone(), tracer.clone());
     engine
         .register_type_with_name::<Payload>("message")

@@ -27,7 +27,9 @@ pub(super) struct Script {
 
 impl Script {
     pub fn compile(source: &str, stage: Stage) -> Result<Self, ScriptError> {
-        let ast = INTERPRETER.with(|it| it.engine.compile(source)).map_err(|error| explain::syntax(&error, source))?;
+        let ast = INTERPRETER
+            .with(|it| it.engine.compile(source))
+            .map_err(|error| explain::syntax(&error, source))?;
         if let Some(stray) = ast.statements().iter().find(|it| !matches!(it, Stmt::Noop(_))) {
             return Err(ScriptError::at(explain::line(stray.position()), Cause::TopLevel));
         }
@@ -63,22 +65,42 @@ impl Script {
         let options = if call.state.is_some() { options.bind_this_ptr(&mut this) } else { options };
         let (result, trace) = INTERPRETER.with(|interpreter| {
             interpreter.traced(Trace::new(call), |engine| {
-                engine.call_fn_with_options::<Dynamic>(options, &mut Scope::new(), &self.ast, handler.name(), arguments)
+                engine.call_fn_with_options::<Dynamic>(
+                    options,
+                    &mut Scope::new(),
+                    &self.ast,
+                    handler.name(),
+                    arguments,
+                )
             })
         });
         let last_line = trace.line.or(function.line);
         let state = match (trace.failure, result) {
             (Some(error), _) => Err(error),
             (None, Err(error)) => Err(explain::runtime(error.unwrap_inner(), last_line, &self.outline, call)),
-            (None, Ok(returned)) => match convert::to_data(if call.state.is_some() { &this } else { &returned }) {
-                Ok(Data::Map(fields)) => Ok(State::new(fields)),
-                Ok(_) => Err(ScriptError::at(last_line, Cause::NotAMap(Handler::constructor(handler.role())))),
-                Err(cause) => Err(ScriptError::at(last_line, cause)),
-            },
+            (None, Ok(returned)) => {
+                match convert::to_data(if call.state.is_some() { &this } else { &returned }) {
+                    Ok(Data::Map(fields)) => Ok(State::new(fields)),
+                    Ok(_) => {
+                        Err(ScriptError::at(last_line, Cause::NotAMap(Handler::constructor(handler.role()))))
+                    }
+                    Err(cause) => Err(ScriptError::at(last_line, cause)),
+                }
+            }
         };
         // An empty handler is marked by its first line.
-        let lines = if trace.lines.is_empty() { function.line.into_iter().collect() } else { trace.lines.into_iter().collect() };
-        Reaction { state: state.map_err(Rc::new), effects: trace.effects, prints: trace.prints, lines, operations: trace.operations }
+        let lines = if trace.lines.is_empty() {
+            function.line.into_iter().collect()
+        } else {
+            trace.lines.into_iter().collect()
+        };
+        Reaction {
+            state: state.map_err(Rc::new),
+            effects: trace.effects,
+            prints: trace.prints,
+            lines,
+            operations: trace.operations,
+        }
     }
 }
 

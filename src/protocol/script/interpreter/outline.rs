@@ -36,8 +36,12 @@ impl Outline {
                 Some(ASTNode::Expr(Expr::Map(map, _))) => {
                     declared.extend(map.0.iter().map(|(key, _)| (key.pos, key.name.to_string())));
                 }
-                Some(ASTNode::Stmt(Stmt::Assignment(assignment))) => assigned.extend(last_field(&assignment.1.lhs)),
-                Some(ASTNode::Expr(expression @ Expr::Property(..))) => mentioned.extend(last_field(expression)),
+                Some(ASTNode::Stmt(Stmt::Assignment(assignment))) => {
+                    assigned.extend(last_field(&assignment.1.lhs));
+                }
+                Some(ASTNode::Expr(expression @ Expr::Property(..))) => {
+                    mentioned.extend(last_field(expression));
+                }
                 _ => {}
             }
             true
@@ -56,7 +60,9 @@ impl Outline {
     }
 
     pub fn definition(&self, handler: Handler) -> Option<&Function> {
-        self.functions.iter().find(|it| it.name == handler.name() && it.parameters.len() == handler.parameters().len())
+        self.functions
+            .iter()
+            .find(|it| it.name == handler.name() && it.parameters.len() == handler.parameters().len())
     }
 }
 

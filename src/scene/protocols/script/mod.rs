@@ -30,19 +30,39 @@ impl Depiction for Config {
 
     fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
         let Some(node) = builder.view.world.node(builder.node).script() else { return Default::default() };
-        let before = builder.view.before.and_then(|world| world.node(builder.node).script()).map(|it| it.variables(self));
+        let before = builder
+            .view
+            .before
+            .and_then(|world| world.node(builder.node).script())
+            .map(|it| it.variables(self));
         let line = |variable: &Variable<'_>| {
             let is_changed = before.as_ref().is_some_and(|before| !before.contains(variable));
-            let value = self.values().into_iter().find(|it| matches!(variable.value, Data::Text(text) if text == it.as_str()));
+            let value = self
+                .values()
+                .into_iter()
+                .find(|it| matches!(variable.value, Data::Text(text) if text == it.as_str()));
             let text = if value.is_some() { String::new() } else { brief(variable.value) };
-            Line { label: label(variable), text, value: value.map(|it| builder.pill(it)), dots: None, is_changed }
+            Line {
+                label: label(variable),
+                text,
+                value: value.map(|it| builder.pill(it)),
+                dots: None,
+                is_changed,
+            }
         };
         let mut lines: Vec<Line> = node.variables(self).iter().map(line).collect();
         let room = usize::from(self.text_size(role, 0.0).lines);
         if lines.len() > room {
             let rest = lines.split_off(room - 1);
-            let text = say("card-more-fields", &[("count", u32::try_from(rest.len()).unwrap_or(u32::MAX).into())]);
-            lines.push(Line { label: String::new(), text, value: None, dots: None, is_changed: rest.iter().any(|it| it.is_changed) });
+            let text =
+                say("card-more-fields", &[("count", u32::try_from(rest.len()).unwrap_or(u32::MAX).into())]);
+            lines.push(Line {
+                label: String::new(),
+                text,
+                value: None,
+                dots: None,
+                is_changed: rest.iter().any(|it| it.is_changed),
+            });
         }
         (headline(builder, node, role), lines)
     }
@@ -51,11 +71,16 @@ impl Depiction for Config {
         let node = sample(self, role);
         let variables = node.variables(self);
         let width = |variable: &Variable<'_>| {
-            let value = if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0000" };
+            let value =
+                if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0000" };
             text_width(&label(variable)) + 6.0 + text_width(value).max(text_width(&brief(variable.value)))
         };
         let wide = variables.iter().take(LINES_MAX).map(width).fold(104.0, f32::max);
-        TextSize { wide, narrow: wide, lines: u8::try_from(variables.len().clamp(2, LINES_MAX)).expect("a few lines") }
+        TextSize {
+            wide,
+            narrow: wide,
+            lines: u8::try_from(variables.len().clamp(2, LINES_MAX)).expect("a few lines"),
+        }
     }
 
     fn pseudocode(&self) -> Pseudocode {
@@ -102,5 +127,9 @@ fn brief(value: &Data) -> String {
 }
 
 fn cut(text: &str, length: usize) -> String {
-    if text.chars().count() > length { text.chars().take(length - 1).chain(['…']).collect() } else { text.to_owned() }
+    if text.chars().count() > length {
+        text.chars().take(length - 1).chain(['…']).collect()
+    } else {
+        text.to_owned()
+    }
 }

@@ -16,11 +16,12 @@ pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindo
     let first = window.first.unwrap_or(usize::MAX).min(records.len().saturating_sub(length));
     let selected = records.iter().find(|record| Some(record.id) == window.selected && !view.is_secret);
     let argument = selected.map(|record| Argument::new(view, &records, record));
-    let keeps_promises = !view
-        .setup()
-        .all_settings()
-        .iter()
-        .any(|(key, option)| *key == "promises" && option == "prepare-only");
+    let keeps_promises = view.setup().script().is_none()
+        && !view
+            .setup()
+            .all_settings()
+            .iter()
+            .any(|(key, option)| *key == "promises" && option == "prepare-only");
     let table = Table { history, view, quorums, argument, shows_closed: keeps_promises && !view.is_secret };
     let is_cited = |record: &Record| quorums.voters.iter().any(|node| !table.roles(record, node).is_empty());
     let shown = records

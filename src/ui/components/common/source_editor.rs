@@ -15,6 +15,7 @@ pub const TAG: &str = "source-editor";
 #[strum(serialize_all = "kebab-case")]
 pub enum Syntax {
     Lesson,
+    Rhai,
 }
 
 #[derive(PartialEq, Properties)]
@@ -23,17 +24,23 @@ pub struct SourceEditorProps {
     pub syntax: Syntax,
     /// The accessible name.
     pub label: AttrValue,
-    /// The line of the caret. All lines count from 1.
-    pub caret_line: usize,
-    /// The line to mark as being run.
-    pub current_line: Option<usize>,
+    /// The line of the caret, if the page controls it. All lines count from 1.
+    #[prop_or_default]
+    pub caret_line: Option<usize>,
+    /// The lines to mark as being run.
+    pub current_lines: Vec<usize>,
     pub error_line: Option<usize>,
     /// Each new number focuses the editor and selects the caret's line.
+    #[prop_or_default]
     pub selection: Option<u32>,
     /// Called with the text after the user has changed it.
     pub on_edit: Callback<Rc<str>>,
     /// Called with the caret's line after the user has edited or moved.
+    #[prop_or_default]
     pub on_caret: Callback<usize>,
+    /// Called when the user presses Ctrl+Enter in code.
+    #[prop_or_default]
+    pub on_run: Callback<()>,
 }
 
 #[component]
@@ -43,30 +50,39 @@ pub fn SourceEditor(props: &SourceEditorProps) -> Html {
         load_script();
     });
     let element = node.clone();
-    use_effect_with((props.on_edit.clone(), props.on_caret.clone()), move |(on_edit, on_caret)| {
-        let (on_edit, on_caret) = (on_edit.clone(), on_caret.clone());
-        let listeners = element.cast::<Element>().map(|element| {
-            let listen = |event, property: &'static str, act: Box<dyn Fn(String)>| {
-                let source = element.clone();
-                EventListener::new(&element, event, move |_| {
-                    if let Some(value) =
-                        Reflect::get(&source, &property.into()).ok().and_then(|it| it.as_string())
-                    {
-                        act(value);
-                    }
-                })
-            };
-            [
-                listen("edit", "value", Box::new(move |text| on_edit.emit(text.into()))),
-                listen("caret", "caretLine", Box::new(move |line| on_caret.emit(line.parse().unwrap_or(1)))),
-            ]
-        });
-        move || drop(listeners)
-    });
+    use_effect_with(
+        (props.on_edit.clone(), props.on_caret.clone(), props.on_run.clone()),
+        move |callbacks| {
+            let (on_edit, on_caret, on_run) = callbacks.clone();
+            let listeners = element.cast::<Element>().map(|element| {
+                let listen = |event, property: &'static str, act: Box<dyn Fn(String)>| {
+                    let source = element.clone();
+                    EventListener::new(&element, event, move |_| {
+                        if let Some(value) =
+                            Reflect::get(&source, &property.into()).ok().and_then(|it| it.as_string())
+                        {
+                            act(value);
+                        }
+                    })
+                };
+                [
+                    listen("edit", "value", Box::new(move |text| on_edit.emit(text.into()))),
+                    listen(
+                        "caret",
+                        "caretLine",
+                        Box::new(move |line| on_caret.emit(line.parse().unwrap_or(1))),
+                    ),
+                    EventListener::new(&element, "run", move |_| on_run.emit(())),
+                ]
+            });
+            move || drop(listeners)
+        },
+    );
     let number = |line: Option<usize>| line.map(|line| line.to_string());
+    let current_lines = props.current_lines.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     html! {
         <source-editor ref={node} text={AttrValue::from(Rc::clone(&props.text))} syntax={<&str>::from(props.syntax)} label={&props.label}
-            caret-line={props.caret_line.to_string()} current-line={number(props.current_line)} error-line={number(props.error_line)}
+            caret-line={number(props.caret_line)} current-lines={current_lines} error-line={number(props.error_line)}
             selection={props.selection.map(|serial| serial.to_string())}>
             { leaf("p", "quiet", localized("editor-loading")) }
         </source-editor>

@@ -115,6 +115,7 @@ fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
     let has = |tab: TimeTab| match tab {
         TimeTab::Ladder => matches!(**setup, Setup::Ladder(_)),
         TimeTab::Spec => matches!(**setup, Setup::Synod(_)),
+        TimeTab::Rules => setup.script().is_none(),
         _ => true,
     };
     let tab = |tab: TimeTab| {

@@ -49,7 +49,7 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
     html! {
         <form class="cluster" {onsubmit}>
             <h3>{ localized("cluster-title") }</h3>
-            { choice("protocol", shown.protocol(), &Setup::KEYS, choose) }
+            if props.setup.script().is_none() { { choice("protocol", shown.protocol(), &Setup::KEYS, choose) } }
             { match &shown {
                 Draft::Apart(apart) => apart_fields(&draft, apart),
                 Draft::Words(settings) => key_value_fields(&draft, settings),
@@ -204,7 +204,8 @@ fn rule(key: &str, value: &str, options: &'static [&'static str], on: Callback<S
 }
 
 /// The settings that are node counts, with their ranges.
-const COUNTS: [(&str, RangeInclusive<usize>); 5] = [
+const COUNTS: [(&str, RangeInclusive<usize>); 6] = [
+    ("proposers", 1..=Config::PROPOSERS_MAX),
     ("replicas", 1..=Config::ACCEPTORS_MAX),
     ("servers", 1..=Config::ACCEPTORS_MAX),
     ("clients", 0..=6),

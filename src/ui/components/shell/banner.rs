@@ -32,7 +32,7 @@ impl BannerProps {
             theme: state.progress.theme,
             layout: state.layout(),
             is_checker_open: state.checker.is_open,
-            is_editing: state.is_writing(),
+            is_editing: state.is_writing() || state.lab_stage().is_some(),
         }
     }
 }
@@ -50,7 +50,7 @@ pub fn Banner(props: &BannerProps) -> Html {
     };
     let current = |name: &str| (page == name).then_some("page");
     let label = say("theme-label", &[("theme", say(&format!("theme-{}", theme.key()), &[]).into())]);
-    let has_run = ["lesson", "sandbox"].contains(&page);
+    let has_run = ["lesson", "sandbox", "lab"].contains(&page);
     html! {
         <header class="banner">
             if has_run {
@@ -75,7 +75,7 @@ pub fn Banner(props: &BannerProps) -> Html {
                 </a>
                 <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
                     onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
-                if page == "sandbox" && !layout.preferences.details {
+                if page == "lab" || page == "sandbox" && !layout.preferences.details {
                     { toggle("nav-setup", layout.is_setup_open && !is_checker_open, LayoutChange::ToggleSetup) }
                 }
                 if has_run {

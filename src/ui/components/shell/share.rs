@@ -122,9 +122,11 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
                 { leaf("p", "quiet", localized("share-file-hint")) }
                 <p class="actions">
                     { export_button("share-save", ExportFormat::Run) }
-                    { button("line", localized("share-record"), send(&dispatch, Request::Author(AuthorAction::Record(Rc::clone(&title))))) }
+                    if props.session.history.world().setup().script().is_none() {
+                        { button("line", localized("share-record"), send(&dispatch, Request::Author(AuthorAction::Record(Rc::clone(&title))))) }
+                    }
                     <label class="button line">{ localized("share-open") }
-                        <input type="file" class="visually-hidden" accept=".json,.itf,.md,application/json,text/markdown" onchange={open_file(dispatch.clone())} />
+                        <input type="file" class="visually-hidden" accept=".json,.itf,.md,.rhai,application/json,text/markdown" onchange={open_file(dispatch.clone())} />
                     </label>
                 </p>
                 { leaf("h3", "", localized("share-picture")) }

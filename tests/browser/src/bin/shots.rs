@@ -157,6 +157,11 @@ const SCREENS: &[Screen<'static>] = &[
         route: "#/sandbox?protocol=multi-paxos&executed=overwritten",
         steps: &[Step::Press("k"), Step::Click("button", "Run the standard check"), Step::Wait(5000)],
     },
+    Screen {
+        name: "lab",
+        route: "#/lab/crash",
+        steps: &[Step::Click("button", "Check my code"), Step::Wait(25_000)],
+    },
     Screen { name: "hall", route: "#/lesson/duel/9", steps: &[Step::Press("f")] },
     Screen {
         name: "hall-both",

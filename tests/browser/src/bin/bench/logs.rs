@@ -1,7 +1,9 @@
-//! Benchmarks for the standard check and for opening a long run.
+//! Benchmarks for the standard check, the lab's check, and for opening a long run.
 
 use anyhow::{Context, Result};
-use paxoscope::share::{Run, parse_cluster, write_file};
+use paxoscope::protocol::Setup;
+use paxoscope::protocol::script::{Config, Stage};
+use paxoscope::share::{Run, parse_cluster, write_file, write_link};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
 use paxoscope_browser::{Browser, PageServer, Session};
@@ -56,5 +58,23 @@ pub async fn import(server: &PageServer, title: &str, steps: u32) -> Result<()> 
     watch(&session, "location.hash.includes('multi-paxos')").await?;
     session.evaluate("document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))").await?;
     println!("{title}: {}", result(&session).await?);
+    Ok(())
+}
+
+/// Times the lab's check, from the click to the first failure or the pass, for each of the test cases.
+pub async fn lab(server: &PageServer, title: &str) -> Result<()> {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../cases/lab");
+    let mut paths: Vec<_> = folder.read_dir()?.flatten().map(|entry| entry.path()).collect();
+    paths.sort();
+    for path in paths.iter().filter(|path| path.extension().is_some_and(|it| it == "rhai")) {
+        let setup = Setup::of_script(Config::new(&std::fs::read_to_string(path)?, Stage::Whole)).context("no lab")?;
+        let link = write_link(&Run::of_line(&History::new(setup.into()), Terms::Standard, None))?;
+        let session = Session::start_in(Browser::Chromium).await?;
+        session.open(&server.url(&format!("/{link}"))).await?;
+        session.wait_until("document.querySelector('source-editor')?.value").await?;
+        watch(&session, "document.querySelector('.lab-failure, .lab-passed')").await?;
+        session.evaluate("document.querySelector('.split-pane .solid').click()").await?;
+        println!("{title}, {}: {}", path.file_stem().unwrap_or_default().display(), result(&session).await?);
+    }
     Ok(())
 }

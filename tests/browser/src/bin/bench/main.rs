@@ -22,6 +22,8 @@ struct Row {
 enum Kind {
     /// The duration of the standard check for these protocols.
     Presets(&'static [&'static str]),
+    /// The duration of the lab's check for each test case.
+    Lab,
     /// The time to open a run of this many steps.
     Import(u32),
     /// The page's activity without input, over this period.
@@ -107,6 +109,7 @@ const ROWS: &[Row] = &[
         start: HOME,
         kind: Kind::Presets(&["paxos", "multi-paxos", "pmmc", "all-to-all-learn", "round-numbers"]),
     },
+    Row { title: "lab check", start: HOME, kind: Kind::Lab },
     Row { title: "opening a run of 100,000 steps", start: HOME, kind: Kind::Import(100_000) },
     Row { title: "first visit, home", start: HOME, kind: Kind::FirstPaint(15) },
     Row {
@@ -240,6 +243,7 @@ async fn main() -> Result<()> {
         match *kind {
             Kind::Presets(protocols) => logs::presets(&server, title, protocols).await?,
             Kind::Import(steps) => logs::import(&server, title, steps).await?,
+            Kind::Lab => logs::lab(&server, title).await?,
             Kind::FirstPaint(visits) => first_paint(&server, title, start.route, visits).await?,
             Kind::Usable(visits) => usable(title, start.route, visits).await?,
             Kind::Activity(time) => {

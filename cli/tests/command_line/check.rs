@@ -1,0 +1,56 @@
+//! `paxoscope check`: its exit codes and its JSON.
+
+use crate::paxoscope;
+use paxoscope::protocol::script::Stage;
+use serde_json::Value;
+
+/// Checks files with these contents. Returns the exit code and the JSON.
+fn check(sources: &[&str], options: &[&str]) -> (i32, Value) {
+    let folder = tempfile::tempdir().unwrap();
+    let paths: Vec<String> = (0..sources.len()).map(|index| format!("{}/{index}.rhai", folder.path().display())).collect();
+    for (path, source) in paths.iter().zip(sources) {
+        std::fs::write(path, source).unwrap();
+    }
+    let arguments: Vec<&str> = ["check", "--json"].into_iter().chain(options.iter().copied()).chain(paths.iter().map(String::as_str)).collect();
+    let output = paxoscope(&arguments);
+    (output.status.code().unwrap(), serde_json::from_slice(&output.stdout).unwrap())
+}
+
+fn verdicts(json: &Value) -> Vec<&str> {
+    json.as_array().unwrap().iter().map(|file| file["verdict"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn correct_code_exits_0_with_its_coverage() {
+    let (code, json) = check(&[&format!("\u{feff}{}", Stage::Accept.solution().replace('\n', "\r\n"))], &["--stage", "accept"]);
+    assert_eq!((code, verdicts(&json)), (0, vec!["safe"]));
+    assert!(json[0]["covered"]["random_runs"].as_u64() > Some(10_000));
+}
+
+#[test]
+fn violation_exits_3_with_a_link_that_can_be_checked_again() {
+    let source = Stage::Whole.solution().replace("this.value = value;", "");
+    let (code, json) = check(&[&source], &["--site", "https://example.org/paxos/"]);
+    let agreement = &json[0]["checks"][1];
+    assert_eq!((code, &agreement["name"], &agreement["status"]), (3, &"agreement".into(), &"failed".into()));
+    let link = agreement["link"].as_str().unwrap();
+    let run = paxoscope::share::parse_link(link.strip_prefix("https://example.org/paxos/").unwrap()).unwrap();
+    assert_eq!(Some(run.position() as u64), agreement["step"].as_u64());
+    assert_eq!(verdicts(&check(&[], &[link]).1), ["unsafe"]);
+}
+
+#[test]
+fn stall_and_runtime_error_exit_3() {
+    let [stuck, endless] = ["", "loop {}"].map(|body| Stage::Whole.solution().replace("broadcast(prepare(ballot));", body));
+    for (source, verdict) in [(stuck, "stuck"), (endless, "error"), (Stage::Accept.solution(), "error")] {
+        let (code, json) = check(&[&source], &[]);
+        assert_eq!((code, verdicts(&json)), (3, vec![verdict]));
+    }
+}
+
+#[test]
+fn unreadable_file_exits_1_and_the_others_are_still_checked() {
+    let (code, json) = check(&["fn (", ""], &["missing.rhai"]);
+    assert_eq!((code, verdicts(&json)), (1, vec!["invalid", "invalid", "error"]));
+    assert!(json[1]["error"].as_str().unwrap().starts_with("Line 1: "));
+}

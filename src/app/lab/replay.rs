@@ -1,0 +1,88 @@
+//! Replays the open run's schedule on edited code, so that the stage shows what the edit changes.
+
+use crate::app::{AppState, Page, Sandbox, Session};
+use crate::protocol::Setup;
+use crate::protocol::script::limits;
+use crate::share::Run;
+use crate::sim::{History, transpose};
+use std::rc::Rc;
+
+/// The most steps that are replayed after a keystroke.
+const STEPS_MAX: usize = 200;
+
+/// A run as it was before the edits. Half-typed code skips many of its steps, so every edit starts from it again.
+#[derive(Debug)]
+pub(super) struct Replay {
+    schedule: History,
+    /// The positions of the steps that the last replay skipped.
+    skipped: Vec<usize>,
+    /// The cluster and the number of moments of the last replay's result, which tell whether the user has taken a step since.
+    result: (Rc<Setup>, usize),
+}
+
+impl Replay {
+    fn led_to(&self, history: &History) -> bool {
+        Rc::ptr_eq(&self.result.0, history.world().setup()) && self.result.1 == history.len()
+    }
+
+    /// Converts a position in the schedule to one in the result.
+    fn position(&self, original: usize) -> usize {
+        original - self.skipped.iter().filter(|&&skipped| skipped <= original).count()
+    }
+}
+
+impl AppState {
+    /// Makes the open run use the code in the editor.
+    pub(super) fn run_typed_code(&mut self) {
+        let is_current =
+            self.lab_editor().is_none_or(|editor| editor.typed.program() == editor.running.program());
+        let Some(history) = self.session().map(|session| &session.history).filter(|_| !is_current) else {
+            return;
+        };
+        let schedule = match self.lab().replay.as_deref().filter(|replay| replay.led_to(history)) {
+            Some(replay) => {
+                // The user may have moved the cursor.
+                let (mut schedule, at) = (replay.schedule.clone(), history.position());
+                let mut positions = [schedule.position()].into_iter().chain(0..schedule.line().len());
+                schedule.seek(positions.find(|&original| replay.position(original) == at).unwrap_or(0));
+                schedule
+            }
+            None => history.clone(),
+        };
+        self.replay_schedule(schedule);
+    }
+
+    /// Shows a schedule as the code in the editor plays it, at the schedule's cursor.
+    pub(super) fn replay_schedule(&mut self, schedule: History) {
+        let Some(editor) = self.kept.lab_mut().editor.as_mut() else { return };
+        let config = schedule.world().setup().script().map(|config| config.with_program_of(&editor.typed));
+        let fits = editor.typed.program().source().len() <= limits::SOURCE;
+        let (Some(setup), Page::Sandbox(sandbox)) =
+            (config.and_then(Setup::of_script).filter(|_| fits), &mut self.page)
+        else {
+            return;
+        };
+        let (setup, mut whole) = (Rc::new(setup), schedule.clone());
+        let is_unchanged = setup == *schedule.world().setup();
+        whole.seek((schedule.line().len() - 1).min(if is_unchanged { usize::MAX } else { STEPS_MAX }));
+        let (replayed, position) = (transpose(&whole, &setup), schedule.position().min(whole.position()));
+        let mut history = replayed.history;
+        let replay = Replay { schedule, skipped: replayed.refused, result: (setup, history.len()) };
+        history.seek(replay.position(position));
+        let link = (!editor.is_own).then(|| Box::new(Run::of_line(&history, sandbox.session.terms, None)));
+        let session = Session {
+            player: sandbox.session.player.clone(),
+            ..Session::with_history(history, sandbox.session.terms)
+        };
+        *sandbox = Sandbox { link, ..Sandbox::new(session, None) };
+        editor.running = editor.typed.clone();
+        self.guess = None;
+        self.lab_mut().replay = Some(Rc::new(replay));
+    }
+
+    /// Converts a step of the schedule that is being replayed to a position in the open run.
+    pub(super) fn replayed_position(&self, step: usize) -> Option<usize> {
+        let history = &self.session()?.history;
+        self.lab().replay.as_ref().filter(|replay| replay.led_to(history)).map(|replay| replay.position(step))
+    }
+}

@@ -1,0 +1,152 @@
+//! What the lab's page shows, as plain data.
+
+use super::record::starting_code;
+use super::{HINTS, LabTab};
+use crate::app::AppState;
+use crate::check::lab::{Grade, Requirement, Status, first_error};
+use crate::protocol::script::{Stage, limits};
+use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
+use crate::text::{misspelling, say, script_error};
+use std::rc::Rc;
+
+/// The lab's left pane.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each belongs to a different button")]
+pub struct LabView {
+    /// The open stage.
+    pub stage: Stage,
+    /// The stages that have passed.
+    pub passed: Vec<Stage>,
+    /// The text in the editor.
+    pub source: Rc<str>,
+    /// Whether it is the student's own code, which is saved.
+    pub is_own: bool,
+    /// The hints shown so far.
+    pub hints: Vec<String>,
+    /// Whether there is another hint.
+    pub has_hint: bool,
+    /// Whether the code differs from the starting code.
+    pub is_changed: bool,
+    /// Whether replaced code can be brought back.
+    pub has_earlier: bool,
+    /// The error that keeps the code from running, or that has stopped a node at this moment, with its line.
+    pub error: Option<(Option<u32>, String)>,
+    /// Warnings about code that still runs.
+    pub warnings: Vec<String>,
+    /// The view below the stage.
+    pub tab: LabTab,
+}
+
+/// The verdicts of the latest check.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct VerdictsView {
+    /// How far the check is, in percent, while it runs.
+    pub percent: Option<u32>,
+    /// Whether the code has changed since.
+    pub is_outdated: bool,
+    /// Whether every requirement has passed.
+    pub has_passed: bool,
+    /// Whether the code took too much work to be checked.
+    pub is_too_slow: bool,
+    /// The failed requirements. The one whose run is on the stage comes first.
+    pub failures: Vec<(Requirement, FailureView)>,
+    /// The other requirements, each with its statement.
+    pub others: Vec<(Status<()>, String)>,
+    /// What the passed requirements rest on.
+    pub coverage: Vec<String>,
+}
+
+impl VerdictsView {
+    /// The result in a sentence or two, or an empty string if there is none yet.
+    pub fn summary(&self) -> String {
+        match self.failures.first() {
+            _ if self.is_outdated => String::new(),
+            Some((_, FailureView { headline, step: 0, sentence, .. })) => format!("{headline}. {sentence}"),
+            Some((_, FailureView { headline, step, sentence, .. })) => {
+                format!(
+                    "{headline}. {}: {sentence}",
+                    say("lab-look-at", &[("step", step.to_string().into())])
+                )
+            }
+            None if self.is_too_slow => say("lab-too-slow", &[]),
+            None if self.has_passed => say("lab-passed", &[]),
+            None if self.percent.is_some() => say("lab-checking", &[]),
+            None => say("lab-cancelled", &[]),
+        }
+    }
+}
+
+/// A stage's title with its number.
+pub fn stage_title(stage: Stage) -> String {
+    format!("{}. {}", stage.number(), say(&format!("lab-stage-{}", stage.key()), &[]))
+}
+
+pub(super) fn too_long() -> String {
+    say("script-too-long", &[("limit", u32::try_from(limits::SOURCE).unwrap_or(u32::MAX).into())])
+}
+
+impl AppState {
+    /// The lab's left pane, if the lab is open.
+    pub fn lab_view(&self) -> Option<LabView> {
+        let (lab, editor, world) = (self.lab(), self.lab_editor()?, self.session()?.history.world());
+        let (stage, program) = (editor.stage(), editor.typed.program());
+        let work = lab.record.work(stage);
+        let hints = work.map_or(0, |work| work.hints.min(HINTS));
+        let error = program.error().or_else(|| first_error(world).map(|(_, error)| error));
+        Some(LabView {
+            stage,
+            passed: Stage::all().filter(|&stage| lab.record.has_passed(stage)).collect(),
+            source: program.source().into(),
+            is_own: editor.is_own,
+            hints: (1..=hints)
+                .map(|number| say(&format!("lab-stage-{}.hint-{number}", stage.key()), &[]))
+                .collect(),
+            has_hint: hints < HINTS,
+            is_changed: program.source() != starting_code(stage),
+            has_earlier: work.is_some_and(|work| work.earlier.is_some()),
+            error: error.map(|error| (error.line, script_error(error))),
+            warnings: program.misspellings().iter().map(misspelling).collect(),
+            tab: lab.tab,
+        })
+    }
+
+    /// The lines in the editor that the last steps ran. Empty if the run is of an earlier text.
+    pub fn lab_lines(&self) -> Vec<u32> {
+        let is_current =
+            self.lab_editor().is_some_and(|editor| editor.typed.program() == editor.running.program());
+        let Some(group) = self.step_group().filter(|_| is_current) else { return Vec::new() };
+        let lines = |at: usize| {
+            group.step_at(at).map(|step| lines_run(group.world_at(at - 1), step)).unwrap_or_default()
+        };
+        let mut lines: Vec<u32> = (group.start() + 1..=group.end()).flat_map(lines).collect();
+        lines.sort_unstable();
+        lines.dedup();
+        lines
+    }
+
+    /// The verdicts of the latest check, if the lab is open.
+    pub fn lab_verdicts(&self) -> Option<VerdictsView> {
+        let (checks, editor) = (&self.lab().checks, self.lab_editor()?);
+        let (checked, report) = checks.latest()?;
+        let mut failures: Vec<_> =
+            report.failures().map(|(it, failure)| (it, failure_view(it, &failure.history))).collect();
+        failures.sort_by_key(|(requirement, _)| Some(*requirement) != checks.shown());
+        let statuses = report.map(|_| Some(()))?.verdicts.into_iter();
+        let others: Vec<_> = statuses
+            .filter(|(_, status)| *status != Status::Failed(()))
+            .map(|(it, status)| (status, requirement_text(it)))
+            .collect();
+        let has_pass = !checks.is_running() && others.iter().any(|(status, _)| *status == Status::Passed);
+        Some(VerdictsView {
+            percent: checks.is_running().then_some(report.percent),
+            is_outdated: checked.program() != editor.typed.program(),
+            has_passed: report.grade() == Some(Grade::Safe),
+            is_too_slow: report.is_too_slow,
+            failures,
+            others,
+            coverage: if has_pass { coverage(report) } else { Vec::new() },
+        })
+    }
+}

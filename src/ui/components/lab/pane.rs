@@ -1,0 +1,127 @@
+//! The lab's left pane: the stages, the task with its hints, the editor and its buttons.
+
+use super::verdicts::progress;
+use super::with_code;
+use crate::app::{LabAction, LabView, Location, Navigation, VerdictsView, stage_title};
+use crate::protocol::script::Stage;
+use crate::text::say;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
+use crate::ui::components::common::split_pane::SplitPane;
+use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, nothing};
+use crate::ui::hooks::motion::Motion;
+use crate::ui::store::{Dispatch, Store, send, use_dispatch, use_language};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct LabPaneProps {
+    /// The state on the stage, which lags behind the actual one while a message travels.
+    pub shown: Store,
+}
+
+/// The text comes from the actual state, because an older one would undo what the student has just typed. The marked
+/// lines follow the stage.
+#[component]
+pub fn LabPane(LabPaneProps { shown }: &LabPaneProps) -> Html {
+    let Some(actual) = use_context::<Motion>().map(|motion| motion.actual) else { return nothing() };
+    let Some(view) = actual.lab_view() else { return nothing() };
+    let is_shown = |it: &LabView| it.source == view.source;
+    let lines = if shown.lab_view().as_ref().is_some_and(is_shown) { shown.lab_lines() } else { Vec::new() };
+    let lines: Vec<usize> = lines.into_iter().map(|line| line as usize).collect();
+    // A presentation has no other place for the verdict.
+    let verdicts = actual.hall.is_seen().then(|| actual.lab_verdicts()).flatten();
+    html! { <Pane {view} {lines} {verdicts} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct PaneProps {
+    view: LabView,
+    lines: Vec<usize>,
+    verdicts: Option<VerdictsView>,
+}
+
+#[component]
+fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
+    use_language();
+    let dispatch = &use_dispatch();
+    let on_edit =
+        use_callback(dispatch.clone(), |text: Rc<str>, dispatch| dispatch.dispatch(LabAction::Edit(text)));
+    let on_run = use_callback(dispatch.clone(), |(), dispatch| dispatch.dispatch(LabAction::Check));
+    let error = view.error.as_ref().filter(|_| !view.source.trim().is_empty());
+    html! {
+        <SplitPane label={localized_attr("lab-code")}>
+            { stages(view) }
+            <div class="lab-task" tabindex="0">
+                if view.is_own {
+                    { leaf("p", "", with_code(&say(&format!("lab-stage-{}.task", view.stage.key()), &[]))) }
+                    <div aria-live="polite">{ for view.hints.iter().map(|hint| leaf("p", "lab-hint", with_code(hint))) }</div>
+                } else {
+                    { borrowed(dispatch, view.stage) }
+                }
+            </div>
+            <div class="lab-editor">
+                <SourceEditor key={view.stage.key()} text={Rc::clone(&view.source)} syntax={Syntax::Rhai} label={localized_attr("lab-code")}
+                    current_lines={lines.clone()} error_line={error.and_then(|(line, _)| Some((*line)? as usize))} {on_edit} {on_run} />
+            </div>
+            <div class="lab-status" role="status" tabindex="0">
+                if let Some((_, text)) = error {
+                    { leaf("p", "lab-error", with_code(text)) }
+                } else if let Some(verdicts) = verdicts.as_ref().filter(|it| !it.is_outdated) {
+                    <p data-passed={flag(verdicts.has_passed)} data-failed={flag(!verdicts.failures.is_empty())}>{ with_code(&verdicts.summary()) }</p>
+                } else if view.warnings.is_empty() {
+                    { leaf("p", "quiet", with_code(&say(&format!("lab-stage-{}.supplied", view.stage.key()), &[]))) }
+                }
+                { for view.warnings.iter().map(|warning| leaf("p", "lab-warning", with_code(warning))) }
+            </div>
+            { actions(dispatch, view, verdicts.as_ref().and_then(|it| it.percent)) }
+        </SplitPane>
+    }
+}
+
+fn stages(view: &LabView) -> Html {
+    let link = |stage: Stage| {
+        let (title, has_passed) = (stage_title(stage), view.passed.contains(&stage));
+        let label = if has_passed {
+            say("lab-stage-passed", &[("title", title.as_str().into())])
+        } else {
+            title.clone()
+        };
+        let is_current = stage == view.stage && view.is_own;
+        html! {
+            <a href={Location::Lab(Some(stage)).to_string()} aria-label={label} title={title.clone()} aria-current={is_current.then_some("step")} data-passed={flag(has_passed)}>
+                { if is_current { title } else { stage.number().to_string() } }
+                if has_passed { { icon("check") } }
+            </a>
+        }
+    };
+    html! { <nav class="lab-stages" aria-label={localized_attr("lab-stages")}>{ for Stage::all().map(link) }</nav> }
+}
+
+/// Renders the note on code that came from a link or a file.
+fn borrowed(dispatch: &Dispatch, stage: Stage) -> Html {
+    html! {
+        <p class="actions">
+            { leaf("span", "", localized("lab-borrowed")) }
+            { button("line small", localized("lab-keep"), send(dispatch, LabAction::Keep)) }
+            { button("line small", localized("lab-open-own"), send(dispatch, Navigation::Go(Location::Lab(Some(stage))))) }
+        </p>
+    }
+}
+
+fn actions(dispatch: &Dispatch, view: &LabView, percent: Option<u32>) -> Html {
+    let minor = |label, action: LabAction| button("lab-minor", localized(label), send(dispatch, action));
+    html! {
+        <p class="actions">
+            <button type="button" class="solid" title={localized_attr("lab-check-key")} onclick={send(dispatch, LabAction::Check)}>{ localized("lab-check") }</button>
+            { button("line", localized("lab-by-hand"), send(dispatch, LabAction::StepByHand)) }
+            { for percent.map(|percent| progress(dispatch, percent)) }
+            if view.is_own {
+                { if view.has_hint { minor("lab-hint", LabAction::Hint) } else { minor("lab-solve", LabAction::Solve) } }
+                if view.is_changed { { minor("lab-reset", LabAction::Reset) } }
+                if view.has_earlier { { minor("lab-restore", LabAction::RestoreEarlier) } }
+            }
+            { minor("lab-download", LabAction::Download) }
+        </p>
+    }
+}

@@ -1,0 +1,47 @@
+//! The short reference of the handlers, the host's functions and Rhai.
+
+use super::with_code;
+use crate::protocol::script::Handler;
+use crate::text::say;
+use crate::ui::components::common::words::{leaf, localized};
+use yew::prelude::*;
+
+/// Code samples, each with the catalogue key of its explanation.
+const HOST: [(&str, &str); 8] = [
+    ("send(from, message)", "lab-host.send"),
+    ("broadcast(message)", "lab-host.broadcast"),
+    ("prepare(ballot)", "lab-host.prepare"),
+    ("promise(ballot, voted, value)", "lab-host.promise"),
+    ("accept(ballot, value)", "lab-host.accept"),
+    ("accepted(ballot, value)", "lab-host.accepted"),
+    ("decide(value)", "lab-host.decide"),
+    ("acceptor_count()", "lab-host.count"),
+];
+
+const RHAI: [(&str, &str); 8] = [
+    ("this.disk.promised = ballot;", "lab-rhai.this"),
+    ("if a > b && c != d { return; }", "lab-rhai.if"),
+    ("let n = 5 / 2;", "lab-rhai.let"),
+    ("#{ ballot: 0, value: () }", "lab-rhai.map"),
+    ("list.push(x); list.len()", "lab-rhai.array"),
+    ("x in list", "lab-rhai.in"),
+    ("for x in list { … }", "lab-rhai.for"),
+    ("print(`ballot ${ballot}`);", "lab-rhai.print"),
+];
+
+/// Renders the reference. On a blank page, the functions to write come first.
+pub fn reference(is_blank: bool) -> Html {
+    let row = |code: String, key: &str| html! { <><dt><code>{ code }</code></dt><dd>{ with_code(&say(key, &[])) }</dd></> };
+    let handler = |it: Handler| {
+        row(format!("fn {}", it.signature()), &format!("lab-handlers.{}", it.name().replace('_', "-")))
+    };
+    let rows = |rows: &[(&str, &str)]| rows.iter().map(|(code, key)| row((*code).to_owned(), key)).collect();
+    let section = |title, rows: Html| html! { <>{ leaf("h3", "", localized(title)) }<dl>{ rows }</dl></> };
+    let mut sections = [
+        section("lab-host", rows(&HOST)),
+        section("lab-rhai", rows(&RHAI)),
+        section("lab-handlers", Handler::all().map(handler).collect()),
+    ];
+    sections.rotate_right(is_blank.into());
+    html! { <div class="lab-reference">{ for sections }</div> }
+}

@@ -1,0 +1,70 @@
+//! The lab's page: the student's code beside the stage, with the verdicts, the reference or the sandbox's views below.
+
+use super::run::{Beside, Controls};
+use crate::app::{LabAction, LabTab};
+use crate::protocol::script::Stage;
+use crate::scene::Target;
+use crate::text::Met;
+use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
+use crate::ui::components::lab::pane::LabPane;
+use crate::ui::components::lab::reference::reference;
+use crate::ui::components::lab::verdicts::{progress, verdicts};
+use crate::ui::components::lesson::quiz;
+use crate::ui::components::sandbox::SandboxPanel;
+use crate::ui::components::stage::network::Network;
+use crate::ui::hooks::deferred::RunProps;
+use crate::ui::hooks::motion::Motion;
+use crate::ui::store::{StateProps, send, use_dispatch};
+use crate::ui::titles::heading;
+use yew::prelude::*;
+
+#[component]
+pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
+    let dispatch = use_dispatch();
+    html! {
+        <>
+            <main class="overview lab">
+                <h1 class="visually-hidden">{ heading(state) }</h1>
+                if state.checker.is_open || state.layout().is_setup_open {
+                    <SandboxPanel state={deferred.clone()} />
+                } else {
+                    <LabPane shown={state.clone()} />
+                }
+                <Network state={state.clone()} />
+                <p class="lab-step" tabindex="0">{ deferred.describe_step() }</p>
+                <Below state={deferred.clone()} />
+            </main>
+            if let Some(guess) = &state.guess {
+                <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
+            }
+            <Controls />
+        </>
+    }
+}
+
+/// The tabs below the stage. The verdicts come from the actual state, because they arrive while a run plays.
+#[component]
+fn Below(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let Some(actual) = use_context::<Motion>().map(|motion| motion.actual) else { return nothing() };
+    let (Some(view), results) = (actual.lab_view(), actual.lab_verdicts()) else { return nothing() };
+    let tab = if matches!(state.marks().selected, Some(Target::Node(_))) { LabTab::Run } else { view.tab };
+    let choice = |it: LabTab, label| {
+        html! { <button type="button" class="small" aria-pressed={flag(it == tab)} onclick={send(dispatch, LabAction::Tab(it))}>{ localized(label) }</button> }
+    };
+    html! {
+        <section class="lab-below" aria-label={localized_attr("lab-below")} data-reference={flag(tab == LabTab::Reference)}>
+            <header class="tabs">
+                { choice(LabTab::Reference, "lab-tab-reference") }
+                { choice(LabTab::Run, "lab-tab-run") }
+                if results.is_some() { { choice(LabTab::Verdicts, "lab-tab-verdicts") } }
+                { for results.as_ref().and_then(|it| it.percent).map(|percent| progress(dispatch, percent)) }
+            </header>
+            { match (tab, &results) {
+                (LabTab::Run, _) => html! { <Beside state={state.clone()} /> },
+                (LabTab::Verdicts, Some(results)) => html! { <div key="verdicts" class="lab-sheet" tabindex="0">{ verdicts(dispatch, results, view.stage) }</div> },
+                _ => html! { <div key={view.stage.key()} class="lab-sheet" tabindex="0">{ reference(view.stage == Stage::Whole) }</div> },
+            } }
+        </section>
+    }
+}

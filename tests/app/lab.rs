@@ -1,0 +1,228 @@
+//! The lab: editing, checking, saving and sharing a student's code.
+
+use crate::common::student::at;
+use paxoscope::app::{
+    AppState, Backup, DialogKind, Jump, LabAction, LabRecord, LabTab, LabView, Navigation, Playback, Transfer, ViewChange,
+};
+use paxoscope::check::lab::{Requirement, Status};
+use paxoscope::lesson::Syllabus;
+use paxoscope::protocol::NodeId;
+use paxoscope::protocol::script::Stage;
+use paxoscope::scene::node_panel;
+use paxoscope::sim::History;
+use paxoscope::tools::{Begun, Reply, begin, parse_reply};
+
+fn view(state: &AppState) -> LabView {
+    state.lab_view().expect("the lab is open")
+}
+
+fn history(state: &AppState) -> &History {
+    &state.session().unwrap().history
+}
+
+fn edit(state: &mut AppState, source: &str) {
+    state.handle(LabAction::Edit(source.into()));
+}
+
+fn go(state: &mut AppState, address: &str) {
+    state.handle(Navigation::Arrive(address.to_owned()));
+}
+
+/// Starts a check and serves at most this many slices of it.
+fn check(state: &mut AppState, slices: usize) {
+    state.handle(LabAction::Check);
+    let (id, request) = state.lab_request().unwrap();
+    let Begun::Job(mut job) = begin(&request) else { panic!("expected a job") };
+    for _ in 0..slices {
+        let is_running = job.advance(20_000);
+        let reply = job.report(0);
+        let Some(Reply::Progress(_, report) | Reply::Done(_, report)) = parse_reply(&reply) else { panic!("{reply}") };
+        state.handle(LabAction::Report(id, report.into()));
+        if !is_running {
+            return;
+        }
+    }
+}
+
+fn faulty() -> String {
+    Stage::Accept.solution().replace(">= this.disk.promised", ">= this.disk.voted")
+}
+
+fn failed() -> AppState {
+    let mut state = at("#/lab/accept");
+    edit(&mut state, &faulty());
+    check(&mut state, usize::MAX);
+    state
+}
+
+fn chosen_at_end(state: &AppState) -> usize {
+    history(state).moment(*history(state).line().last().unwrap()).world.ledger().chosen_values().len()
+}
+
+#[test]
+fn addresses_name_the_stage() {
+    for (address, expected) in [("#/lab", "#/lab/promise"), ("#/lab/", "#/lab/promise"), ("#/lab/3", "#/lab/choose"), ("#/lab/whole", "#/lab/whole")] {
+        assert_eq!(at(address).address(), expected);
+    }
+    assert!(at("#/lab/7").problem.is_some());
+}
+
+#[test]
+fn failure_plays_up_to_its_first_wrong_step_and_then_to_its_end() {
+    let mut state = failed();
+    let verdicts = state.lab_verdicts().unwrap();
+    let (requirement, failure) = &verdicts.failures[0];
+    assert_eq!((*requirement, verdicts.percent, verdicts.others.len()), (Requirement::Agreement, None, 6));
+    assert!(state.aloud().iter().any(|(_, text)| text.contains("accepts ballot 1 after promising ballot 2")));
+    for stop in [failure.step, history(&state).line().len() - 1] {
+        while state.session().unwrap().is_playing {
+            state.handle(Playback::Tick);
+        }
+        assert_eq!(history(&state).position(), stop);
+        assert!(stop != failure.step || state.lab_lines() == [13, 14, 15, 16]);
+        state.handle(Playback::Play);
+    }
+}
+
+#[test]
+fn edit_replays_the_run_even_after_half_typed_code() {
+    let mut state = failed();
+    state.handle(LabAction::Show(Requirement::Agreement));
+    let before = (history(&state).position(), history(&state).line().len());
+    for source in [Stage::Accept.solution().as_str(), "fn", Stage::Accept.starting_code()] {
+        edit(&mut state, source);
+        assert!(chosen_at_end(&state) < 2 && state.lab_verdicts().unwrap().is_outdated);
+    }
+    edit(&mut state, &faulty());
+    assert_eq!((history(&state).position(), history(&state).line().len(), chosen_at_end(&state)), (before.0, before.1, 2));
+    assert!(!state.lab_verdicts().unwrap().is_outdated);
+}
+
+#[test]
+fn stepping_by_hand_shows_the_students_fields() {
+    let mut state = failed();
+    edit(&mut state, &faulty().replace("#{ disk:", "#{ mine: [], disk:"));
+    state.handle(LabAction::StepByHand);
+    assert!(history(&state).is_empty() && view(&state).tab == LabTab::Run && state.address() == "#/lab/accept");
+    state.handle(Playback::Step);
+    state.handle(Playback::Step);
+    let fields = node_panel(&state.view().unwrap(), NodeId(2)).fields;
+    let fields: Vec<_> = fields.iter().map(|it| (&*it.label, &*it.value, it.is_stable, it.is_changed)).collect();
+    assert_eq!(fields[..2], [("mine", "[]", false, false), ("disk.promised", "1", true, true)]);
+    go(&mut state, "#/");
+    assert!(state.to_save().is_none() && state.kept.latest_run().is_none());
+    go(&mut state, "#/lab/accept");
+    assert_eq!(history(&state).position(), 2);
+}
+
+#[test]
+fn pass_is_saved_and_leads_to_the_next_stage() {
+    let mut state = at("#/lab");
+    edit(&mut state, &Stage::Promise.solution());
+    check(&mut state, usize::MAX);
+    assert!(state.lab_verdicts().unwrap().has_passed);
+    let mut later = at("#/");
+    later.handle(LabAction::Load(LabRecord::from_json(&state.lab_record().to_json())));
+    go(&mut later, "#/lab");
+    assert_eq!((view(&later).stage, view(&later).passed), (Stage::Accept, vec![Stage::Promise]));
+    go(&mut later, "#/lab/promise");
+    assert_eq!(*view(&later).source, Stage::Promise.solution());
+}
+
+#[test]
+fn cancelled_check_never_passes() {
+    let leave: [fn(&mut AppState); 3] = [|it| it.handle(LabAction::Cancel), |it| edit(it, "// "), |it| go(it, "#/")];
+    for leave in leave {
+        let mut state = at("#/lab");
+        edit(&mut state, &Stage::Promise.solution());
+        check(&mut state, 1);
+        assert!(state.lab_verdicts().unwrap().percent.is_some());
+        leave(&mut state);
+        assert_eq!((state.lab_request(), state.lab_worker_generation()), (None, 1));
+        go(&mut state, "#/lab/promise");
+        let verdicts = state.lab_verdicts().unwrap();
+        assert!(!verdicts.has_passed && verdicts.others.iter().any(|(status, _)| *status == Status::Skipped));
+    }
+}
+
+#[test]
+fn linked_code_never_replaces_the_students_own() {
+    let mut sender = failed();
+    sender.handle(Jump::Last);
+    let link = sender.session().unwrap().link().unwrap();
+    let mut state = at("#/lab/accept");
+    edit(&mut state, "// mine");
+    go(&mut state, &link);
+    assert!(!view(&state).is_own && *view(&state).source == faulty() && chosen_at_end(&state) == 2);
+    edit(&mut state, &Stage::Accept.solution());
+    assert_eq!(state.lab_record().code(Stage::Accept), "// mine");
+    assert_eq!(view(&at(&state.address())).source, view(&state).source, "the address carries the edit");
+    state.handle(LabAction::Keep);
+    assert_eq!((state.address().as_str(), state.lab_record().code(Stage::Accept)), ("#/lab/accept", &*Stage::Accept.solution()));
+    state.handle(LabAction::RestoreEarlier);
+    assert_eq!(&*view(&state).source, "// mine");
+}
+
+#[test]
+fn code_with_a_syntax_error_can_be_shared() {
+    let mut state = at("#/lab/decide");
+    edit(&mut state, "fn (");
+    state.handle(ViewChange::ToggleDialog(DialogKind::Share));
+    let opened = view(&at(&state.session().unwrap().link().unwrap()));
+    assert_eq!((&*opened.source, opened.error.unwrap().0), ("fn (", Some(1)));
+}
+
+#[test]
+fn solution_and_reset_keep_the_students_code() {
+    let mut state = at("#/lab/choose");
+    edit(&mut state, "// mine");
+    while view(&state).has_hint {
+        state.handle(LabAction::Hint);
+    }
+    assert_eq!(view(&state).hints.len(), 3);
+    state.handle(LabAction::Solve);
+    assert_eq!(*view(&state).source, Stage::Choose.solution());
+    state.handle(LabAction::Reset);
+    assert!(!view(&state).is_changed);
+    state.handle(LabAction::RestoreEarlier);
+    assert_eq!((&*view(&state).source, view(&state).has_earlier), ("// mine", false));
+}
+
+#[test]
+fn downloaded_file_and_backup_bring_the_code_back() {
+    let mut state = at("#/lab/crash");
+    edit(&mut state, "// mine\n");
+    state.handle(LabAction::Download);
+    state.handle(Transfer::ExportBackup(Backup::new(state.progress.clone(), state.scores().as_ref().clone(), "").into()));
+    let [code, backup] = state.errands.finished() else { panic!("expected two files") };
+    let mut other = at("#/");
+    other.handle(Transfer::ImportFile { name: code.name.clone(), text: code.text.replace('\n', "\r\n").into() });
+    assert_eq!((view(&other).stage, &*view(&other).source, view(&other).is_own), (Stage::Crash, "// mine\n", false));
+    let mut other = at("#/lab/crash");
+    other.handle(Transfer::Import(backup.text.clone()));
+    assert_eq!(&*view(&other).source, "// mine\n");
+}
+
+#[test]
+fn course_supplies_its_own_starting_code() {
+    let mut syllabus = Syllabus::default();
+    syllabus.lab.insert(Stage::Whole, "// ours".to_owned());
+    serde_json::from_value::<Syllabus>(serde_json::json!(syllabus)).unwrap().install();
+    assert_eq!((&*view(&at("#/lab/whole")).source, view(&at("#/lab/whole")).is_changed), ("// ours", false));
+    assert_eq!(&*view(&at("#/lab/promise")).source, Stage::Promise.starting_code());
+}
+
+#[test]
+fn every_stage_has_its_texts_in_every_language() {
+    for language in paxoscope::text::languages() {
+        for stage in Stage::all() {
+            let mut state = at(&format!("#/lab/{}", stage.key()));
+            paxoscope::text::speak(language.tag);
+            (0..3).for_each(|_| state.handle(LabAction::Hint));
+            let texts = ["task", "supplied"].map(|part| paxoscope::text::say(&format!("lab-stage-{}.{part}", stage.key()), &[]));
+            for text in view(&state).hints.iter().chain(&texts) {
+                assert!(!text.starts_with('[') && text.matches('`').count() % 2 == 0, "{text}");
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! The lab: typing code, checking it in a worker, and finding it again.
+
+use anyhow::{Result, ensure};
+use paxoscope::protocol::script::Stage;
+
+use crate::platform::offline::reload;
+use crate::sharing::share::drop_file;
+use crate::support::{Visit, first_visit};
+
+const EDITOR: &str = "document.querySelector('source-editor')";
+
+async fn wait_for_text(page: &Visit, selector: &str, text: &str) -> Result<()> {
+    page.wait_until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')")).await
+}
+
+#[tokio::test]
+async fn typed_mistake_is_found_shown_and_saved() -> Result<()> {
+    first_visit("#/lab/accept", async |page| {
+        page.wait_until(&format!("{EDITOR}?.value?.includes('on_accept')")).await?;
+        page.check_accessibility("the lab").await?;
+        page.evaluate(&format!("{EDITOR}.focus()")).await?;
+        page.keys(&["Control+End", "ArrowUp", "ArrowUp"]).await?;
+        for character in "send(from, accepted(ballot, value));".chars() {
+            page.press(&character.to_string()).await?;
+        }
+        page.key("Control+Enter").await?;
+        wait_for_text(page, ".lab-failure h3", "chooses both").await?;
+        page.wait_until("!document.querySelector('.lab-progress')").await?;
+        page.evaluate("document.querySelector('.lab-failure button').click()").await?;
+        page.wait_until(&format!("{EDITOR}.shadowRoot.querySelector('.current-line')")).await?;
+        wait_for_text(page, ".network", "disk.promised").await?;
+        page.check_accessibility("the lab's verdicts").await?;
+        reload(page).await?;
+        page.wait_until(&format!("{EDITOR}?.value?.includes('\\nsend(from')")).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn check_of_correct_code_can_be_cancelled() -> Result<()> {
+    first_visit("#/", async |page| {
+        drop_file(page, "whole.rhai", Stage::Whole.solution()).await?;
+        page.click("button", "Check my code").await?;
+        page.click("button", "Cancel").await?;
+        wait_for_text(page, ".lab-verdicts", "cancelled").await
+    })
+    .await
+}
+
+/// WebAssembly has a smaller stack than the native tests.
+#[tokio::test]
+async fn deepest_allowed_recursion_is_an_error_and_not_a_crash() -> Result<()> {
+    let nested = format!("{}[1].map(|x| acceptor()){}", "[".repeat(10), "]".repeat(10));
+    let source = Stage::Whole.solution().replacen("#{ disk", &format!("{nested}; #{{ disk"), 1);
+    first_visit("#/", async |page| {
+        drop_file(page, "whole.rhai", source.clone()).await?;
+        wait_for_text(page, ".lab-error", "Line 3: Calls are nested").await?;
+        ensure!(page.holds("document.querySelectorAll('.card').length === 5").await?, "the stage is missing");
+        Ok(())
+    })
+    .await
+}

@@ -1,0 +1,127 @@
+//! The verdicts on students' programs, and the sentences that explain them.
+
+use crate::common::cases::case;
+use crate::common::lab::{cluster, edited, first_failure};
+use crate::common::source::files;
+use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, Report, Requirement, Status};
+use paxoscope::protocol::script::Stage;
+use paxoscope::scene::lab::coverage;
+
+fn check(source: &str, stage: Stage) -> Report {
+    CodeCheck::new(&cluster(source, stage)).unwrap().run()
+}
+
+fn assert_cases_are(grade: Grade) {
+    let cases = files(&["tests/cases/lab"], &[".rhai"]);
+    let cases: Vec<_> = cases.iter().filter(|file| file.path.contains(&format!("/{}-", grade.key()))).collect();
+    assert!(cases.len() >= 2);
+    for file in cases {
+        assert_eq!(check(&file.text, Stage::Whole).grade(), Some(grade), "{}", file.path);
+    }
+}
+
+#[test]
+fn safe_cases_pass() {
+    assert_cases_are(Grade::Safe);
+}
+
+#[test]
+fn unsafe_cases_violate_safety() {
+    assert_cases_are(Grade::Unsafe);
+}
+
+#[test]
+fn stuck_cases_stall() {
+    assert_cases_are(Grade::Stuck);
+}
+
+#[test]
+fn pass_states_its_coverage_and_mostly_uses_the_cache() {
+    assert_eq!(Stage::Whole.solution(), case("lab/safe-reference.rhai").replace('\r', ""));
+    let setup = cluster(&Stage::Whole.solution(), Stage::Whole);
+    let report = CodeCheck::new(&setup).unwrap().run();
+    assert!(report.verdicts.iter().all(|(_, status)| matches!(status, Status::Passed)));
+    assert!(matches!(report.exhaustive, Exhaustive::Complete { states: 10_000.. }));
+    let sentences = coverage(&report);
+    assert!(sentences.len() == 3 && sentences[1].contains("not a proof"), "{sentences:?}");
+    // A random run has about 30 steps.
+    assert!(setup.script().unwrap().program().calls() < 3 * report.runs);
+}
+
+#[test]
+fn every_stage_starts_with_a_failure() {
+    let first = Stage::all().map(|stage| first_failure(stage.starting_code(), stage).unwrap().1.sentence);
+    let expected = [
+        "A₁ does not answer the prepare for ballot 1",
+        "A₁ does not answer the accept for ballot 1",
+        "P₁ now has promises from a majority, but it sends no accept",
+        "P₁ now has votes from a majority, but it does not decide",
+        "it lost state when it crashed",
+        "The function `acceptor()` is missing.",
+    ];
+    for (sentence, expected) in first.zip(expected) {
+        assert!(sentence.contains(expected), "{sentence}");
+    }
+}
+
+#[test]
+fn first_wrong_step_is_named_with_its_lines() {
+    let lowest = "promised: ballot, voted: ballot";
+    for (edit, expected, line) in [
+        (("ballot >= this.disk.promised", "ballot >= this.disk.voted"), "accepts ballot 1 after promising ballot 2.", 15),
+        (("ballot > this.disk.promised", "true"), "acts on a prepare for ballot 1 after promising ballot 2.", 8),
+        ((lowest, "promised: this.disk.promised, voted: ballot"), "after accepting ballot", 15),
+        (("this.disk.voted, this.disk.value", "0, ()"), "reports no vote in its promise for ballot 2, although", 9),
+        (("promise(ballot,", "promise(ballot - 1,"), "answers a prepare for ballot 1 with a promise for ballot 0.", 9),
+        (("accepted(ballot, value)", "accepted(ballot, \"w\")"), "votes for w in ballot 1, which nobody asked it to accept.", 16),
+        (("prepare(ballot))", "prepare(ballot + 1))"), "P₁ uses ballot 2, which it was not given.", 26),
+        (("broadcast(prepare(ballot))", "send(1, prepare(ballot))"), "sends prepare to only 1 of 3 acceptors", 26),
+        (("from in this.promises || ", ""), "a second time.", 31),
+        (("ballot != this.ballot || from in this.promises", "from in this.promises"), "towards ballot", 31),
+        (("/ 2", "/ 2 - 1"), "with promises from only 1 of 3 acceptors.", 36),
+        (("this.value = value;", ""), "P₂ sends y in ballot 2, although", 36),
+        (("voted > this.highest", "voted >= this.highest"), "sends () in ballot 1, although no promise reported", 36),
+        ((" || is_quorum(this.promises) {", " {"), "in the same ballot.", 36),
+        (("if is_quorum(this.votes) { decide", "if true { decide"), "with votes from only 1 of 3 acceptors", 42),
+        (("decide(this.value)", "decide(\"w\")"), "decides w, although a majority has voted for", 42),
+    ] {
+        let (_, failure) = first_failure(&edited(&[edit]), Stage::Whole).unwrap_or_else(|| panic!("{edit:?} passes"));
+        assert!(failure.sentence.contains(expected) && failure.lines.contains(&line), "{edit:?}: {failure:?}");
+    }
+}
+
+#[test]
+fn each_progress_requirement_can_fail_alone() {
+    let retries = "if this.ballot > 0 { return; } this = #{ ballot: ballot";
+    for (edit, expected) in [
+        (("nodes.len() > acceptor_count() / 2", "nodes.len() == acceptor_count()"), Requirement::MinorityDown),
+        (("is_quorum(nodes) {", "is_quorum(nodes) { 1 in nodes &&"), Requirement::MinorityDown),
+        (("ballot > this.disk.promised", "this.disk.promised == 0"), Requirement::LaterProposer),
+        (("this = #{ ballot: ballot", retries), Requirement::LaterProposer),
+    ] {
+        assert_eq!(first_failure(&edited(&[edit]), Stage::Whole).map(|it| it.0), Some(expected), "{edit:?}");
+    }
+}
+
+#[test]
+fn endless_messages_are_a_stall() {
+    let source = edited(&[("ballot > this.disk.promised", "true"), ("if ballot != this.ballot || from in this.promises", "send(from, prepare(ballot)); if true")]);
+    assert!(first_failure(&source, Stage::Whole).unwrap().1.sentence.contains("keep sending"));
+}
+
+#[test]
+fn error_that_needs_a_restart_is_found() {
+    let source = edited(&[("#{ ballot: 0, value: ()", "#{ ballot: (), value: ()"), ("ballot != this.ballot", "ballot < this.ballot")]);
+    let report = check(&source, Stage::Whole);
+    assert_eq!(report.grade(), Some(Grade::Error));
+    assert!(report.verdicts.iter().any(|(it, status)| *it == Requirement::Agreement && matches!(status, Status::Skipped)));
+}
+
+#[test]
+fn slices_do_not_change_the_result() {
+    let source = case("lab/unsafe-adopts-last.rhai");
+    let mut sliced = CodeCheck::new(&cluster(&source, Stage::Whole)).unwrap();
+    while !sliced.advance(7) {}
+    let events = |report: &Report| report.failure(Requirement::Agreement).unwrap().events().cloned().collect::<Vec<_>>();
+    assert_eq!(events(sliced.report()), events(&check(&source, Stage::Whole)));
+}

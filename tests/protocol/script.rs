@@ -1,0 +1,202 @@
+//! The interpreter behind the lab: its interface, its limits and its errors.
+
+use crate::common::lab::{cluster, edited};
+use crate::common::parsers;
+use paxoscope::check::lab::first_error;
+use paxoscope::protocol::script::{Stage, limits};
+use paxoscope::protocol::{Act, NodeId};
+use paxoscope::scene::{View, lab::lines_run, spoken};
+use paxoscope::sim::{Event, History, Schedule, World};
+use paxoscope::text::{Terms, misspelling, script_error};
+
+const A1: NodeId = NodeId(2);
+
+/// Delivers messages in order, up to the first error.
+fn play(source: &str, stage: Stage, steps: usize) -> History {
+    let mut history = History::new(cluster(source, stage).into());
+    while history.position() < steps && first_error(history.world()).is_none() {
+        let Some(event) = Schedule::InOrder.next(history.world()) else { break };
+        history.act(&event).unwrap();
+    }
+    history
+}
+
+fn error_of(source: &str, stage: Stage) -> String {
+    first_error(play(source, stage, 30).world()).map(|(_, error)| script_error(error)).unwrap_or_default()
+}
+
+/// Returns the reference with these statements in line 8, in `on_prepare`.
+fn in_line_8(statements: &str) -> String {
+    edited(&[("this.disk.promised = ballot;", statements)])
+}
+
+fn variables(world: &World, node: NodeId) -> String {
+    world.variables(node).iter().map(|it| format!("{}={}", it.name, it.value)).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn every_stage_solution_behaves_as_the_reference() {
+    let sent = |history: &History| {
+        let steps = history.line().iter().filter_map(|&id| history.moment(id).step.clone());
+        steps.map(|step| step.sent.clone()).collect::<Vec<_>>()
+    };
+    let reference = play(&Stage::Whole.solution(), Stage::Whole, 26);
+    assert_eq!(variables(reference.world(), A1), "disk.promised=2 disk.voted=2 disk.value=\"x\"");
+    for stage in Stage::all() {
+        assert_eq!(sent(&play(&stage.solution(), stage, 26)), sent(&reference), "{stage:?}");
+    }
+    assert!(!Stage::Promise.solution().contains("on_accept") && !Stage::Choose.solution().contains("on_accepted"));
+}
+
+#[test]
+fn only_the_disk_survives_a_crash() {
+    let source = edited(&[("#{ disk: #{ promised: 0", "#{ seen: 0, disk: #{ promised: 0"), ("this.disk.promised = ballot;", "this.disk.promised = ballot; this.seen += 1; this.extra = 1;")]);
+    let mut world = World::clone(play(&source, Stage::Whole, 2).world());
+    assert_eq!(variables(&world, A1), "seen=1 disk.promised=1 disk.voted=0 disk.value=() extra=1");
+    world.apply(&Event::Crash(A1)).unwrap();
+    assert_eq!(variables(&world, A1), "seen=0 disk.promised=1 disk.voted=0 disk.value=()");
+}
+
+#[test]
+fn ballots_stay_unique_across_a_crash() {
+    let (p1, p2) = (NodeId(0), NodeId(1));
+    let mut world = World::clone(play(&Stage::Whole.solution(), Stage::Whole, 1).world());
+    for event in [Event::Crash(p1), Event::Restart(p1)] {
+        world.apply(&event).unwrap();
+    }
+    assert_eq!([world.acts(p1), world.acts(p2), world.acts(A1)], [vec![Act::Prepare { round: 3 }], vec![Act::Prepare { round: 2 }], vec![]]);
+    for round in [0, 1, 2, 4] {
+        assert!(world.check(&Event::Act(p1, Act::Prepare { round })).is_err(), "{round}");
+    }
+}
+
+#[test]
+fn step_reports_its_lines_and_what_it_printed() {
+    let history = play(&in_line_8("print(`from ${from}`);"), Stage::Whole, 2);
+    let view = View::of(&history, Terms::Standard);
+    assert_eq!(lines_run(view.before.unwrap(), view.step.unwrap()), [6, 7, 8, 9]);
+    assert!(spoken(&view).contains("A₁ prints “from 1”. A₁ promises ballot 1"), "{}", spoken(&view));
+    let supplied = play(&Stage::Promise.solution(), Stage::Promise, 1);
+    let view = View::of(&supplied, Terms::Standard);
+    assert_eq!(lines_run(view.before.unwrap(), view.step.unwrap()), [0; 0]);
+}
+
+#[test]
+fn mistakes_are_explained_with_their_line() {
+    for (statements, expected) in [
+        ("let n = this.disk.promsed;", "There is no field `promsed`. Did you mean `promised`?"),
+        ("let n = this.promised;", "Did you mean `this.disk.promised`?"),
+        ("let n = promised;", "There is no variable `promised`. Did you mean `this.disk.promised`?"),
+        ("let n = self.disk;", "Did you mean `this`?"),
+        ("let n = null;", "Did you mean `()`?"),
+        ("if 1 > () {}", "`1 > ()` has no answer"),
+        ("if this.disk.value <= ballot {}", "`() <= 1` has no answer"),
+        ("try { [1] >= 1 } catch {}", "`[1] >= 1` has no answer"),
+        ("if ballot {}", "A condition must be `true` or `false`"),
+        ("this.disk[from] = 1;", "The keys of a map are strings"),
+        ("[1][3];", "The index 3 is outside an array of length 1."),
+        ("sned(from, prepare(1));", "Did you mean `send(to, message)`?"),
+        ("promise(ballot);", "Did you mean `promise(ballot, voted, value)`?"),
+        ("send(9, accepted(1, 1));", "`9` is not the number of a node"),
+        ("send(from, promise((), 0, ()));", "`()` is not a ballot"),
+        ("broadcast(prepare(1));", "Only proposers send `prepare`"),
+        ("let n = 1.5;", "Numbers must be integers"),
+        ("let n = 1 === 1;", "Did you mean `==`?"),
+        ("this.disk.promised = ballot", "A `;` is missing."),
+        ("let n = 1 / 0;", "Division by zero"),
+        ("throw \"no\";", "no"),
+    ] {
+        let error = error_of(&in_line_8(statements), Stage::Whole);
+        assert!(error.starts_with("Line 8: ") && error.contains(expected), "{statements}: {error}");
+    }
+}
+
+#[test]
+fn structural_mistakes_are_explained() {
+    for (edit, expected) in [
+        (("fn on_prepare", "fn on_prepar"), "Line 6: There is no function `on_prepare`. Is `on_prepar` misspelt?"),
+        (("on_prepare(from, ballot)", "on_prepare(ballot)"), "Line 6: This function must have the parameters of `on_prepare(from, ballot)`."),
+        (("fn proposer", "let x = 1;\nfn proposer"), "Line 20: Code outside a function never runs"),
+        (("value: () } }\n", "value: () } }; 1\n"), "Line 3: A node’s state must be a map."),
+        (("value));\n    }\n}", "value));\n    }"), "Line 10: A `{` is still open"),
+        (("nodes.len() >", "this.votes.len() >"), "Line 46: This function has no `this`."),
+        (("    #{ disk", "    decide(1); #{ disk"), "Line 3: This function only returns the initial state."),
+    ] {
+        let error = error_of(&edited(&[edit]), Stage::Whole);
+        assert!(error.starts_with(expected), "{edit:?}: {error}");
+    }
+    assert!(error_of(&in_line_8("this.f = || 1;"), Stage::Whole).contains("not `Fn`"));
+    let renamed = Stage::Promise.solution().replace("promised", "floor");
+    assert!(error_of(&renamed, Stage::Promise).starts_with("The supplied `on_accept` cannot work with your code. There is no field `promised`."));
+}
+
+#[test]
+fn misspelt_assignment_is_a_warning() {
+    let warnings = |source: &str| cluster(source, Stage::Whole).script().unwrap().program().misspellings().iter().map(misspelling).collect::<Vec<_>>();
+    assert_eq!(warnings(&in_line_8("this.disk.promsed = ballot;")), ["Line 8: The field `promsed` is set but never read. Did you mean `promised`?"]);
+    assert_eq!(warnings(&in_line_8("this.count = 1; this.vote = 1; let n = this.vote;")), [""; 0]);
+}
+
+#[test]
+fn runaway_code_is_stopped_at_its_line() {
+    let nested = format!("let n = {}1{};", "(".repeat(2000), ")".repeat(2000));
+    let (sum, chain) = (format!("let n = {}1;", "1 + ".repeat(4000)), format!("let n = this{};", ".a".repeat(8000)));
+    for statements in [
+        "loop {}",
+        "while true { try { loop {} } catch {} }",
+        "for i in 0..9223372036854775807 {}",
+        "let a = [1]; loop { a += a; }",
+        "let a = [1]; loop { a = [a, a]; }",
+        "let a = []; a.pad(1000000000, 0);",
+        "let s = \"x\"; loop { s += s; }",
+        "let s = \"x\"; s.pad(1000000000, \"x\");",
+        "let s = \"x\"; loop { s = `${s}${s}`; }",
+        "let m = #{}; let i = 0; loop { i += 1; m[`${i}`] = m; }",
+        "let m = #{ a: #{} }; let i = 0; loop { i += 1; m.a[`${i}`] = m; }",
+        "let a = [[]]; loop { a[0].push(a); }",
+        "let i = 0; loop { i += 1; this[`${i}`] = this; }",
+        "let f = || 1; loop { let g = f; f = || [g, g]; }",
+        "let f = Fn(\"on_prepare\"); loop { f = f.curry(f); }",
+        "this.on_prepare(from, ballot);",
+        "let a = []; a.pad(400, 1); a.sort(|x, y| 1);",
+        "[1, 2].map(|x| { loop {} });",
+        "loop { send(from, accepted(1, 1)); }",
+        "let a = []; for i in 0..20 { a = [a]; } send(from, accepted(1, a));",
+        "let n = 9223372036854775807 + 1;",
+        &nested,
+        &sum,
+        &chain,
+    ] {
+        let error = error_of(&in_line_8(statements), Stage::Whole);
+        assert!(error.starts_with("Line 8: "), "{statements:.80}: {error}");
+    }
+    assert!(error_of(&" ".repeat(limits::SOURCE + 1), Stage::Whole).contains("longer than 20,000 bytes"));
+}
+
+#[test]
+fn state_that_grows_from_step_to_step_is_stopped() {
+    let source = edited(&[("this.promises.push(from);", "this.promises.push(from); this.votes = [this.votes, this.votes, this]; this.votes.pad(120, this.ballot);")]);
+    assert!(error_of(&source, Stage::Whole).starts_with("Line 31: A value has grown too large"));
+}
+
+#[test]
+fn scripts_have_no_clock_modules_or_eval() {
+    for statements in ["timestamp();", "sleep(1);", "import \"x\";", "eval(\"1\");", "Fn(\"eval\").call(\"1\");", "rand();", "exit();"] {
+        assert!(error_of(&in_line_8(statements), Stage::Whole).starts_with("Line 8: "), "{statements}");
+    }
+}
+
+#[test]
+fn unusual_values_never_panic() {
+    for statements in [
+        "let a = []; for i in 0..30 { a.push(i * 7 % 11); } let n = 0; a.sort(|x, y| { n += 1; n % 3 - 1 });",
+        "let f; f = || f; print(f); debug(f); switch f { 1 => 1, _ => 2 };",
+        "let a = [1]; let f = || a; a.push(f); print(a); this.a = a;",
+        "let f = || this; this.f = f;",
+        "switch prepare(1) { 1 => 1, _ => 2 }; switch [prepare(1)] { [1] => 1, _ => 2 };",
+        "decide(#{ \"a\\nb\": [1, 'c', \"\\u0000\"] }); send(from, accepted(1000000000, \"\"));",
+        "let n = -9223372036854775807 - 1; n = -n;",
+    ] {
+        assert!(parsers::code(&in_line_8(statements)), "{statements}");
+    }
+}
