@@ -140,7 +140,7 @@ impl Rule {
     }
 
     /// The rule as the record of a student's code, if it is one.
-    pub(crate) fn script(&self) -> Option<&super::script::Rule> {
+    pub fn script(&self) -> Option<&super::script::Rule> {
         #[cfg(feature = "full")]
         if let Rule::Script(rule) = self {
             return Some(rule);

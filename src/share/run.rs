@@ -169,7 +169,7 @@ pub(super) struct WorkLimit {
 }
 
 impl WorkLimit {
-    /// The allowances, in operations. A step of the reference solution takes about 70.
+    /// The allowances, in operations.
     const BASE: u64 = 200_000;
     const PER_EVENT: u64 = 500;
 

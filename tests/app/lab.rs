@@ -2,7 +2,8 @@
 
 use crate::common::student::at;
 use paxoscope::app::{
-    AppState, Backup, DialogKind, Jump, LabAction, LabRecord, LabTab, LabView, Navigation, Playback, Transfer, ViewChange,
+    AppState, Backup, DialogKind, Jump, LabAction, LabRecord, LabTab, LabView, Navigation, Playback,
+    Transfer, ViewChange,
 };
 use paxoscope::check::lab::{Requirement, Status};
 use paxoscope::lesson::Syllabus;
@@ -36,7 +37,9 @@ fn check(state: &mut AppState, slices: usize) {
     for _ in 0..slices {
         let is_running = job.advance(20_000);
         let reply = job.report(0);
-        let Some(Reply::Progress(_, report) | Reply::Done(_, report)) = parse_reply(&reply) else { panic!("{reply}") };
+        let Some(Reply::Progress(_, report) | Reply::Done(_, report)) = parse_reply(&reply) else {
+            panic!("{reply}")
+        };
         state.handle(LabAction::Report(id, report.into()));
         if !is_running {
             return;
@@ -61,7 +64,12 @@ fn chosen_at_end(state: &AppState) -> usize {
 
 #[test]
 fn addresses_name_the_stage() {
-    for (address, expected) in [("#/lab", "#/lab/promise"), ("#/lab/", "#/lab/promise"), ("#/lab/3", "#/lab/choose"), ("#/lab/whole", "#/lab/whole")] {
+    for (address, expected) in [
+        ("#/lab", "#/lab/promise"),
+        ("#/lab/", "#/lab/promise"),
+        ("#/lab/3", "#/lab/choose"),
+        ("#/lab/whole", "#/lab/whole"),
+    ] {
         assert_eq!(at(address).address(), expected);
     }
     assert!(at("#/lab/7").problem.is_some());
@@ -94,7 +102,10 @@ fn edit_replays_the_run_even_after_half_typed_code() {
         assert!(chosen_at_end(&state) < 2 && state.lab_verdicts().unwrap().is_outdated);
     }
     edit(&mut state, &faulty());
-    assert_eq!((history(&state).position(), history(&state).line().len(), chosen_at_end(&state)), (before.0, before.1, 2));
+    assert_eq!(
+        (history(&state).position(), history(&state).line().len(), chosen_at_end(&state)),
+        (before.0, before.1, 2)
+    );
     assert!(!state.lab_verdicts().unwrap().is_outdated);
 }
 
@@ -103,11 +114,14 @@ fn stepping_by_hand_shows_the_students_fields() {
     let mut state = failed();
     edit(&mut state, &faulty().replace("#{ disk:", "#{ mine: [], disk:"));
     state.handle(LabAction::StepByHand);
-    assert!(history(&state).is_empty() && view(&state).tab == LabTab::Run && state.address() == "#/lab/accept");
+    assert!(
+        history(&state).is_empty() && view(&state).tab == LabTab::Run && state.address() == "#/lab/accept"
+    );
     state.handle(Playback::Step);
     state.handle(Playback::Step);
     let fields = node_panel(&state.view().unwrap(), NodeId(2)).fields;
-    let fields: Vec<_> = fields.iter().map(|it| (&*it.label, &*it.value, it.is_stable, it.is_changed)).collect();
+    let fields: Vec<_> =
+        fields.iter().map(|it| (&*it.label, &*it.value, it.is_stable, it.is_changed)).collect();
     assert_eq!(fields[..2], [("mine", "[]", false, false), ("disk.promised", "1", true, true)]);
     go(&mut state, "#/");
     assert!(state.to_save().is_none() && state.kept.latest_run().is_none());
@@ -131,7 +145,8 @@ fn pass_is_saved_and_leads_to_the_next_stage() {
 
 #[test]
 fn cancelled_check_never_passes() {
-    let leave: [fn(&mut AppState); 3] = [|it| it.handle(LabAction::Cancel), |it| edit(it, "// "), |it| go(it, "#/")];
+    let leave: [fn(&mut AppState); 3] =
+        [|it| it.handle(LabAction::Cancel), |it| edit(it, "// "), |it| go(it, "#/")];
     for leave in leave {
         let mut state = at("#/lab");
         edit(&mut state, &Stage::Promise.solution());
@@ -158,7 +173,10 @@ fn linked_code_never_replaces_the_students_own() {
     assert_eq!(state.lab_record().code(Stage::Accept), "// mine");
     assert_eq!(view(&at(&state.address())).source, view(&state).source, "the address carries the edit");
     state.handle(LabAction::Keep);
-    assert_eq!((state.address().as_str(), state.lab_record().code(Stage::Accept)), ("#/lab/accept", &*Stage::Accept.solution()));
+    assert_eq!(
+        (state.address().as_str(), state.lab_record().code(Stage::Accept)),
+        ("#/lab/accept", &*Stage::Accept.solution())
+    );
     state.handle(LabAction::RestoreEarlier);
     assert_eq!(&*view(&state).source, "// mine");
 }
@@ -193,11 +211,19 @@ fn downloaded_file_and_backup_bring_the_code_back() {
     let mut state = at("#/lab/crash");
     edit(&mut state, "// mine\n");
     state.handle(LabAction::Download);
-    state.handle(Transfer::ExportBackup(Backup::new(state.progress.clone(), state.scores().as_ref().clone(), "").into()));
+    state.handle(Transfer::ExportBackup(
+        Backup::new(state.progress.clone(), state.scores().as_ref().clone(), "").into(),
+    ));
     let [code, backup] = state.errands.finished() else { panic!("expected two files") };
     let mut other = at("#/");
-    other.handle(Transfer::ImportFile { name: code.name.clone(), text: code.text.replace('\n', "\r\n").into() });
-    assert_eq!((view(&other).stage, &*view(&other).source, view(&other).is_own), (Stage::Crash, "// mine\n", false));
+    other.handle(Transfer::ImportFile {
+        name: code.name.clone(),
+        text: code.text.replace('\n', "\r\n").into(),
+    });
+    assert_eq!(
+        (view(&other).stage, &*view(&other).source, view(&other).is_own),
+        (Stage::Crash, "// mine\n", false)
+    );
     let mut other = at("#/lab/crash");
     other.handle(Transfer::Import(backup.text.clone()));
     assert_eq!(&*view(&other).source, "// mine\n");
@@ -219,7 +245,8 @@ fn every_stage_has_its_texts_in_every_language() {
             let mut state = at(&format!("#/lab/{}", stage.key()));
             paxoscope::text::speak(language.tag);
             (0..3).for_each(|_| state.handle(LabAction::Hint));
-            let texts = ["task", "supplied"].map(|part| paxoscope::text::say(&format!("lab-stage-{}.{part}", stage.key()), &[]));
+            let texts = ["task", "supplied"]
+                .map(|part| paxoscope::text::say(&format!("lab-stage-{}.{part}", stage.key()), &[]));
             for text in view(&state).hints.iter().chain(&texts) {
                 assert!(!text.starts_with('[') && text.matches('`').count() % 2 == 0, "{text}");
             }

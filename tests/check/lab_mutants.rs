@@ -7,7 +7,10 @@ const COMPARISONS: [&str; 6] = ["<", "<=", ">", ">=", "==", "!="];
 
 /// The mutants that pass, each with the reason why it is correct.
 const CORRECT: [(&str, &str); 4] = [
-    ("7: > becomes >=", "Repeating a promise rules out nothing new, and the proposer counts each acceptor once."),
+    (
+        "7: > becomes >=",
+        "Repeating a promise rules out nothing new, and the proposer counts each acceptor once.",
+    ),
     ("14: >= becomes ==", "The acceptor votes less often, and the majority that has promised still votes."),
     (
         "30: != becomes <",
@@ -23,7 +26,8 @@ fn mutants(range: std::ops::RangeInclusive<usize>) -> Vec<(String, String)> {
     let mut mutants = Vec::new();
     for (number, line) in (1..).zip(&lines).filter(|(number, _)| range.contains(number)) {
         let mut add = |change: String, old: &str, new: &str| {
-            let mutant = [&lines[..number - 1], &[&line.replacen(old, new, 1)], &lines[number..]].concat().join("\n");
+            let mutant =
+                [&lines[..number - 1], &[&line.replacen(old, new, 1)], &lines[number..]].concat().join("\n");
             mutants.push((format!("{number}: {change}"), mutant));
         };
         for old in COMPARISONS.into_iter().filter(|old| line.contains(&format!(" {old} "))) {
@@ -33,7 +37,11 @@ fn mutants(range: std::ops::RangeInclusive<usize>) -> Vec<(String, String)> {
         }
         // A line has at most one simple statement, either on its own or as the body of an `if`.
         if let Some((statement, _)) = line.split_once(';') {
-            let statement = if statement.trim().starts_with("if ") { statement.split_once("{ ").unwrap().1 } else { statement };
+            let statement = if statement.trim().starts_with("if ") {
+                statement.split_once("{ ").unwrap().1
+            } else {
+                statement
+            };
             add(format!("without {}", statement.trim()), &format!("{statement};"), "");
         }
         if let Some(guard) = line.trim().strip_prefix("if ").and_then(|it| it.strip_suffix(" { return; }")) {
@@ -50,9 +58,14 @@ fn assert_survivors_are_correct(range: std::ops::RangeInclusive<usize>, count: u
     assert_eq!(mutants.len(), count);
     for (name, source) in mutants {
         let failure = first_failure(&source, Stage::Whole);
-        assert_eq!(failure.is_none(), CORRECT.iter().any(|(correct, _)| *correct == name), "{name}: {failure:?}");
+        assert_eq!(
+            failure.is_none(),
+            CORRECT.iter().any(|(correct, _)| *correct == name),
+            "{name}: {failure:?}"
+        );
         // Each failure comes from the change, and has a specific explanation.
-        let is_vague = |sentence: &str| sentence.contains("Syntax") || sentence.contains("violation is complete");
+        let is_vague =
+            |sentence: &str| sentence.contains("Syntax") || sentence.contains("violation is complete");
         assert!(failure.as_ref().is_none_or(|(_, it)| !is_vague(&it.sentence)), "{name}: {failure:?}");
     }
 }
@@ -78,7 +91,10 @@ fn mistakes_that_need_a_large_run_are_found() {
         &[("voted > this.highest", "voted > 0 && this.highest == 0")],
         &[("voted > this.highest", "voted > 0 && (this.highest == 0 || value > this.value)")],
         &[(vote, "voted: if this.disk.voted == 0 { ballot } else { this.disk.voted }, value: value }")],
-        &[("promise(ballot, this.disk.voted", "promise(ballot, if this.disk.voted > 0 { ballot } else { 0 }")],
+        &[(
+            "promise(ballot, this.disk.voted",
+            "promise(ballot, if this.disk.voted > 0 { ballot } else { 0 }",
+        )],
         // A second ballot of the same proposer.
         &[("value: value, highest: 0", "value: value, highest: this.highest")],
         // A restart.
@@ -91,6 +107,9 @@ fn mistakes_that_need_a_large_run_are_found() {
     ];
     for edits in mistakes {
         let failure = first_failure(&edited(edits), Stage::Whole);
-        assert!(failure.as_ref().is_some_and(|(it, _)| !it.is_progress() && it.key() != "runs"), "{edits:?}: {failure:?}");
+        assert!(
+            failure.as_ref().is_some_and(|(it, _)| !it.is_progress() && it.key() != "runs"),
+            "{edits:?}: {failure:?}"
+        );
     }
 }

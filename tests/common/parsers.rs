@@ -2,14 +2,16 @@
 //! the input was accepted.
 
 use paxoscope::check::VoteTable;
-use paxoscope::lesson::{Markup, examine, mathml, parse, record, references, run, warnings};
 use paxoscope::check::lab::first_error;
+use paxoscope::lesson::{Markup, examine, mathml, parse, record, references, run, warnings};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::{Config, Stage, limits};
 use paxoscope::scene::{View, spoken};
-use paxoscope::text::{Terms, script_error};
-use paxoscope::share::{Route, Run, parse_link, write_link, parse_file, parse_own_link, parse_route, write_file, write_route};
+use paxoscope::share::{
+    Route, Run, parse_file, parse_link, parse_own_link, parse_route, write_file, write_link, write_route,
+};
 use paxoscope::sim::{History, Schedule};
+use paxoscope::text::{Terms, script_error};
 
 /// Every message points into the source, and a lesson that plays can be recorded and played again.
 pub fn lesson(source: &str) -> bool {

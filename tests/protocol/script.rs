@@ -45,12 +45,17 @@ fn every_stage_solution_behaves_as_the_reference() {
     for stage in Stage::all() {
         assert_eq!(sent(&play(&stage.solution(), stage, 26)), sent(&reference), "{stage:?}");
     }
-    assert!(!Stage::Promise.solution().contains("on_accept") && !Stage::Choose.solution().contains("on_accepted"));
+    assert!(
+        !Stage::Promise.solution().contains("on_accept") && !Stage::Choose.solution().contains("on_accepted")
+    );
 }
 
 #[test]
 fn only_the_disk_survives_a_crash() {
-    let source = edited(&[("#{ disk: #{ promised: 0", "#{ seen: 0, disk: #{ promised: 0"), ("this.disk.promised = ballot;", "this.disk.promised = ballot; this.seen += 1; this.extra = 1;")]);
+    let source = edited(&[
+        ("#{ disk: #{ promised: 0", "#{ seen: 0, disk: #{ promised: 0"),
+        ("this.disk.promised = ballot;", "this.disk.promised = ballot; this.seen += 1; this.extra = 1;"),
+    ]);
     let mut world = World::clone(play(&source, Stage::Whole, 2).world());
     assert_eq!(variables(&world, A1), "seen=1 disk.promised=1 disk.voted=0 disk.value=() extra=1");
     world.apply(&Event::Crash(A1)).unwrap();
@@ -64,7 +69,10 @@ fn ballots_stay_unique_across_a_crash() {
     for event in [Event::Crash(p1), Event::Restart(p1)] {
         world.apply(&event).unwrap();
     }
-    assert_eq!([world.acts(p1), world.acts(p2), world.acts(A1)], [vec![Act::Prepare { round: 3 }], vec![Act::Prepare { round: 2 }], vec![]]);
+    assert_eq!(
+        [world.acts(p1), world.acts(p2), world.acts(A1)],
+        [vec![Act::Prepare { round: 3 }], vec![Act::Prepare { round: 2 }], vec![]]
+    );
     for round in [0, 1, 2, 4] {
         assert!(world.check(&Event::Act(p1, Act::Prepare { round })).is_err(), "{round}");
     }
@@ -114,8 +122,14 @@ fn mistakes_are_explained_with_their_line() {
 #[test]
 fn structural_mistakes_are_explained() {
     for (edit, expected) in [
-        (("fn on_prepare", "fn on_prepar"), "Line 6: There is no function `on_prepare`. Is `on_prepar` misspelt?"),
-        (("on_prepare(from, ballot)", "on_prepare(ballot)"), "Line 6: This function must have the parameters of `on_prepare(from, ballot)`."),
+        (
+            ("fn on_prepare", "fn on_prepar"),
+            "Line 6: There is no function `on_prepare`. Is `on_prepar` misspelt?",
+        ),
+        (
+            ("on_prepare(from, ballot)", "on_prepare(ballot)"),
+            "Line 6: This function must have the parameters of `on_prepare(from, ballot)`.",
+        ),
         (("fn proposer", "let x = 1;\nfn proposer"), "Line 20: Code outside a function never runs"),
         (("value: () } }\n", "value: () } }; 1\n"), "Line 3: A node’s state must be a map."),
         (("value));\n    }\n}", "value));\n    }"), "Line 10: A `{` is still open"),
@@ -127,20 +141,37 @@ fn structural_mistakes_are_explained() {
     }
     assert!(error_of(&in_line_8("this.f = || 1;"), Stage::Whole).contains("not `Fn`"));
     let renamed = Stage::Promise.solution().replace("promised", "floor");
-    assert!(error_of(&renamed, Stage::Promise).starts_with("The supplied `on_accept` cannot work with your code. There is no field `promised`."));
+    assert!(
+        error_of(&renamed, Stage::Promise).starts_with(
+            "The supplied `on_accept` cannot work with your code. There is no field `promised`."
+        )
+    );
 }
 
 #[test]
 fn misspelt_assignment_is_a_warning() {
-    let warnings = |source: &str| cluster(source, Stage::Whole).script().unwrap().program().misspellings().iter().map(misspelling).collect::<Vec<_>>();
-    assert_eq!(warnings(&in_line_8("this.disk.promsed = ballot;")), ["Line 8: The field `promsed` is set but never read. Did you mean `promised`?"]);
+    let warnings = |source: &str| {
+        cluster(source, Stage::Whole)
+            .script()
+            .unwrap()
+            .program()
+            .misspellings()
+            .iter()
+            .map(misspelling)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        warnings(&in_line_8("this.disk.promsed = ballot;")),
+        ["Line 8: The field `promsed` is set but never read. Did you mean `promised`?"]
+    );
     assert_eq!(warnings(&in_line_8("this.count = 1; this.vote = 1; let n = this.vote;")), [""; 0]);
 }
 
 #[test]
 fn runaway_code_is_stopped_at_its_line() {
     let nested = format!("let n = {}1{};", "(".repeat(2000), ")".repeat(2000));
-    let (sum, chain) = (format!("let n = {}1;", "1 + ".repeat(4000)), format!("let n = this{};", ".a".repeat(8000)));
+    let (sum, chain) =
+        (format!("let n = {}1;", "1 + ".repeat(4000)), format!("let n = this{};", ".a".repeat(8000)));
     for statements in [
         "loop {}",
         "while true { try { loop {} } catch {} }",
@@ -175,13 +206,22 @@ fn runaway_code_is_stopped_at_its_line() {
 
 #[test]
 fn state_that_grows_from_step_to_step_is_stopped() {
-    let source = edited(&[("this.promises.push(from);", "this.promises.push(from); this.votes = [this.votes, this.votes, this]; this.votes.pad(120, this.ballot);")]);
-    assert!(error_of(&source, Stage::Whole).starts_with("Line 31: A value has grown too large"));
+    let source = in_line_8("this.list.pad(this.list.len() + 300, 0);").replace("#{ disk", "#{ list: [], disk");
+    assert!(first_error(play(&source, Stage::Whole, 13).world()).is_none());
+    assert!(error_of(&source, Stage::Whole).starts_with("Line 8: A value has grown too large"));
 }
 
 #[test]
 fn scripts_have_no_clock_modules_or_eval() {
-    for statements in ["timestamp();", "sleep(1);", "import \"x\";", "eval(\"1\");", "Fn(\"eval\").call(\"1\");", "rand();", "exit();"] {
+    for statements in [
+        "timestamp();",
+        "sleep(1);",
+        "import \"x\";",
+        "eval(\"1\");",
+        "Fn(\"eval\").call(\"1\");",
+        "rand();",
+        "exit();",
+    ] {
         assert!(error_of(&in_line_8(statements), Stage::Whole).starts_with("Line 8: "), "{statements}");
     }
 }

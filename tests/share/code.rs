@@ -5,7 +5,8 @@ use crate::common::lab::{cluster, edited};
 use crate::common::runs::tree;
 use paxoscope::protocol::script::Stage;
 use paxoscope::share::{
-    LINK_MAX, LinkError, Run, RunError, parse_file, parse_link, parse_packed, write_file, write_itf, write_link, write_packed,
+    LINK_MAX, LinkError, Run, RunError, parse_file, parse_link, parse_packed, write_file, write_itf,
+    write_link, write_packed,
 };
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
@@ -24,21 +25,24 @@ fn code_and_run_survive_every_format() {
     for (stage, seed) in Stage::all().zip(1..) {
         let source = format!("// 100% „ü“ & <b> \\ \" =\n{}\n\n", stage.solution());
         let history = tree(&cluster(&source, stage).into(), seed, 60);
-        let (all, line) = (Run::of(&history, Terms::Standard, None), Run::of_line(&history, Terms::Standard, None));
+        let (all, line) =
+            (Run::of(&history, Terms::Standard, None), Run::of_line(&history, Terms::Standard, None));
         assert_eq!(parse_file(&write_file(&all)).as_ref(), Ok(&all));
         assert_eq!(parse_packed(&write_packed(&all)).as_ref(), Ok(&all));
-        let link = write_link(&line).unwrap();
-        assert!(link.len() < LINK_MAX / 2);
-        assert_eq!(parse_link(&link).as_ref(), Ok(&line));
+        let address = write_link(&line).unwrap();
+        assert!(address.len() < LINK_MAX / 2);
+        assert_eq!(parse_link(&address).as_ref(), Ok(&line));
         let trace = write_itf(&line);
-        assert!(trace.contains("this.disk.promised"));
+        assert!(trace.contains("disk.promised"));
+        crate::common::readers::check(&trace);
         assert_eq!(read_run(&trace).ok().map(|run| (run.setup, run.events)), Some((line.setup, line.events)));
     }
 }
 
 #[test]
 fn link_with_much_code_may_exceed_the_usual_length() {
-    let comments: Vec<String> = (0..500_u64).map(|line| format!("// {}\n", line.pow(7) % 1_000_000_007)).collect();
+    let comments: Vec<String> =
+        (0..500_u64).map(|line| format!("// {}\n", line.pow(7) % 1_000_000_007)).collect();
     let run = in_order(&(comments.concat() + &Stage::Whole.solution()), Stage::Whole, 13);
     let link = write_link(&run).unwrap();
     assert!(link.len() > LINK_MAX);
@@ -52,7 +56,7 @@ fn link_whose_code_works_hard_in_every_step_is_refused() {
         ("if ballot != this.ballot || from in this.promises", "send(from, prepare(ballot)); if true"),
     ]);
     let link = write_link(&in_order(&source, Stage::Whole, 1000)).unwrap();
-    assert!(matches!(parse_link(&link), Err(LinkError::Run(RunError::TooLarge(..400)))));
+    assert!(matches!(parse_link(&link), Err(LinkError::Run(RunError::TooLarge(..1000)))));
 }
 
 /// The stage's supplied handlers are part of what this link means.

@@ -14,7 +14,7 @@ pub fn read(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> BTreeMap<Stage,
     let own_folder = folder.join(FOLDER);
     for path in [folder, &own_folder].into_iter().flat_map(scripts) {
         let mut report = |severity, message| {
-            diagnostics.push(Diagnostic::new(severity, &path.display().to_string(), message))
+            diagnostics.push(Diagnostic::new(severity, &path.display().to_string(), message));
         };
         let name = path.file_stem().unwrap_or_default().to_string_lossy().to_lowercase();
         let Some(stage) = name.parse().ok().filter(|_| path.parent() == Some(&own_folder)) else {

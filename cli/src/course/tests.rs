@@ -167,9 +167,17 @@ fn preview_keeps_the_last_working_version_of_a_file() {
 #[test]
 fn only_starting_code_of_the_lab_is_published() {
     use paxoscope::protocol::script::Stage;
-    let files = [("lab/whole.rhai", "// ours\r\n"), ("lab/accept.rhai", "fn ("), ("lab/solution.rhai", "secret"), ("lab/_key.rhai", "secret")];
+    let files = [
+        ("lab/whole.rhai", "// ours\r\n"),
+        ("lab/accept.rhai", "fn ("),
+        ("lab/solution.rhai", "secret"),
+        ("lab/_key.rhai", "secret"),
+    ];
     let lab = Course::read(folder(&files).path()).unwrap().syllabus.lab;
-    assert_eq!(lab.into_iter().collect::<Vec<_>>(), [(Stage::Accept, "fn (".to_owned()), (Stage::Whole, "// ours\n".to_owned())]);
+    assert_eq!(
+        lab.into_iter().collect::<Vec<_>>(),
+        [(Stage::Accept, "fn (".to_owned()), (Stage::Whole, "// ours\n".to_owned())]
+    );
     let [syntax, stray] = &diagnostics(&files)[..] else { panic!("expected two warnings") };
     assert!(syntax.contains("accept.rhai") && syntax.contains("Line 1"), "{syntax}");
     assert!(stray.contains("solution.rhai") && stray.contains("not published"), "{stray}");

@@ -7,11 +7,16 @@ use serde_json::Value;
 /// Checks files with these contents. Returns the exit code and the JSON.
 fn check(sources: &[&str], options: &[&str]) -> (i32, Value) {
     let folder = tempfile::tempdir().unwrap();
-    let paths: Vec<String> = (0..sources.len()).map(|index| format!("{}/{index}.rhai", folder.path().display())).collect();
+    let paths: Vec<String> =
+        (0..sources.len()).map(|index| format!("{}/{index}.rhai", folder.path().display())).collect();
     for (path, source) in paths.iter().zip(sources) {
         std::fs::write(path, source).unwrap();
     }
-    let arguments: Vec<&str> = ["check", "--json"].into_iter().chain(options.iter().copied()).chain(paths.iter().map(String::as_str)).collect();
+    let arguments: Vec<&str> = ["check", "--json"]
+        .into_iter()
+        .chain(options.iter().copied())
+        .chain(paths.iter().map(String::as_str))
+        .collect();
     let output = paxoscope(&arguments);
     (output.status.code().unwrap(), serde_json::from_slice(&output.stdout).unwrap())
 }
@@ -22,7 +27,10 @@ fn verdicts(json: &Value) -> Vec<&str> {
 
 #[test]
 fn correct_code_exits_0_with_its_coverage() {
-    let (code, json) = check(&[&format!("\u{feff}{}", Stage::Accept.solution().replace('\n', "\r\n"))], &["--stage", "accept"]);
+    let (code, json) = check(
+        &[&format!("\u{feff}{}", Stage::Accept.solution().replace('\n', "\r\n"))],
+        &["--stage", "accept"],
+    );
     assert_eq!((code, verdicts(&json)), (0, vec!["safe"]));
     assert!(json[0]["covered"]["random_runs"].as_u64() > Some(10_000));
 }
@@ -41,7 +49,8 @@ fn violation_exits_3_with_a_link_that_can_be_checked_again() {
 
 #[test]
 fn stall_and_runtime_error_exit_3() {
-    let [stuck, endless] = ["", "loop {}"].map(|body| Stage::Whole.solution().replace("broadcast(prepare(ballot));", body));
+    let [stuck, endless] =
+        ["", "loop {}"].map(|body| Stage::Whole.solution().replace("broadcast(prepare(ballot));", body));
     for (source, verdict) in [(stuck, "stuck"), (endless, "error"), (Stage::Accept.solution(), "error")] {
         let (code, json) = check(&[&source], &[]);
         assert_eq!((code, verdicts(&json)), (3, vec![verdict]));

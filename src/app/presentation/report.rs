@@ -72,6 +72,9 @@ impl Report {
                 );
                 next.extend(lesson.parts.get(page.at().part + 1).map(|part| part.title.clone()));
             }
+            _ if let Some(stage) = state.lab_stage() => {
+                trail.extend([say("lab-title", &[]), crate::app::stage_title(stage)]);
+            }
             _ => trail.push(say("nav-sandbox", &[])),
         }
         // At a part boundary, the next step is described by the next part's title.

@@ -24,20 +24,25 @@ enum Part {
     Progress,
     /// All schedules of two ballots on three acceptors. With any fault besides delay and loss, there are too many.
     Exhaustive,
+    /// Random runs on clusters with these numbers of proposers and acceptors.
     Random {
+        clusters: &'static [(u8, u8)],
         runs: u64,
     },
 }
 
-/// The parts in order, each with its share of the time in percent. Searches that find short runs come first.
-const PLAN: [(Part, u32); 3] =
-    [(Part::Progress, 5), (Part::Exhaustive, 10), (Part::Random { runs: 40_000 }, 85)];
+/// The parts in order, each with its share of the time in percent. Small clusters come first, because their runs are easier to read.
+const PLAN: [(Part, u32); 5] = [
+    (Part::Progress, 5),
+    (Part::Exhaustive, 10),
+    (Part::Random { clusters: &[(2, 3)], runs: 2_500 }, 5),
+    (Part::Random { clusters: &[(2, 4), (2, 5)], runs: 2_500 }, 10),
+    (Part::Random { clusters: &[(3, 3), (3, 4), (2, 5), (3, 5)], runs: 25_000 }, 70),
+];
 
 /// The search for the other safety properties, once one is violated.
-const FOLLOW_UP: [(Part, u32); 2] = [(Part::Exhaustive, 0), (Part::Random { runs: 2_000 }, 0)];
-
-/// The proposers and acceptors of the random search.
-const SAMPLED: [(u8, u8); 4] = [(2, 3), (3, 3), (3, 4), (3, 5)];
+const FOLLOW_UP: [(Part, u32); 2] =
+    [(Part::Exhaustive, 0), (Part::Random { clusters: &[(2, 3), (2, 4), (2, 5)], runs: 1_500 }, 0)];
 
 /// An exhaustive search that finds more states than this is abandoned. Unusual code can have any number.
 const STATES_MAX: u64 = 250_000;
@@ -139,10 +144,11 @@ impl CodeCheck {
                     Finder::new(root.clone(), Bounds::default(), self.goals(root.setup())),
                 )
             }
-            Part::Random { runs } => {
-                let roots = SAMPLED.map(|(proposers, acceptors)| self.root(proposers, acceptors));
+            Part::Random { clusters, runs } => {
+                let roots: Vec<World> =
+                    clusters.iter().map(|&(proposers, acceptors)| self.root(proposers, acceptors)).collect();
                 let goals = self.goals(roots[0].setup());
-                Search::Random(RandomSearch::new(roots.into(), &goals, RandomSearch::SEED, runs).into())
+                Search::Random(RandomSearch::new(roots, &goals, RandomSearch::SEED, runs).into())
             }
         }
     }
@@ -164,15 +170,15 @@ impl CodeCheck {
                     None | Some(Outcome::Stopped(_)) => self.report.exhaustive = Exhaustive::Abandoned,
                 }
             }
-            (Part::Random { runs }, Search::Random(random)) => {
+            (Part::Random { runs, .. }, Search::Random(random)) => {
                 let has_ended = random.advance(1);
-                self.report.runs = random.progress().runs;
+                self.report.runs += 1;
                 match random.counterexample() {
                     Some(found) if matches!(found.violation, Violation::Goal(_)) => {
                         return self.violate(&found.root, &found.events);
                     }
                     _ if has_ended => {}
-                    _ => return percent(self.report.runs, runs),
+                    _ => return percent(random.progress().runs, runs),
                 }
             }
             _ => unreachable!("a search belongs to its part"),

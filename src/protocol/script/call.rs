@@ -57,7 +57,6 @@ impl Call {
         }
     }
 
-    #[cfg_attr(not(feature = "full"), expect(dead_code, reason = "only the interpreter passes arguments"))]
     pub fn arguments(&self) -> Vec<Data> {
         let int = |number: &u32| Data::Int((*number).into());
         let (from, message) = match &self.input {
@@ -102,7 +101,6 @@ impl Reaction {
 }
 
 #[derive(Debug)]
-#[cfg_attr(not(feature = "full"), expect(dead_code, reason = "only the interpreter produces effects"))]
 pub(super) enum Effect {
     Send(NodeId, Message),
     Decide(Value),

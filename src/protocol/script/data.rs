@@ -45,7 +45,7 @@ impl Data {
 }
 
 /// Returns one line of at most `length` characters.
-pub(super) fn shortened(text: &str, length: usize) -> String {
+pub(crate) fn shortened(text: &str, length: usize) -> String {
     let line = text.chars().map(|c| if c.is_control() { ' ' } else { c });
     if text.chars().count() > length {
         line.take(length - 1).chain(['…']).collect()

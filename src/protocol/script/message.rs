@@ -1,9 +1,7 @@
 //! The messages that scripts exchange.
 
 use super::{Data, Handler};
-#[cfg(feature = "full")]
-use crate::protocol::{Ballot, Proposal};
-use crate::protocol::{Content, MessageKind, ProtocolMessage, synod};
+use crate::protocol::{Ballot, Content, MessageKind, Proposal, ProtocolMessage, synod};
 use std::rc::Rc;
 
 /// A message of a script. The receiver gets exactly what the sender put in.
@@ -12,7 +10,6 @@ pub struct Message(Rc<(synod::Message, Payload)>);
 
 /// A message as the script built it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(not(feature = "full"), expect(dead_code, reason = "only the interpreter builds messages"))]
 pub(super) enum Payload {
     Prepare { ballot: u32 },
     Promise { ballot: u32, voted: Data, value: Data },
@@ -34,7 +31,6 @@ impl Payload {
 
 impl Message {
     /// Creates a message. `owned` adds to a ballot's number the proposer that it belongs to.
-    #[cfg(feature = "full")]
     pub(super) fn new(payload: Payload, owned: impl Fn(u32) -> Ballot) -> Self {
         let proposal = |ballot, value: &Data| Proposal { ballot: owned(ballot), value: value.to_value() };
         let meaning = match &payload {

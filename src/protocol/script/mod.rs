@@ -2,6 +2,7 @@
 //!
 //! The host assigns ballots, routes messages and keeps `this.disk` across a crash. It judges the code only by what it
 //! sends and decides. The protocol is in the registry only with the feature `full`.
+#![cfg_attr(not(feature = "full"), expect(dead_code, reason = "the interpreter is missing"))]
 
 mod call;
 mod cluster;
@@ -18,6 +19,7 @@ mod stage;
 
 pub use cluster::Config;
 pub use data::Data;
+pub(crate) use data::shortened;
 pub use error::{Cause, Misspelling, ScriptError};
 pub use handler::Handler;
 pub use message::Message;

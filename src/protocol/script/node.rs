@@ -78,7 +78,7 @@ impl Node {
             fields
         }
         let variable = |prefix, name: &str, value, is_stable| Variable {
-            name: format!("{prefix}{}", super::data::shortened(name, Value::LENGTH_MAX)),
+            name: format!("{prefix}{}", super::shortened(name, Value::LENGTH_MAX)),
             value,
             is_stable,
         };
@@ -236,12 +236,11 @@ impl Actor for Node {
 
     /// The host's fields. [`Node::variables`] has the script's own.
     fn fields(&self, context: Context<'_>) -> Vec<Field> {
-        let field =
-            |key, value: &Value| Field { key, value: FieldValue::Value(Some(value.clone())), stable: false };
-        let wants =
-            (context.config.role(context.me) == Role::Proposer).then(|| context.config.value_of(context.me));
-        let wants = wants.map(|value| field(FieldKey::Wants, value));
-        wants.into_iter().chain(self.decided().map(|value| field(FieldKey::Learned, value))).collect()
+        if context.config.role(context.me) != Role::Proposer {
+            return Vec::new();
+        }
+        let field = |key, value: Option<&Value>| Field { key, value: FieldValue::Value(value.cloned()), stable: false };
+        vec![field(FieldKey::Wants, Some(context.config.value_of(context.me))), field(FieldKey::Learned, self.decided())]
     }
 
     fn phase(&self) -> Phase {

@@ -165,7 +165,7 @@ fn row(view: &View<'_>, property: Property) -> PropertyRow {
 }
 
 /// Explains a violation; empty if the property holds.
-#[cfg_attr(feature = "full", expect(clippy::too_many_lines, reason = "one arm per verdict"))]
+#[expect(clippy::too_many_lines, reason = "one arm per verdict")]
 fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
     let notation = view.notation();
     match verdict {
@@ -176,7 +176,10 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
                 view.world.node(*node).script().and_then(|it| it.error()).map(crate::text::script_error);
             say(
                 "broken-code-runs",
-                &[("node", notation.node(*node).into()), ("error", error.unwrap_or_default().into())],
+                &[
+                    ("node", notation.node(*node).into()),
+                    ("error", error.unwrap_or_default().replace('`', "").into()),
+                ],
             )
         }
         Verdict::TwoChosen(a, b) => {

@@ -26,6 +26,10 @@ pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
         {
             value.text = abbreviated(&value.text);
         }
+        // Without labels, only the new value of `1 → 2` is clear.
+        if let Some((_, new)) = line.text.split_once(" → ").filter(|_| is_flat) {
+            line.text = new.to_owned();
+        }
         if is_flat || line_width(line) > room {
             line.label.clear();
         }

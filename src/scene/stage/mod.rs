@@ -23,6 +23,7 @@ pub(crate) mod sketch;
 pub(crate) mod tokens;
 
 use super::{StepGroup, Target, View};
+use crate::protocol::script::shortened;
 use crate::protocol::{Link, Role};
 use crate::scene::protocols::depiction;
 use crate::sim::{Choice, MsgId, Step};
@@ -200,14 +201,19 @@ impl StageLayout {
 /// Returns the columns. If cards are too narrow for field names, the acceptors' title lists those names instead.
 fn titled_columns(view: &View<'_>, frame: &Frame, cards: &[NodeLayout]) -> Vec<Column> {
     let mut columns = frame.columns.clone();
-    if (frame.is_narrow || frame.is_flat) && depiction(view.setup()).style().has_acceptor_legend {
-        for column in &mut columns {
-            let is_below = |placed: &&NodeLayout| (placed.rect.centre().x - column.x).abs() < 1.0;
-            if cards.iter().find(is_below).is_some_and(|placed| placed.card.role == Role::Acceptor) {
-                let [promised, accepted] =
-                    ["card-promised", "card-accepted"].map(|key| view.terms.say(key, &[]));
-                column.title = [&promised, ", ", &accepted].concat();
-            }
+    for column in &mut columns {
+        let is_below = |placed: &&NodeLayout| (placed.rect.centre().x - column.x).abs() < 1.0;
+        let Some(NodeLayout { card, .. }) =
+            cards.iter().find(is_below).filter(|it| it.card.role == Role::Acceptor)
+        else {
+            continue;
+        };
+        if (frame.is_narrow || frame.is_flat) && depiction(view.setup()).style().has_acceptor_legend {
+            column.title = ["card-promised", "card-accepted"].map(|key| view.terms.say(key, &[])).join(", ");
+        } else if frame.is_flat && view.setup().script().is_some() {
+            let variables = view.world.variables(card.node);
+            let names: Vec<&str> = variables.iter().map(|it| it.name.trim_start_matches("disk.")).collect();
+            column.title = shortened(&names.join(", "), 24);
         }
     }
     columns

@@ -1,11 +1,25 @@
-//! On a phone the regions are stacked, so the page scrolls to whichever one the lesson is about.
+//! On a phone the regions are stacked, so the page scrolls to whichever one the lesson or the lab is about.
 
-use crate::app::{AppState, Focus};
+use crate::app::{AppState, Focus, VerdictsView};
 use crate::ui::platform::{dom, window};
 use yew::prelude::*;
 
 /// The media query of the stacked layout in `overview.css`.
 const STACKED: &str = "(width < 900px)";
+
+fn is_stacked() -> bool {
+    window().match_media(STACKED).ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Scrolls to the lab's verdicts and the stage above them when a check begins, and when it finds a failure.
+#[hook]
+pub fn use_lab_reveal(verdicts: Option<&VerdictsView>) {
+    use_effect_with(verdicts.filter(|it| !it.is_outdated).map(|it| it.failures.is_empty()), |shown| {
+        if shown.is_some() && is_stacked() {
+            dom::reveal(".lab-verdicts > :first-child");
+        }
+    });
+}
 
 /// Scrolls the lesson's current focus into view after a step or an answer.
 #[hook]
@@ -21,7 +35,7 @@ pub fn use_reveal(state: &AppState) {
         let lesson = place.as_ref().map(|(slug, _)| slug.clone());
         // A lesson opens at its top.
         let is_open = lesson.is_some() && previous.replace(lesson.clone()) == lesson;
-        if is_open && window().match_media(STACKED).ok().flatten().is_some_and(|query| query.matches()) {
+        if is_open && is_stacked() {
             dom::reveal(match focus {
                 Focus::Stage => ".overview > .network",
                 Focus::Question => ".question .quiz",

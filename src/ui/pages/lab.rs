@@ -14,6 +14,7 @@ use crate::ui::components::sandbox::SandboxPanel;
 use crate::ui::components::stage::network::Network;
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::motion::Motion;
+use crate::ui::hooks::reveal::use_lab_reveal;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
 use yew::prelude::*;
@@ -46,8 +47,10 @@ pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
 #[component]
 fn Below(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
-    let Some(actual) = use_context::<Motion>().map(|motion| motion.actual) else { return nothing() };
-    let (Some(view), results) = (actual.lab_view(), actual.lab_verdicts()) else { return nothing() };
+    let actual = use_context::<Motion>().map(|motion| motion.actual);
+    let results = actual.as_ref().and_then(|actual| actual.lab_verdicts());
+    use_lab_reveal(results.as_ref());
+    let Some(view) = actual.and_then(|actual| actual.lab_view()) else { return nothing() };
     let tab = if matches!(state.marks().selected, Some(Target::Node(_))) { LabTab::Run } else { view.tab };
     let choice = |it: LabTab, label| {
         html! { <button type="button" class="small" aria-pressed={flag(it == tab)} onclick={send(dispatch, LabAction::Tab(it))}>{ localized(label) }</button> }

@@ -28,7 +28,7 @@ pub fn to_data(value: &Dynamic) -> Result<Data, Cause> {
 /// Describes a value in an error.
 pub fn describe(value: &Dynamic) -> String {
     let text = to_data(value).map_or_else(|_| type_name(value).to_owned(), |data| data.to_string());
-    crate::protocol::script::data::shortened(&text, 30)
+    crate::protocol::script::shortened(&text, 30)
 }
 
 fn type_name(value: &Dynamic) -> &'static str {

@@ -3,7 +3,7 @@
 use super::host::SIGNATURES;
 use super::outline::Outline;
 use crate::protocol::script::call::Call;
-use crate::protocol::script::data::shortened;
+use crate::protocol::script::shortened;
 use crate::protocol::script::{Cause, Data, Handler, ScriptError};
 use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType, Position};
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! The display of a student's code. Cards show the script's own fields.
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
-use crate::protocol::script::{Config, Data, Node, Rule, Variable};
+use crate::protocol::script::{Config, Data, Node, Rule, Variable, shortened};
 use crate::protocol::{self, Act, Actor, Cluster, Context, NodeId, Out, Role, Value};
 use crate::scene::stage::card::{CardBuilder, Line};
 use crate::scene::stage::measure::text_width;
@@ -41,7 +41,14 @@ impl Depiction for Config {
                 .values()
                 .into_iter()
                 .find(|it| matches!(variable.value, Data::Text(text) if text == it.as_str()));
-            let text = if value.is_some() { String::new() } else { brief(variable.value) };
+            let old = before.iter().flatten().find(|it| it.name == variable.name).map(|it| it.value);
+            let text = match (old, variable.value) {
+                _ if value.is_some() => String::new(),
+                (Some(Data::Int(old @ 0..10)), Data::Int(new @ 0..10)) if old != new => {
+                    format!("{old} → {new}")
+                }
+                (_, value) => brief(value),
+            };
             Line {
                 label: label(variable),
                 text,
@@ -72,7 +79,7 @@ impl Depiction for Config {
         let variables = node.variables(self);
         let width = |variable: &Variable<'_>| {
             let value =
-                if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0000" };
+                if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0 → 0" };
             text_width(&label(variable)) + 6.0 + text_width(value).max(text_width(&brief(variable.value)))
         };
         let wide = variables.iter().take(LINES_MAX).map(width).fold(104.0, f32::max);
@@ -112,7 +119,7 @@ fn headline(builder: &CardBuilder<'_>, node: &Node, role: Role) -> String {
 }
 
 fn label(variable: &Variable<'_>) -> String {
-    cut(&variable.name, NAME_MAX)
+    shortened(&variable.name, NAME_MAX)
 }
 
 fn brief(value: &Data) -> String {
@@ -122,14 +129,6 @@ fn brief(value: &Data) -> String {
         Data::Array(_) if text.replace(' ', "").chars().count() <= VALUE_MAX => text.replace(' ', ""),
         Data::Array(items) => format!("[…] {}", items.len()),
         Data::Map(fields) => format!("#{{…}} {}", fields.len()),
-        _ => cut(&text, VALUE_MAX),
-    }
-}
-
-fn cut(text: &str, length: usize) -> String {
-    if text.chars().count() > length {
-        text.chars().take(length - 1).chain(['…']).collect()
-    } else {
-        text.to_owned()
+        _ => shortened(&text, VALUE_MAX),
     }
 }

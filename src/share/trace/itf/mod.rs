@@ -125,11 +125,11 @@ fn nodes_json(world: &World, role: Role) -> Json {
         let field = |field: Field| (field.key.key().to_owned(), field_json(setup, &field.value));
         // Traces of format version 1 do not say what a server has learned.
         let is_traced = |field: &Field| (role, field.key) != (Role::Server, FieldKey::Learned);
-        // A script's fields have no fixed types, so they are written as Rhai source.
-        let variables = world
-            .variables(node)
-            .into_iter()
-            .map(|it| (format!("this.{}", it.name), json!(it.value.to_string())));
+        // A script's fields have no fixed names or types, so they form a map to Rhai source.
+        let variables = setup.script().map(|_| {
+            let pairs = world.variables(node).into_iter().map(|it| json!([it.name, it.value.to_string()]));
+            ("variables".to_owned(), json!({ "#map": pairs.collect::<Json>() }))
+        });
         Json::Object(world.fields(node).into_iter().filter(is_traced).map(field).chain(variables).collect())
     };
     let pair = |node: NodeId| json!([json!(setup.name(node)), record(node)]);

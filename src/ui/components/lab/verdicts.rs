@@ -66,7 +66,7 @@ fn main_failure(dispatch: &Dispatch, (requirement, failure): &(Requirement, Fail
         <div class="lab-failure">
             <h3>{ icon("drop") }{ &failure.headline }</h3>
             <p>
-                if failure.step > 0 { { button("lab-link", look, send(dispatch, LabAction::Show(*requirement))) }{ ": " } }
+                if failure.step > 0 { { button("lab-link", look, send(dispatch, LabAction::Show(*requirement))) }{ if *requirement == Requirement::Runs { ". " } else { ": " } } }
                 { with_code(&failure.sentence) }
             </p>
         </div>

@@ -73,8 +73,10 @@ pub fn Banner(props: &BannerProps) -> Html {
                 <a class="tab" href={write_route(&first_sandbox())} aria-current={current("sandbox")}>
                     { localized("nav-sandbox") }
                 </a>
-                <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
-                    onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
+                if page != "lab" {
+                    <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
+                        onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
+                }
                 if page == "lab" || page == "sandbox" && !layout.preferences.details {
                     { toggle("nav-setup", layout.is_setup_open && !is_checker_open, LayoutChange::ToggleSetup) }
                 }
