@@ -142,6 +142,7 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
             ("mistake-silent", vec![kind(it), ballot("ballot", n)], None)
         }
         Mistake::Waits { kind: it, have: count } => ("mistake-waits", vec![kind(it), have(count)], None),
+        Mistake::Unsent => ("mistake-unsent", Vec::new(), None),
         Mistake::Endless => ("mistake-endless", Vec::new(), None),
         Mistake::Unknown => ("mistake-unknown", Vec::new(), None),
     };

@@ -43,6 +43,7 @@ fn cause(cause: &Cause) -> String {
         Cause::Reserved(word) => {
             with_guess(about("script-reserved", word), replacement(word).map(str::to_owned).as_ref())
         }
+        Cause::BareMap => say("script-bare-map", &[]),
         Cause::Fraction => say("script-fraction", &[]),
         Cause::Nesting => say("script-nesting", &[]),
         Cause::TooLong => limit("script-too-long", limits::SOURCE),
@@ -57,12 +58,18 @@ fn cause(cause: &Cause) -> String {
             format!("{} {}", about("script-no-field", name), say("script-declare-field", &[]))
         }
         Cause::UnknownField { name, similar } => with_guess(about("script-no-field", name), similar.as_ref()),
-        Cause::UnknownVariable { name, field } => {
-            let guess = field.clone().or_else(|| replacement(name).map(str::to_owned));
+        Cause::NoFields { name, of } => {
+            let sentence =
+                say("script-no-fields", &[("name", name.as_str().into()), ("type", of.as_str().into())]);
+            with_guess(sentence, replacement(name).map(str::to_owned).as_ref())
+        }
+        Cause::UnknownVariable { name, meant } => {
+            let guess = meant.clone().or_else(|| replacement(name).map(str::to_owned));
             with_guess(about("script-no-variable", name), guess.as_ref())
         }
         Cause::UnknownFunction { call, usage } => {
-            with_guess(about("script-no-function", call), usage.as_ref())
+            let guess = usage.clone().or_else(|| replacement(call.split('(').next()?).map(str::to_owned));
+            with_guess(about("script-no-function", call), guess.as_ref())
         }
         Cause::Comparison { left, operator, right } => {
             let key = if [left, right].contains(&&"()".to_owned()) {
@@ -108,10 +115,18 @@ fn replacement(word: &str) -> Option<&'static str> {
         "var" => "let",
         "True" => "true",
         "False" => "false",
-        "===" => "==",
         "!==" | "<>" => "!=",
         "++" => "+= 1",
         "match" => "switch",
+        "=" | "===" => "==",
+        "and" => "&&",
+        "or" => "||",
+        "not" => "!",
+        "def" | "function" => "fn",
+        "elif" => "else if",
+        "length" | "size" => "len()",
+        "append" | "add" => "push",
+        "includes" | "has" => "contains",
         _ => return None,
     })
 }

@@ -103,6 +103,11 @@ fn first_wrong_step_is_named_with_its_lines() {
         ),
         (("from in this.promises || ", ""), "a second time.", 31),
         (("ballot != this.ballot || from in this.promises", "from in this.promises"), "towards ballot", 31),
+        (
+            ("send(from, accepted(ballot, value));", "accepted(ballot, value);"),
+            "A₁ builds a message, but does not pass it",
+            16,
+        ),
         (("/ 2", "/ 2 - 1"), "with promises from only 1 of 3 acceptors.", 36),
         (("this.value = value;", ""), "P₂ sends y in ballot 2, although", 36),
         (

@@ -111,7 +111,16 @@ fn mistakes_are_explained_with_their_line() {
         ("let n = 1.5;", "Numbers must be integers"),
         ("let n = 1 === 1;", "Did you mean `==`?"),
         ("this.disk.promised = ballot", "A `;` is missing."),
-        ("let n = 1 / 0;", "Division by zero"),
+        ("if true or false {}", "Did you mean `||`?"),
+        ("if from not in [] {}", "Did you mean `!`?"),
+        ("if not true {}", "Did you mean `!`?"),
+        ("if from = 1 {}", "Did you mean `==`?"),
+        ("let n = [].length;", "A value of the type `array` has no field `length`. Did you mean `len()`?"),
+        ("[].append(1);", "Did you mean `push`?"),
+        ("let n = acceptor_count;", "Did you mean `acceptor_count()`?"),
+        ("let m = { a: 1 };", "A map starts with `#{`."),
+        ("print(max(1, 2);", "A `)` is missing."),
+        ("let\u{a0}n = 1 / 0;", "Division by zero"),
         ("throw \"no\";", "no"),
     ] {
         let error = error_of(&in_line_8(statements), Stage::Whole);
@@ -206,7 +215,8 @@ fn runaway_code_is_stopped_at_its_line() {
 
 #[test]
 fn state_that_grows_from_step_to_step_is_stopped() {
-    let source = in_line_8("this.list.pad(this.list.len() + 300, 0);").replace("#{ disk", "#{ list: [], disk");
+    let source =
+        in_line_8("this.list.pad(this.list.len() + 300, 0);").replace("#{ disk", "#{ list: [], disk");
     assert!(first_error(play(&source, Stage::Whole, 13).world()).is_none());
     assert!(error_of(&source, Stage::Whole).starts_with("Line 8: A value has grown too large"));
 }

@@ -51,12 +51,16 @@ fn link_with_much_code_may_exceed_the_usual_length() {
 
 #[test]
 fn link_whose_code_works_hard_in_every_step_is_refused() {
-    let source = edited(&[
-        ("if ballot > this.disk.promised {", "for i in 0..2000 {} this.disk.voted += 1; if true {"),
-        ("if ballot != this.ballot || from in this.promises", "send(from, prepare(ballot)); if true"),
-    ]);
-    let link = write_link(&in_order(&source, Stage::Whole, 1000)).unwrap();
-    assert!(matches!(parse_link(&link), Err(LinkError::Run(RunError::TooLarge(..1000)))));
+    for (work, steps) in
+        [("for i in 0..2000 {}", 1000), ("let a = []; a.pad(450, #{}); for i in 0..300 { let b = a; }", 100)]
+    {
+        let source = edited(&[
+            ("if ballot > this.disk.promised {", &format!("{work} this.disk.voted += 1; if true {{")),
+            ("if ballot != this.ballot || from in this.promises", "send(from, prepare(ballot)); if true"),
+        ]);
+        let link = write_link(&in_order(&source, Stage::Whole, steps)).unwrap();
+        assert!(matches!(parse_link(&link), Err(LinkError::Run(RunError::TooLarge(_)))), "{work}");
+    }
 }
 
 /// The stage's supplied handlers are part of what this link means.

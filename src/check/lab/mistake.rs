@@ -62,6 +62,8 @@ pub enum Mistake {
     Silent { kind: MessageKind, ballot: Ballot },
     /// A proposer has this kind of reply from every acceptor that will send one, a majority, and does not go on.
     Waits { kind: MessageKind, have: u32 },
+    /// A node builds a message where one is missing, and does not send it.
+    Unsent,
     /// The nodes are still sending messages when the check gives up.
     Endless,
     /// No step departs from Paxos in a known way. This is the run's last.
@@ -97,6 +99,15 @@ impl<'a> Action<'a> {
 
     fn is_ignored(&self) -> bool {
         self.rules().any(|rule| matches!(rule, script::Rule::Ignore {}))
+    }
+
+    /// Like [`Self::blame`], for a message that is missing.
+    pub fn blame_silence(&self, mistake: Mistake) -> Diagnosis {
+        self.blame(if self.rules().any(|rule| matches!(rule, script::Rule::Unsent {})) {
+            Mistake::Unsent
+        } else {
+            mistake
+        })
     }
 
     pub fn proposes(&self) -> Option<Ballot> {

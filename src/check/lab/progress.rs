@@ -83,10 +83,12 @@ impl Scenario {
         if let Some(earlier) = self.earlier {
             run.propose(first);
             run.deliver(earlier.deliveries, last);
-            while let Some(packet) =
-                run.world.in_flight().first().filter(|_| earlier.is_lost && !run.is_over(last))
-            {
-                run.apply(Event::Drop(packet.id));
+            if earlier.is_lost && !run.is_over(last) {
+                let waiting: Vec<_> =
+                    run.world.in_flight().iter().take(STEPS_MAX).map(|packet| packet.id).collect();
+                for id in waiting {
+                    run.apply(Event::Drop(id));
+                }
             }
         }
         if !run.is_over(last) {

@@ -21,7 +21,11 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
         let completes = |action: &&Action<'_>| {
             action.received(kind).is_some_and(|it| nodes.insert(it.from)) && is_quorum(nodes)
         };
-        Some(receiving(kind).find(completes)?.blame(Mistake::Waits { kind, have: senders(kind).len() }))
+        Some(
+            receiving(kind)
+                .find(completes)?
+                .blame_silence(Mistake::Waits { kind, have: senders(kind).len() }),
+        )
     };
     for (request, reply) in
         [(MessageKind::Prepare, MessageKind::Promise), (MessageKind::Accept, MessageKind::Accepted)]
@@ -34,7 +38,7 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
             }
             let action = sending.unwrap_or(&actions[0]);
             let other = action.sent(request).find(|it| !is_current(it)).and_then(|it| it.message.ballot());
-            return Some(action.blame(other.map_or(
+            return Some(action.blame_silence(other.map_or(
                 Mistake::TooFewRequests { kind: request, have: asked.len() },
                 Mistake::ForeignBallot,
             )));
@@ -49,7 +53,7 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
                     Some(other) => Mistake::AcceptsOther(other.proposal()?.clone()),
                     None => Mistake::Silent { kind: request, ballot },
                 };
-            return Some(action.blame(mistake));
+            return Some(action.blame_silence(mistake));
         }
     }
     waits(MessageKind::Accepted)

@@ -85,7 +85,10 @@ pub(super) struct Reaction {
     pub prints: Vec<String>,
     /// The lines of the student's code that ran, in ascending order.
     pub lines: Vec<u32>,
-    pub operations: u32,
+    /// Whether the code built a message, but sent nothing.
+    pub has_unsent: bool,
+    /// The operations, weighted by the size of their data.
+    pub work: u32,
 }
 
 impl Reaction {
@@ -95,7 +98,8 @@ impl Reaction {
             effects: Vec::new(),
             prints: Vec::new(),
             lines: Vec::new(),
-            operations: 0,
+            has_unsent: false,
+            work: 0,
         }
     }
 }

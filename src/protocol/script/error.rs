@@ -28,6 +28,7 @@ impl ScriptError {
                 | Cause::Missing(_)
                 | Cause::Unclosed
                 | Cause::Reserved(_)
+                | Cause::BareMap
                 | Cause::Fraction
                 | Cause::Nesting
                 | Cause::TooLong
@@ -48,6 +49,8 @@ pub enum Cause {
     Unclosed,
     /// A word or symbol that Rhai lacks, or that is disabled.
     Reserved(String),
+    /// A map is written without `#`.
+    BareMap,
     /// A number with a decimal point.
     Fraction,
     /// Blocks or expressions are nested too deeply.
@@ -62,8 +65,10 @@ pub enum Cause {
     Parameters(Handler),
     /// A field is read that does not exist.
     UnknownField { name: String, similar: Option<String> },
-    /// A variable does not exist. `field` is the path of a field with its name.
-    UnknownVariable { name: String, field: Option<String> },
+    /// A field is read from a value of this type, which is not a map.
+    NoFields { name: String, of: String },
+    /// A variable does not exist. `meant` is a field or function with its name.
+    UnknownVariable { name: String, meant: Option<String> },
     /// No function has this name and these argument types. `usage` is the signature of a similar one.
     UnknownFunction { call: String, usage: Option<String> },
     /// Two values that have no order are compared.

@@ -128,6 +128,9 @@ impl Node {
                 return out.rule(Rule::Fail {});
             }
         };
+        if reaction.has_unsent {
+            out.rule(Rule::Unsent {});
+        }
         if reaction.effects.is_empty() {
             out.rule(if *state == self.state { Rule::Ignore {} } else { Rule::Update {} });
         }
@@ -239,8 +242,15 @@ impl Actor for Node {
         if context.config.role(context.me) != Role::Proposer {
             return Vec::new();
         }
-        let field = |key, value: Option<&Value>| Field { key, value: FieldValue::Value(value.cloned()), stable: false };
-        vec![field(FieldKey::Wants, Some(context.config.value_of(context.me))), field(FieldKey::Learned, self.decided())]
+        let field = |key, value: Option<&Value>| Field {
+            key,
+            value: FieldValue::Value(value.cloned()),
+            stable: false,
+        };
+        vec![
+            field(FieldKey::Wants, Some(context.config.value_of(context.me))),
+            field(FieldKey::Learned, self.decided()),
+        ]
     }
 
     fn phase(&self) -> Phase {

@@ -108,7 +108,7 @@ impl Program {
             }
         }
         self.calls.update(|calls| calls + 1);
-        self.work.update(|work| work + u64::from(reaction.operations) + size as u64);
+        self.work.update(|work| work + u64::from(reaction.work) + size as u64);
         if cache.size > CACHE_SIZE {
             *cache = Cache::default();
         }

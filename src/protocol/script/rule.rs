@@ -23,6 +23,8 @@ rules! {
     Update {} = "script-update";
     /// A node neither changes its state nor sends anything.
     Ignore {} = "script-ignore";
+    /// A node builds a message and sends nothing.
+    Unsent {} = "script-unsent";
     /// A node's code fails.
     Fail {} = "script-fail";
     /// A node has stopped after an error.

@@ -18,6 +18,8 @@ script-syntax = Syntaxfehler. Rhai meldet: { $name }.
 script-missing = Hier fehlt ein `{ $name }`.
 script-unclosed = Hier ist noch eine `{ "{" }` offen. Ergänze die fehlende `{ "}" }`.
 script-reserved = `{ $name }` ist hier nicht erlaubt.
+script-bare-map = Eine Map beginnt mit `#{ "{" }`.
+script-no-fields = Ein Wert vom Typ `{ $type }` hat kein Feld `{ $name }`.
 script-fraction = Es gibt nur ganze Zahlen. Die Division rundet ab: `5 / 2` ist 2.
 script-nesting = Der Code ist zu tief verschachtelt.
 script-too-long = Der Code ist länger als { $limit } Bytes.
@@ -110,3 +112,4 @@ mistake-waits = { $kind ->
 }
 mistake-endless = Die Knoten senden immer weiter Nachrichten, und niemand entscheidet
 mistake-unknown = Mit diesem Schritt von { $node } ist die Verletzung vollständig
+mistake-unsent = { $node } erzeugt eine Nachricht, übergibt sie aber nicht an `send` oder `broadcast`

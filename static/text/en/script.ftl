@@ -18,6 +18,8 @@ script-syntax = Syntax error. { $name }.
 script-missing = A `{ $name }` is missing.
 script-unclosed = A `{ "{" }` is still open here. Add the missing `{ "}" }`.
 script-reserved = `{ $name }` cannot be used here.
+script-bare-map = A map starts with `#{ "{" }`.
+script-no-fields = A value of the type `{ $type }` has no field `{ $name }`.
 script-fraction = Numbers must be integers. Division rounds down: `5 / 2` is 2.
 script-nesting = The code is nested too deeply.
 script-too-long = The code is longer than { $limit } bytes.
@@ -110,3 +112,4 @@ mistake-waits = { $kind ->
 }
 mistake-endless = The nodes keep sending messages, and nobody decides
 mistake-unknown = The violation is complete after this step of { $node }
+mistake-unsent = { $node } builds a message, but does not pass it to `send` or `broadcast`

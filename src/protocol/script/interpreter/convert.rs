@@ -75,3 +75,14 @@ impl Budget {
         Ok(text.to_owned())
     }
 }
+
+/// Counts the values in a value. Sixteen bytes of text count as one.
+pub fn size(value: &Dynamic) -> usize {
+    1 + if let Some(items) = value.read_lock::<Array>() {
+        items.iter().map(size).sum()
+    } else if let Some(fields) = value.read_lock::<Map>() {
+        fields.values().map(size).sum()
+    } else {
+        value.read_lock::<ImmutableString>().map_or(0, |text| text.len() / 16)
+    }
+}

@@ -1,11 +1,14 @@
 //! Configures Rhai: its library, its limits, and the places where it must be stricter than usual.
 
-use super::convert::describe;
+use super::convert::{describe, size};
 use super::host::{self, Fallible, Trace, Tracer};
 use crate::protocol::script::{Cause, limits};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::packages::{self, Package};
-use rhai::{Array, Dynamic, Engine, FnPtr, INT, ImmutableString, Map, NativeCallContext};
+use rhai::{
+    ASTNode, Array, Dynamic, Engine, EvalContext, Expr, FnPtr, INT, ImmutableString, Map, NativeCallContext,
+    Stmt,
+};
 use std::any::TypeId;
 
 pub struct Interpreter {
@@ -120,11 +123,27 @@ fn trace_lines(engine: &mut Engine, tracer: &Tracer) {
     #[expect(deprecated, reason = "Rhai marks its debugger as volatile in this way")]
     engine.register_debugger(
         |_, debugger| debugger,
-        move |_, event, _, _, position| {
+        move |context, event, node, _, position| {
             if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) {
-                tracer.visit(position);
+                tracer.visit(position, data_work(&context, node));
             }
             Ok(DebuggerCommand::StepInto)
         },
     );
+}
+
+/// Estimates the cost of the data that an expression handles. Rhai counts copying an array as one operation.
+fn data_work(context: &EvalContext<'_, '_, '_, '_, '_, '_>, node: ASTNode<'_>) -> usize {
+    match node {
+        ASTNode::Expr(Expr::Variable(variable, ..)) => context.scope().get(&variable.1).map_or(0, size) / 4,
+        // Most uses of `this` read one field.
+        ASTNode::Expr(Expr::ThisPtr(_)) => context.this_ptr().map_or(0, size) / 16,
+        ASTNode::Expr(Expr::MethodCall(call, _) | Expr::FnCall(call, _))
+        | ASTNode::Stmt(Stmt::FnCall(call, _))
+            if ["pad", "split", "split_rev", "to_chars", "replace"].contains(&call.name.as_str()) =>
+        {
+            limits::ITEMS / 4
+        }
+        _ => 0,
+    }
 }

@@ -39,7 +39,20 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
     let (before, after) = text.split_at(text.char_indices().nth(column).map_or(text.len(), |(at, _)| at));
     let is_digit = |c: char| c.is_ascii_digit();
     let at = |index: usize, cause| ScriptError::at(u32::try_from(index + 1).ok(), cause);
+    let word = |text: &str| {
+        text.trim_start().split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
+    };
     let cause = match &**kind {
+        // Keywords of other languages.
+        _ if ["and", "or", "not"].contains(&&*word(after)) => Cause::Reserved(word(after)),
+        _ if ["def", "function", "elif"].contains(&&*word(text.trim_start_matches([' ', '\t', '}']))) => {
+            Cause::Reserved(word(text.trim_start_matches([' ', '\t', '}'])))
+        }
+        _ if before.trim_end().ends_with(" not") => Cause::Reserved("not".to_owned()),
+        ParseErrorType::MissingToken(token, _) if token == "," && after.starts_with(';') => {
+            Cause::Missing(")".to_owned())
+        }
+        ParseErrorType::MissingToken(token, _) if token == ";" && after.starts_with(':') => Cause::BareMap,
         _ if before.strip_suffix('.').is_some_and(|it| it.ends_with(is_digit))
             && after.starts_with(is_digit) =>
         {
@@ -87,12 +100,18 @@ pub fn runtime(error: &EvalAltResult, last_line: Option<u32>, outline: &Outline,
                 similar: moved.or_else(|| similar(name, fields).map(str::to_owned)),
             }
         }
-        EvalAltResult::ErrorVariableNotFound(name, _) => {
-            Cause::UnknownVariable { name: quoted(name), field: field_path(call, name) }
-        }
+        EvalAltResult::ErrorVariableNotFound(name, _) => Cause::UnknownVariable {
+            name: quoted(name),
+            meant: field_path(call, name).or_else(|| host_function(name)),
+        },
         EvalAltResult::ErrorFunctionNotFound(signature, _) => unknown_function(signature, outline),
         EvalAltResult::ErrorMismatchDataType(expected, found, _) => {
             Cause::Type { expected: readable(expected), found: readable(found) }
+        }
+        EvalAltResult::ErrorDotExpr(message, _)
+            if let [_, name, _, of, _] = message.split('\'').collect::<Vec<_>>()[..] =>
+        {
+            Cause::NoFields { name: quoted(name), of: readable(of) }
         }
         EvalAltResult::ErrorUnboundThis(_) => Cause::UnboundThis,
         EvalAltResult::ErrorArrayBounds(length, index, _) => Cause::Index { index: *index, length: *length },
@@ -127,4 +146,8 @@ fn unknown_function(signature: &str, outline: &Outline) -> Cause {
     let meant = names().find(|other| *other == name).or_else(|| similar(name, names()));
     let usage = names().position(|other| Some(other) == meant).map(|at| quoted(&usages[at]));
     Cause::UnknownFunction { call: readable(&signature.replacen(" (", "(", 1)), usage }
+}
+
+fn host_function(name: &str) -> Option<String> {
+    SIGNATURES.into_iter().find(|usage| usage.split('(').next() == Some(name)).map(str::to_owned)
 }

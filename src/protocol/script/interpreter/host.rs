@@ -41,6 +41,10 @@ pub struct Trace {
     /// The line that ran last.
     pub line: Option<u32>,
     pub operations: u32,
+    /// The extra cost of operations on large values, in operations.
+    pub data_work: u32,
+    /// Whether the code has built a message.
+    pub has_built: bool,
     /// The first error that the host raised. A script cannot catch it.
     pub failure: Option<ScriptError>,
 }
@@ -55,8 +59,17 @@ impl Trace {
             lines: BTreeSet::new(),
             line: None,
             operations: 0,
+            data_work: 0,
+            has_built: false,
             failure: None,
         }
+    }
+
+    /// Returns the ballot of a message that the code builds.
+    fn ballot(&mut self, value: &Dynamic) -> Result<u32, Cause> {
+        self.has_built = true;
+        let number = value.as_int().ok().and_then(|number| u32::try_from(number).ok());
+        number.filter(|&it| it <= synod::Config::ROUND_MAX).ok_or_else(|| Cause::NotABallot(describe(value)))
     }
 
     /// Sends a message to the node with this number, or else to all nodes of the other role.
@@ -110,8 +123,10 @@ impl Tracer {
         EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into()
     }
 
-    pub fn visit(&self, position: Position) {
+    /// Records that a statement or expression runs, with the extra cost of its data.
+    pub fn visit(&self, position: Position, data_work: usize) {
         self.with(|trace| {
+            trace.data_work += u32::try_from(data_work).unwrap_or(0);
             trace.line = line(position).or(trace.line);
             trace.lines.extend(trace.line);
         });
@@ -133,14 +148,9 @@ impl Tracer {
     }
 }
 
-fn ballot(value: &Dynamic) -> Result<u32, Cause> {
-    let number = value.as_int().ok().and_then(|number| u32::try_from(number).ok());
-    number.filter(|&it| it <= synod::Config::ROUND_MAX).ok_or_else(|| Cause::NotABallot(describe(value)))
-}
-
 pub fn register(engine: &mut Engine, tracer: &Tracer) {
     macro_rules! function {
-        ($name:literal, |$trace:pat_param $(, $argument:ident: $type:ty)*| $body:expr) => {{
+        ($name:literal, |$trace:ident $(, $argument:ident: $type:ty)*| $body:expr) => {{
             let tracer = tracer.clone();
             engine.register_fn($name, move |$($argument: $type),*| tracer.attempt(|$trace| $body));
         }};
@@ -149,16 +159,16 @@ pub fn register(engine: &mut Engine, tracer: &Tracer) {
     function!("broadcast", |trace, payload: Payload| trace.send(None, payload));
     function!("decide", |trace, value: Dynamic| trace.add(Effect::Decide(to_data(&value)?.to_value())));
     function!("acceptor_count", |trace| Ok(INT::from(trace.size.acceptors)));
-    function!("prepare", |_, n: Dynamic| Ok(Payload::Prepare { ballot: ballot(&n)? }));
-    function!("promise", |_, n: Dynamic, voted: Dynamic, value: Dynamic| {
-        Ok(Payload::Promise { ballot: ballot(&n)?, voted: to_data(&voted)?, value: to_data(&value)? })
+    function!("prepare", |trace, n: Dynamic| Ok(Payload::Prepare { ballot: trace.ballot(&n)? }));
+    function!("promise", |trace, n: Dynamic, voted: Dynamic, value: Dynamic| {
+        Ok(Payload::Promise { ballot: trace.ballot(&n)?, voted: to_data(&voted)?, value: to_data(&value)? })
     });
-    function!("accept", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accept {
-        ballot: ballot(&n)?,
+    function!("accept", |trace, n: Dynamic, value: Dynamic| Ok(Payload::Accept {
+        ballot: trace.ballot(&n)?,
         value: to_data(&value)?
     }));
-    function!("accepted", |_, n: Dynamic, value: Dynamic| Ok(Payload::Accepted {
-        ballot: ballot(&n)?,
+    function!("accepted", |trace, n: Dynamic, value: Dynamic| Ok(Payload::Accepted {
+        ballot: trace.ballot(&n)?,
         value: to_data(&value)?
     }));
     let (printer, debugger) = (tracer.clone(), tracer.clone());

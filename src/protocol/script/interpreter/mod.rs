@@ -27,6 +27,8 @@ pub(super) struct Script {
 
 impl Script {
     pub fn compile(source: &str, stage: Stage) -> Result<Self, ScriptError> {
+        // Code that is copied from slides often has non-breaking spaces.
+        let source = &source.replace('\u{a0}', " ");
         let ast = INTERPRETER
             .with(|it| it.engine.compile(source))
             .map_err(|error| explain::syntax(&error, source))?;
@@ -88,6 +90,7 @@ impl Script {
                 }
             }
         };
+        let has_unsent = trace.has_built && trace.effects.is_empty();
         // An empty handler is marked by its first line.
         let lines = if trace.lines.is_empty() {
             function.line.into_iter().collect()
@@ -99,7 +102,8 @@ impl Script {
             effects: trace.effects,
             prints: trace.prints,
             lines,
-            operations: trace.operations,
+            work: trace.operations + trace.data_work,
+            has_unsent,
         }
     }
 }

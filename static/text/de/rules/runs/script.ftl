@@ -24,3 +24,5 @@ rule-script-fail = { $node } bricht mit einem Fehler ab
 source-script-fail = Ein fehlgeschlagener Schritt hat keine Wirkung
 rule-script-halted = { $node } ist nach einem Fehler stehen geblieben und tut nichts
 source-script-halted = Absturz und Neustart löschen den Fehler
+rule-script-unsent = { $node } erzeugt eine Nachricht, ohne sie zu senden
+source-script-unsent = Eine Nachricht muss an send oder broadcast übergeben werden

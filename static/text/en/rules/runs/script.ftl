@@ -24,3 +24,5 @@ rule-script-fail = { $node } stops with an error
 source-script-fail = A step that fails has no effect
 rule-script-halted = { $node } has stopped with an error and does nothing
 source-script-halted = A crash and a restart clear the error
+rule-script-unsent = { $node } builds a message without sending it
+source-script-unsent = A message must be passed to send or broadcast
