@@ -269,7 +269,9 @@ impl Request {
             | Request::Editor(_)
             | Request::Author(_) => true,
             Request::Playback(playback) => *playback != Playback::Tick,
-            Request::Lab(action) => !matches!(action, LabAction::Report(..) | LabAction::Refused(..)),
+            Request::Lab(action) => {
+                !matches!(action, LabAction::Load(_) | LabAction::Report(..) | LabAction::Refused(..))
+            }
             Request::Transfer(transfer) => *transfer != Transfer::ContinueImport,
             Request::View(change) => !matches!(
                 change,

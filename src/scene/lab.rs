@@ -143,6 +143,10 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
         }
         Mistake::Waits { kind: it, have: count } => ("mistake-waits", vec![kind(it), have(count)], None),
         Mistake::Unsent => ("mistake-unsent", Vec::new(), None),
+        Mistake::ForgetsPromise { promised, ballot: n } => {
+            ("mistake-forgets-promise", vec![ballot("ballot", promised), ballot("other", n)], None)
+        }
+        Mistake::ForgetsVote(it) => ("mistake-forgets-vote", proposal(it), None),
         Mistake::Endless => ("mistake-endless", Vec::new(), None),
         Mistake::Unknown => ("mistake-unknown", Vec::new(), None),
     };

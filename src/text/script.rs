@@ -35,6 +35,7 @@ fn with_guess(sentence: String, guess: Option<&String>) -> String {
     }
 }
 
+#[expect(clippy::too_many_lines, reason = "one arm per cause")]
 fn cause(cause: &Cause) -> String {
     match cause {
         Cause::Syntax(message) => about("script-syntax", message.trim_end_matches('.')),
@@ -44,6 +45,8 @@ fn cause(cause: &Cause) -> String {
             with_guess(about("script-reserved", word), replacement(word).map(str::to_owned).as_ref())
         }
         Cause::BareMap => say("script-bare-map", &[]),
+        Cause::DoubleSlash => say("script-double-slash", &[]),
+        Cause::SingleQuotes => say("script-single-quotes", &[]),
         Cause::Fraction => say("script-fraction", &[]),
         Cause::Nesting => say("script-nesting", &[]),
         Cause::TooLong => limit("script-too-long", limits::SOURCE),
@@ -65,7 +68,12 @@ fn cause(cause: &Cause) -> String {
         }
         Cause::UnknownVariable { name, meant } => {
             let guess = meant.clone().or_else(|| replacement(name).map(str::to_owned));
-            with_guess(about("script-no-variable", name), guess.as_ref())
+            match guess {
+                Some(_) => with_guess(about("script-no-variable", name), guess.as_ref()),
+                None => {
+                    format!("{} {}", about("script-no-variable", name), say("script-declare-variable", &[]))
+                }
+            }
         }
         Cause::UnknownFunction { call, usage } => {
             let guess = usage.clone().or_else(|| replacement(call.split('(').next()?).map(str::to_owned));
@@ -93,6 +101,10 @@ fn cause(cause: &Cause) -> String {
         Cause::NotAMap(constructor) => about("script-not-a-map", constructor.name()),
         Cause::NotPlain(name) => about("script-not-plain", name),
         Cause::NotABallot(value) => about("script-not-a-ballot", value),
+        Cause::NotAVote(value) => about("script-not-a-vote", value),
+        Cause::NotAMessage => say("script-not-a-message", &[]),
+        Cause::NotIndexable => say("script-not-indexable", &[]),
+        Cause::NotIterable => say("script-not-iterable", &[]),
         Cause::NotANode(value) => about("script-not-a-node", value),
         Cause::WrongSender(kind @ (MessageKind::Prepare | MessageKind::Accept)) => {
             about("script-proposers-send", kind.key())
@@ -119,6 +131,8 @@ fn replacement(word: &str) -> Option<&'static str> {
         "++" => "+= 1",
         "match" => "switch",
         "=" | "===" => "==",
+        "#" => "//",
+        "console" => "print(…)",
         "and" => "&&",
         "or" => "||",
         "not" => "!",

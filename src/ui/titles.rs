@@ -1,6 +1,6 @@
 //! The title and heading of the current page.
 
-use crate::app::{AppState, Page, Sandbox, Section, stage_title};
+use crate::app::{AppState, Page, Sandbox, Section};
 use crate::lesson::syllabus;
 use crate::text::say;
 
@@ -36,9 +36,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
             let deck = deck.map(|deck| deck.title.to_owned());
             deck.into_iter().chain([page.course.title().to_owned()]).collect()
         }
-        Page::Sandbox(_) if let Some(stage) = state.lab_stage() => {
-            vec![say("lab-title", &[]), stage_title(stage)]
-        }
+        Page::Sandbox(_) if let Some(trail) = state.lab_trail() => trail,
         Page::Sandbox(Sandbox { start: Some(start), .. }) => {
             vec![say("nav-sandbox", &[]), start.title().to_owned()]
         }

@@ -207,6 +207,27 @@ fn solution_and_reset_keep_the_students_code() {
 }
 
 #[test]
+fn every_replaced_version_can_be_restored() {
+    let mut state = at("#/lab/choose");
+    for version in ["// first", "// second"] {
+        edit(&mut state, version);
+        state.handle(LabAction::Reset);
+    }
+    for version in ["// second", "// first", "// second"] {
+        state.handle(LabAction::RestoreEarlier);
+        assert_eq!(&*view(&state).source, version);
+    }
+}
+
+#[test]
+fn edit_in_another_tab_reaches_the_editor() {
+    let [mut first, mut second] = ["#/lab/whole"; 2].map(at);
+    edit(&mut second, "// new");
+    first.handle(LabAction::Load(LabRecord::clone(second.lab_record())));
+    assert_eq!(&*view(&first).source, "// new");
+}
+
+#[test]
 fn downloaded_file_and_backup_bring_the_code_back() {
     let mut state = at("#/lab/crash");
     edit(&mut state, "// mine\n");

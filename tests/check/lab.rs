@@ -108,6 +108,12 @@ fn first_wrong_step_is_named_with_its_lines() {
             "A₁ builds a message, but does not pass it",
             16,
         ),
+        (
+            ("this.disk.promised = ballot;", ""),
+            "promises ballot 2 without changing its state, and later accepts ballot 1.",
+            9,
+        ),
+        (("this.disk = #{", "let vote = #{"), "votes for x in ballot 1 without changing its state", 16),
         (("/ 2", "/ 2 - 1"), "with promises from only 1 of 3 acceptors.", 36),
         (("this.value = value;", ""), "P₂ sends y in ballot 2, although", 36),
         (
@@ -146,6 +152,16 @@ fn each_progress_requirement_can_fail_alone() {
     ] {
         assert_eq!(first_failure(&edited(&[edit]), Stage::Whole).map(|it| it.0), Some(expected), "{edit:?}");
     }
+}
+
+#[test]
+fn supplied_handler_does_not_depend_on_the_students_value() {
+    // A late promise changes `this.value`, but no second accept is sent.
+    let source = Stage::Choose
+        .solution()
+        .replace(" || is_quorum(this.promises) {", " {")
+        .replace("if is_quorum(this.promises)", "if this.promises.len() == acceptor_count() / 2 + 1");
+    assert_eq!(check(&source, Stage::Choose).grade(), Some(Grade::Safe));
 }
 
 #[test]

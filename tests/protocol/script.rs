@@ -43,7 +43,14 @@ fn every_stage_solution_behaves_as_the_reference() {
     let reference = play(&Stage::Whole.solution(), Stage::Whole, 26);
     assert_eq!(variables(reference.world(), A1), "disk.promised=2 disk.voted=2 disk.value=\"x\"");
     for stage in Stage::all() {
-        assert_eq!(sent(&play(&stage.solution(), stage, 26)), sent(&reference), "{stage:?}");
+        let run = play(&stage.solution(), stage, 26);
+        assert_eq!(sent(&run), sent(&reference), "{stage:?}");
+        assert!(
+            [NodeId(0), A1]
+                .iter()
+                .all(|&node| variables(run.world(), node) == variables(reference.world(), node)),
+            "{stage:?}"
+        );
     }
     assert!(
         !Stage::Promise.solution().contains("on_accept") && !Stage::Choose.solution().contains("on_accepted")
@@ -120,6 +127,14 @@ fn mistakes_are_explained_with_their_line() {
         ("let n = acceptor_count;", "Did you mean `acceptor_count()`?"),
         ("let m = { a: 1 };", "A map starts with `#{`."),
         ("print(max(1, 2);", "A `)` is missing."),
+        ("let m = {}; m[\"a\"] = 1;", "An empty map is `#{}`"),
+        ("for x in #{} {}", "For a map, use `.keys()`"),
+        ("send(from, \"nack\");", "To refuse a request, send nothing."),
+        ("if 1 > 3 // 2 {", "`//` starts a comment."),
+        ("print('got it');", "A string needs double quotes"),
+        ("# note", "Did you mean `//`?"),
+        ("from++;", "Did you mean `+= 1`?"),
+        ("n = 1;", "Declare it with `let`"),
         ("let\u{a0}n = 1 / 0;", "Division by zero"),
         ("throw \"no\";", "no"),
     ] {
@@ -149,6 +164,12 @@ fn structural_mistakes_are_explained() {
         assert!(error.starts_with(expected), "{edit:?}: {error}");
     }
     assert!(error_of(&in_line_8("this.f = || 1;"), Stage::Whole).contains("not `Fn`"));
+    let swapped = Stage::Promise
+        .solution()
+        .replace("this.disk.voted, this.disk.value", "this.disk.value, this.disk.voted");
+    assert!(
+        error_of(&swapped, Stage::Promise).contains("Check the order in `promise(ballot, voted, value)`")
+    );
     let renamed = Stage::Promise.solution().replace("promised", "floor");
     assert!(
         error_of(&renamed, Stage::Promise).starts_with(
@@ -172,6 +193,10 @@ fn misspelt_assignment_is_a_warning() {
     assert_eq!(
         warnings(&in_line_8("this.disk.promsed = ballot;")),
         ["Line 8: The field `promsed` is set but never read. Did you mean `promised`?"]
+    );
+    assert!(
+        warnings(&in_line_8("this.promised = ballot;"))[0]
+            .ends_with("`this.promised` is set but never read. Did you mean `this.disk.promised`?")
     );
     assert_eq!(warnings(&in_line_8("this.count = 1; this.vote = 1; let n = this.vote;")), [""; 0]);
 }

@@ -50,7 +50,7 @@ pub enum LabAction {
     Keep,
     /// Downloads the code.
     Download,
-    /// Loads the work saved by earlier visits.
+    /// Loads the work that earlier visits or other tabs have saved.
     Load(LabRecord),
     /// A progress report or the result of the check with this id.
     Report(u32, Rc<str>),
@@ -163,6 +163,11 @@ impl AppState {
     /// Adds the work in a backup, and shows it if the lab is open.
     pub(super) fn add_lab_record(&mut self, record: &LabRecord) {
         self.lab_record_mut().add(record);
+        self.show_saved_code();
+    }
+
+    /// Puts the saved code into the editor, if that shows the student's own.
+    fn show_saved_code(&mut self) {
         if let Some(stage) = self.lab_editor().filter(|editor| editor.is_own).map(Editor::stage) {
             let saved = self.lab().record.code(stage).to_owned();
             self.edit_code(&saved);
@@ -244,7 +249,10 @@ impl AppState {
 
     pub(super) fn act_in_lab(&mut self, action: LabAction) {
         match (action, self.lab_editor().cloned()) {
-            (LabAction::Load(record), _) => self.lab_mut().record = Rc::new(record),
+            (LabAction::Load(record), _) => {
+                self.lab_mut().record = Rc::new(record);
+                self.show_saved_code();
+            }
             (_, None) => {}
             (LabAction::Edit(source), _) => self.edit_code(&source),
             (LabAction::Check, _) => self.begin_code_check(),
@@ -269,11 +277,8 @@ impl AppState {
                 self.replace_code(editor.stage(), editor.typed.program().source());
             }
             (LabAction::RestoreEarlier, Some(editor)) => {
-                if let Some(earlier) =
-                    self.lab().record.work(editor.stage()).and_then(|work| work.earlier.clone())
-                {
-                    self.replace_code(editor.stage(), &earlier);
-                }
+                self.lab_record_mut().restore_code(editor.stage());
+                self.show_saved_code();
             }
             (LabAction::Download, Some(editor)) => {
                 let name = format!("{}.rhai", editor.stage().key());

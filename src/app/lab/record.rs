@@ -3,7 +3,10 @@
 use crate::lesson::syllabus;
 use crate::protocol::script::Stage;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most replaced versions that are kept of one stage.
+const EARLIER_MAX: usize = 10;
 
 /// The saved work, by the key of its stage. Stages that this version does not know are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,11 +17,20 @@ pub struct LabRecord(BTreeMap<String, Work>);
 pub(super) struct Work {
     /// `None` until the student changes the starting code.
     pub code: Option<String>,
-    /// The code that a reset, the solution or somebody else's code has replaced.
-    pub earlier: Option<String>,
+    /// The versions that a reset, the solution or somebody else's code has replaced, newest first.
+    pub earlier: Vec<String>,
     pub passed: bool,
     /// The number of hints shown.
     pub hints: usize,
+}
+
+impl Work {
+    /// Removes repeated versions, and those over the limit.
+    fn tidy(&mut self) {
+        let mut seen: BTreeSet<String> = self.code.iter().cloned().collect();
+        self.earlier.retain(|version| seen.insert(version.clone()));
+        self.earlier.truncate(EARLIER_MAX);
+    }
 }
 
 /// The code that a stage starts with on this site.
@@ -69,27 +81,41 @@ impl LabRecord {
         self.work_mut(stage).code = (code != starting_code(stage)).then(|| code.to_owned());
     }
 
-    /// Like [`Self::set_code`], but remembers the student's own code.
-    pub(super) fn replace_code(&mut self, stage: Stage, code: &str) {
-        let work = self.work_mut(stage);
-        if let Some(own) =
-            work.code.take().filter(|own| own != code && (work.earlier.is_none() || *own != stage.solution()))
-        {
-            work.earlier = Some(own);
-        }
-        work.earlier.take_if(|earlier| earlier == code);
-        self.set_code(stage, code);
+    /// Returns the student's code for a stage, unless the page could produce it again.
+    fn written_code(&self, stage: Stage) -> Option<String> {
+        let work = self.work(stage)?;
+        work.code.clone().filter(|code| *code != stage.solution() || work.earlier.is_empty())
     }
 
-    /// Adds the work in a backup. Where both have code, the backup's becomes the earlier code unless there is one.
+    /// Like [`Self::set_code`], but remembers the student's own code.
+    pub(super) fn replace_code(&mut self, stage: Stage, code: &str) {
+        let replaced = self.written_code(stage);
+        self.set_code(stage, code);
+        let work = self.work_mut(stage);
+        work.earlier.splice(..0, replaced);
+        work.tidy();
+    }
+
+    /// Brings back the newest earlier version. The current code goes last, so repeating this shows every version.
+    pub(super) fn restore_code(&mut self, stage: Stage) {
+        let replaced = self.written_code(stage);
+        let work = self.work_mut(stage);
+        if !work.earlier.is_empty() {
+            work.code = Some(work.earlier.remove(0));
+            work.earlier.extend(replaced);
+            work.tidy();
+        }
+    }
+
+    /// Adds the work in a backup. Where both have code, the backup's becomes an earlier version.
     pub(crate) fn add(&mut self, other: &LabRecord) {
         for (key, theirs) in &other.0 {
             let own = self.0.entry(key.clone()).or_default();
             own.code = own.code.take().or_else(|| theirs.code.clone());
-            let different = theirs.code.clone().filter(|_| theirs.code != own.code);
-            own.earlier = own.earlier.take().or(different).or_else(|| theirs.earlier.clone());
+            own.earlier.extend(theirs.code.iter().chain(&theirs.earlier).cloned());
             own.passed |= theirs.passed;
             own.hints = own.hints.max(theirs.hints);
+            own.tidy();
         }
     }
 }

@@ -88,6 +88,13 @@ pub(super) fn too_long() -> String {
 }
 
 impl AppState {
+    /// The lab's name and the stage's title, if the lab is open. A whole program from a link belongs to no stage.
+    pub fn lab_trail(&self) -> Option<Vec<String>> {
+        let editor = self.lab_editor()?;
+        let stage = Some(editor.stage()).filter(|stage| editor.is_own || *stage != Stage::Whole);
+        Some([say("lab-title", &[])].into_iter().chain(stage.map(stage_title)).collect())
+    }
+
     /// The lab's left pane, if the lab is open.
     pub fn lab_view(&self) -> Option<LabView> {
         let (lab, editor, world) = (self.lab(), self.lab_editor()?, self.session()?.history.world());
@@ -105,7 +112,7 @@ impl AppState {
                 .collect(),
             has_hint: hints < HINTS,
             is_changed: program.source() != starting_code(stage),
-            has_earlier: work.is_some_and(|work| work.earlier.is_some()),
+            has_earlier: work.is_some_and(|work| !work.earlier.is_empty()),
             error: error.map(|error| (error.line, script_error(error))),
             warnings: program.misspellings().iter().map(misspelling).collect(),
             tab: lab.tab,

@@ -72,10 +72,7 @@ impl Report {
                 );
                 next.extend(lesson.parts.get(page.at().part + 1).map(|part| part.title.clone()));
             }
-            _ if let Some(stage) = state.lab_stage() => {
-                trail.extend([say("lab-title", &[]), crate::app::stage_title(stage)]);
-            }
-            _ => trail.push(say("nav-sandbox", &[])),
+            _ => trail = state.lab_trail().unwrap_or_else(|| vec![say("nav-sandbox", &[])]),
         }
         // At a part boundary, the next step is described by the next part's title.
         next.dedup();

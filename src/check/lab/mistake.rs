@@ -28,6 +28,10 @@ pub enum Mistake {
     Error(script::ScriptError),
     /// An acceptor answers a prepare below its promise, and later breaks the promise.
     PromisesLower { ballot: Ballot, promised: Ballot },
+    /// An acceptor sends a promise without changing its state, and later votes in a lower ballot.
+    ForgetsPromise { promised: Ballot, ballot: Ballot },
+    /// An acceptor votes without changing its state, and later misreports the vote.
+    ForgetsVote(Proposal),
     /// An acceptor votes below its promise. `crash` is the step of a crash in between.
     BreaksPromise { ballot: Ballot, promised: Ballot, crash: Option<usize> },
     /// An acceptor votes below an earlier vote.
@@ -76,6 +80,7 @@ pub(super) struct Action<'a> {
     pub node: NodeId,
     pub step: &'a Step,
     pub before: &'a World,
+    after: &'a World,
 }
 
 impl<'a> Action<'a> {
@@ -84,7 +89,7 @@ impl<'a> Action<'a> {
         self.step.consumed.as_deref().filter(|packet| packet.message.kind() == kind)
     }
 
-    pub fn sent(&self, kind: MessageKind) -> impl Iterator<Item = &'a Packet> + use<'a> {
+    pub fn sent(&self, kind: MessageKind) -> impl DoubleEndedIterator<Item = &'a Packet> + use<'a> {
         self.step
             .sent
             .iter()
@@ -95,6 +100,11 @@ impl<'a> Action<'a> {
 
     fn rules(&self) -> impl Iterator<Item = &'a script::Rule> + use<'a> {
         self.step.rules.iter().filter_map(|(_, rule)| rule.script())
+    }
+
+    fn changes_state(&self) -> bool {
+        let [before, after] = [self.before, self.after].map(|world| world.node(self.node).script());
+        before.zip(after).is_some_and(|(before, after)| !before.has_state_of(after))
     }
 
     fn is_ignored(&self) -> bool {
@@ -129,7 +139,13 @@ pub fn diagnose(requirement: Requirement, history: &History) -> Diagnosis {
     let (last, end) = (moments.len() - 1, &moments[moments.len() - 1].world);
     let action = |number: usize| {
         let step = moments[number].step.as_deref()?;
-        Some(Action { number, node: step.place()?, step, before: &moments[number - 1].world })
+        Some(Action {
+            number,
+            node: step.place()?,
+            step,
+            before: &moments[number - 1].world,
+            after: &moments[number].world,
+        })
     };
     let actions: Vec<Action<'_>> = (1..=last).filter_map(action).collect();
     let found = match first_error(end) {
@@ -175,22 +191,25 @@ impl<'a> Past<'a> {
         }
     }
 
-    /// Returns the node's earlier message of this kind with the highest ballot, and the step that sent it.
+    /// Returns the node's earlier message of this kind with the highest ballot, and the first step that sent one.
     fn highest_sent(self, kind: MessageKind) -> Option<(usize, &'a Message)> {
         let sent = self
             .earlier()
             .flat_map(|action| action.sent(kind).map(|packet| (action.number, &packet.message)));
-        sent.max_by_key(|(_, message)| message.ballot())
+        sent.rev().max_by_key(|(_, message)| message.ballot())
     }
 
     /// Returns the step of a crash after `since` that erased some of the node's state.
     fn crash_after(self, since: usize) -> Option<usize> {
-        let erases = |pair: &&[&Action<'_>]| {
-            let [before, after] = [pair[0], pair[1]].map(|it| it.before.node(it.node).script());
-            matches!(pair[0].step.event, Event::Crash(_))
-                && before.zip(after).is_some_and(|(a, b)| !a.has_state_of(b))
+        let erases = |it: &&Action<'_>| {
+            it.number > since && matches!(it.step.event, Event::Crash(_)) && it.changes_state()
         };
-        self.0.windows(2).filter(erases).map(|pair| pair[0].number).find(|&step| step > since)
+        self.earlier().find(erases).map(|action| action.number)
+    }
+
+    /// Returns the node's step with this number, if it left the state unchanged.
+    fn forgetful(self, step: usize) -> Option<&'a Action<'a>> {
+        self.earlier().find(|action| action.number == step && !action.changes_state())
     }
 
     fn check_promise(self, ballot: Ballot, reported: Option<&Proposal>) -> Option<Diagnosis> {
@@ -204,6 +223,11 @@ impl<'a> Past<'a> {
             .highest_sent(MessageKind::Accepted)
             .filter(|(_, it)| it.ballot().is_some_and(|it| it.round > 0));
         let vote = last.and_then(|(_, message)| message.proposal());
+        if let Some((action, vote)) =
+            last.and_then(|(step, _)| self.forgetful(step)).zip(vote).filter(|_| reported != vote)
+        {
+            return Some(action.blame(Mistake::ForgetsVote(vote.clone())));
+        }
         let crash = last.and_then(|(step, _)| self.crash_after(step));
         let mistake = Mistake::Misreports { ballot, reported: reported.cloned(), vote: vote.cloned(), crash };
         (reported != vote).then(|| now.blame(mistake))
@@ -226,6 +250,9 @@ impl<'a> Past<'a> {
             let (_, voted, crash) = above(MessageKind::Accepted)?;
             return Some(now.blame(Mistake::AcceptsLower { ballot, voted, crash }));
         };
+        if let Some(action) = self.forgetful(since) {
+            return Some(action.blame(Mistake::ForgetsPromise { promised, ballot }));
+        }
         // The promise may have been lowered by a prepare in between.
         let lowers = |action: &'a Action<'a>| {
             let ballot =

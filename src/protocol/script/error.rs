@@ -29,6 +29,8 @@ impl ScriptError {
                 | Cause::Unclosed
                 | Cause::Reserved(_)
                 | Cause::BareMap
+                | Cause::DoubleSlash
+                | Cause::SingleQuotes
                 | Cause::Fraction
                 | Cause::Nesting
                 | Cause::TooLong
@@ -51,6 +53,10 @@ pub enum Cause {
     Reserved(String),
     /// A map is written without `#`.
     BareMap,
+    /// `//` is used for division.
+    DoubleSlash,
+    /// A string is in single quotes.
+    SingleQuotes,
     /// A number with a decimal point.
     Fraction,
     /// Blocks or expressions are nested too deeply.
@@ -85,6 +91,14 @@ pub enum Cause {
     NotPlain(String),
     /// A message has this in place of a ballot.
     NotABallot(String),
+    /// A promise gives a supplied handler this in place of the last vote's ballot.
+    NotAVote(String),
+    /// Something other than a message is sent.
+    NotAMessage,
+    /// A value is indexed that is neither an array nor a map.
+    NotIndexable,
+    /// A `for` loop runs over something other than an array or a range.
+    NotIterable,
     /// A message is sent to this, which is not the number of a node.
     NotANode(String),
     /// The other role sends this kind of message.

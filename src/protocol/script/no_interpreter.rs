@@ -10,7 +10,7 @@ impl Script {
         Err(ScriptError::at(None, Cause::Other("scripts need the Cargo feature `full`".to_owned())))
     }
 
-    pub fn field_names(&self) -> &[String] {
+    pub fn literals(&self) -> &[Vec<String>] {
         match *self {}
     }
 

@@ -72,23 +72,22 @@ impl Node {
 
     /// The script's fields, in the order of their declaration.
     pub fn variables(&self, config: &Config) -> Vec<Variable<'_>> {
-        fn sorted<'a>(config: &Config, fields: &'a BTreeMap<String, Data>) -> Vec<(&'a String, &'a Data)> {
-            let mut fields: Vec<_> = fields.iter().collect();
-            fields.sort_by_cached_key(|(name, _)| config.program().rank(name));
-            fields
-        }
         let variable = |prefix, name: &str, value, is_stable| Variable {
             name: format!("{prefix}{}", super::shortened(name, Value::LENGTH_MAX)),
             value,
             is_stable,
         };
         let flattened =
-            sorted(config, &self.state.fields).into_iter().flat_map(|(name, value)| match value {
-                Data::Map(fields) if name == DISK && !fields.is_empty() => sorted(config, fields)
-                    .into_iter()
-                    .map(|(name, value)| variable("disk.", name, value, true))
-                    .collect(),
-                _ => vec![variable("", name, value, name == DISK)],
+            config.program().in_source_order(&self.state.fields).into_iter().flat_map(|(name, value)| {
+                match value {
+                    Data::Map(fields) if name == DISK && !fields.is_empty() => config
+                        .program()
+                        .in_source_order(fields)
+                        .into_iter()
+                        .map(|(name, value)| variable("disk.", name, value, true))
+                        .collect(),
+                    _ => vec![variable("", name, value, name == DISK)],
+                }
             });
         flattened.collect()
     }

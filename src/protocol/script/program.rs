@@ -75,10 +75,14 @@ impl Program {
         self.work.get()
     }
 
-    /// The position of a field's first declaration, by which cards order their lines.
-    pub(super) fn rank(&self, field: &str) -> usize {
-        let names = self.script().map(Script::field_names).unwrap_or_default();
-        names.iter().position(|name| name == field).unwrap_or(names.len())
+    /// Returns a map's fields in the order of the literal that resembles it most. Any others follow by name.
+    pub(super) fn in_source_order<'a>(&self, map: &'a BTreeMap<String, Data>) -> Vec<(&'a String, &'a Data)> {
+        let literals = self.script().map(Script::literals).unwrap_or_default();
+        let shared = |keys: &&Vec<String>| keys.iter().filter(|key| map.contains_key(*key)).count();
+        let keys = literals.iter().rev().max_by_key(shared).map(Vec::as_slice).unwrap_or_default();
+        let mut fields: Vec<_> = map.iter().collect();
+        fields.sort_by_cached_key(|(name, _)| keys.iter().position(|key| key == *name).unwrap_or(keys.len()));
+        fields
     }
 
     fn script(&self) -> Result<&Script, &ScriptError> {

@@ -1,4 +1,4 @@
-//! The stages of the exercise. Links name a stage, so its supplied handlers must never change their behaviour.
+//! The stages of the exercise. Links name a stage, so what it supplies must never change.
 
 use super::Handler;
 use crate::protocol::Role;
@@ -62,7 +62,7 @@ impl Stage {
         Self::all().find(|stage| *stage > self)
     }
 
-    /// Whether the reference solution's handler runs if the student's code has none of that name.
+    /// Whether a supplied handler runs if the student's code has none of that name.
     pub fn supplies(self, handler: Handler) -> bool {
         let is_proposers = handler.role() == Role::Proposer;
         match self {

@@ -12,7 +12,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::DragEvent;
+use web_sys::{DragEvent, StorageEvent};
 use yew::prelude::*;
 
 /// The delay between the last change and saving the run, in milliseconds. Rapid steps postpone the save.
@@ -94,20 +94,12 @@ pub fn use_drop(dispatch: &Dispatch) {
 /// Stores the drafts, the lab's code, progress and scores. Returns a warning for as long as the browser refuses them.
 #[hook]
 pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
-    let [drafts, code, progress, scores, is_dismissed] = [
-        use_state_eq(|| false),
-        use_state_eq(|| false),
-        use_state_eq(|| false),
-        use_state_eq(|| false),
-        use_state_eq(|| false),
-    ];
+    let is_code_refused = use_lab_record(state, dispatch);
+    let [drafts, progress, scores, is_dismissed] =
+        [use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false), use_state_eq(|| false)];
     let is_refused = drafts.setter();
     use_effect_with(Rc::clone(&state.author.kept), move |drafts| {
         is_refused.set(!saved::DRAFTS.save(drafts) && !drafts.is_empty());
-    });
-    let is_refused = code.setter();
-    use_effect_with(Rc::clone(state.lab_record()), move |lab| {
-        is_refused.set(**lab != LabRecord::default() && !saved::LAB.save(&lab.to_json()) && lab.has_code());
     });
     let is_refused = progress.setter();
     use_effect_with(state.progress.clone(), move |progress| {
@@ -136,7 +128,7 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
                     { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
                 </div>
             </div>
-        } else if *code && state.lab_stage().is_some() && !*is_dismissed {
+        } else if is_code_refused && state.lab_stage().is_some() && !*is_dismissed {
             <div class="update unsaved" role="alert">
                 <div>
                     <p>{ localized("lab-not-stored") }</p>
@@ -154,6 +146,37 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
             </div>
         }
     }
+}
+
+/// Stores the work in the lab, and follows other tabs so as not to overwrite their edits. Returns whether the browser
+/// refuses to store the code.
+#[hook]
+fn use_lab_record(state: &AppState, dispatch: &Dispatch) -> bool {
+    let is_refused = use_state_eq(|| false);
+    // The records from other tabs that are still to be rendered. Storing one again could undo a newer edit.
+    let received = use_mut_ref(Vec::<LabRecord>::new);
+    let (set_refused, pending) = (is_refused.setter(), Rc::clone(&received));
+    use_effect_with(Rc::clone(state.lab_record()), move |record| {
+        let mut pending = pending.borrow_mut();
+        if let Some(at) = pending.iter().position(|it| *it == **record) {
+            pending.drain(..=at);
+        } else if **record != LabRecord::default() {
+            pending.clear();
+            set_refused.set(!saved::LAB.save(&record.to_json()) && record.has_code());
+        }
+    });
+    use_effect_with(dispatch.clone(), move |dispatch| {
+        let dispatch = dispatch.clone();
+        let listener = EventListener::new(&window(), "storage", move |event| {
+            if event.dyn_ref().and_then(StorageEvent::key).is_some_and(|key| saved::LAB.has_key(&key)) {
+                let record = LabRecord::from_json(&saved::LAB.load());
+                received.borrow_mut().push(record.clone());
+                dispatch.dispatch(LabAction::Load(record));
+            }
+        });
+        move || drop(listener)
+    });
+    *is_refused
 }
 
 fn has_results(progress: &Progress) -> bool {

@@ -15,6 +15,7 @@ use crate::ui::components::stage::network::Network;
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::motion::Motion;
 use crate::ui::hooks::reveal::use_lab_reveal;
+use crate::ui::platform::dom;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
 use yew::prelude::*;
@@ -22,6 +23,8 @@ use yew::prelude::*;
 #[component]
 pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = use_dispatch();
+    use_effect_with(state.lab_stage(), |_| dom::all("html").iter().for_each(|page| page.set_scroll_top(0)));
+    // The verdicts precede the stage, so that Tab reaches them soon after *Check my code*.
     html! {
         <>
             <main class="overview lab">
@@ -31,9 +34,9 @@ pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
                 } else {
                     <LabPane shown={state.clone()} />
                 }
+                <Below state={deferred.clone()} />
                 <Network state={state.clone()} />
                 <p class="lab-step" tabindex="0">{ deferred.describe_step() }</p>
-                <Below state={deferred.clone()} />
             </main>
             if let Some(guess) = &state.guess {
                 <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>

@@ -72,6 +72,11 @@ impl Slot {
         }
     }
 
+    /// Whether this site's value is stored under a key.
+    pub fn has_key(&self, key: &str) -> bool {
+        key == scoped(self.key)
+    }
+
     /// The key of the checksum of the value that the site has inherited.
     fn inherited_key(&self) -> String {
         scoped(&format!("{}.inherited", self.key))

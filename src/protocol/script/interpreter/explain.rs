@@ -42,6 +42,7 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
     let word = |text: &str| {
         text.trim_start().split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
     };
+    let previous = previous_code_line(&lines, index);
     let cause = match &**kind {
         // Keywords of other languages.
         _ if ["and", "or", "not"].contains(&&*word(after)) => Cause::Reserved(word(after)),
@@ -58,13 +59,21 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
         {
             Cause::Fraction
         }
+        ParseErrorType::MissingToken(..)
+            if before.trim().is_empty() && divides_by_comment(lines.get(previous).unwrap_or(&"")) =>
+        {
+            return at(previous, Cause::DoubleSlash);
+        }
+        _ if after.starts_with('#') && !after.starts_with("#{") => Cause::Reserved("#".to_owned()),
+        ParseErrorType::BadInput(LexError::MalformedChar(_)) => Cause::SingleQuotes,
+        ParseErrorType::UnknownOperator(operator) => Cause::Reserved(quoted(operator)),
         ParseErrorType::UnexpectedEOF => Cause::Unclosed,
         ParseErrorType::MissingToken(token, why) if token == "}" && why.contains("block") => Cause::Unclosed,
         // The parser notices an unclosed function at the next one.
-        ParseErrorType::WrongFnDefinition => return at(previous_code_line(&lines, index), Cause::Unclosed),
+        ParseErrorType::WrongFnDefinition => return at(previous, Cause::Unclosed),
         // It notices a missing token at the next one, which may be on a later line.
         ParseErrorType::MissingToken(token, _) if token == ";" && before.trim().is_empty() => {
-            return at(previous_code_line(&lines, index), Cause::Missing(token.clone()));
+            return at(previous, Cause::Missing(token.clone()));
         }
         ParseErrorType::Reserved(word) => Cause::Reserved(quoted(word)),
         ParseErrorType::BadInput(LexError::ImproperSymbol(symbol, _)) if !symbol.is_empty() => {
@@ -74,6 +83,11 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
         other => Cause::Syntax(quoted(&other.to_string())),
     };
     at(index, cause)
+}
+
+/// Whether a line has Python's integer division, as in `n // 2`.
+fn divides_by_comment(line: &str) -> bool {
+    line.split_once("//").is_some_and(|(_, rest)| rest.trim_start().starts_with('2'))
 }
 
 fn previous_code_line(lines: &[&str], index: usize) -> usize {
@@ -93,7 +107,7 @@ pub fn missing(handler: Handler, outline: &Outline) -> ScriptError {
 pub fn runtime(error: &EvalAltResult, last_line: Option<u32>, outline: &Outline, call: &Call) -> ScriptError {
     let cause = match error {
         EvalAltResult::ErrorPropertyNotFound(name, _) => {
-            let fields = outline.fields.iter().map(String::as_str);
+            let fields = outline.literals.iter().flatten().map(String::as_str);
             let moved = field_path(call, name);
             Cause::UnknownField {
                 name: quoted(name),
@@ -113,6 +127,8 @@ pub fn runtime(error: &EvalAltResult, last_line: Option<u32>, outline: &Outline,
         {
             Cause::NoFields { name: quoted(name), of: readable(of) }
         }
+        EvalAltResult::ErrorIndexingType(..) => Cause::NotIndexable,
+        EvalAltResult::ErrorFor(_) => Cause::NotIterable,
         EvalAltResult::ErrorUnboundThis(_) => Cause::UnboundThis,
         EvalAltResult::ErrorArrayBounds(length, index, _) => Cause::Index { index: *index, length: *length },
         EvalAltResult::ErrorStackOverflow(_) => Cause::Recursion,
@@ -140,6 +156,9 @@ fn field_path(call: &Call, name: &str) -> Option<String> {
 
 fn unknown_function(signature: &str, outline: &Outline) -> Cause {
     let name = signature.split(" (").next().unwrap_or_default();
+    if ["send", "broadcast"].contains(&name) && !signature.contains("message") {
+        return Cause::NotAMessage;
+    }
     let own = outline.functions.iter().map(|it| format!("{}({})", it.name, it.parameters.join(", ")));
     let usages: Vec<String> = SIGNATURES.map(str::to_owned).into_iter().chain(own).collect();
     let names = || usages.iter().filter_map(|usage| usage.split('(').next());

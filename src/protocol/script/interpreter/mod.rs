@@ -7,16 +7,18 @@ mod host;
 mod outline;
 
 use super::call::{Call, Reaction, State};
-use super::{Cause, Data, Handler, Misspelling, ScriptError, Stage};
+use super::{Cause, Data, Handler, Misspelling, ScriptError, Stage, shortened};
 use engine::Interpreter;
 use host::Trace;
 use outline::Outline;
 use rhai::{AST, CallFnOptions, Dynamic, Scope, Stmt};
 use std::rc::Rc;
 
+const SUPPLIED_CODE: &str = include_str!("../../../../static/lab/supplied.rhai");
+
 thread_local! {
     static INTERPRETER: Interpreter = Interpreter::new();
-    static REFERENCE: Script = Script::compile(&Stage::Whole.solution(), Stage::Whole).expect("the reference compiles");
+    static SUPPLIED: Script = Script::compile(SUPPLIED_CODE, Stage::Whole).expect("the supplied code compiles");
 }
 
 /// A compiled script that has every handler which its stage does not supply.
@@ -44,14 +46,14 @@ impl Script {
             }
         }
         if stage != Stage::Whole {
-            REFERENCE.with(|reference| outline.fields.extend_from_slice(reference.field_names()));
+            SUPPLIED.with(|supplied| outline.literals.extend_from_slice(supplied.literals()));
         }
         Ok(Script { ast, outline })
     }
 
-    /// The names of the declared fields, in source order.
-    pub fn field_names(&self) -> &[String] {
-        &self.outline.fields
+    /// The keys of each map literal, in source order.
+    pub fn literals(&self) -> &[Vec<String>] {
+        &self.outline.literals
     }
 
     pub fn misspellings(&self) -> &[Misspelling] {
@@ -108,11 +110,17 @@ impl Script {
     }
 }
 
-/// Runs the reference solution's handler, whose lines the student does not see.
+/// Runs a supplied handler, whose lines the student does not see.
 fn run_supplied(call: &Call) -> Reaction {
-    let reaction = REFERENCE.with(|reference| reference.run(call));
+    let reaction = SUPPLIED.with(|supplied| supplied.run(call));
+    let cause = |error: &ScriptError| match (call.handler(), call.arguments().get(2)) {
+        (Handler::OnPromise, Some(voted)) if !matches!(voted, Data::Int(_)) => {
+            Cause::NotAVote(shortened(&voted.to_string(), 30))
+        }
+        _ => error.cause.clone(),
+    };
     let blame = |error: Rc<ScriptError>| {
-        Rc::new(ScriptError { line: None, supplied: Some(call.handler()), cause: error.cause.clone() })
+        Rc::new(ScriptError { line: None, supplied: Some(call.handler()), cause: cause(&error) })
     };
     Reaction { state: reaction.state.map_err(blame), lines: Vec::new(), ..reaction }
 }

@@ -3,13 +3,16 @@
 use super::explain::{line, similar};
 use crate::protocol::script::{Handler, Misspelling};
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most warnings about one script.
+const MISSPELLINGS_MAX: usize = 3;
 
 pub struct Outline {
     /// The functions in source order.
     pub functions: Vec<Function>,
-    /// The keys of map literals, and then the assigned fields, in source order.
-    pub fields: Vec<String>,
+    /// The keys of each map literal, in source order.
+    pub literals: Vec<Vec<String>>,
     pub misspellings: Vec<Misspelling>,
 }
 
@@ -19,43 +22,41 @@ pub struct Function {
     pub line: Option<u32>,
 }
 
+type Fields = BTreeSet<(Position, String)>;
+
+/// The places where fields occur. Rhai keeps functions in hash order, so everything is sorted by position.
+#[derive(Default)]
+struct Uses {
+    literals: BTreeMap<Position, Vec<String>>,
+    /// The keys of the literals that initialize `disk`.
+    on_disk: BTreeSet<String>,
+    assigned: Fields,
+    /// Every `.name`, whether it is read or assigned.
+    mentioned: Fields,
+    /// Those of them that follow `this` directly.
+    of_this: Fields,
+}
+
 impl Outline {
     pub fn of(ast: &AST) -> Self {
-        // Rhai keeps functions in hash order, so everything is sorted by position.
-        let mut functions: Vec<(Position, Function)> = Vec::new();
+        let mut functions = BTreeMap::new();
         for function in ast.iter_fn_def() {
-            let position = function.body.start_position();
+            let (position, name) = (function.body.start_position(), function.name.to_string());
             let parameters = function.params.iter().map(ToString::to_string).collect();
-            let name = function.name.to_string();
-            functions.push((position, Function { name, parameters, line: line(position) }));
+            functions.insert((position, name.clone()), Function { name, parameters, line: line(position) });
         }
-        functions.sort_by_key(|(position, _)| *position);
-        let [mut declared, mut assigned, mut mentioned] = [const { BTreeSet::new() }; 3];
+        let mut uses = Uses::default();
         ast.walk(&mut |path: &[ASTNode<'_>]| {
-            match path.last() {
-                Some(ASTNode::Expr(Expr::Map(map, _))) => {
-                    declared.extend(map.0.iter().map(|(key, _)| (key.pos, key.name.to_string())));
-                }
-                Some(ASTNode::Stmt(Stmt::Assignment(assignment))) => {
-                    assigned.extend(last_field(&assignment.1.lhs));
-                }
-                Some(ASTNode::Expr(expression @ Expr::Property(..))) => {
-                    mentioned.extend(last_field(expression));
-                }
-                _ => {}
+            if let Some(node) = path.last() {
+                uses.add(node);
             }
             true
         });
-        let read = mentioned.difference(&assigned);
-        let known: BTreeSet<&str> = declared.iter().chain(read).map(|(_, name)| name.as_str()).collect();
-        let misspelling = |(position, name): &(Position, String)| {
-            let similar = similar(name, known.iter().copied()).filter(|_| !known.contains(name.as_str()))?;
-            Some(Misspelling { line: line(*position)?, name: name.clone(), similar: similar.to_owned() })
-        };
+        let misspellings = uses.misspellings();
         Outline {
-            functions: functions.into_iter().map(|(_, function)| function).collect(),
-            misspellings: assigned.iter().filter_map(misspelling).take(3).collect(),
-            fields: declared.iter().chain(&assigned).map(|(_, name)| name.clone()).collect(),
+            functions: functions.into_values().collect(),
+            literals: uses.literals.into_values().collect(),
+            misspellings,
         }
     }
 
@@ -63,6 +64,66 @@ impl Outline {
         self.functions
             .iter()
             .find(|it| it.name == handler.name() && it.parameters.len() == handler.parameters().len())
+    }
+}
+
+impl Uses {
+    fn add(&mut self, node: &ASTNode<'_>) {
+        match node {
+            ASTNode::Expr(literal @ Expr::Map(map, position)) => {
+                self.literals.insert(*position, keys(literal));
+                self.on_disk.extend(
+                    map.0.iter().filter(|(key, _)| key.name == "disk").flat_map(|(_, value)| keys(value)),
+                );
+            }
+            ASTNode::Stmt(Stmt::Assignment(assignment)) => {
+                self.assigned.extend(last_field(&assignment.1.lhs));
+            }
+            ASTNode::Expr(Expr::Dot(chain, ..)) if matches!(chain.lhs, Expr::ThisPtr(_)) => {
+                self.of_this.extend(first_field(&chain.rhs));
+            }
+            ASTNode::Expr(field @ Expr::Property(..)) => self.mentioned.extend(last_field(field)),
+            _ => {}
+        }
+    }
+
+    fn misspellings(&self) -> Vec<Misspelling> {
+        let read = |fields: &Fields| {
+            fields.difference(&self.assigned).map(|(_, name)| name.clone()).collect::<BTreeSet<_>>()
+        };
+        let (mut known, read_of_this) = (read(&self.mentioned), read(&self.of_this));
+        known.extend(self.literals.values().flatten().cloned());
+        let misspelling = |field @ (position, name): &(Position, String)| {
+            let (name, similar) = if self.of_this.contains(field)
+                && self.on_disk.contains(name)
+                && !read_of_this.contains(name)
+            {
+                (format!("this.{name}"), format!("this.disk.{name}"))
+            } else {
+                (
+                    name.clone(),
+                    similar(name, known.iter().map(String::as_str))
+                        .filter(|_| !known.contains(name))?
+                        .to_owned(),
+                )
+            };
+            Some(Misspelling { line: line(*position)?, name, similar })
+        };
+        self.assigned.iter().filter_map(misspelling).take(MISSPELLINGS_MAX).collect()
+    }
+}
+
+/// Returns the keys of a map literal, or nothing for any other expression.
+fn keys(expression: &Expr) -> Vec<String> {
+    let Expr::Map(map, _) = expression else { return Vec::new() };
+    map.0.iter().map(|(key, _)| key.name.to_string()).collect()
+}
+
+/// Returns the `a` of `a.b.c` or `a[0]`.
+fn first_field(expression: &Expr) -> Option<(Position, String)> {
+    match expression {
+        Expr::Dot(chain, ..) | Expr::Index(chain, ..) => first_field(&chain.lhs),
+        _ => last_field(expression),
     }
 }
 

@@ -80,7 +80,7 @@ impl Depiction for Config {
         let width = |variable: &Variable<'_>| {
             let value =
                 if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0 → 0" };
-            text_width(&label(variable)) + 6.0 + text_width(value).max(text_width(&brief(variable.value)))
+            text_width(&label(variable)) + 16.0 + text_width(value).max(text_width(&brief(variable.value)))
         };
         let wide = variables.iter().take(LINES_MAX).map(width).fold(104.0, f32::max);
         TextSize {
@@ -111,7 +111,12 @@ fn sample(config: &Config, role: Role) -> Node {
 
 fn headline(builder: &CardBuilder<'_>, node: &Node, role: Role) -> String {
     match node.decided().map(Value::as_str) {
-        _ if node.error().is_some() => say("card-failed", &[]),
+        // A blank page is no mistake.
+        _ if node.error().is_some()
+            && !builder.view.setup().script().is_some_and(|it| it.program().source().trim().is_empty()) =>
+        {
+            say("card-failed", &[])
+        }
         Some(value) => say("card-decided", &[("value", value.into())]),
         None if role == Role::Proposer => builder.wants(),
         None => String::new(),

@@ -69,7 +69,7 @@ fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
                     { leaf("p", "lab-error", with_code(text)) }
                 } else if let Some(verdicts) = verdicts.as_ref().filter(|it| !it.is_outdated) {
                     <p data-passed={flag(verdicts.has_passed)} data-failed={flag(!verdicts.failures.is_empty())}>{ with_code(&verdicts.summary()) }</p>
-                } else if view.warnings.is_empty() {
+                } else if view.warnings.is_empty() && (view.is_own || view.stage != Stage::Whole) {
                     { leaf("p", "quiet", with_code(&say(&format!("lab-stage-{}.supplied", view.stage.key()), &[]))) }
                 }
                 { for view.warnings.iter().map(|warning| leaf("p", "lab-warning", with_code(warning))) }

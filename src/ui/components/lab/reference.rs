@@ -18,13 +18,15 @@ const HOST: [(&str, &str); 8] = [
     ("acceptor_count()", "lab-host.count"),
 ];
 
-const RHAI: [(&str, &str); 8] = [
+const RHAI: [(&str, &str); 10] = [
     ("this.disk.promised = ballot;", "lab-rhai.this"),
     ("if a > b && c != d { return; }", "lab-rhai.if"),
+    ("if a || !b { … } else { … }", "lab-rhai.or"),
     ("let n = 5 / 2;", "lab-rhai.let"),
     ("#{ ballot: 0, value: () }", "lab-rhai.map"),
     ("list.push(x); list.len()", "lab-rhai.array"),
     ("x in list", "lab-rhai.in"),
+    ("map[from.to_string()] = x;", "lab-rhai.key"),
     ("for x in list { … }", "lab-rhai.for"),
     ("print(`ballot ${ballot}`);", "lab-rhai.print"),
 ];
