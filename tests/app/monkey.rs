@@ -3,13 +3,16 @@
 use crate::common::fault_profile::Rng;
 use crate::common::seeds;
 use paxoscope::app::{
-    AppState, CHALLENGES, CheckAction, KeyPress, Location, Navigation, Playback, Progress, Report, Request,
-    ViewChange, commands,
+    AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Location, Navigation, Playback, Progress, Report,
+    Request, Transfer, ViewChange, commands,
 };
+use paxoscope::check::lab::Requirement;
 use paxoscope::lesson::{index, starts};
 use paxoscope::protocol::Setup;
+use paxoscope::protocol::script::Stage;
 use paxoscope::scene::{Target, safety, table};
 use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
+use std::rc::Rc;
 
 struct Monkey {
     state: AppState,
@@ -65,6 +68,50 @@ impl Monkey {
         }
     }
 
+    fn lab_request(&mut self) -> Option<Request> {
+        let stage = self.state.lab_stage().unwrap_or_default();
+        let edits = [
+            (">=", ">"),
+            ("disk.promised = ballot", "n = ballot"),
+            ("return;", ""),
+            ("send(", "loop {} send("),
+            ("}", ""),
+            ("", ""),
+        ];
+        let (old, new) = self.pick(edits)?;
+        let source: Rc<str> = stage.solution().replacen(old, new, 1).into();
+        let link = self.state.session().and_then(|session| session.link().ok());
+        let stage = Location::Lab(self.pick(Stage::all()));
+        let actions = [
+            LabAction::Edit(Rc::clone(&source)),
+            LabAction::Edit(Rc::clone(&source)),
+            LabAction::Check,
+            LabAction::Show(Requirement::LoneProposer),
+            LabAction::StepByHand,
+            LabAction::Keep,
+            LabAction::Reset,
+            LabAction::RestoreEarlier,
+        ];
+        let others = [
+            Navigation::Go(stage).into(),
+            Navigation::Arrive(link.unwrap_or_else(|| "#/sandbox?protocol=script&acceptors=9".to_owned()))
+                .into(),
+            Transfer::ImportFile { name: "mine.rhai".to_owned(), text: source }.into(),
+        ];
+        let report = self.state.lab_request().and_then(|(id, request)| {
+            let Begun::Job(mut job) = begin(&request) else { return None };
+            job.advance(100);
+            let reply = job.report(5);
+            let (Reply::Progress(_, report) | Reply::Done(_, report)) = parse_reply(&reply)? else {
+                return None;
+            };
+            Some(LabAction::Report(id, report.into()).into())
+        });
+        report
+            .filter(|_| self.rng.below(2) == 0)
+            .or_else(|| self.pick(actions.map(Request::from).into_iter().chain(others)))
+    }
+
     fn search_report(&mut self) -> Option<Request> {
         let (id, request) = self.state.checker.waiting()?;
         if self.job.as_ref().is_none_or(|(running, _)| *running != id) {
@@ -95,6 +142,14 @@ fn render(state: &AppState) {
     }
 }
 
+/// Handles a request, renders the result and checks that its address can be opened again.
+fn handle(state: &mut AppState, request: Request, context: &str) {
+    state.handle(request);
+    render(state);
+    let reopened = state.address().parse().map(|location: Location| location.to_string());
+    assert_eq!(reopened, Ok(state.address()), "{context}");
+}
+
 #[test]
 fn random_requests_keep_the_state_consistent() {
     let mut findings = 0;
@@ -102,16 +157,35 @@ fn random_requests_keep_the_state_consistent() {
         let mut monkey = Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None };
         for turn in 0..500 {
             let Some(request) = monkey.next_request() else { continue };
-            let context = format!("seed {seed}, turn {turn}: {request:?}");
-            let state = &mut monkey.state;
-            state.handle(request);
-            render(state);
-            let reopened = state.address().parse().map(|location: Location| location.to_string());
-            assert_eq!(reopened, Ok(state.address()), "{context}");
+            let (context, state) = (format!("seed {seed}, turn {turn}: {request:?}"), &mut monkey.state);
+            handle(state, request, &context);
             findings += usize::from(state.checker.finding.as_ref().is_some_and(|it| it.end.is_some()));
         }
     }
     assert!(findings > 0, "no search found a run");
+}
+
+#[test]
+fn random_requests_keep_the_lab_consistent() {
+    let mut failures = 0;
+    for seed in seeds::of(0..100) {
+        let mut monkey = Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None };
+        for turn in 0..300 {
+            let request = if monkey.rng.below(4) == 0 { monkey.lab_request() } else { monkey.next_request() };
+            let Some(request) = request else { continue };
+            let (context, state) = (format!("seed {seed}, turn {turn}: {request:?}"), &mut monkey.state);
+            handle(state, request, &context);
+            let Some(view) = state.lab_view() else { continue };
+            assert!(
+                state.lab_lines().iter().all(|&line| line as usize <= view.source.lines().count()),
+                "{context}"
+            );
+            assert!(!view.is_own || state.lab_record().code(view.stage) == &*view.source, "{context}");
+            assert!(view.is_own || state.address().starts_with("#/run/"), "{context}");
+            failures += state.lab_verdicts().map_or(0, |verdicts| verdicts.failures.len());
+        }
+    }
+    assert!(failures > 0, "no check failed");
 }
 
 #[test]

@@ -128,7 +128,7 @@ fn mistakes_are_explained_with_their_line() {
         ("let m = { a: 1 };", "A map starts with `#{`."),
         ("print(max(1, 2);", "A `)` is missing."),
         ("let m = {}; m[\"a\"] = 1;", "An empty map is `#{}`"),
-        ("for x in #{} {}", "For a map, use `.keys()`"),
+        ("for x in this {}", "For a map, use `.keys()`"),
         ("send(from, \"nack\");", "To refuse a request, send nothing."),
         ("if 1 > 3 // 2 {", "`//` starts a comment."),
         ("print('got it');", "A string needs double quotes"),

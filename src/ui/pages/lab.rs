@@ -59,7 +59,8 @@ fn Below(StateProps { state }: &StateProps) -> Html {
         html! { <button type="button" class="small" aria-pressed={flag(it == tab)} onclick={send(dispatch, LabAction::Tab(it))}>{ localized(label) }</button> }
     };
     html! {
-        <section class="lab-below" aria-label={localized_attr("lab-below")} data-reference={flag(tab == LabTab::Reference)}>
+        <section class="lab-below" aria-label={localized_attr("lab-below")} data-reference={flag(tab == LabTab::Reference)}
+            data-blank={flag(view.stage == Stage::Whole && state.session().is_some_and(|session| session.history.is_empty()))}>
             <header class="tabs">
                 { choice(LabTab::Reference, "lab-tab-reference") }
                 { choice(LabTab::Run, "lab-tab-run") }

@@ -2,9 +2,10 @@
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::script::{Config, Data, Node, Rule, Variable, shortened};
-use crate::protocol::{self, Act, Actor, Cluster, Context, NodeId, Out, Role, Value};
+use crate::protocol::{self, Cluster, NodeId, Role, Setup, Value};
 use crate::scene::stage::card::{CardBuilder, Line};
 use crate::scene::stage::measure::text_width;
+use crate::sim::{Schedule, World};
 use crate::text::say;
 
 /// The most lines on a card. The inspector lists every field in full.
@@ -99,14 +100,24 @@ impl Depiction for Config {
     }
 }
 
-/// Returns a node whose fields determine the size of its role's cards. A proposer may add fields when it proposes.
+/// Returns a node whose fields determine the size of its role's cards. Handlers may add fields, so this is the node with the
+/// most during one ballot on the smallest cluster.
 fn sample(config: &Config, role: Role) -> Node {
-    let mut nodes = Node::start(config);
-    if role == Role::Proposer {
-        nodes[0].on_act(Context { config, me: NodeId(0) }, Act::Prepare { round: 1 }, &mut Out::default());
-        nodes.truncate(1);
+    const STEPS: usize = 5;
+    let mut world = World::new(Setup::Script(config.resized(1, 1)).into());
+    let node = |world: &World| world.node(NodeId((role == Role::Acceptor).into())).script().cloned();
+    let mut states = vec![node(&world)];
+    while states.len() <= STEPS
+        && Schedule::InOrder.next(&world).is_some_and(|event| world.apply(&event).is_ok())
+    {
+        states.push(node(&world));
     }
-    nodes.pop().expect("a cluster has both roles")
+    states
+        .into_iter()
+        .rev()
+        .flatten()
+        .max_by_key(|node| node.variables(config).len())
+        .expect("the nodes run a script")
 }
 
 fn headline(builder: &CardBuilder<'_>, node: &Node, role: Role) -> String {
