@@ -229,6 +229,8 @@ fn runaway_code_is_stopped_at_its_line() {
         "let a = []; for i in 0..20 { a = [a]; } send(from, accepted(1, a));",
         "let n = 9223372036854775807 + 1;",
         &nested,
+        &format!("{}true;", "!".repeat(limits::EXPRESSION_DEPTH)),
+        &format!("loop {{ break {}true; }}", "!".repeat(limits::EXPRESSION_DEPTH)),
         &sum,
         &chain,
     ] {

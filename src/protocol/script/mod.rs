@@ -35,9 +35,9 @@ pub mod limits {
     /// The interpreter's operations in one step.
     pub const OPERATIONS: u32 = 5_000;
     /// The depth of function calls.
-    pub const CALL_DEPTH: usize = 12;
-    /// The nesting of blocks and expressions.
-    pub const EXPRESSION_DEPTH: usize = 48;
+    pub const CALL_DEPTH: usize = 10;
+    /// The nesting of statements and expressions. Together with [`CALL_DEPTH`], it bounds the interpreter's stack.
+    pub const EXPRESSION_DEPTH: usize = 24;
     /// The local variables in scope.
     pub const VARIABLES: usize = 100;
     /// The array elements in a value, and likewise its fields.

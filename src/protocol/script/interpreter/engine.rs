@@ -11,6 +11,9 @@ use rhai::{
 };
 use std::any::TypeId;
 
+/// Rhai's parser counts up to three levels for one of nesting, so `outline.rs` enforces the actual limit.
+const PARSER_DEPTH: usize = 3 * limits::EXPRESSION_DEPTH;
+
 pub struct Interpreter {
     pub engine: Engine,
     tracer: Tracer,
@@ -54,7 +57,7 @@ fn add_library(engine: &mut Engine) {
 fn set_limits(engine: &mut Engine, tracer: &Tracer) {
     engine
         .set_max_call_levels(limits::CALL_DEPTH)
-        .set_max_expr_depths(limits::EXPRESSION_DEPTH, limits::EXPRESSION_DEPTH)
+        .set_max_expr_depths(PARSER_DEPTH, PARSER_DEPTH)
         .set_max_variables(limits::VARIABLES)
         .set_max_array_size(limits::ITEMS)
         .set_max_map_size(limits::ITEMS)

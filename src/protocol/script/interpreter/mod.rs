@@ -37,7 +37,7 @@ impl Script {
         if let Some(stray) = ast.statements().iter().find(|it| !matches!(it, Stmt::Noop(_))) {
             return Err(ScriptError::at(explain::line(stray.position()), Cause::TopLevel));
         }
-        let mut outline = Outline::of(&ast);
+        let mut outline = Outline::of(&ast)?;
         for handler in Handler::all().filter(|&handler| outline.definition(handler).is_none()) {
             if let Some(function) = outline.functions.iter().find(|it| it.name == handler.name()) {
                 return Err(ScriptError::at(function.line, Cause::Parameters(handler)));

@@ -1,7 +1,7 @@
 //! The functions and field names of a script, for errors and cards.
 
 use super::explain::{line, similar};
-use crate::protocol::script::{Handler, Misspelling};
+use crate::protocol::script::{Cause, Handler, Misspelling, ScriptError, limits};
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,10 +35,13 @@ struct Uses {
     mentioned: Fields,
     /// Those of them that follow `this` directly.
     of_this: Fields,
+    /// The nodes that are nested deeper than the limit.
+    too_deep: BTreeSet<Position>,
 }
 
 impl Outline {
-    pub fn of(ast: &AST) -> Self {
+    /// Fails if the code is nested too deeply.
+    pub fn of(ast: &AST) -> Result<Self, ScriptError> {
         let mut functions = BTreeMap::new();
         for function in ast.iter_fn_def() {
             let (position, name) = (function.body.start_position(), function.name.to_string());
@@ -46,18 +49,16 @@ impl Outline {
             functions.insert((position, name.clone()), Function { name, parameters, line: line(position) });
         }
         let mut uses = Uses::default();
-        ast.walk(&mut |path: &[ASTNode<'_>]| {
-            if let Some(node) = path.last() {
-                uses.add(node);
-            }
-            true
-        });
+        ast.walk(&mut |path| uses.visit(path));
+        if !uses.too_deep.is_empty() {
+            return Err(ScriptError::at(uses.too_deep.into_iter().find_map(line), Cause::Nesting));
+        }
         let misspellings = uses.misspellings();
-        Outline {
+        Ok(Outline {
             functions: functions.into_values().collect(),
             literals: uses.literals.into_values().collect(),
             misspellings,
-        }
+        })
     }
 
     pub fn definition(&self, handler: Handler) -> Option<&Function> {
@@ -68,6 +69,20 @@ impl Outline {
 }
 
 impl Uses {
+    /// Records the last node of `path`. Returns `true`, which tells Rhai to continue the walk.
+    fn visit(&mut self, path: &[ASTNode<'_>]) -> bool {
+        let Some(node) = path.last() else { return true };
+        self.add(node);
+        self.too_deep.extend((path.len() > limits::EXPRESSION_DEPTH).then(|| node.position()));
+        match node {
+            // Rhai's walk skips the value of a `break`.
+            ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..)) => {
+                value.walk(&mut path.to_vec(), &mut |path| self.visit(path))
+            }
+            _ => true,
+        }
+    }
+
     fn add(&mut self, node: &ASTNode<'_>) {
         match node {
             ASTNode::Expr(literal @ Expr::Map(map, position)) => {

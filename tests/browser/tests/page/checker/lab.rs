@@ -1,7 +1,7 @@
 //! The lab: typing code, checking it in a worker, and finding it again.
 
 use anyhow::{Result, ensure};
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::{Stage, limits};
 
 use crate::platform::offline::reload;
 use crate::sharing::share::drop_file;
@@ -50,7 +50,7 @@ async fn check_of_correct_code_can_be_cancelled() -> Result<()> {
 /// WebAssembly has a smaller stack than the native tests.
 #[tokio::test]
 async fn deepest_allowed_recursion_is_an_error_and_not_a_crash() -> Result<()> {
-    let nested = format!("{}[1].map(|x| acceptor()){}", "[".repeat(10), "]".repeat(10));
+    let nested = format!("{}acceptor()", "!".repeat(limits::EXPRESSION_DEPTH - 2));
     let source = Stage::Whole.solution().replacen("#{ disk", &format!("{nested}; #{{ disk"), 1);
     first_visit("#/", async |page| {
         drop_file(page, "whole.rhai", source.clone()).await?;
