@@ -61,6 +61,7 @@ fn Below(StateProps { state }: &StateProps) -> Html {
     html! {
         <section class="lab-below" aria-label={localized_attr("lab-below")} data-reference={flag(tab == LabTab::Reference)}
             data-blank={flag(view.stage == Stage::Whole && state.session().is_some_and(|session| session.history.is_empty()))}>
+            <h2 class="visually-hidden">{ localized("lab-below") }</h2>
             <header class="tabs">
                 { choice(LabTab::Reference, "lab-tab-reference") }
                 { choice(LabTab::Run, "lab-tab-run") }
