@@ -6,7 +6,7 @@ const RULES = [
   [/^"(\\.|[^"\\])*"?|^'(\\.|[^'\\])'|^`[^`]*`?/, "string"],
   [/^(fn|let|const|if|else|for|in|while|do|until|loop|switch|break|continue|return|throw|try|catch|this)\b/, "keyword"],
   [/^(\d\w*|true\b|false\b)/, "number"],
-  [/^(send|broadcast|decide|acceptor_count|prepare|promise|accept|accepted)(?=\s*\()/, "typeName"],
+  [/^(send|broadcast|decide|acceptor_count|prepare|promise|accept|accepted|reject)(?=\s*\()/, "typeName"],
   [/^\w+/, null],
 ];
 

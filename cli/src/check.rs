@@ -7,7 +7,7 @@ use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::{Config, Stage};
 use paxoscope::scene::lab::{coverage, failure_view, requirement_text};
 use paxoscope::share::{Run, write_link};
-use paxoscope::text::{Terms, misspelling, say, script_error};
+use paxoscope::text::{Terms, say, script_error, script_warnings};
 use serde::Serialize;
 use std::fmt::Write;
 use std::path::Path;
@@ -50,6 +50,8 @@ struct Failure {
 struct Covered {
     /// `None` unless the exhaustive search was completed.
     exhaustive_states: Option<u64>,
+    /// `None` unless the ballot search was completed.
+    ballot_states: Option<u64>,
     random_runs: u64,
     progress_runs: u32,
     script_calls: u64,
@@ -111,7 +113,7 @@ fn check(file: &Path, options: &Check) -> Result<Checked> {
         bail!(script_error(error));
     }
     let report = check.run();
-    let mut warnings: Vec<String> = program.misspellings().iter().map(misspelling).collect();
+    let mut warnings = script_warnings(program);
     let fits = |stage: &Stage| Config::new(program.source(), *stage).program().error().is_none();
     if options.stage.is_none() && program.error().is_some() && Stage::all().any(|stage| fits(&stage)) {
         warnings
@@ -154,6 +156,7 @@ fn covered(report: &Report, script_calls: u64) -> Covered {
         } else {
             None
         },
+        ballot_states: report.ballots.map(|it| it.states),
         random_runs: report.runs,
         progress_runs: report.scenarios,
         script_calls,

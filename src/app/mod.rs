@@ -87,7 +87,11 @@ pub use crate::compat::renamed::{
     AskedOfHall, Errands, Hall, HallAction, HallView, Heard, Parcel, Sheet, Shelf, Speech, Wisher,
 };
 pub use checker::preset::preset_words;
+#[doc(hidden)]
+pub use checker::random::ballot_failure_words;
 pub use checker::random::{random_failure_words, random_pass_words, random_search_words};
+#[doc(hidden)]
+pub use course::review::OptionOrder;
 
 pub use crate::compat::action::Action;
 pub use crate::compat::intent::{Intent, command_for, intent_for};

@@ -7,7 +7,11 @@ impl AppState {
     pub fn handle(&mut self, request: impl Into<Request>) {
         let request = request.into();
         let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
+        let skipped = self.skipped_by(&request);
         self.route_request(request);
+        if let Some(item) = skipped {
+            self.record_skip(item);
+        }
         self.update_attempt(mover, origin.as_ref().map(|origin| origin.to));
         self.update_review();
         self.record_advance(origin, takes_steps);

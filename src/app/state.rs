@@ -88,6 +88,8 @@ pub(super) struct Extension {
     pub advance: Option<Advance>,
     /// The attempt at the lesson's current task.
     pub attempt: Option<Attempt>,
+    /// The number of reviews started in this visit.
+    pub reviews: u64,
     /// The results in the course.
     pub scores: Rc<Scores>,
     pub review: Option<Review>,

@@ -1,10 +1,11 @@
 //! Property checking. Properties are evaluated live on the current run. A model checker explores all schedules within
 //! given bounds and either verifies the properties or finds a shortest counterexample.
 //!
-//! `properties/` defines the properties, `search/` explores simulator states exhaustively and `random/` samples deeper
-//! runs. `spec/` explores the TLA+ specification, and `protocols/` holds the protocol-specific parts.
+//! `properties/` defines the properties, `search/` explores simulator states exhaustively, `ballots/` explores them one
+//! ballot at a time, and `random/` samples deeper runs. `spec/` explores the TLA+ specification, and `protocols/` holds the protocol-specific parts.
 //! `lab/` combines the searches to judge a student's code.
 
+mod ballots;
 mod experiments;
 pub mod lab;
 mod preset;
@@ -12,9 +13,12 @@ mod properties;
 mod protocols;
 mod random;
 mod search;
+mod shrink;
 pub mod spec;
 mod standard;
 
+#[doc(hidden)]
+pub use ballots::{BallotCoverage, BallotSearch};
 pub use experiments::{Damage, Experiment, Trouble};
 pub use preset::Preset;
 pub use properties::invariants::Invariant;

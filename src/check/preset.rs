@@ -1,6 +1,6 @@
 //! Each protocol's standard check: a small cluster, and bounds that exercise the protocol's main features.
 
-use super::{Bounds, Finder, Goal, RandomSearch, StandardCheck, checks, properties};
+use super::{BallotSearch, Bounds, Finder, Goal, RandomSearch, StandardCheck, checks, properties};
 use crate::protocol::{NodeId, Setup, Value};
 use crate::sim::{Event, History, NotEnabled, World};
 use std::rc::Rc;
@@ -19,6 +19,9 @@ pub struct Preset {
     pub goal: Option<Goal>,
     /// The clusters for the random part of the standard check.
     pub sampled: Vec<Setup>,
+    /// The clusters for its ballot search.
+    #[doc(hidden)]
+    pub by_ballot: Vec<Setup>,
 }
 
 pub(crate) trait HasPreset {
@@ -39,6 +42,7 @@ impl Preset {
         Preset {
             bounds: preset.bounds.exercising(&preset.setup),
             sampled: RandomSearch::with_larger(&preset.setup, setup),
+            by_ballot: BallotSearch::clusters(setup),
             ..preset
         }
     }
@@ -46,24 +50,26 @@ impl Preset {
     /// Applies the same change to each of the preset's clusters, and raises the bounds to suit the result.
     pub fn adjusted<E>(self, adjust: impl Fn(&Setup) -> Result<Setup, E>) -> Result<Self, E> {
         let setup = checks(&self.setup).preset.bounded(adjust(&self.setup)?);
-        let mut sampled = Vec::new();
-        // A change that suits the small cluster may be invalid in a larger one.
-        for cluster in self.sampled.iter().filter_map(|cluster| adjust(cluster).ok()) {
-            if !sampled.contains(&cluster) {
-                sampled.push(cluster);
+        let adjusted = |clusters: &[Setup]| {
+            let mut distinct = Vec::new();
+            // A change that suits the small cluster may be invalid in a larger one.
+            for cluster in clusters.iter().filter_map(|cluster| adjust(cluster).ok()) {
+                if !distinct.contains(&cluster) {
+                    distinct.push(cluster);
+                }
             }
-        }
-        Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, ..self })
+            distinct
+        };
+        let (sampled, by_ballot) = (adjusted(&self.sampled), adjusted(&self.by_ballot));
+        Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, by_ballot, ..self })
     }
 
-    /// Creates both parts of the standard check, with the default seed and number of runs.
+    /// Creates all parts of the standard check, with the default seed and number of runs.
     pub fn check(&self) -> Result<StandardCheck, NotEnabled> {
         let exhaustive = Finder::new(World::clone(self.start()?.world()), self.bounds, self.goals());
         let roots = RandomSearch::roots(&self.sampled);
-        Ok(StandardCheck::new(
-            exhaustive,
-            RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS),
-        ))
+        let random = RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS);
+        Ok(StandardCheck::new(exhaustive, random).with_ballot_search(BallotSearch::new(&self.by_ballot, &[])))
     }
 
     /// The goals to search for.
@@ -82,7 +88,8 @@ impl Preset {
     }
 
     pub(super) fn new(setup: Setup) -> Self {
-        Preset { setup, opening: Vec::new(), bounds: Bounds::default(), goal: None, sampled: Vec::new() }
+        let (opening, sampled, by_ballot) = Default::default();
+        Preset { setup, opening, bounds: Bounds::default(), goal: None, sampled, by_ballot }
     }
 
     pub(super) fn within(self, bounds: Bounds) -> Self {

@@ -2,9 +2,10 @@
 
 use super::View;
 use crate::check::lab::{Diagnosis, Exhaustive, Mistake, Report, Requirement, diagnose};
+use crate::protocol::script::LostChange;
 use crate::protocol::{Ballot, Context, Input, NodeId, Proposal, Value};
 use crate::sim::{Event, History, Step, World};
-use crate::text::{Arg, Notation, Terms, say, script_error};
+use crate::text::{Arg, Notation, Terms, lost_change, say, script_error};
 
 /// A failed requirement, in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,8 +35,22 @@ pub fn failure_view(requirement: Requirement, history: &History) -> FailureView 
         Mistake::Error(error) => error.line.into_iter().collect(),
         _ => wrong.before.zip(wrong.step).map(|(before, step)| lines_run(before, step)).unwrap_or_default(),
     };
-    let (headline, sentence) = (headline(requirement, end.world), sentence(&diagnosis, &end.notation()));
+    let (headline, mut sentence) = (headline(requirement, end.world), sentence(&diagnosis, &end.notation()));
+    if let Some(change) = probable_cause(history, &diagnosis) {
+        sentence = format!("{sentence} {}", lost_change(change));
+    }
     FailureView { headline, step: diagnosis.step, sentence, lines }
+}
+
+/// Returns the latest change to a copy that the blamed node has made, up to the first wrong step.
+fn probable_cause<'a>(history: &'a History, diagnosis: &Diagnosis) -> Option<&'a LostChange> {
+    let changes = history.world().setup().script()?.program().lost_changes();
+    let moments = history.line()[..=diagnosis.step].windows(2).rev();
+    moments.filter(|_| !matches!(diagnosis.mistake, Mistake::Error(_))).find_map(|pair| {
+        let step = history.moment(pair[1]).step.as_deref().filter(|it| it.place() == Some(diagnosis.node))?;
+        let lines = lines_run(&history.moment(pair[0]).world, step);
+        changes.iter().find(|change| lines.contains(&change.line))
+    })
 }
 
 /// Returns the lines of a student's code that a step ran.
@@ -108,6 +123,11 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
             ("mistake-promises-other", vec![ballot("ballot", n), ballot("other", asked)], None)
         }
         Mistake::AcceptsOther(it) => ("mistake-accepts-other", proposal(it), None),
+        Mistake::FakesRefusal(it) => ("mistake-fakes-refusal", proposal(it), None),
+        Mistake::CountsRefusal { from: sender } => ("mistake-counts-refusal", vec![from(sender)], None),
+        Mistake::Refuses { kind: it, ballot: n } => {
+            ("mistake-refuses", vec![kind(it), ballot("ballot", n)], None)
+        }
         Mistake::ForeignBallot(n) => ("mistake-foreign-ballot", vec![ballot("ballot", n)], None),
         Mistake::CountsTwice { kind: it, from: sender } => {
             ("mistake-counts-twice", vec![kind(it), from(sender)], None)
@@ -168,7 +188,17 @@ pub fn coverage<R>(report: &Report<R>) -> Vec<String> {
         Exhaustive::Abandoned => Some(say("covered-abandoned", &[])),
         Exhaustive::Complete { states } => Some(say("covered-exhaustive", &[("states", number(states))])),
     };
+    let ballots = report.ballots.map(|it| {
+        say(
+            if it.is_sampled { "covered-ballots-sampled" } else { "covered-ballots" },
+            &[("states", number(it.states))],
+        )
+    });
     let counts = [("covered-random", report.runs), ("covered-progress", report.scenarios.into())];
     let counts = counts.into_iter().filter(|(_, count)| *count > 0);
-    exhaustive.into_iter().chain(counts.map(|(key, count)| say(key, &[("count", number(count))]))).collect()
+    exhaustive
+        .into_iter()
+        .chain(ballots)
+        .chain(counts.map(|(key, count)| say(key, &[("count", number(count))])))
+        .collect()
 }

@@ -19,6 +19,9 @@ pub use glossary::{Met, Piece, Term, mentions, terms};
 pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
 pub(crate) use language::{SOURCES, phrase};
 pub use notation::{Notation, Terms, node_label, state_word};
+pub(crate) use script::lost_change;
+#[doc(hidden)]
+pub use script::script_warnings;
 pub use script::{misspelling, script_error};
 
 #[expect(deprecated, reason = "released names")]

@@ -2,7 +2,7 @@
 
 use super::{Arg, say};
 use crate::protocol::MessageKind;
-use crate::protocol::script::{Cause, Misspelling, ScriptError, limits};
+use crate::protocol::script::{Cause, LostChange, Misspelling, Program, ScriptError, limits};
 
 /// Describes an error with its line. Code is set in backticks.
 pub fn script_error(error: &ScriptError) -> String {
@@ -18,6 +18,20 @@ pub fn script_error(error: &ScriptError) -> String {
 pub fn misspelling(field: &Misspelling) -> String {
     let why = with_guess(about("script-never-read", &field.name), Some(&field.similar));
     say("script-at-line", &[("line", field.line.to_string().into()), ("why", why.into())])
+}
+
+/// Warns of a change to a copy.
+pub(crate) fn lost_change(change: &LostChange) -> String {
+    let why = about("script-lost-change", &change.name);
+    say("script-at-line", &[("line", change.line.to_string().into()), ("why", why.into())])
+}
+
+/// Returns the warnings about a program that still runs.
+#[doc(hidden)]
+pub fn script_warnings(program: &Program) -> Vec<String> {
+    const LOST_CHANGES_MAX: usize = 2;
+    let copies = program.lost_changes().iter().take(LOST_CHANGES_MAX).map(lost_change);
+    program.misspellings().iter().map(misspelling).chain(copies).collect()
 }
 
 fn about(key: &str, name: &str) -> String {
@@ -115,6 +129,9 @@ fn cause(cause: &Cause) -> String {
         Cause::Recursion => limit("script-recursion", limits::CALL_DEPTH),
         Cause::Size => say("script-size", &[]),
         Cause::Messages => limit("script-messages", limits::MESSAGES),
+        Cause::PythonSyntax(habit) | Cause::PythonCall(habit) => {
+            say(&format!("script-python-{}", <&str>::from(habit)), &[])
+        }
         Cause::Other(message) => about("script-other", message.trim_end_matches('.')),
     }
 }
@@ -141,6 +158,10 @@ fn replacement(word: &str) -> Option<&'static str> {
         "length" | "size" => "len()",
         "append" | "add" => "push",
         "includes" | "has" => "contains",
+        "str" => "to_string()",
+        "dict" => "#{}",
+        "list" => "[]",
+        "nack" | "refuse" | "rejected" => "reject(ballot, promised)",
         _ => return None,
     })
 }

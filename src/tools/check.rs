@@ -34,6 +34,9 @@ impl SearchJob {
         if let Some(goal) = goals.iter().find(|goal| !goal.fits(world.setup())) {
             return Err(say("problem-goal", &[("goal", goal.write().as_str().into())]));
         }
+        if !Goal::can_be_combined(&goals) {
+            return Err(say("problem-goal", &[("goal", check.goals.into())]));
+        }
         let spent = if check.is_hint { Spent::by(before.events()) } else { Spent::default() };
         let search = Finder::after(spent, (**world).clone(), bounds, goals);
         Ok(SearchJob { id, search: StandardCheck::exhaustive_only(search), terms: run.terms, before })
@@ -62,6 +65,7 @@ impl SearchJob {
                 let goal = match violation {
                     Violation::Goal(goal) => goal.clone(),
                     Violation::Invariant(invariant) => Goal::Breaks(invariant.supports()),
+                    Violation::Stall => Goal::Stuck,
                 };
                 (SearchState::Found(goal), self.packed(History::new(Rc::clone(root.setup())), events))
             }
@@ -86,8 +90,11 @@ impl SearchJob {
             _ => None,
         };
         let is_exhausted = self.search.exhaustive().outcome() == Some(&Outcome::Complete);
-        (runs > 0 || found.is_some()).then_some(Sample {
+        let ballot_states = self.search.ballot_coverage().states;
+        (runs > 0 || ballot_states > 0 || found.is_some()).then_some(Sample {
             runs,
+            ballot_states,
+            is_by_ballot: found.is_some() && self.search.random().counterexample().is_none(),
             has_found: found.is_some(),
             invariant,
             is_exhausted,

@@ -51,17 +51,20 @@ pub(crate) struct SearchReport {
     /// The elapsed time, in milliseconds.
     pub ms: u32,
     pub coverage: Option<Coverage>,
-    /// The random part of a standard check, once it has begun.
+    /// The later parts of a standard check, once they have begun.
     pub sample: Option<Sample>,
     /// Whether the run that was found breaks the protocol's assumptions about timeouts.
     pub is_inaccurate: bool,
 }
 
-/// The state of the random part of a standard check.
+/// The state of the ballot search and the random part of a standard check.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Sample {
     pub runs: u64,
-    /// Whether the reported run comes from this part. It then starts from the initial state of its own cluster.
+    pub ballot_states: u64,
+    /// Whether the ballot search found the reported run.
+    pub is_by_ballot: bool,
+    /// Whether the reported run comes from these parts. It then starts from the initial state of its own cluster.
     pub has_found: bool,
     /// The invariant that the run breaks, if it violates no property. The report names the property that relies on it.
     pub invariant: Option<Invariant>,

@@ -43,6 +43,8 @@ fn on_accepted(from, ballot, value) {
     if is_quorum(this.votes) { decide(value); }
 }
 
+fn on_reject(from, ballot, promised) {}
+
 fn is_quorum(nodes) {
     nodes.len() > acceptor_count() / 2
 }

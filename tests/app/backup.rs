@@ -17,6 +17,7 @@ fn exported(state: &mut AppState, stored_drafts: &str) -> Rc<str> {
 fn backup_carries_drafts_progress_and_scores_to_another_browser() {
     let mut old = opened("#/lesson/course-quorums/0");
     old.handle(Jump::Last);
+    old.handle(paxoscope::app::Simulation::Choose(1));
     old.author.kept = "mine".into();
     let file = exported(&mut old, "from another tab");
 

@@ -274,3 +274,30 @@ fn every_stage_has_its_texts_in_every_language() {
         }
     }
 }
+
+#[test]
+fn tick_follows_the_code_that_earned_it() {
+    let stored = serde_json::json!({ "accept": { "code": faulty(), "passed": true } }).to_string();
+    let mut state = at("#/lab/accept");
+    state.handle(LabAction::Load(LabRecord::from_json(&stored)));
+    for (source, is_ticked) in
+        [(faulty(), true), ("// a".to_owned(), false), ("// b".to_owned(), false), (faulty(), true)]
+    {
+        edit(&mut state, &source);
+        assert_eq!(view(&state).passed.contains(&Stage::Accept), is_ticked, "{source}");
+    }
+    check(&mut state, usize::MAX);
+    edit(&mut state, "// a");
+    edit(&mut state, &faulty());
+    assert_eq!(view(&state).passed, []);
+}
+
+#[test]
+fn showing_the_solution_is_recorded() {
+    let mut state = at("#/lab/choose");
+    state.handle(LabAction::Solve);
+    state.handle(LabAction::Reset);
+    let mut later = at("#/lab/promise");
+    later.handle(LabAction::Load(LabRecord::from_json(&state.lab_record().to_json())));
+    assert_eq!(view(&later).solutions_shown, [Stage::Choose]);
+}

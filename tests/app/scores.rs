@@ -2,11 +2,13 @@
 
 use crate::common::student::{at, page};
 use paxoscope::app::{
-    AppState, CourseAction, Navigation, Playback, PresentationAction, Progress, Quiz, Reading, Request,
-    Scores, Section, Simulation, TaskStatus, learning_path,
+    AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Quiz, Reading,
+    Request, Scores, Section, Simulation, TaskAction, TaskStatus, learning_path,
 };
 use paxoscope::check::{Property, judge};
 use paxoscope::lesson::{Item, PracticeRole};
+use proptest::prelude::RngExt;
+use proptest::test_runner::{RngAlgorithm, TestRng};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Student {
@@ -175,4 +177,79 @@ fn takeaway_is_hidden_until_the_last_question_is_answered() {
     assert!(!shows_it(&state) && !state.narration().is_empty());
     state.handle(Simulation::Choose(1));
     assert!(shows_it(&state));
+}
+
+/// Returns a random gesture on the stage, the transport or the question.
+fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
+    let (page, moves) = (page(state), page(state).session.history.world().progress());
+    match rng.random_range(0..12) {
+        0 => Jump::Seek(rng.random_range(0..page.course.last_stop())).into(),
+        1 => Jump::NextPart.into(),
+        2 => Playback::TravelTo(rng.random_range(0..page.session.history.line().len())).into(),
+        3 => Jump::Back.into(),
+        4 => Simulation::Finish(None).into(),
+        5 => Simulation::Choose(rng.random_range(1..4)).into(),
+        6 => [TaskAction::Show, TaskAction::Retry][rng.random_range(0..2)].into(),
+        7 if !moves.is_empty() => Simulation::Do(moves[rng.random_range(0..moves.len())].clone()).into(),
+        8 if page.stop < page.course.last_stop() => Playback::Step.into(),
+        9 => Playback::Undo.into(),
+        _ => Simulation::Round(Fate::Deliver, None).into(),
+    }
+}
+
+#[test]
+fn item_is_missed_only_if_it_was_open_and_answered_or_skipped() {
+    let (mut rng, mut misses) = (TestRng::deterministic_rng(RngAlgorithm::ChaCha), 0);
+    for slug in learning_path(&Progress::default()).iter().flat_map(|it| [it.entry.slug; 4]) {
+        let mut state = at(&format!("#/lesson/{slug}"));
+        for _ in 0..80 {
+            let (request, before) = (gesture(&state, &mut rng), state.lesson_score().unwrap().missed);
+            let is_asked = page(&state).open_question().is_some();
+            let is_set = state.task().is_some_and(|task| !task.status.is_reached());
+            let may_miss = match request {
+                Request::Simulation(Simulation::Choose(_)) => is_asked,
+                Request::Playback(Playback::Step) => is_asked || is_set,
+                Request::Task(TaskAction::Show) => is_set,
+                _ => false,
+            };
+            state.handle(request.clone());
+            let added = state.lesson_score().unwrap().missed.saturating_sub(before);
+            assert!(added <= may_miss.into(), "{slug}: {request:?}");
+            misses += added;
+        }
+    }
+    assert!(misses > 20, "{misses}");
+}
+
+#[test]
+fn gesture_that_solves_a_task_stops_there() {
+    let mut state = crate::common::student::at_task("second-vote");
+    let before = state.lesson_score().unwrap();
+    state.handle(Simulation::Do(
+        page(&state).course.run.events[page(&state).session.history.position()].clone(),
+    ));
+    while state.task().is_some_and(|task| task.status == TaskStatus::Begun) {
+        state.handle(Simulation::Round(Fate::Deliver, None));
+    }
+    let after = state.lesson_score().unwrap();
+    assert_eq!(
+        (state.task().unwrap().status, after.passed, after.missed),
+        (TaskStatus::Solved, 1, before.missed)
+    );
+}
+
+#[test]
+fn retry_shuffles_the_options_and_keeps_the_first_attempt() {
+    let mut state = after_wrong_answer();
+    state.handle(Navigation::Go(paxoscope::app::Location::Section(Section::Learn)));
+    state.handle(CourseAction::Review);
+    let (item, question) = page(&state).open_question().unwrap();
+    let order = state.option_order().of(item, question.choices.len());
+    assert!(order.iter().enumerate().all(|(place, choice)| place != *choice), "{order:?}");
+    let right = order.iter().position(|&choice| Some(choice) == page(&state).right_answer(item)).unwrap();
+    state.handle(Simulation::Choose(right + 1));
+    state.handle(CourseAction::Restore(Scores::from_json(&state.scores().to_json())));
+    let scores =
+        [state.lesson_score(), state.first_lesson_score()].map(|it| (it.unwrap().passed, it.unwrap().missed));
+    assert_eq!(scores, [(1, 0), (0, 1)]);
 }

@@ -43,10 +43,11 @@ fn pass_states_its_coverage_and_mostly_uses_the_cache() {
     let report = CodeCheck::new(&setup).unwrap().run();
     assert!(report.verdicts.iter().all(|(_, status)| matches!(status, Status::Passed)));
     assert!(matches!(report.exhaustive, Exhaustive::Complete { states: 10_000.. }));
+    assert!(report.ballots.is_some_and(|it| it.states > 1_000 && !it.is_sampled), "{:?}", report.ballots);
     let sentences = coverage(&report);
-    assert!(sentences.len() == 3 && sentences[1].contains("not a proof"), "{sentences:?}");
-    // A random run has about 30 steps.
-    assert!(setup.script().unwrap().program().calls() < 5 * report.runs);
+    assert!(sentences.len() == 4 && sentences[2].contains("not a proof"), "{sentences:?}");
+    // A random run has about 30 steps, and the other searches add their calls.
+    assert!(setup.script().unwrap().program().calls() < 10 * report.runs);
 }
 
 #[test]
@@ -198,4 +199,55 @@ fn slices_do_not_change_the_result() {
         report.failure(Requirement::Agreement).unwrap().events().cloned().collect::<Vec<_>>()
     };
     assert_eq!(events(sliced.report()), events(&check(&source, Stage::Whole)));
+}
+
+#[test]
+fn acceptor_that_never_changes_its_value_stalls_in_its_stage() {
+    let source = case("lab-stages/stuck-accept-stage-never-changes-value.rhai");
+    let (requirement, failure) = first_failure(&source, Stage::Accept).unwrap();
+    assert_eq!(requirement, Requirement::LaterProposer);
+    assert!(
+        failure.headline.contains("acceptors down")
+            && failure.sentence.contains("does not answer the accept")
+    );
+}
+
+#[test]
+fn debugging_history_does_not_stop_the_exhaustive_search() {
+    let source = edited(&[
+        ("#{ disk: #{ promised: 0", "#{ log: [], disk: #{ promised: 0"),
+        ("fn on_prepare(from, ballot) {", "fn on_prepare(from, ballot) { this.log.push(ballot);"),
+    ]);
+    let states = |source: &str| {
+        let mut check = CodeCheck::new(&cluster(source, Stage::Whole)).unwrap();
+        while check.report().exhaustive == Exhaustive::Unfinished && !check.advance(20) {}
+        check.report().exhaustive
+    };
+    assert_eq!(states(&source), states(&Stage::Whole.solution()));
+    let reading =
+        source.replace("this.log.push(ballot);", "this.log.push(ballot); if this.log.len() > 2 { return; }");
+    assert_eq!(first_failure(&reading, Stage::Whole).unwrap().0, Requirement::LaterProposer);
+}
+
+#[test]
+fn refusals_are_explained_as_the_verdict_counts_them() {
+    let vote = "send(from, accepted(ballot, value));\n    }";
+    let refusing = |reply: &str| format!("{vote} else {{ send(from, {reply}); }}");
+    for (reply, edit, expected) in [
+        ("accepted(ballot, \"nack\")", None, "To refuse a request, send `reject(ballot, promised)`."),
+        ("accepted(ballot, ())", None, "counts the refusal of A"),
+        ("reject(ballot, 9)", Some(("ballot >= this", "ballot > this")), "refuses the accept for ballot 1"),
+    ] {
+        let refusal = refusing(reply);
+        let edits: Vec<_> = [(vote, refusal.as_str())].into_iter().chain(edit).collect();
+        let (_, failure) = first_failure(&edited(&edits), Stage::Whole).unwrap();
+        assert!(failure.sentence.contains(expected), "{reply}: {failure:?}");
+    }
+}
+
+#[test]
+fn change_to_a_copy_is_named_as_the_cause() {
+    let source = edited(&[("this.disk.promised = ballot;", "let d = this.disk; d.promised = ballot;")]);
+    let (_, failure) = first_failure(&source, Stage::Whole).unwrap();
+    assert!(failure.sentence.contains("Line 8: `d` is a copy"), "{failure:?}");
 }

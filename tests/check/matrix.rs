@@ -140,3 +140,8 @@ fn combinations_of_safe_settings_pass_a_random_sample() {
 fn three_phase_commit_with_termination_passes_a_random_sample() {
     assert_no_violation(&setup("three-phase-commit&termination=yes"), 2, seeds::count(400_000));
 }
+
+#[test]
+fn reused_leader_names_are_found_flawed() {
+    assert_eq!(is_flawed("all-to-all-learn", "leaders=named"), Some(true));
+}

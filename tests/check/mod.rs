@@ -1,5 +1,6 @@
 //! Properties, the search and the TLA+ specification.
 
+mod ballots;
 mod choosable;
 mod commit_search;
 mod every_search;

@@ -60,3 +60,18 @@ fn continuation_that_hits_a_limit_is_inconclusive() {
     let (outcome, progress) = Search::new(World::clone(history.world()), bounds, vec![Goal::Stuck]).run();
     assert_eq!((outcome, progress.depth), (Outcome::Stopped(Limit::Memory), 0));
 }
+
+#[test]
+fn rules_that_weaken_phase_1_need_only_a_quorum_of_votes() {
+    let cluster = "proposers: P wants x\nacceptors: A1 A2 A3\nquorums: 3 1";
+    let prepared = "P prepares; deliver prepare P -> A3; drop every prepare";
+    let copies = "duplicate promise A3 -> P; duplicate promise A3 -> P";
+    for (rule, script) in [
+        ("waits: no", "crash A3".to_owned()),
+        ("counting: stale", format!("{prepared}; crash A3")),
+        ("counting: messages", format!("{prepared}; crash A1; crash A2; crash A3; restart A3; {copies}")),
+    ] {
+        assert!(!Goal::Stuck.is_reached(played(&format!("{cluster}\n{rule}"), &script).world()), "{rule}");
+        assert!(Goal::Stuck.is_reached(played(cluster, &script).world()), "{rule}");
+    }
+}

@@ -85,3 +85,38 @@ fn refused_step_names_the_failed_condition() {
 fn exploding_script_is_refused() {
     assert_fails(include_str!("../cases/limit-duplicate-every.md"), "too large");
 }
+
+#[test]
+fn stale_read_stays_a_violation() {
+    assert_eq!(play(include_str!("../cases/verdicts/stale-read-stays.md")), Ok(()));
+}
+
+#[test]
+fn value_that_a_restart_brings_back_is_possible() {
+    let source = include_str!("../cases/verdicts/impossible-then-chosen.md");
+    assert_fails(source, "impossible");
+    for fact in ["chosen = x", "chosen = \"x\"", "chosen = ⊥"] {
+        assert_eq!(
+            play(&source.replace("impossible: chosen = x", &format!("possible: {fact}"))),
+            Ok(()),
+            "{fact}"
+        );
+    }
+}
+
+#[test]
+fn ballot_that_can_choose_or_has_chosen_is_open() {
+    let lesson = |rule: &str, votes: &str| {
+        format!(
+            "---\ntitle: T\nproposers: P wants x; Q wants y\nacceptors: A\nnumbers: plain\n{rule}\n---\n```run\nQ prepares 2\n\
+             deliver every prepare\ndeliver every promise\nQ sends accept\n{votes}\nP prepares 3\ndeliver every prepare\n\
+             expect ballot (2,Q) open\n```\n"
+        )
+    };
+    assert_fails(&lesson("", ""), "open");
+    for (rule, votes) in
+        [("", "deliver every accept"), ("promises: prepare-only", ""), ("keep-promise: no", "")]
+    {
+        assert_eq!(play(&lesson(rule, votes)), Ok(()), "{rule}{votes}");
+    }
+}

@@ -7,7 +7,7 @@ use paxoscope::protocol::script::{Stage, limits};
 use paxoscope::protocol::{Act, NodeId};
 use paxoscope::scene::{View, lab::lines_run, spoken};
 use paxoscope::sim::{Event, History, Schedule, World};
-use paxoscope::text::{Terms, misspelling, script_error};
+use paxoscope::text::{Terms, misspelling, script_error, script_warnings};
 
 const A1: NodeId = NodeId(2);
 
@@ -119,7 +119,29 @@ fn mistakes_are_explained_with_their_line() {
         ("let n = 1 === 1;", "Did you mean `==`?"),
         ("this.disk.promised = ballot", "A `;` is missing."),
         ("if true or false {}", "Did you mean `||`?"),
-        ("if from not in [] {}", "Did you mean `!`?"),
+        ("if from not in [] {}", "Write `x !in list`."),
+        ("if true {} elif false {}", "Did you mean `else if`?"),
+        ("if this.disk.value is None {}", "Write `x == ()`"),
+        ("let b = from is not None;", "Write `x == ()`"),
+        ("[].push((from, ballot));", "no tuples"),
+        ("let (a, b) = [1, 2];", "no tuples"),
+        ("for (k, v) in this.disk.items() {}", "no `.items()`"),
+        ("for k, v in this.disk.items() {}", "no `.items()`"),
+        ("let s = set();", "no sets"),
+        ("let s = {1, 2};", "no sets"),
+        ("let n = global::N;", "no global variables"),
+        ("let a = [x for x in [1]];", "no comprehensions"),
+        ("let n = 1 if true else 2;", "conditional value"),
+        ("[1].map(lambda x: x);", "Write a lambda"),
+        ("print(f\"a\");", "no f-strings"),
+        ("if true: return", "instead of a colon"),
+        ("let a = [1][0:1];", "no slices"),
+        ("this.disk.get(\"a\", 0);", "?? default"),
+        ("for i in range(3) {}", "`0..n`"),
+        ("max([1, 2]);", "does not take an array"),
+        ("send(from, nack(ballot));", "Did you mean `reject(ballot, promised)`?"),
+        ("if 'x' < 1 {}", "`'x' < 1` has no answer"),
+        ("if (0..1) >= 1 {}", "has no answer"),
         ("if not true {}", "Did you mean `!`?"),
         ("if from = 1 {}", "Did you mean `==`?"),
         ("let n = [].length;", "A value of the type `array` has no field `length`. Did you mean `len()`?"),
@@ -129,7 +151,7 @@ fn mistakes_are_explained_with_their_line() {
         ("print(max(1, 2);", "A `)` is missing."),
         ("let m = {}; m[\"a\"] = 1;", "An empty map is `#{}`"),
         ("for x in this {}", "For a map, use `.keys()`"),
-        ("send(from, \"nack\");", "To refuse a request, send nothing."),
+        ("send(from, \"nack\");", "send `reject(ballot, promised)` or nothing."),
         ("if 1 > 3 // 2 {", "`//` starts a comment."),
         ("print('got it');", "A string needs double quotes"),
         ("# note", "Did you mean `//`?"),
@@ -276,4 +298,52 @@ fn unusual_values_never_panic() {
     ] {
         assert!(parsers::code(&in_line_8(statements)), "{statements}");
     }
+}
+
+#[test]
+fn python_advice_is_valid_rhai() {
+    let statements = "let m = #{ \"9\": 1 }; let a = [1]; let n = 0; n.set_bit(2, true); \
+        if 2 !in a && n.get_bit(2) && (m.get(\"k\") ?? 0) == 0 && parse_int(m.keys()[0]) == 9 && 'a' < \"b\" \
+        && a.reduce(|x, y| max(x, y), 0) == 1 && a.extract(0..1) == a.filter(|x| x > 0) { throw \"works\"; }";
+    assert!(error_of(&in_line_8(statements), Stage::Whole).contains("works"));
+}
+
+#[test]
+fn change_to_a_copy_is_a_warning_unless_it_is_stored() {
+    for (statements, helper, is_lost) in [
+        ("let d = this.disk; d.promised = ballot;", "", true),
+        ("let d = this.disk; d[\"promised\"] = ballot; print(d);", "", true),
+        ("let p = this.disk.promised; p = ballot;", "", true),
+        ("let a = this.list; a.push(from); is_quorum(a);", "", true),
+        ("for e in this.list { e.n = 1; }", "", true),
+        ("save(this.disk, ballot);", "fn save(disk, n) { disk.promised = n; }", true),
+        ("let d = this.disk; d.promised = ballot; this.disk = d;", "", false),
+        ("let d = this.disk; d.promised = ballot; this.save(d);", "fn save(d) { this.disk = d; }", false),
+        ("this.disk = raised(this.disk);", "fn raised(d) { d.promised = 1; d }", false),
+        ("let p = this.disk.promised; p = ballot; print(p);", "", false),
+        ("let a = []; a.push(1);", "", false),
+    ] {
+        let setup = cluster(&(in_line_8(statements) + helper), Stage::Whole);
+        let program = setup.script().unwrap().program();
+        assert_eq!(program.error(), None, "{statements}");
+        assert_eq!(
+            script_warnings(program).iter().any(|it| it.contains("is a copy")),
+            is_lost,
+            "{statements}"
+        );
+    }
+}
+
+#[test]
+fn rejection_reaches_the_optional_handler() {
+    let source = edited(&[("if ballot > this.disk.promised {", "send(from, reject(ballot, 7)); if false {")]);
+    assert_eq!(error_of(&source, Stage::Whole), "");
+    let handled =
+        source.clone() + "fn on_reject(from, ballot, promised) { throw `${from} ${ballot} ${promised}`; }";
+    assert!(error_of(&handled, Stage::Whole).contains("1 1 7"));
+    assert!(
+        error_of(&(source + "fn on_reject(n) {}"), Stage::Whole)
+            .contains("on_reject(from, ballot, promised)")
+    );
+    assert_eq!(error_of(&(Stage::Whole.solution() + "fn on_reject(n) {} fn reject() {}"), Stage::Whole), "");
 }

@@ -8,15 +8,17 @@ use crate::arguments::{Explore, ExploreProtocol, Model};
 use anstream::{eprintln, println};
 use anyhow::{Result, bail};
 use indicatif::{ProgressBar, ProgressStyle};
-use paxoscope::app::{preset_words, random_failure_words, random_pass_words, random_search_words};
+use paxoscope::app::{
+    ballot_failure_words, preset_words, random_failure_words, random_pass_words, random_search_words,
+};
 use paxoscope::check::{
-    Bounds, Counterexample, Finder, Goal, Limit, Outcome, Progress, Property, RandomSearch, Search,
-    StandardCheck, Violation,
+    BallotSearch, Bounds, Counterexample, Finder, Goal, Limit, Outcome, Progress, Property, RandomSearch,
+    Search, StandardCheck, Verdict, Violation, judge,
 };
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{changed_rules, coverage_words, untried_faults};
 use paxoscope::sim::{Event, History, World};
-use paxoscope::text::say;
+use paxoscope::text::{grouped, say};
 use problem::Problem;
 use std::process::ExitCode;
 use std::rc::Rc;
@@ -51,6 +53,14 @@ fn protocol(options: &ExploreProtocol) -> Result<Ending> {
     keep::check_outputs(options)?;
     let report = Report { options, problem: Problem::of(options)? };
     let ending = if options.random { report.random() } else { report.exhaustive() }?;
+    let is_unchecked =
+        |goal: &Goal| matches!(goal, Goal::Breaks(it) if judge(*it, report.root()) == Verdict::Unchecked);
+    let ending = if ending == Ending::Nothing && report.problem.goals.iter().any(is_unchecked) {
+        eprintln!("{}", say("unchecked-history", &[]));
+        Ending::Stopped
+    } else {
+        ending
+    };
     if ending != Ending::Found && (options.json.is_some() || options.lesson.is_some()) {
         eprintln!("No run was found, so no file was written.");
     }
@@ -110,18 +120,28 @@ impl Report<'_> {
     }
 
     fn random_verdict(&self, search: &RandomSearch) -> Result<Ending> {
-        let Some(Counterexample { root, events, violation, .. }) = search.counterexample() else {
+        let Some(found) = search.counterexample() else {
             self.line(&random_pass_words(search.progress().runs));
             return Ok(Ending::Nothing);
         };
+        self.counterexample(found, "random search", random_failure_words)
+    }
+
+    fn counterexample(
+        &self,
+        Counterexample { root, events, violation, .. }: &Counterexample,
+        search: &str,
+        describe: fn(&Violation, &Setup) -> String,
+    ) -> Result<Ending> {
         let name = match violation {
             Violation::Goal(goal) => goal.write(),
             Violation::Invariant(invariant) => invariant.key().to_owned(),
+            Violation::Stall => "stall".to_owned(),
             _ => "violation".to_owned(),
         };
-        self.line(&format!("{name} in {} steps (random search)", events.len()));
+        self.line(&format!("{name} in {} steps ({search})", events.len()));
         if !events.is_empty() {
-            self.line(&random_failure_words(violation, root.setup()));
+            self.line(&describe(violation, root.setup()));
         }
         let start = if root == self.root() {
             self.problem.start.clone()
@@ -135,12 +155,14 @@ impl Report<'_> {
         Ok(Ending::Found)
     }
 
-    /// Runs the exhaustive search, followed by the random part if this is a standard check.
+    /// Runs the exhaustive search, followed by the other parts if this is a standard check.
     #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
     fn exhaustive(&self) -> Result<Ending> {
         let (started, finder) = (Instant::now(), self.finder()?);
-        let (mut check, bar) =
-            (StandardCheck::new(finder, self.random_search(StandardCheck::RUNS)), progress_bar("states"));
+        let by_ballot = self.problem.preset.as_ref().map_or(&[][..], |preset| &preset.by_ballot);
+        let mut check = StandardCheck::new(finder, self.random_search(StandardCheck::RUNS))
+            .with_ballot_search(BallotSearch::new(by_ballot, &self.problem.sampled_goals));
+        let bar = progress_bar("states");
         while !check.advance(1_000) {
             bar.set_position(check.exhaustive().progress().states);
             let runs = check.random().progress().runs;
@@ -149,7 +171,15 @@ impl Report<'_> {
         drop(bar);
         let seconds = started.elapsed().as_secs_f64();
         let mut ending = self.exhaustive_verdict(check.exhaustive())?;
-        if ending != Ending::Found && !self.problem.sampled.is_empty() {
+        if let Some(found) = check.counterexample().filter(|_| check.random().counterexample().is_none()) {
+            ending = self.counterexample(found, "ballot search", ballot_failure_words)?;
+        } else if ending != Ending::Found && !self.problem.sampled.is_empty() {
+            if !by_ballot.is_empty() {
+                self.line(&say(
+                    "ballots-pass",
+                    &[("states", grouped(check.ballot_coverage().states).into())],
+                ));
+            }
             let random = self.random_verdict(check.random())?;
             ending = if random == Ending::Found { random } else { ending };
         }

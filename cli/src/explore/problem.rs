@@ -70,10 +70,11 @@ impl Problem {
         let named = named_goals(&options.goals, &preset.setup)?;
         let sampled_goals: Vec<Goal> =
             named.iter().filter(|goal| matches!(goal, Goal::Breaks(_))).cloned().collect();
-        // The random part ignores bounds, so it is skipped if the user narrowed them.
+        // The other parts ignore bounds, so they are skipped if the user narrowed them.
         let is_narrower = !bounds.allow(&preset.bounds) || bounds.depth < preset.bounds.depth;
         if is_narrower || (sampled_goals.is_empty() && !named.is_empty()) {
             preset.sampled.clear();
+            preset.by_ballot.clear();
         }
         preset.bounds = bounds;
         if !named.is_empty() {
@@ -138,7 +139,12 @@ fn named_goals(names: &[String], setup: &Setup) -> Result<Vec<Goal>> {
         }
         None => bail!("unknown goal `{name}`; use chosen, stuck, livelock or one of: {known}"),
     };
-    names.iter().map(parse).collect()
+    let goals = names.iter().map(parse).collect::<Result<Vec<_>>>()?;
+    ensure!(
+        Goal::can_be_combined(&goals),
+        "`livelock` needs a search of its own; give the other goals separately"
+    );
+    Ok(goals)
 }
 
 fn bad_bound(error: &BoundsError) -> anyhow::Error {

@@ -1,6 +1,6 @@
 //! Formats search results and statistics for display.
 
-use super::random::random_failure_words;
+use super::random::{ballot_failure_words, random_failure_words};
 use crate::app::{AppState, Checker, Finding};
 use crate::check::{
     Bounds, Contention, Goal, Limit, NoLivelock, Property, StandardCheck, Violation, checks, properties,
@@ -108,7 +108,10 @@ impl Finding {
         if let Some(sample) = sample.filter(|_| is_clear) {
             parts.retain(|part| !part.is_empty());
             let exhaustive = say("verdict-exhaustive-part", &[("text", parts.join(" ").into())]);
-            parts = vec![say("verdict-two-parts", &[("runs", grouped(sample.runs).into())]), exhaustive];
+            let ballots = (sample.ballot_states > 0)
+                .then(|| say("ballots-pass", &[("states", grouped(sample.ballot_states).into())]));
+            let random = say("verdict-two-parts", &[("runs", grouped(sample.runs).into())]);
+            parts = vec![random, exhaustive, ballots.unwrap_or_default()];
         }
         let parts = parts.into_iter().chain([inaccurate, changed]).filter(|part| !part.is_empty());
         let note = parts.collect::<Vec<_>>().join("\n");
@@ -128,16 +131,27 @@ impl Finding {
         }
     }
 
-    /// Builds the verdict for a run that the random part of the standard check found.
+    /// Builds the verdict for a run that a later part of the standard check found.
     fn random_view(&self, goal: &Goal, sample: Sample) -> FindingView {
-        let violation = sample.invariant.map_or_else(|| Violation::Goal(goal.clone()), Violation::Invariant);
+        let violation = match sample.invariant {
+            Some(invariant) => Violation::Invariant(invariant),
+            None if *goal == Goal::Stuck => Violation::Stall,
+            None => Violation::Goal(goal.clone()),
+        };
+        let (title, failure) = match violation {
+            Violation::Stall => ("verdict-found-stall", ballot_failure_words(&violation, &self.setup)),
+            _ if sample.is_by_ballot => {
+                ("verdict-found-ballots", ballot_failure_words(&violation, &self.setup))
+            }
+            _ => ("verdict-found-random", random_failure_words(&violation, &self.setup)),
+        };
         let steps = self.end.and_then(|(_, steps)| u32::try_from(steps).ok()).unwrap_or(0);
         let exhaustive =
             say(if sample.is_exhausted { "random-after-complete" } else { "random-after-partial" }, &[]);
-        let parts = [random_failure_words(&violation, &self.setup), exhaustive, changed_rules(&self.setup)];
+        let parts = [failure, exhaustive, changed_rules(&self.setup)];
         FindingView {
             is_found: Some(true),
-            title: say("verdict-found-random", &[("steps", steps.into())]),
+            title: say(title, &[("steps", steps.into())]),
             note: parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n"),
             figures: self.figures(Some(sample)),
             within: String::new(),

@@ -2,7 +2,7 @@
 
 use super::Ongoing;
 use super::finding::label;
-use super::random::random_search_words;
+use super::random::{ballot_search_words, random_search_words};
 use crate::app::{AppState, Page, Session, goals};
 use crate::check::{Bounds, Goal, Preset, checks};
 use crate::protocol::{Role, Setup};
@@ -42,6 +42,7 @@ pub fn preset_words(preset: &Preset) -> String {
         Some(Goal::Breaks(property)) => Some(say("preset-property", &[("property", label(property).into())])),
         _ => goal.map(|(_, name)| say("preset-goal", &[("goal", name.into())])),
     });
+    sentences.extend((!preset.by_ballot.is_empty()).then(|| ballot_search_words(&preset.by_ballot)));
     sentences.extend((!preset.sampled.is_empty()).then(|| random_search_words(&preset.sampled)));
     sentences.join(" ")
 }

@@ -1,8 +1,8 @@
-//! Describes a random search and its result, for the page and the command.
+//! Describes the ballot search, the random search and their results, for the page and the command.
 
 use super::finding::label;
 use super::preset::describe_cluster;
-use crate::check::{Goal, RandomSearch, Violation};
+use crate::check::{BallotSearch, Goal, RandomSearch, Violation};
 use crate::protocol::Setup;
 use crate::text::{grouped, say};
 
@@ -22,6 +22,23 @@ pub fn random_search_words(clusters: &[Setup]) -> String {
     )
 }
 
+/// Describes the clusters that the ballot search covers.
+pub(super) fn ballot_search_words(clusters: &[Setup]) -> String {
+    let plan = |setup| {
+        say(
+            "ballots-cluster",
+            &[("count", BallotSearch::depth(setup).into()), ("cluster", describe_cluster(setup).into())],
+        )
+    };
+    say("ballots-plan", &[("clusters", clusters.iter().map(plan).collect::<Vec<_>>().join("; ").into())])
+}
+
+/// Describes the violation that the ballot search found, and its cluster.
+#[doc(hidden)]
+pub fn ballot_failure_words(violation: &Violation, setup: &Setup) -> String {
+    failure_words(violation, say("ballots-found", &[("cluster", describe_cluster(setup).into())]))
+}
+
 /// Returns the message that this many runs found no violation, and that this is not a proof.
 pub fn random_pass_words(runs: u64) -> String {
     say("random-pass", &[("runs", grouped(runs).into())])
@@ -29,8 +46,12 @@ pub fn random_pass_words(runs: u64) -> String {
 
 /// Describes the violation that a random search found, and its cluster.
 pub fn random_failure_words(violation: &Violation, setup: &Setup) -> String {
-    let cluster = say("random-found", &[("cluster", describe_cluster(setup).into())]);
+    failure_words(violation, say("random-found", &[("cluster", describe_cluster(setup).into())]))
+}
+
+fn failure_words(violation: &Violation, cluster: String) -> String {
     match violation {
+        Violation::Stall => format!("{} {cluster}", say("ballots-stall", &[])),
         Violation::Goal(Goal::Breaks(property)) => {
             format!("{} {cluster}", say("random-property", &[("property", label(*property).into())]))
         }

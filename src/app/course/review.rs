@@ -4,6 +4,7 @@ use super::path::PATH;
 use crate::app::lesson::task::Graded;
 use crate::app::{AppState, Page, Section};
 use crate::share::Route;
+use crate::sim::SeededRng;
 use crate::text::say;
 
 /// A review in progress.
@@ -15,13 +16,46 @@ pub(in crate::app) struct Review {
     is_of_lesson: bool,
 }
 
+/// The question whose options are shuffled, with the seed.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OptionOrder(Option<(usize, u64)>);
+
+impl OptionOrder {
+    /// Returns the indices of a question's options in the order in which they are shown.
+    pub fn of(self, item: usize, count: usize) -> Vec<usize> {
+        let mut order: Vec<usize> = (0..count).collect();
+        if let Some((_, seed)) = self.0.filter(|(shuffled, _)| *shuffled == item) {
+            // Sattolo's algorithm moves every element.
+            let mut rng = SeededRng::for_exercise(u32::try_from(seed).unwrap_or(0));
+            (1..count).rev().for_each(|end| order.swap(end, rng.within(0..=end - 1)));
+        }
+        order
+    }
+}
+
 impl AppState {
     pub(super) fn start_review(&mut self) {
-        let open = self.page.shown_lesson().map(|page| page.course.lesson.slug.clone());
-        let slugs = PATH.iter().map(|it| it.slug).filter(|slug| open.as_deref().is_none_or(|it| it == *slug));
+        let open = self.page.shown_lesson().map(|page| &page.course);
+        let due = |slug: &'static str| match open {
+            // A lesson's review includes the items that the student has jumped over.
+            Some(course) if course.lesson.slug == slug => {
+                (0..course.graded().count()).filter(|&index| !self.scores().has_passed(slug, index)).collect()
+            }
+            Some(_) => Vec::new(),
+            None => self.scores().missed_in(slug).collect(),
+        };
         let queue =
-            slugs.flat_map(|slug| self.scores().missed_in(slug).map(move |index| (slug, index))).collect();
-        self.open_review(Review { queue, is_of_lesson: open.is_some() });
+            PATH.iter().flat_map(|it| due(it.slug).into_iter().map(|index| (it.slug, index))).collect();
+        let review = Review { queue, is_of_lesson: open.is_some() };
+        self.extension_mut().reviews += 1;
+        self.open_review(review);
+    }
+
+    /// The order in which options are shown. Those of the question under review are shuffled, so that none keeps its place.
+    #[doc(hidden)]
+    pub fn option_order(&self) -> OptionOrder {
+        OptionOrder(self.reviewed().map(|place| (place.item, self.extension().reviews + place.start as u64)))
     }
 
     /// Opens the review's first item with its answer cleared, or else ends the review.

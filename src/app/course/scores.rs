@@ -2,8 +2,8 @@
 
 use super::exam::ExamProblem;
 use super::path::is_in_course;
-use crate::app::AppState;
 use crate::app::lesson::task::Graded;
+use crate::app::{AppState, Playback, Request, TaskAction};
 use crate::lesson::{Item, PracticeRole};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -14,6 +14,9 @@ use std::collections::BTreeMap;
 pub struct Scores {
     /// For each lesson, the latest result of each question or task, by its position among them.
     lessons: BTreeMap<String, BTreeMap<u32, Mark>>,
+    /// The first result of each of them that has changed since.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    first_attempts: BTreeMap<String, BTreeMap<u32, Mark>>,
     /// For each role, the result of each exercise, by seed.
     practice: BTreeMap<String, BTreeMap<u32, Mark>>,
     /// The tests, by seed.
@@ -100,6 +103,7 @@ impl Scores {
         let mut next = stored.clone();
         let tables = [
             (&self.lessons, &base.lessons, &mut next.lessons),
+            (&self.first_attempts, &base.first_attempts, &mut next.first_attempts),
             (&self.practice, &base.practice, &mut next.practice),
         ];
         for (here, base, next) in tables {
@@ -113,6 +117,16 @@ impl Scores {
 
     /// Adds the results of a backup. Where both have one, the better counts.
     pub(crate) fn add(&mut self, other: &Scores) {
+        for (slug, marks) in &other.lessons {
+            for (&index, &latest) in marks {
+                // If either first attempt was a miss, that one counts.
+                let firsts = [self.first_attempt(slug, index), other.first_attempt(slug, index)];
+                let is_passed = latest == Mark::Passed || self.mark(slug, index) == Some(Mark::Passed);
+                if firsts.contains(&Some(Mark::Missed)) && is_passed {
+                    self.first_attempts.entry(slug.clone()).or_default().insert(index, Mark::Missed);
+                }
+            }
+        }
         for (table, others) in [(&mut self.lessons, &other.lessons), (&mut self.practice, &other.practice)] {
             for (key, marks) in others {
                 let own = table.entry(key.clone()).or_default();
@@ -135,6 +149,25 @@ impl Scores {
     pub(super) fn in_lesson(&self, slug: &str, total: usize) -> Score {
         let marks = self.lessons.get(slug).into_iter().flatten();
         Score::of(marks.filter(|(index, _)| (**index as usize) < total).map(|(_, mark)| *mark), total)
+    }
+
+    fn mark(&self, slug: &str, index: u32) -> Option<Mark> {
+        self.lessons.get(slug)?.get(&index).copied()
+    }
+
+    fn first_attempt(&self, slug: &str, index: u32) -> Option<Mark> {
+        self.first_attempts.get(slug).and_then(|marks| marks.get(&index)).copied().or(self.mark(slug, index))
+    }
+
+    pub(super) fn has_passed(&self, slug: &str, index: usize) -> bool {
+        u32::try_from(index).is_ok_and(|index| self.mark(slug, index) == Some(Mark::Passed))
+    }
+
+    fn record(&mut self, slug: &str, index: u32, mark: Mark) {
+        let earlier = self.lessons.entry(slug.to_owned()).or_default().insert(index, mark);
+        if let Some(earlier) = earlier.filter(|earlier| *earlier != mark) {
+            self.first_attempts.entry(slug.to_owned()).or_default().entry(index).or_insert(earlier);
+        }
     }
 
     pub(super) fn has_results_in(&self, slug: &str) -> bool {
@@ -216,29 +249,54 @@ impl AppState {
         is_in_course(slug).then(|| self.scores().in_lesson(slug, course.graded().count()))
     }
 
-    /// Marks the open lesson's answers, and the questions and tasks that were skipped.
+    /// Like [`Self::lesson_score`], but counts only the first attempt at each question and task.
+    #[doc(hidden)]
+    pub fn first_lesson_score(&self) -> Option<Score> {
+        let (slug, total) = (&self.page.shown_lesson()?.course.lesson.slug, self.lesson_score()?.total);
+        Some(Score::of(
+            (0..total).filter_map(|index| self.scores().first_attempt(slug, index)),
+            total as usize,
+        ))
+    }
+
+    /// Returns the question or task that this request skips. Only a step or *Show me* does, and only while the item is open.
+    pub(in crate::app) fn skipped_by(&self, request: &Request) -> Option<Graded> {
+        let is_step = matches!(request, Request::Playback(Playback::Step | Playback::Tick));
+        let page = self.page.shown_lesson().filter(|_| is_step || *request == TaskAction::Show.into())?;
+        let question = page.open_question().map(|(item, _)| item).filter(|_| is_step);
+        let task = self.task().filter(|task| !task.status.is_reached()).map(|task| task.item);
+        // Playback waits at a question.
+        let waits = *request == Playback::Tick.into() && page.waits_for_answer();
+        let item = question.or(task).filter(|_| !waits)?;
+        page.course.graded_in(page.at().part).find(|it| it.item == item)
+    }
+
+    /// Marks a skipped item as missed, unless it has a result or its question is still open.
+    pub(in crate::app) fn record_skip(&mut self, skipped: Graded) {
+        let Some(page) = self.page.shown_lesson() else { return };
+        let is_open =
+            page.at().part == skipped.part && page.open_question().is_some_and(|it| it.0 == skipped.item);
+        let index = (0..).zip(page.course.graded()).find(|(_, it)| *it == skipped).map(|(index, _)| index);
+        let is_new = |index: &u32| !is_open && self.scores().mark(&page.course.lesson.slug, *index).is_none();
+        self.record_marks(index.filter(is_new).map(|index| (index, Mark::Missed)).as_slice());
+    }
+
+    /// Marks the open lesson's answers.
     pub(in crate::app) fn record_answers(&mut self) {
         let Some(page) = self.page.shown_lesson().filter(|page| is_in_course(&page.course.lesson.slug))
         else {
             return;
         };
-        let known = self.scores().lessons.get(&page.course.lesson.slug);
-        let mark = |index: u32, it: Graded| match page.answers.get(&(it.part, it.item)) {
-            Some(&choice) => {
-                let marked = match &page.course.lesson.parts[it.part].items[it.item] {
-                    Item::Ask(question) => question.choices.iter().position(|choice| choice.is_right),
-                    _ => None,
-                };
-                let right =
-                    page.course.run.verdict(it.part, it.item).map(|verdict| verdict.choice).or(marked);
-                Some(Mark::of(right == Some(choice)))
-            }
-            None if page.stop > it.start || page.stop == it.start && page.is_told => {
-                Some(known.and_then(|known| known.get(&index)).copied().unwrap_or(Mark::Missed))
-            }
-            None => None,
+        let mark = |it: Graded| {
+            let choice = *page.answers.get(&(it.part, it.item))?;
+            let marked = match &page.course.lesson.parts[it.part].items[it.item] {
+                Item::Ask(question) => question.choices.iter().position(|choice| choice.is_right),
+                _ => None,
+            };
+            let right = page.course.run.verdict(it.part, it.item).map(|verdict| verdict.choice).or(marked);
+            Some(Mark::of(right == Some(choice)))
         };
-        let marks = (0..).zip(page.course.graded()).filter_map(|(index, it)| Some((index, mark(index, it)?)));
+        let marks = (0..).zip(page.course.graded()).filter_map(|(index, it)| Some((index, mark(it)?)));
         self.record_marks(&marks.collect::<Vec<_>>());
     }
 
@@ -257,7 +315,9 @@ impl AppState {
         let known = self.scores().lessons.get(&slug);
         let is_new = |(index, mark): &(u32, Mark)| known.and_then(|known| known.get(index)) != Some(mark);
         if is_in_course(&slug) && !self.hall.is_seen() && marks.iter().any(is_new) {
-            self.scores_mut().lessons.entry(slug).or_default().extend(marks.iter().copied());
+            for &(index, mark) in marks {
+                self.scores_mut().record(&slug, index, mark);
+            }
         }
     }
 }

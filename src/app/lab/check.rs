@@ -136,6 +136,7 @@ impl AppState {
             return self.handle_code_check_failure(id, &crate::text::say("lab-too-slow", &[]));
         };
         let (stage, grade) = (config.program().stage(), latest.grade());
+        let has_failed = latest.failures().next().is_some();
         let first =
             latest.failures().next().map(|(requirement, _)| requirement).filter(|_| !checks.has_shown);
         *report = Rc::new(latest);
@@ -143,8 +144,9 @@ impl AppState {
             // A new worker frees the search's memory.
             (checks.request, checks.generation) = (None, checks.generation + 1);
         }
-        if grade == Some(Grade::Safe) && self.lab_editor().is_some_and(|editor| editor.is_own) {
-            self.lab_record_mut().work_mut(stage).passed = true;
+        // Code that passed an earlier version's check may fail this one.
+        if (grade.is_some() || has_failed) && self.lab_editor().is_some_and(|editor| editor.is_own) {
+            self.lab_record_mut().work_mut(stage).passed = grade == Some(Grade::Safe);
         }
         if let Some(requirement) = first {
             self.show_failure(requirement);

@@ -269,7 +269,10 @@ impl AppState {
                 let work = self.lab_record_mut().work_mut(editor.stage());
                 work.hints = HINTS.min(work.hints + 1);
             }
-            (LabAction::Solve, Some(editor)) => self.replace_code(editor.stage(), &editor.stage().solution()),
+            (LabAction::Solve, Some(editor)) => {
+                self.lab_record_mut().work_mut(editor.stage()).solution_shown = true;
+                self.replace_code(editor.stage(), &editor.stage().solution());
+            }
             (LabAction::Reset, Some(editor)) => {
                 self.replace_code(editor.stage(), starting_code(editor.stage()));
             }

@@ -19,12 +19,30 @@ pub(super) struct Work {
     pub code: Option<String>,
     /// The versions that a reset, the solution or somebody else's code has replaced, newest first.
     pub earlier: Vec<String>,
+    /// Whether the current code has passed.
     pub passed: bool,
+    /// The last other version that has passed. Returning to it brings the pass back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    passed_code: Option<String>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub solution_shown: bool,
     /// The number of hints shown.
     pub hints: usize,
 }
 
 impl Work {
+    /// Replaces the code. A pass stays with the version that earned it.
+    fn set_code(&mut self, code: Option<String>) {
+        if code == self.code {
+            return;
+        }
+        let (replaced, had_passed) = (std::mem::replace(&mut self.code, code), self.passed);
+        self.passed = self.code.is_some() && self.code == self.passed_code;
+        if had_passed || self.passed {
+            self.passed_code = replaced.filter(|_| had_passed);
+        }
+    }
+
     /// Removes repeated versions, and those over the limit.
     fn tidy(&mut self) {
         let mut seen: BTreeSet<String> = self.code.iter().cloned().collect();
@@ -54,9 +72,14 @@ impl LabRecord {
         self.0.values().any(|work| work.code.is_some())
     }
 
-    /// Whether the student's code for a stage has ever passed.
+    /// Whether the student's code for a stage has passed, as it is now.
     pub fn has_passed(&self, stage: Stage) -> bool {
         self.work(stage).is_some_and(|work| work.passed)
+    }
+
+    /// Whether the student has asked for a stage's solution.
+    pub(crate) fn has_shown_solution(&self, stage: Stage) -> bool {
+        self.work(stage).is_some_and(|work| work.solution_shown)
     }
 
     /// The student's code for a stage.
@@ -78,7 +101,7 @@ impl LabRecord {
     }
 
     pub(super) fn set_code(&mut self, stage: Stage, code: &str) {
-        self.work_mut(stage).code = (code != starting_code(stage)).then(|| code.to_owned());
+        self.work_mut(stage).set_code((code != starting_code(stage)).then(|| code.to_owned()));
     }
 
     /// Returns the student's code for a stage, unless the page could produce it again.
@@ -101,7 +124,8 @@ impl LabRecord {
         let replaced = self.written_code(stage);
         let work = self.work_mut(stage);
         if !work.earlier.is_empty() {
-            work.code = Some(work.earlier.remove(0));
+            let restored = work.earlier.remove(0);
+            work.set_code(Some(restored));
             work.earlier.extend(replaced);
             work.tidy();
         }
@@ -113,7 +137,10 @@ impl LabRecord {
             let own = self.0.entry(key.clone()).or_default();
             own.code = own.code.take().or_else(|| theirs.code.clone());
             own.earlier.extend(theirs.code.iter().chain(&theirs.earlier).cloned());
-            own.passed |= theirs.passed;
+            own.passed |= theirs.passed && own.code == theirs.code;
+            let passed = theirs.code.clone().filter(|_| theirs.passed && !own.passed);
+            own.passed_code = own.passed_code.take().or(passed).or_else(|| theirs.passed_code.clone());
+            own.solution_shown |= theirs.solution_shown;
             own.hints = own.hints.max(theirs.hints);
             own.tidy();
         }

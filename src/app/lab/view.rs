@@ -6,7 +6,7 @@ use crate::app::AppState;
 use crate::check::lab::{Grade, Requirement, Status, first_error};
 use crate::protocol::script::{Stage, limits};
 use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
-use crate::text::{misspelling, say, script_error};
+use crate::text::{say, script_error, script_warnings};
 use std::rc::Rc;
 
 /// The lab's left pane.
@@ -16,8 +16,11 @@ use std::rc::Rc;
 pub struct LabView {
     /// The open stage.
     pub stage: Stage,
-    /// The stages that have passed.
+    /// The stages whose current code has passed.
     pub passed: Vec<Stage>,
+    /// The stages whose solution has been shown.
+    #[doc(hidden)]
+    pub solutions_shown: Vec<Stage>,
     /// The text in the editor.
     pub source: Rc<str>,
     /// Whether it is the student's own code, which is saved.
@@ -105,6 +108,7 @@ impl AppState {
         Some(LabView {
             stage,
             passed: Stage::all().filter(|&stage| lab.record.has_passed(stage)).collect(),
+            solutions_shown: Stage::all().filter(|&stage| lab.record.has_shown_solution(stage)).collect(),
             source: program.source().into(),
             is_own: editor.is_own,
             hints: (1..=hints)
@@ -114,7 +118,7 @@ impl AppState {
             is_changed: program.source() != starting_code(stage),
             has_earlier: work.is_some_and(|work| !work.earlier.is_empty()),
             error: error.map(|error| (error.line, script_error(error))),
-            warnings: program.misspellings().iter().map(misspelling).collect(),
+            warnings: script_warnings(program),
             tab: lab.tab,
         })
     }

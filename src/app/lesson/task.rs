@@ -205,6 +205,15 @@ impl AppState {
                 (attempt.credit, solved) = (Credit::Earned, Some(attempt.place));
             }
         }
+        // A gesture that solves the task ends with it. Otherwise it could pass the next question and reveal its answer.
+        if let (Some(place), Page::Lesson(page)) = (solved, &mut self.page)
+            && page.stop > place.end
+        {
+            let from = origin.unwrap_or(cursor);
+            page.go(place.end);
+            page.session.history.came_from(from);
+        }
+        let Some(page) = self.page.shown_lesson() else { return };
         let attempt = page.task().map(|place| {
             let new = Attempt { slug, place, hints: 0, credit: Credit::Helped };
             let attempt = attempt.filter(|attempt| attempt.place == place).unwrap_or(new);

@@ -43,7 +43,7 @@ impl Goal {
                 arrived.is_some_and(|packet| packet.message.kind() == *kind)
             }
             Goal::PropertyBreaks => {
-                let holds = |property, world| judge(property, world).holds();
+                let holds = |property, world| !judge(property, world).is_violated();
                 let mut all = properties(now.setup()).iter();
                 all.any(|&property| !holds(property, now) && holds(property, before))
             }

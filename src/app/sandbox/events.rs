@@ -62,9 +62,10 @@ impl AppState {
             return;
         }
         if let Page::Lesson(page) = &self.page
-            && let Some((item, _)) = page.open_question()
+            && let Some((item, question)) = page.open_question()
         {
-            return self.answer(item, index);
+            let order = self.option_order().of(item, question.choices.len());
+            return self.answer(item, order.get(index).copied().unwrap_or(index));
         }
         // An extra digit press must leave the answered question on screen, including in a presentation.
         if self.current_question().is_some() {

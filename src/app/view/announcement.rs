@@ -5,7 +5,7 @@
 //! live region.
 
 use crate::app::sandbox::restrictions::describe_restrictions;
-use crate::app::{AppState, Guess, LessonPage, Page, TaskStatus};
+use crate::app::{AppState, Guess, LessonPage, OptionOrder, Page, TaskStatus};
 use crate::lesson::{Block, Consequence, Inline, Item, Question, Task};
 use crate::sim::MomentId;
 use crate::text::{Arg, say};
@@ -29,7 +29,7 @@ impl AppState {
         let question = match (&self.guess, &self.page) {
             (Some(guess), _) => Some(guess.describe(&announcements[0].1)),
             (None, Page::Lesson(page)) => {
-                self.current_question().and_then(|item| page.describe_question(item))
+                self.current_question().and_then(|item| page.describe_question(item, self.option_order()))
             }
             _ => None,
         };
@@ -78,10 +78,11 @@ impl LessonPage {
     }
 
     /// Describes a question with its choices, or its outcome.
-    fn describe_question(&self, item: usize) -> Option<String> {
+    fn describe_question(&self, item: usize, order: OptionOrder) -> Option<String> {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         if !self.is_revealed(item) {
-            let answers = question.choices.iter().map(|choice| Inline::plain(&choice.text));
+            let order = order.of(item, question.choices.len());
+            let answers = order.into_iter().map(|choice| Inline::plain(&question.choices[choice].text));
             return Some(format_question(&Inline::plain(&question.text), answers));
         }
         let feedback = self.feedback(item, question);

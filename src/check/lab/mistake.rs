@@ -42,12 +42,16 @@ pub enum Mistake {
     PromisesOther { ballot: Ballot, asked: Ballot },
     /// An acceptor votes for something that it was not asked to accept.
     AcceptsOther(Proposal),
+    /// An acceptor answers an accept with an `accepted` for another value without changing its state, as if to refuse.
+    FakesRefusal(Proposal),
     /// A proposer uses a ballot that it was not given.
     ForeignBallot(Ballot),
     /// A proposer counts a reply a second time.
     CountsTwice { kind: MessageKind, from: NodeId },
     /// A proposer counts a reply from an earlier ballot.
     CountsStale { kind: MessageKind, from: NodeId, stale: Ballot, ballot: Ballot },
+    /// A proposer counts a refusal as a promise or a vote.
+    CountsRefusal { from: NodeId },
     /// A proposer starts phase 2 without promises from a majority.
     AcceptsEarly { ballot: Ballot, have: u32 },
     /// A proposer sends a value although the highest reported vote has another.
@@ -64,6 +68,8 @@ pub enum Mistake {
     TooFewRequests { kind: MessageKind, have: u32 },
     /// An acceptor does not answer a request in the highest ballot.
     Silent { kind: MessageKind, ballot: Ballot },
+    /// An acceptor refuses a request in the highest ballot.
+    Refuses { kind: MessageKind, ballot: Ballot },
     /// A proposer has this kind of reply from every acceptor that will send one, a majority, and does not go on.
     Waits { kind: MessageKind, have: u32 },
     /// A node builds a message where one is missing, and does not send it.
@@ -84,18 +90,15 @@ pub(super) struct Action<'a> {
 }
 
 impl<'a> Action<'a> {
-    /// The message that the node received, if it is of this kind.
+    /// The message that the node received, if it has the effect of this kind.
     pub fn received(&self, kind: MessageKind) -> Option<&'a Packet> {
-        self.step.consumed.as_deref().filter(|packet| packet.message.kind() == kind)
+        self.step.consumed.as_deref().filter(|packet| effective_kind(packet, self.after) == kind)
     }
 
+    /// The messages that the node sent, if they have the effect of this kind.
     pub fn sent(&self, kind: MessageKind) -> impl DoubleEndedIterator<Item = &'a Packet> + use<'a> {
-        self.step
-            .sent
-            .iter()
-            .chain(&self.step.lost)
-            .map(|it| &**it)
-            .filter(move |it| it.message.kind() == kind)
+        let (packets, after) = (self.step.sent.iter().chain(&self.step.lost), self.after);
+        packets.map(|it| &**it).filter(move |it| effective_kind(it, after) == kind)
     }
 
     fn rules(&self) -> impl Iterator<Item = &'a script::Rule> + use<'a> {
@@ -130,6 +133,18 @@ impl<'a> Action<'a> {
 
     pub fn blame(&self, mistake: Mistake) -> Diagnosis {
         Diagnosis { step: self.number, node: self.node, mistake }
+    }
+}
+
+/// Returns a message's kind. An `accepted` that the ledger does not count as a vote is a refusal.
+fn effective_kind(packet: &Packet, world: &World) -> MessageKind {
+    let is_vote = |Proposal { ballot, value }: &Proposal| {
+        let vote = Proposal { ballot: world.setup().numbering().canonical(*ballot), value: value.clone() };
+        world.ledger().acceptances.get(&vote).is_some_and(|voters| voters.contains(packet.from))
+    };
+    match packet.message.kind() {
+        MessageKind::Accepted if !packet.message.proposal().is_some_and(is_vote) => MessageKind::Reject,
+        kind => kind,
     }
 }
 
@@ -181,7 +196,7 @@ impl<'a> Past<'a> {
         match rule {
             script::Rule::Promise { n } => self.check_promise(*n, None),
             script::Rule::Report { n, vote } => self.check_promise(*n, Some(vote)),
-            script::Rule::Accepted { proposal } if proposal.ballot.round > 0 => self.check_vote(proposal),
+            script::Rule::Accepted { proposal } => self.check_vote(proposal),
             script::Rule::Prepare { n } => self.check_ballot(*n),
             script::Rule::Accept { proposal } => {
                 self.check_ballot(proposal.ballot).or_else(|| self.check_accept(proposal))
@@ -219,9 +234,7 @@ impl<'a> Past<'a> {
         {
             return Some(now.blame(Mistake::PromisesOther { ballot, asked }));
         }
-        let last = self
-            .highest_sent(MessageKind::Accepted)
-            .filter(|(_, it)| it.ballot().is_some_and(|it| it.round > 0));
+        let last = self.highest_sent(MessageKind::Accepted);
         let vote = last.and_then(|(_, message)| message.proposal());
         if let Some((action, vote)) =
             last.and_then(|(step, _)| self.forgetful(step)).zip(vote).filter(|_| reported != vote)
@@ -237,7 +250,8 @@ impl<'a> Past<'a> {
         let (now, ballot) = (self.now(), proposal.ballot);
         let is_it = |packet: &Packet| packet.message.proposal() == Some(proposal);
         if !self.0.iter().any(|action| action.received(MessageKind::Accept).is_some_and(is_it)) {
-            return Some(now.blame(Mistake::AcceptsOther(proposal.clone())));
+            let mistake = if now.changes_state() { Mistake::AcceptsOther } else { Mistake::FakesRefusal };
+            return Some(now.blame(mistake(proposal.clone())));
         }
         if self.earlier().any(|action| action.sent(MessageKind::Accepted).any(is_it)) {
             return None;
@@ -284,6 +298,11 @@ impl<'a> Past<'a> {
         let start = self.0.iter().rposition(|action| action.proposes().is_some())?;
         let (ballot, mut counted) = (self.0[start].proposes()?, NodeSet::default());
         self.0[start..].iter().filter(|action| !action.is_ignored()).find_map(|action| {
+            // A refusal is miscounted if it completes a quorum, or runs the handler for votes.
+            let is_counted = |it: &&Packet| it.message.kind() == kind || action.number == self.now().number;
+            if let Some(refusal) = action.received(MessageKind::Reject).filter(is_counted) {
+                return Some(action.blame(Mistake::CountsRefusal { from: refusal.from }));
+            }
             let Packet { from, message, .. } = action.received(kind)?;
             match message.ballot()? {
                 stale if stale != ballot => {

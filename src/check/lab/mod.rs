@@ -1,4 +1,4 @@
-//! Judges a student's code: progress scenarios first, then exhaustive and random searches for a safety violation.
+//! Judges a student's code with progress scenarios, and then with the exhaustive, ballot and random searches.
 //!
 //! The check is deterministic, and all its budgets count work instead of time, so the page and the command agree.
 
@@ -10,10 +10,12 @@ mod stall;
 pub use mistake::{Diagnosis, Mistake, diagnose};
 pub use report::{Exhaustive, Grade, Report, Requirement, Status};
 
-use super::{Bounds, Finder, Goal, Outcome, RandomSearch, Violation, judge, properties};
+use super::{
+    BallotSearch, Bounds, Counterexample, Finder, Goal, Outcome, RandomSearch, Violation, judge, properties,
+};
 use crate::protocol::script::{Config, ScriptError};
 use crate::protocol::{NodeId, Setup};
-use crate::sim::{Event, History, World};
+use crate::sim::{Event, History, SeededRng, World};
 use progress::{Ending, Scenario};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -24,6 +26,7 @@ enum Part {
     Progress,
     /// All schedules of two ballots on three acceptors. With any fault besides delay and loss, there are too many.
     Exhaustive,
+    Ballots,
     /// Random runs on clusters with these numbers of proposers and acceptors.
     Random {
         clusters: &'static [(u8, u8)],
@@ -32,41 +35,48 @@ enum Part {
 }
 
 /// The parts in order, each with its share of the time in percent. Small clusters come first, because their runs are easier to read.
-const PLAN: [(Part, u32); 5] = [
+const PLAN: [(Part, u32); 6] = [
     (Part::Progress, 5),
     (Part::Exhaustive, 10),
     (Part::Random { clusters: &[(2, 3)], runs: 2_500 }, 5),
+    (Part::Ballots, 20),
     (Part::Random { clusters: &[(2, 4), (2, 5)], runs: 2_500 }, 10),
-    (Part::Random { clusters: &[(3, 3), (3, 4), (2, 5), (3, 5)], runs: 25_000 }, 70),
+    (Part::Random { clusters: &[(3, 3), (3, 4), (2, 5), (3, 5)], runs: 25_000 }, 50),
 ];
 
-/// The search for the other safety properties, once one is violated.
-const FOLLOW_UP: [(Part, u32); 2] =
-    [(Part::Exhaustive, 0), (Part::Random { clusters: &[(2, 3), (2, 4), (2, 5)], runs: 1_500 }, 0)];
+/// The random search for the other safety properties, once one is violated.
+const FOLLOW_UP: Part = Part::Random { clusters: &[(2, 3), (2, 4), (2, 5)], runs: 1_500 };
 
-/// An exhaustive search that finds more states than this is abandoned. Unusual code can have any number.
+/// An exhaustive search is abandoned above this many states, or this much work. Unusual code can have any number.
 const STATES_MAX: u64 = 250_000;
-/// The interpreter's work after which the check ends early.
-const WORK_MAX: u64 = 40_000_000;
-/// A check that ends early can pass only after this many random runs.
-const RUNS_MIN: u64 = 10_000;
+const EXHAUSTIVE_WORK_MAX: u64 = 10_000_000;
+/// The interpreter's work after which the check gives up, without a pass.
+const WORK_MAX: u64 = 400_000_000;
+/// A fresh ballot is tried after one random run in this many.
+const RUNS_PER_FRESH_BALLOT: u64 = 4;
+/// About as many states as the ballot search visits for the solution.
+const BALLOT_STATES: u64 = 4_000;
 /// A run costs about as much as expanding this many states.
 const STATES_PER_RUN: u32 = 20;
 
 /// The check of a student's code, which the caller advances in slices.
 pub struct CodeCheck {
     config: Config,
+    /// The code that the searches run: the same, or one that behaves alike and keeps no history.
+    searched: Config,
     /// The program's work before the check.
     work: u64,
     parts: VecDeque<(Part, u32)>,
     /// The search for the first of `parts`, once it has started.
     search: Option<Search>,
+    rng: SeededRng,
     report: Report,
 }
 
 enum Search {
     Progress(std::vec::IntoIter<Scenario>),
     Exhaustive(World, Finder),
+    Ballots(Box<BallotSearch>),
     Random(Box<RandomSearch>),
 }
 
@@ -79,12 +89,18 @@ impl CodeCheck {
     /// Starts to check a cluster's code. The cluster's size is ignored. Returns `None` if it runs no student's code.
     pub fn new(setup: &Setup) -> Option<Self> {
         let config = setup.script()?.clone();
-        let work = config.program().work();
-        let mut check =
-            CodeCheck { config, work, parts: PLAN.into(), search: None, report: Report::pending() };
-        let root = check.root(1, 3);
-        if first_error(&root).is_some() {
-            check.fail(Requirement::Runs, &root, &[]);
+        let mut check = CodeCheck {
+            work: config.program().work(),
+            searched: config.without_history().unwrap_or_else(|| config.clone()),
+            config,
+            parts: PLAN.into(),
+            search: None,
+            rng: SeededRng::for_search(RandomSearch::SEED),
+            report: Report::pending(),
+        };
+        let start = History::new(cluster(&check.config, 1, 3).into());
+        if first_error(start.world()).is_some() {
+            check.fail(Requirement::Runs, start);
         }
         Some(check)
     }
@@ -111,8 +127,8 @@ impl CodeCheck {
                 self.report.percent = self.report.percent.max(100 - later - share + share * percent / 100);
                 self.search = Some(search);
             }
-            if self.config.program().work() - self.work > WORK_MAX && !self.parts.is_empty() {
-                self.report.is_too_slow = self.report.runs < RUNS_MIN;
+            if self.work() > WORK_MAX && !self.parts.is_empty() {
+                self.report.is_too_slow = true;
                 self.parts.clear();
             }
         }
@@ -122,10 +138,18 @@ impl CodeCheck {
         self.parts.is_empty()
     }
 
+    /// The interpreter's work in this check.
+    fn work(&self) -> u64 {
+        self.config.program().work() - self.work
+    }
+
     fn root(&self, proposers: u8, acceptors: u8) -> World {
-        let setup = Setup::of_script(self.config.resized(proposers, acceptors))
-            .expect("the code came from such a cluster");
-        World::new(Rc::new(setup))
+        World::new(cluster(&self.searched, proposers, acceptors).into())
+    }
+
+    /// Whether no fresh ballot has stalled yet.
+    fn makes_progress(&self) -> bool {
+        self.report.failure(Requirement::LaterProposer).is_none()
     }
 
     /// The safety properties that are not yet known to be violated.
@@ -144,6 +168,12 @@ impl CodeCheck {
                     Finder::new(root.clone(), Bounds::default(), self.goals(root.setup())),
                 )
             }
+            Part::Ballots => {
+                let setup = cluster(&self.searched, 2, 3);
+                Search::Ballots(
+                    BallotSearch::new(&BallotSearch::clusters(&setup), &self.goals(&setup)).into(),
+                )
+            }
             Part::Random { clusters, runs } => {
                 let roots: Vec<World> =
                     clusters.iter().map(|&(proposers, acceptors)| self.root(proposers, acceptors)).collect();
@@ -156,81 +186,120 @@ impl CodeCheck {
     /// Does one unit of work. Returns how far the part is, in percent, or `None` if it has ended.
     fn step(&mut self, part: Part, search: &mut Search) -> Option<u32> {
         let percent = |done: u64, all: u64| u32::try_from(100 * done / all).ok();
-        match (part, search) {
+        let found = match (part, search) {
             (_, Search::Progress(scenarios)) => match scenarios.next() {
                 Some(scenario) => return self.play(&scenario).then_some(0),
-                None => self.report.pass_progress(),
+                None => None,
             },
             (_, Search::Exhaustive(root, finder)) => {
                 let (outcome, states) = (finder.advance(STATES_PER_RUN).cloned(), finder.progress().states);
-                match outcome {
+                self.report.exhaustive = match outcome {
                     Some(Outcome::Found(_, events)) => return self.violate(root, &events),
-                    Some(Outcome::Complete) => self.report.exhaustive = Exhaustive::Complete { states },
-                    None if states < STATES_MAX => return percent(states, STATES_MAX),
-                    None | Some(Outcome::Stopped(_)) => self.report.exhaustive = Exhaustive::Abandoned,
-                }
+                    Some(Outcome::Complete) => Exhaustive::Complete { states },
+                    None if states < STATES_MAX && self.work() < EXHAUSTIVE_WORK_MAX => {
+                        return percent(states, STATES_MAX);
+                    }
+                    None | Some(Outcome::Stopped(_)) => Exhaustive::Abandoned,
+                };
+                None
+            }
+            (_, Search::Ballots(ballots)) => {
+                ballots.check_progress(self.makes_progress());
+                let found = ballots.advance();
+                self.report.ballots = ballots.has_ended().then(|| ballots.coverage());
+                let states = ballots.coverage().states.min(BALLOT_STATES);
+                (!ballots.has_ended()).then(|| (found, percent(states, BALLOT_STATES)))
             }
             (Part::Random { runs, .. }, Search::Random(random)) => {
                 let has_ended = random.advance(1);
                 self.report.runs += 1;
-                match random.counterexample() {
-                    Some(found) if matches!(found.violation, Violation::Goal(_)) => {
-                        return self.violate(&found.root, &found.events);
-                    }
-                    _ if has_ended => {}
-                    _ => return percent(random.progress().runs, runs),
-                }
+                let tries_ballot =
+                    self.makes_progress() && self.report.runs.is_multiple_of(RUNS_PER_FRESH_BALLOT);
+                let found = random.counterexample().cloned();
+                let found = found.or_else(|| tries_ballot.then(|| random.find_stall(&mut self.rng))?);
+                (found.is_some() || !has_ended)
+                    .then(|| (found, percent(random.progress().runs.min(runs), runs)))
             }
             _ => unreachable!("a search belongs to its part"),
+        };
+        match found {
+            Some((None, percent)) => percent,
+            Some((Some(found), percent)) if found.violation == Violation::Stall => {
+                self.stall(&found).and(percent)
+            }
+            Some((Some(found), _)) => self.violate(&found.root, &found.events),
+            None => self.parts.pop_front().and(None),
         }
-        self.parts.pop_front();
-        None
     }
 
     /// Plays a progress scenario, unless its requirement has failed. Returns whether the check goes on.
     fn play(&mut self, scenario: &Scenario) -> bool {
         if self.report.failure(scenario.requirement).is_none() {
-            let root = self.root(scenario.proposers(), scenario.acceptors);
+            let root = World::new(cluster(&self.config, scenario.proposers(), scenario.acceptors).into());
             self.report.scenarios += 1;
-            match scenario.play(&root) {
-                (Ending::Decided, _) => {}
-                (Ending::Stalled, events) => self.fail(scenario.requirement, &root, &events),
-                (Ending::Failed, events) => self.fail(Requirement::Runs, &root, &events),
-            }
+            let (requirement, events) = match scenario.play(&root) {
+                (Ending::Decided, _) => return true,
+                (Ending::Stalled, events) => (scenario.requirement, events),
+                (Ending::Failed, events) => (Requirement::Runs, events),
+            };
+            let run = self.replay(&root, &events).expect("the scenario has taken these steps");
+            self.fail(requirement, run);
         }
         !self.parts.is_empty()
     }
 
     /// Records a run that ends in a violation, and continues briefly with the other properties.
     fn violate(&mut self, root: &World, events: &[Event]) -> Option<u32> {
-        // A completed search has covered the other properties already.
-        self.parts = FOLLOW_UP[usize::from(self.report.exhaustive != Exhaustive::Unfinished)..]
-            .iter()
-            .copied()
-            .collect();
-        let history = replay(root, events);
+        let run = self.replay(root, events);
+        let is_new = |goal: &Goal| run.as_ref().is_some_and(|run| goal.is_reached(run.world()));
+        let goals = self.goals(root.setup());
+        let (Some(run), true) = (&run, goals.iter().any(is_new)) else { return self.search_original() };
+        self.parts.retain(|(part, _)| matches!(part, Part::Exhaustive));
+        self.parts.push_back((FOLLOW_UP, 0));
         for &property in properties(root.setup()) {
-            if !judge(property, history.world()).holds()
-                && self.report.failure(Requirement::of(property)).is_none()
-            {
-                self.fail(Requirement::of(property), root, events);
+            if goals.contains(&Goal::Breaks(property)) && !judge(property, run.world()).holds() {
+                self.fail(Requirement::of(property), run.clone());
             }
         }
         None
     }
 
-    fn fail(&mut self, requirement: Requirement, root: &World, events: &[Event]) {
-        self.report.fail(requirement, replay(root, events));
+    /// Records a run that ends in a fresh ballot without a decision. Returns `None` if the search must not go on.
+    fn stall(&mut self, Counterexample { root, events, .. }: &Counterexample) -> Option<u32> {
+        let proposer = events.iter().rev().find(|it| matches!(it, Event::Act(..))).and_then(Event::node);
+        let has_decided =
+            |run: &History| proposer.and_then(|it| run.world().node(it).script()?.decided()).is_some();
+        let Some(run) = self.replay(root, events).filter(|run| !has_decided(run)) else {
+            return self.search_original();
+        };
+        let requirement =
+            if first_error(run.world()).is_some() { Requirement::Runs } else { Requirement::LaterProposer };
+        self.fail(requirement, run);
+        self.parts.front().map(|_| 0)
+    }
+
+    /// Starts the current search again on the student's own code, because it behaves differently without its history.
+    fn search_original(&mut self) -> Option<u32> {
+        assert!(!std::ptr::eq(self.searched.program(), self.config.program()), "a search has invented a run");
+        self.searched = self.config.clone();
+        None
+    }
+
+    /// Replays a run on the student's own code.
+    fn replay(&self, root: &World, events: &[Event]) -> Option<History> {
+        let setup = Setup::of_script(root.setup().script()?.with_program_of(&self.config))?;
+        let mut history = History::new(Rc::new(setup));
+        events.iter().try_for_each(|event| history.act(event).map(drop)).ok().map(|()| history)
+    }
+
+    fn fail(&mut self, requirement: Requirement, run: History) {
+        self.report.fail(requirement, run);
         if requirement == Requirement::Runs {
             self.parts.clear();
         }
     }
 }
 
-fn replay(root: &World, events: &[Event]) -> History {
-    let mut history = History::new(Rc::clone(root.setup()));
-    for event in events {
-        history.act(event).expect("the check has taken this step");
-    }
-    history
+fn cluster(config: &Config, proposers: u8, acceptors: u8) -> Setup {
+    Setup::of_script(config.resized(proposers, acceptors)).expect("the code came from such a cluster")
 }

@@ -1,7 +1,7 @@
 //! The scenarios in which a proposer must decide. Its ballot is the highest, and none of its messages is lost.
 
 use super::{Requirement, first_error};
-use crate::protocol::{NodeId, NodeSet, Role};
+use crate::protocol::{MessageKind, NodeId, NodeSet, Role};
 use crate::sim::{Event, SeededRng, World};
 
 /// Code that is still sending after this many steps has stalled. The reference solution takes at most 40.
@@ -72,8 +72,12 @@ impl Scenario {
 
     /// Plays the scenario from the initial state of its cluster.
     pub fn play(&self, root: &World) -> (Ending, Vec<Event>) {
-        let mut run =
-            Run { world: root.clone(), events: Vec::new(), rng: self.seed.map(SeededRng::for_search) };
+        let mut run = Run {
+            world: root.clone(),
+            events: Vec::new(),
+            rng: self.seed.map(SeededRng::for_search),
+            was_rejected: false,
+        };
         for (index, node) in (0..).zip(root.setup().with_role(Role::Acceptor)) {
             if self.down.contains(NodeId(index)) {
                 run.apply(Event::Crash(node));
@@ -95,6 +99,11 @@ impl Scenario {
             run.propose(last);
             run.deliver(STEPS_MAX, last);
         }
+        // Reordered messages can earn the highest ballot a rejection. A proposer may then give up and wait for its next one.
+        if !run.is_over(last) && run.was_rejected && run.rng.take().is_some() {
+            run.propose(last);
+            run.deliver(STEPS_MAX, last);
+        }
         let ending = match first_error(&run.world) {
             Some(_) => Ending::Failed,
             None if run.is_over(last) => Ending::Decided,
@@ -108,11 +117,13 @@ struct Run {
     world: World,
     events: Vec<Event>,
     rng: Option<SeededRng>,
+    was_rejected: bool,
 }
 
 impl Run {
     fn apply(&mut self, event: Event) {
-        self.world.apply(&event).expect("a scenario takes enabled events");
+        let step = self.world.apply(&event).expect("a scenario takes enabled events");
+        self.was_rejected |= step.consumed.is_some_and(|it| it.message.kind() == MessageKind::Reject);
         self.events.push(event);
     }
 

@@ -1,6 +1,6 @@
 //! The verdicts on a student's code, and what the check covered.
 
-use crate::check::Property;
+use crate::check::{BallotCoverage, Property};
 use crate::sim::History;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -22,7 +22,7 @@ pub enum Requirement {
     LoneProposer,
     /// A lone proposer decides while a minority of the acceptors is down.
     MinorityDown,
-    /// A proposer decides in a ballot that follows another.
+    /// A proposer decides in a ballot that follows others, while a majority is up.
     LaterProposer,
 }
 
@@ -118,6 +118,9 @@ pub struct Report<R = History> {
     pub verdicts: Vec<(Requirement, Status<R>)>,
     /// How far the exhaustive search got.
     pub exhaustive: Exhaustive,
+    /// What the ballot search has covered, once it has ended.
+    #[doc(hidden)]
+    pub ballots: Option<BallotCoverage>,
     /// The number of random runs.
     pub runs: u64,
     /// The number of progress scenarios.
@@ -135,6 +138,7 @@ impl<R> Report<R> {
         Report {
             verdicts,
             exhaustive: Exhaustive::Unfinished,
+            ballots: None,
             runs: 0,
             scenarios: 0,
             is_too_slow: false,
@@ -178,14 +182,14 @@ impl<R> Report<R> {
             };
             Some((*requirement, status))
         };
-        let Report { exhaustive, runs, scenarios, is_too_slow, percent, .. } = *self;
+        let Report { exhaustive, ballots, runs, scenarios, is_too_slow, percent, .. } = *self;
         let verdicts = self.verdicts.iter().map(verdict).collect::<Option<_>>()?;
-        Some(Report { verdicts, exhaustive, runs, scenarios, is_too_slow, percent })
+        Some(Report { verdicts, exhaustive, ballots, runs, scenarios, is_too_slow, percent })
     }
 
     /// Ends a check that was cancelled.
     pub(crate) fn cancel(&mut self) {
-        self.settle(|_| true, || Status::Skipped);
+        self.settle(|| Status::Skipped);
     }
 
     pub(super) fn fail(&mut self, requirement: Requirement, run: R) {
@@ -193,19 +197,15 @@ impl<R> Report<R> {
         verdict.expect("every requirement is listed").1 = Status::Failed(run);
     }
 
-    pub(super) fn pass_progress(&mut self) {
-        self.settle(Requirement::is_progress, || Status::Passed);
-    }
-
     pub(super) fn finish(&mut self) {
         let is_cut_short = self.is_too_slow || self.failure(Requirement::Runs).is_some();
-        self.settle(|_| true, || if is_cut_short { Status::Skipped } else { Status::Passed });
+        self.settle(|| if is_cut_short { Status::Skipped } else { Status::Passed });
         self.percent = 100;
     }
 
-    fn settle(&mut self, is_due: fn(Requirement) -> bool, verdict: impl Fn() -> Status<R>) {
-        for (requirement, status) in &mut self.verdicts {
-            if is_due(*requirement) && matches!(status, Status::Pending) {
+    fn settle(&mut self, verdict: impl Fn() -> Status<R>) {
+        for (_, status) in &mut self.verdicts {
+            if matches!(status, Status::Pending) {
                 *status = verdict();
             }
         }

@@ -51,6 +51,9 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
                         Mistake::PromisesOther { ballot: other.ballot()?, asked: ballot }
                     }
                     Some(other) => Mistake::AcceptsOther(other.proposal()?.clone()),
+                    None if action.sent(MessageKind::Reject).next().is_some() => {
+                        Mistake::Refuses { kind: request, ballot }
+                    }
                     None => Mistake::Silent { kind: request, ballot },
                 };
             return Some(action.blame_silence(mistake));

@@ -186,12 +186,25 @@ pub enum Verdict {
     /// This node has stopped with an error in a student's code.
     #[cfg(feature = "full")]
     CodeFailed(NodeId),
+    /// The run is too large to decide. The property neither holds nor is violated.
+    #[cfg(feature = "full")]
+    Unchecked,
 }
 
 impl Verdict {
     /// Whether the property holds.
     pub fn holds(&self) -> bool {
         *self == Verdict::Holds
+    }
+
+    /// Whether the property is known to be violated.
+    #[doc(hidden)]
+    pub fn is_violated(&self) -> bool {
+        #[cfg(feature = "full")]
+        if *self == Verdict::Unchecked {
+            return false;
+        }
+        !self.holds()
     }
 }
 

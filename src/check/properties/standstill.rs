@@ -21,6 +21,7 @@ pub fn lack(world: &World) -> Option<(Lack, u32)> {
     let quorums = setup.quorums()?;
     let need = match checks(setup).needed_quorum {
         NeededQuorum::None => return None,
+        NeededQuorum::Phase2 => quorums.accept,
         NeededQuorum::Phase2OnceElected if !world.leaders().is_empty() => quorums.accept,
         NeededQuorum::Phase2OnceElected | NeededQuorum::BothPhases => quorums.promise.max(quorums.accept),
     };

@@ -11,6 +11,7 @@ mod script;
 pub(crate) mod synod;
 
 use super::Property;
+use super::ballots::driver::BallotDriver;
 use super::experiments::Experiments;
 use super::preset::HasPreset;
 use super::random::workload::Workload;
@@ -41,6 +42,8 @@ pub(crate) struct Checks<'a> {
     pub changes_leader: bool,
     pub preset: &'a dyn HasPreset,
     pub workload: &'a dyn Workload,
+    /// `None` if the ballot search does not apply.
+    pub ballots: Option<&'a dyn BallotDriver>,
     pub backlog: &'a dyn Backlog,
     pub experiments: &'static Experiments,
 }
@@ -50,6 +53,8 @@ pub(crate) enum NeededQuorum {
     /// The cluster has no fixed quorum.
     None,
     BothPhases,
+    /// A proposer can start phase 2 without a quorum of running acceptors.
+    Phase2,
     Phase2OnceElected,
 }
 

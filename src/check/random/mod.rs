@@ -2,16 +2,17 @@
 //!
 //! Each run is a short random walk from a saved state (`walk.rs`). A state is saved if its summary is new or was reached
 //! in fewer steps (`summary.rs`, `corpus.rs`), so rare situations become starting points. A failing run is shrunk before
-//! it is reported (`shrink.rs`). The same seed gives the same result on every platform.
+//! it is reported (`check/shrink.rs`). The same seed gives the same result on every platform.
 
 mod corpus;
 mod path;
-mod shrink;
 mod summary;
 mod walk;
 pub(crate) mod workload;
 
+use super::ballots::stall_after;
 use super::properties::invariants::{Invariant, Monitor};
+use super::shrink::shrink;
 use super::{Goal, checks};
 use crate::protocol::Setup;
 use crate::sim::{Event, SeededRng, World};
@@ -24,6 +25,8 @@ use walk::Walk;
 
 /// The maximum number of steps in a walk.
 const WALK_STEPS: u32 = 30;
+/// The walks on one cluster after which its corpus starts afresh. The states saved first can crowd out those that lead to a bug.
+const RESTART_WALKS: u64 = 10_000;
 
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
@@ -36,6 +39,8 @@ pub struct RandomSearch {
     /// The violated invariants that led to no violated property. The first is reported if the search finds nothing
     /// else.
     dead_ends: Vec<(usize, Path, Invariant)>,
+    /// The target, final state and path of the last walk, if it did not fail.
+    latest: Option<(usize, World, Path)>,
     found: Option<Counterexample>,
 }
 
@@ -61,7 +66,7 @@ pub struct Counterexample {
     pub violation: Violation,
 }
 
-/// The kind of failure that a random search found.
+/// The kind of failure that a random search or the ballot search found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Violation {
@@ -69,6 +74,8 @@ pub enum Violation {
     Goal(Goal),
     /// An internal invariant is violated, but no resulting property violation was found.
     Invariant(Invariant),
+    /// The run ends with a ballot above all others that does not decide, although a quorum is up and no message is lost.
+    Stall,
 }
 
 /// One cluster under test.
@@ -78,6 +85,8 @@ struct Target {
     checks_invariants: bool,
     /// One corpus for the first open slot of a log and one for the next, or else a single one.
     corpora: Vec<Corpus>,
+    /// The number of walks on this cluster.
+    walks: u64,
 }
 
 struct Suspect {
@@ -89,11 +98,11 @@ struct Suspect {
     runs_left: u32,
 }
 
-/// The final state and path of a failing walk.
-struct Failure {
+/// The final state and path of a walk.
+struct Ending {
     world: World,
     path: Path,
-    violation: Violation,
+    violation: Option<Violation>,
 }
 
 impl RandomSearch {
@@ -120,7 +129,7 @@ impl RandomSearch {
             let open = setup.first_slot().map(|first| first + root.served());
             let slots = [Some(open), open.map(|slot| Some(slot + 1))].into_iter().flatten();
             let corpora = slots.map(|slot| Corpus::new(root.clone(), Path::default(), slot)).collect();
-            Target { root, goals, checks_invariants, corpora }
+            Target { root, goals, checks_invariants, corpora, walks: 0 }
         };
         let targets: Vec<Target> = roots.into_iter().map(target).collect();
         let found = targets.iter().find_map(|Target { root, goals, .. }| {
@@ -138,6 +147,7 @@ impl RandomSearch {
             progress: RandomProgress::default(),
             suspect: None,
             dead_ends: Vec::new(),
+            latest: None,
             found,
         }
     }
@@ -217,21 +227,34 @@ impl RandomSearch {
         self.found.is_some() || (self.suspect.is_none() && self.progress.runs >= self.runs_max)
     }
 
+    /// Tries a fresh ballot after the last run, and returns a failing run if it stalls.
+    pub(crate) fn find_stall(&mut self, rng: &mut SeededRng) -> Option<Counterexample> {
+        let (target, end, path) = self.latest.take()?;
+        let root = &self.targets[target].root;
+        stall_after(root, &end, || path.events(root), rng)
+    }
+
     fn explore(&mut self) {
         let index = usize::try_from(self.progress.runs % self.targets.len() as u64)
             .expect("the index is below the number of targets");
-        let Target { goals, checks_invariants, corpora, .. } = &mut self.targets[index];
+        let Target { root, goals, checks_invariants, corpora, walks } = &mut self.targets[index];
+        *walks += 1;
+        if walks.is_multiple_of(RESTART_WALKS) {
+            for corpus in corpora.iter_mut() {
+                *corpus = Corpus::new(root.clone(), Path::default(), corpus.slot);
+            }
+        }
         // Most bugs show in the first slot, so the next one gets a quarter of the runs.
         let focus = usize::from(self.rng.up_to(3) == 0).min(corpora.len() - 1);
         let corpus = &mut corpora[focus];
         match walk(corpus, goals, *checks_invariants, &mut self.rng, &mut self.progress.steps) {
-            Some(Failure { world, path, violation: Violation::Invariant(invariant) }) => {
+            Ending { world, path, violation: Some(Violation::Invariant(invariant)) } => {
                 let successors = Corpus::new(world, path.clone(), corpus.slot);
                 let runs_left = Self::FOLLOW_UP_RUNS;
                 self.suspect = Some(Suspect { target: index, path, invariant, successors, runs_left });
             }
-            Some(Failure { path, violation, .. }) => self.report(index, &path, violation),
-            None => {}
+            Ending { path, violation: Some(violation), .. } => self.report(index, &path, violation),
+            Ending { world, path, violation: None } => self.latest = Some((index, world, path)),
         }
     }
 
@@ -240,17 +263,17 @@ impl RandomSearch {
     fn follow_up(&mut self, mut suspect: Suspect) {
         let goals = &self.targets[suspect.target].goals;
         match walk(&mut suspect.successors, goals, false, &mut self.rng, &mut self.progress.steps) {
-            Some(Failure { path, violation, .. }) => self.report(suspect.target, &path, violation),
-            None if suspect.runs_left == 0 => {
+            Ending { path, violation: Some(violation), .. } => self.report(suspect.target, &path, violation),
+            _ if suspect.runs_left == 0 => {
                 self.dead_ends.push((suspect.target, suspect.path, suspect.invariant));
             }
-            None => self.suspect = Some(Suspect { runs_left: suspect.runs_left - 1, ..suspect }),
+            _ => self.suspect = Some(Suspect { runs_left: suspect.runs_left - 1, ..suspect }),
         }
     }
 
     fn report(&mut self, target: usize, path: &Path, violation: Violation) {
         let root = self.targets[target].root.clone();
-        let events = shrink::shrink(&root, &path.events(&root), &violation);
+        let events = shrink(&root, &path.events(&root), &violation);
         self.found = Some(Counterexample { root, events, violation });
     }
 }
@@ -262,7 +285,7 @@ fn walk(
     checks_invariants: bool,
     rng: &mut SeededRng,
     steps: &mut u64,
-) -> Option<Failure> {
+) -> Ending {
     let (mut world, mut path) = corpus.pick(rng);
     let setup = Rc::clone(world.setup());
     let workload = checks(&setup).workload;
@@ -297,6 +320,6 @@ fn walk(
         }
     }
     // The ledger is cumulative, so its properties need to be checked only at the end of the walk.
-    let violation = reached(&world, &|_| true).or(violation)?;
-    Some(Failure { world, path, violation })
+    let violation = reached(&world, &|_| true).or(violation);
+    Ending { world, path, violation }
 }

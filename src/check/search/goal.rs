@@ -56,6 +56,13 @@ impl Goal {
         }
     }
 
+    /// Whether one search can look for all these goals. A livelock search looks for nothing else.
+    #[doc(hidden)]
+    pub fn can_be_combined(goals: &[Goal]) -> bool {
+        let is_loop = |goal: &Goal| matches!(goal, Goal::Livelock(_));
+        goals.iter().all(is_loop) || !goals.iter().any(is_loop)
+    }
+
     /// Whether the goal depends only on the ledger.
     pub(in crate::check) fn is_ledger_only(&self) -> bool {
         match self {
@@ -108,7 +115,7 @@ impl Goal {
     /// Like [`Self::is_reached`], but always false for the goals that need a search of their own.
     pub(super) fn holds_in(&self, world: &World) -> bool {
         match self {
-            Goal::Breaks(property) => !judge(*property, world).holds(),
+            Goal::Breaks(property) => judge(*property, world).is_violated(),
             Goal::Chosen(None) => world.ledger().all_chosen().next().is_some(),
             Goal::Chosen(Some(value)) => world.ledger().all_chosen().any(|proposal| proposal.value == *value),
             Goal::Stuck | Goal::Livelock(_) => false,

@@ -3,7 +3,7 @@
 //!
 //! The continuation has no budget, and no faults, restarts or new requests. A few direct attempts usually complete some
 //! work. All continuations are searched only if those fail. Two simplifications keep that search finite: identical
-//! messages in flight count once, and no higher ballot is prepared if none can succeed.
+//! messages in flight count once unless the protocol counts them, and no higher ballot is prepared if none can succeed.
 
 use super::bounds::{Bounds, Spent};
 use super::code::{EncodedState, Frontier};
@@ -26,6 +26,11 @@ pub(crate) trait Backlog {
     /// Returns a number that grows whenever this node completes some work. Without a log, choosing a value counts as
     /// well.
     fn completed(&self, node: &Node) -> u32;
+
+    /// Whether a second copy of a message can achieve more than the first.
+    fn counts_copies(&self) -> bool {
+        false
+    }
 }
 
 /// Whether a running node has executed fewer commands than another node.
@@ -60,6 +65,8 @@ struct Continuation<'a> {
     start: &'a EncodedState,
     /// The highest round that is worth preparing.
     round_max: u32,
+    /// The most identical messages that are kept in flight.
+    copies_max: usize,
 }
 
 impl StuckCheck {
@@ -85,7 +92,9 @@ impl StuckCheck {
         if !checks(world.setup()).backlog.is_outstanding(&world) {
             return Ok(false);
         }
-        let mut continuation = Continuation { interner, start: code, round_max: round_max(&world) };
+        let copies_max = if checks(world.setup()).backlog.counts_copies() { world.setup().size() } else { 1 };
+        let mut continuation =
+            Continuation { interner, start: code, round_max: round_max(&world), copies_max };
         if (0..ATTEMPTS).any(|attempt| self.attempt(&mut continuation, attempt == 0)) {
             return Ok(false);
         }
@@ -182,7 +191,7 @@ impl Continuation<'_> {
         while let Some(&id) = next.messages.get(index) {
             let message = &messages[id as usize];
             if states[next.nodes[message.packet.to.index()] as usize].is_down
-                || next.messages[..index].contains(&id)
+                || next.messages[..index].iter().filter(|&&other| other == id).count() >= self.copies_max
             {
                 next.fingerprint = next.fingerprint.wrapping_sub(message.fingerprint);
                 next.messages.remove(index);

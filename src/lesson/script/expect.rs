@@ -160,10 +160,14 @@ impl Evidence<'_> {
             }
             Wish::Leaders(nodes) => self.leaders(*nodes),
             Wish::Rule(key, node) => self.rule(key, *node),
-            Wish::Property(property, holds) => (judge(*property, world).holds() != *holds).then(|| {
-                let key = if *holds { "lesson-is-broken" } else { "lesson-holds" };
-                say(key, &[("property", property.key().into())])
-            }),
+            Wish::Property(property, holds) => {
+                let key = match judge(*property, world) {
+                    verdict if verdict.holds() => (!holds).then_some("lesson-holds"),
+                    verdict if verdict.is_violated() => holds.then_some("lesson-is-broken"),
+                    _ => Some("lesson-is-unchecked"),
+                };
+                key.map(|key| say(key, &[("property", property.key().into())]))
+            }
             Wish::Reachable(states, expected) => states.contradiction(*expected),
             Wish::Refused(commands) => self.allows(commands),
             #[cfg(feature = "full")]

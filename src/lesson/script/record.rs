@@ -3,7 +3,7 @@
 use super::command::Verb;
 use super::expect::{self, Evidence};
 use super::{pattern, syntax};
-use crate::check::{Verdict, judge, properties};
+use crate::check::{judge, properties};
 use crate::lesson::source::{Place, Span};
 use crate::protocol::synod::{Config, Layout, Setting, SettingKind};
 use crate::protocol::{Act, FieldKey, Map, MessageKind, NodeId, Setup, Value};
@@ -294,8 +294,7 @@ impl Recorder<'_> {
                 ));
             }
         }
-        let violated =
-            properties(end.setup()).iter().filter(|property| judge(**property, end) != Verdict::Holds);
+        let violated = properties(end.setup()).iter().filter(|property| judge(**property, end).is_violated());
         lines.extend(violated.map(|property| format!("expect {} broken", property.key())));
         lines.retain(|line| self.holds(end, line));
         lines

@@ -72,6 +72,7 @@ impl Call {
             Payload::Accept { ballot, value } | Payload::Accepted { ballot, value } => {
                 vec![from, int(ballot), value.clone()]
             }
+            Payload::Reject { ballot, promised } => vec![from, int(ballot), int(promised)],
         }
     }
 }
@@ -104,7 +105,7 @@ impl Reaction {
     }
 }
 
-#[derive(Debug)]
+#[derive(Debug, Hash)]
 pub(super) enum Effect {
     Send(NodeId, Message),
     Decide(Value),

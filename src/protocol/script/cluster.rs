@@ -85,8 +85,19 @@ impl Config {
         Config { size: self.size, ..other.clone() }
     }
 
+    /// Returns the cluster with code that keeps no history, if this code does. See [`Program::without_history`].
+    pub(crate) fn without_history(&self) -> Option<Self> {
+        Some(Config { program: Rc::new(self.program.without_history()?), ..self.clone() })
+    }
+
     pub(super) fn counts(&self) -> Size {
         self.size
+    }
+
+    /// Returns a proposer's lowest ballot that is not below `lowest`.
+    pub(crate) fn round_from(&self, proposer: NodeId, lowest: u32) -> u32 {
+        let mut rounds = lowest..lowest + u32::from(self.size.proposers);
+        rounds.find(|&round| self.size.ballot(round).proposer == proposer).expect("ballots are dealt in turn")
     }
 
     /// The value that a proposer is asked to propose.
@@ -122,7 +133,9 @@ impl Cluster for Config {
     }
 
     fn kinds(&self) -> Vec<MessageKind> {
-        vec![MessageKind::Prepare, MessageKind::Promise, MessageKind::Accept, MessageKind::Accepted]
+        use MessageKind::{Accept, Accepted, Prepare, Promise, Reject};
+        let refusal = self.program.source().contains("reject").then_some(Reject);
+        [Prepare, Promise, Accept, Accepted].into_iter().chain(refusal).collect()
     }
 
     fn numbering(&self) -> Numbering {

@@ -33,6 +33,16 @@ impl Data {
         }
     }
 
+    /// Empties an array or a string, or sets a number to 0.
+    pub(super) fn clear(&mut self) {
+        match self {
+            Data::Int(number) => *number = 0,
+            Data::Text(text) => text.clear(),
+            Data::Array(items) => items.clear(),
+            _ => {}
+        }
+    }
+
     /// The number of values in the data, including itself.
     pub(super) fn size(&self) -> usize {
         1 + match self {

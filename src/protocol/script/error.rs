@@ -34,6 +34,7 @@ impl ScriptError {
                 | Cause::Fraction
                 | Cause::Nesting
                 | Cause::TooLong
+                | Cause::PythonSyntax(_)
         )
     }
 }
@@ -113,8 +114,49 @@ pub enum Cause {
     Size,
     /// A step sends too many messages.
     Messages,
+    /// A syntax error that comes from Python.
+    #[doc(hidden)]
+    PythonSyntax(PythonHabit),
+    /// A call of one of Python's functions.
+    #[doc(hidden)]
+    PythonCall(PythonHabit),
     /// Any other error, in the interpreter's words.
     Other(String),
+}
+
+/// A construct of Python that Rhai writes differently. Its name is a key in the text catalogue.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "each is named after the construct")]
+pub enum PythonHabit {
+    NotIn,
+    Is,
+    Tuple,
+    Items,
+    Set,
+    Global,
+    Comprehension,
+    Conditional,
+    Lambda,
+    FormatString,
+    Colon,
+    Slice,
+    Default,
+    Range,
+    Aggregate,
+}
+
+/// A change to a variable that holds a copy of a node's state, and is not stored afterwards. The code still runs.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LostChange {
+    /// The line of the change, from 1.
+    pub line: u32,
+    /// The variable.
+    pub name: String,
 }
 
 /// A field that is assigned but never read, and whose name is close to that of another field. The code still runs.

@@ -22,6 +22,8 @@ pub enum Handler {
     OnPromise,
     /// Counts votes and decides.
     OnAccepted,
+    /// Handles a refusal. It is optional.
+    OnReject,
 }
 
 impl Handler {
@@ -43,6 +45,7 @@ impl Handler {
             Handler::OnAccept | Handler::OnAccepted => &["from", "ballot", "value"],
             Handler::OnPropose => &["ballot", "value"],
             Handler::OnPromise => &["from", "ballot", "voted", "value"],
+            Handler::OnReject => &["from", "ballot", "promised"],
         }
     }
 
@@ -57,6 +60,11 @@ impl Handler {
             Handler::Acceptor | Handler::OnPrepare | Handler::OnAccept => Role::Acceptor,
             _ => Role::Proposer,
         }
+    }
+
+    /// Whether a program may leave the function out. Its messages are then ignored.
+    pub(crate) fn is_optional(self) -> bool {
+        self == Handler::OnReject
     }
 
     /// The function that returns a role's initial state.

@@ -15,6 +15,7 @@ pub(super) enum Payload {
     Promise { ballot: u32, voted: Data, value: Data },
     Accept { ballot: u32, value: Data },
     Accepted { ballot: u32, value: Data },
+    Reject { ballot: u32, promised: u32 },
 }
 
 impl Payload {
@@ -25,6 +26,7 @@ impl Payload {
             Payload::Promise { .. } => Handler::OnPromise,
             Payload::Accept { .. } => Handler::OnAccept,
             Payload::Accepted { .. } => Handler::OnAccepted,
+            Payload::Reject { .. } => Handler::OnReject,
         }
     }
 }
@@ -43,6 +45,7 @@ impl Message {
             }
             Payload::Accept { ballot, value } => synod::Message::Accept(proposal(*ballot, value)),
             Payload::Accepted { ballot, value } => synod::Message::Accepted(proposal(*ballot, value)),
+            Payload::Reject { ballot, promised } => synod::Message::Reject(owned(*ballot), owned(*promised)),
         };
         Message(Rc::new((meaning, payload)))
     }

@@ -1,7 +1,8 @@
 //! Replaces `interpreter/` without the feature `full`, so that the library does not depend on Rhai. No script compiles.
 
 use super::call::{Call, Reaction};
-use super::{Cause, Misspelling, ScriptError, Stage};
+use super::{Cause, LostChange, Misspelling, ScriptError, Stage};
+use std::collections::BTreeSet;
 
 pub(super) enum Script {}
 
@@ -15,6 +16,14 @@ impl Script {
     }
 
     pub fn misspellings(&self) -> &[Misspelling] {
+        match *self {}
+    }
+
+    pub fn lost_changes(&self) -> &[LostChange] {
+        match *self {}
+    }
+
+    pub fn write_only_fields(&self, _: Stage) -> BTreeSet<String> {
         match *self {}
     }
 

@@ -1,6 +1,6 @@
 //! A node that runs a script, and the host's record of what it has said.
 
-use super::call::{Call, Effect, Input, Reaction, State};
+use super::call::{Call, Effect, Input, Reaction, State, fingerprint};
 use super::message::Payload;
 use super::{Config, Data, Message, Rule, ScriptError};
 use crate::protocol::{
@@ -14,7 +14,7 @@ type Context<'a> = protocol::Context<'a, Config>;
 type Out = protocol::Out<Message, Rule>;
 
 /// The field of `this` that survives a crash.
-const DISK: &str = "disk";
+pub(super) const DISK: &str = "disk";
 
 /// A proposer or acceptor that runs a student's code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -112,6 +112,32 @@ impl Node {
         self.react(context.config, input).map(|reaction| reaction.lines.clone()).unwrap_or_default()
     }
 
+    /// Tries the inputs with which a ballot from this round up can first reach the node. Returns a fingerprint of what the
+    /// node would send and decide, and one of its resulting states.
+    pub(crate) fn try_ballot(&self, context: Context<'_>, round: u32) -> (u64, u64) {
+        let (config, owner) = (context.config, context.config.counts().ballot(round).proposer);
+        let request = |payload| Input::Message(owner, Message::new(payload, |it| config.counts().ballot(it)));
+        let inputs = if config.role(context.me) == Role::Proposer {
+            [
+                Some(Input::Propose(
+                    config.round_from(context.me, round),
+                    config.value_of(context.me).clone(),
+                )),
+                None,
+            ]
+        } else {
+            let value = Data::Text(config.value_of(owner).to_string());
+            [Payload::Prepare { ballot: round }, Payload::Accept { ballot: round, value }]
+                .map(|it| Some(request(it)))
+        };
+        let reactions = inputs.map(|input| self.react(config, input?));
+        let reactions = reactions.each_ref().map(Option::as_deref);
+        (
+            fingerprint(&reactions.map(|it| it.map(|it| &it.effects))),
+            fingerprint(&reactions.map(|it| it.map(|it| &it.state))),
+        )
+    }
+
     fn react(&self, config: &Config, input: Input) -> Option<Rc<Reaction>> {
         let call = Call { size: config.counts(), state: Some(Rc::clone(&self.state)), input };
         self.error.is_none().then(|| config.program().react(call))
@@ -167,17 +193,15 @@ impl Node {
                 out.observe(Observation::Issued(None, proposal.clone()));
                 out.rule(Rule::Accept { proposal });
             }
-            synod::Message::Accepted(proposal) => {
-                if is_vote(message, input) {
-                    (self.promised, self.vote) =
-                        (self.promised.max(Some(proposal.ballot)), Some(proposal.clone()));
-                    out.observe(Observation::Accepted(proposal.clone()));
-                }
+            synod::Message::Accepted(proposal) if is_vote(message, input) => {
+                (self.promised, self.vote) =
+                    (self.promised.max(Some(proposal.ballot)), Some(proposal.clone()));
+                out.observe(Observation::Accepted(proposal.clone()));
                 out.rule(Rule::Accepted { proposal });
             }
-            synod::Message::Success(_) | synod::Message::Reject(..) => {
-                unreachable!("scripts cannot build this message")
-            }
+            synod::Message::Accepted(proposal) => out.rule(Rule::Abstain { n: proposal.ballot }),
+            synod::Message::Reject(n, promised) => out.rule(Rule::Reject { n, promised }),
+            synod::Message::Success(_) => unreachable!("scripts cannot build this message"),
         }
     }
 }

@@ -2,9 +2,10 @@
 
 use super::call::{Call, Reaction, State, fingerprint};
 use super::interpreter::Script;
-use super::{Cause, Data, Misspelling, ScriptError, Stage, limits};
+use super::node::DISK;
+use super::{Cause, Data, LostChange, Misspelling, ScriptError, Stage, limits};
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -20,6 +21,14 @@ pub struct Program {
     stage: Stage,
     script: OnceCell<Result<Script, ScriptError>>,
     cache: RefCell<Cache>,
+    /// The fields that are cleared after every step.
+    forgotten: BTreeSet<String>,
+    usage: Rc<Usage>,
+}
+
+/// The cost of the interpreter's calls so far.
+#[derive(Default)]
+struct Usage {
     calls: Cell<u64>,
     work: Cell<u64>,
 }
@@ -40,8 +49,8 @@ impl Program {
             stage,
             script: OnceCell::new(),
             cache: RefCell::default(),
-            calls: Cell::new(0),
-            work: Cell::new(0),
+            forgotten: BTreeSet::new(),
+            usage: Rc::default(),
         }
     }
 
@@ -65,14 +74,31 @@ impl Program {
         self.script().map(Script::misspellings).unwrap_or_default()
     }
 
+    /// The changes that go to a copy of the state.
+    pub(crate) fn lost_changes(&self) -> &[LostChange] {
+        self.script().map(Script::lost_changes).unwrap_or_default()
+    }
+
+    /// Returns a program that sends the same messages but has fewer states, because it clears the fields that only
+    /// accumulate. Returns `None` if there are none. Its calls count as this program's.
+    pub(super) fn without_history(&self) -> Option<Self> {
+        let forgotten = self.script().ok()?.write_only_fields(self.stage);
+        let usage = Rc::clone(&self.usage);
+        (!forgotten.is_empty()).then(|| Program {
+            forgotten,
+            usage,
+            ..Program::new(&self.source, self.stage)
+        })
+    }
+
     /// The number of times the interpreter has been called. Cached results do not count.
     pub fn calls(&self) -> u64 {
-        self.calls.get()
+        self.usage.calls.get()
     }
 
     /// The work of those calls, in operations. It is a deterministic measure of their time.
     pub(crate) fn work(&self) -> u64 {
-        self.work.get()
+        self.usage.work.get()
     }
 
     /// Returns a map's fields in the order of the literal that resembles it most. Any others follow by name.
@@ -105,14 +131,17 @@ impl Program {
             self.script().map_or_else(|error| Reaction::failure(error.clone()), |it| it.run(&call));
         let mut size = CALL_COST + reaction.effects.len();
         if let Ok(state) = &mut reaction.state {
+            if !self.forgotten.is_empty() {
+                *state = State::new(self.forget(state.fields.clone()));
+            }
             size += state.fields.values().map(Data::size).sum::<usize>();
             let known = cache.states.entry(fingerprint(state)).or_insert_with(|| Rc::clone(state));
             if known == state {
                 *state = Rc::clone(known);
             }
         }
-        self.calls.update(|calls| calls + 1);
-        self.work.update(|work| work + u64::from(reaction.work) + size as u64);
+        self.usage.calls.update(|calls| calls + 1);
+        self.usage.work.update(|work| work + u64::from(reaction.work) + size as u64);
         if cache.size > CACHE_SIZE {
             *cache = Cache::default();
         }
@@ -120,6 +149,17 @@ impl Program {
         cache.size += size;
         cache.reactions.insert(key, (call, Rc::clone(&reaction)));
         reaction
+    }
+
+    fn forget(&self, mut fields: BTreeMap<String, Data>) -> BTreeMap<String, Data> {
+        for (name, value) in &mut fields {
+            match value {
+                Data::Map(disk) if name == DISK => *disk = self.forget(std::mem::take(disk)),
+                _ if self.forgotten.contains(name) => value.clear(),
+                _ => {}
+            }
+        }
+        fields
     }
 }
 

@@ -66,6 +66,7 @@ impl Stage {
     pub fn supplies(self, handler: Handler) -> bool {
         let is_proposers = handler.role() == Role::Proposer;
         match self {
+            _ if handler.is_optional() => true,
             Stage::Promise => is_proposers || handler == Handler::OnAccept,
             Stage::Accept | Stage::Crash => is_proposers,
             Stage::Choose => !is_proposers || handler == Handler::OnAccepted,

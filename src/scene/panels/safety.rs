@@ -48,10 +48,18 @@ pub struct PropertyRow {
     pub key: &'static str,
     /// The property's statement.
     pub label: String,
-    /// Whether the property holds.
+    /// Whether no violation is known.
     pub holds: bool,
-    /// A description of the violation. Empty if the property holds.
+    /// A description of the violation, or of why the property was not checked. Empty if the property holds.
     pub reason: String,
+}
+
+impl PropertyRow {
+    /// Whether the run is too large to decide the property.
+    #[doc(hidden)]
+    pub fn is_unchecked(&self) -> bool {
+        self.holds && !self.reason.is_empty()
+    }
 }
 
 /// A chosen proposal.
@@ -159,7 +167,7 @@ fn row(view: &View<'_>, property: Property) -> PropertyRow {
     PropertyRow {
         key: property.key(),
         label,
-        holds: verdict.holds(),
+        holds: !verdict.is_violated(),
         reason: reason(view, property, &verdict),
     }
 }
@@ -170,6 +178,8 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
     let notation = view.notation();
     match verdict {
         Verdict::Holds => String::new(),
+        #[cfg(feature = "full")]
+        Verdict::Unchecked => say("unchecked-history", &[]),
         #[cfg(feature = "full")]
         Verdict::CodeFailed(node) => {
             let error =

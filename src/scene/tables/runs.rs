@@ -107,7 +107,7 @@ fn row(history: &History, terms: Terms, branch: Branch, level: usize, here: Mome
     let Branch { head, leaf } = branch;
     let world = &history.moment(leaf).world;
     let values = world.ledger().chosen_values();
-    let is_broken = properties(world.setup()).iter().any(|&property| !judge(property, world).holds());
+    let is_broken = properties(world.setup()).iter().any(|&property| judge(property, world).is_violated());
     let first = history.depth(head);
     let length = history.depth(leaf) + 1 - first.max(1);
     let args =

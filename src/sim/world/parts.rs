@@ -57,6 +57,11 @@ impl World {
         self.apply(&Event::Deliver(id)).expect("the copy is in flight")
     }
 
+    /// Forgets the messages in flight, which will never be delivered. Later messages get the same ids as if they had stayed.
+    pub(crate) fn discard_messages(&mut self) {
+        self.in_flight.clear();
+    }
+
     /// Returns the observations that an enabled event at this node would report to the ledger.
     pub(crate) fn observations(&self, id: NodeId, event: &Event) -> Vec<Observation> {
         let mut input = match event {

@@ -211,7 +211,11 @@ fn question(dispatch: &Dispatch, state: &AppState) -> Html {
         };
         let Some(Item::Ask(question)) = page.visible().get(item) else { return Html::default() };
         let counts = (0..question.choices.len()).map(|choice| page.hands_for(item, choice)).collect();
-        (quiz::of_lesson(dispatch, page, item, question, &Met::all()), Some(item), counts)
+        (
+            quiz::of_lesson(dispatch, page, (item, question), state.option_order(), &Met::all()),
+            Some(item),
+            counts,
+        )
     };
     html! {
         <div class="hall-question" style={format!("--choices:{}", counts.len())} data-counted={flag(counts.iter().any(|&count| count > 0))}>

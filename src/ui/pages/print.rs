@@ -1,6 +1,6 @@
 //! The printable lesson: each part's text, questions and diagram, and the stage after each step.
 
-use crate::app::LessonPage;
+use crate::app::{LessonPage, OptionOrder};
 use crate::lesson::Item;
 use crate::scene::{self, Medium, Metrics, Size, StageLayout, StepGroup, Stretch, View};
 use crate::sim::History;
@@ -28,7 +28,7 @@ pub fn printable_lesson(dispatch: &Dispatch, page: &LessonPage) -> Html {
             <section>
                 <h2>{ format!("{}. ", index + 1) }{ prose::title(&part.title) }</h2>
                 for (place, item) in part.items.iter().enumerate().filter(|(_, item)| !matches!(item, Item::Run(_))) {
-                    { item_html(dispatch, page, (place, item), None, &Met::all()) }
+                    { item_html(dispatch, page, (place, item), (None, OptionOrder::default()), &Met::all()) }
                 }
                 { steps(dispatch, page, index) }
             </section>

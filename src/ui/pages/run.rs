@@ -85,7 +85,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     let has_details = layout.preferences.details;
     match &state.page {
         Page::Lesson(page) if has_details => {
-            html! { <LessonPanel page={page.clone()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())}
+            html! { <LessonPanel page={page.clone()} order={state.option_order()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())}
             task={state.task()} standing={Standing::of(state)} /> }
         }
         Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {

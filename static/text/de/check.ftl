@@ -197,6 +197,13 @@ preset-property = Prüft die Eigenschaft „{ $property }“.
 preset-list = { $first } und { $last }
 
 # Die Zufallssuche.
+ballots-plan = Eine Ballot-Suche führt ganze Ballots nacheinander aus, mit Neustarts dazwischen: { $clusters }.
+ballots-cluster = { $count } Ballots, { $cluster }
+ballots-pass = Die Ballot-Suche hat in { $states } Zuständen nichts gefunden. Sie kennt keine verspäteten oder doppelten Nachrichten.
+ballots-found = Die Ballot-Suche hat den Ablauf in diesem Cluster gefunden: { $cluster }. Es kann einen kürzeren geben.
+ballots-stall = Das letzte Ballot dieses Ablaufs entscheidet nicht, obwohl es das höchste ist, ein Quorum läuft und keine seiner Nachrichten verloren geht.
+verdict-found-ballots = Nach { $steps } Schritten verletzt (Ballot-Suche)
+verdict-found-stall = Keine Entscheidung nach { $steps } Schritten (Ballot-Suche)
 random-plan = Eine Zufallssuche fügt konkurrierende Befehle, Timeouts, Abstürze, Neustarts sowie verlorene und doppelte Nachrichten hinzu, in diesen Clustern: { $clusters }.
 random-plan-accurate = Eine Zufallssuche fügt Abstürze, Neustarts und zutreffende Timeouts hinzu, in diesen Clustern: { $clusters }.
 random-pass = In { $runs } zufälligen Läufen wurde nichts gefunden. Das ist kein Beweis.

@@ -34,6 +34,7 @@ learn-score = Punkte: { $passed } von { $total }
 learn-best-test = Bester Test: { $passed } von { $total }
 learn-points = { $passed } von { $total } richtig
 learn-lesson-score = Deine Punkte: { $passed } von { $total }.
+learn-first-score = Beim ersten Versuch: { $passed } von { $total }.
 learn-lesson-done = Lektion abgeschlossen.
 learn-lesson-open = Die Lektion ist abgeschlossen, sobald du alle Fragen und Aufgaben richtig gelöst hast.
 learn-back = Zurück zum Kurs

@@ -11,3 +11,7 @@ role-leaders = Leader
 property-slot-agreement = Was für einen Slot gewählt ist, bleibt
 property-logs-agree = Repliken führen eine einzige Folge aus
 property-linearizable = Ergebnisse der Clients sind linearisierbar
+unchecked-label = Nicht geprüft:
+unchecked-history = Die Historie der Clients hat zu viele überlappende Aufrufe, um über ihre Linearisierbarkeit zu entscheiden.
+lesson-is-unchecked = { $property } lässt sich nicht prüfen, weil der Ablauf zu groß ist
+badge-unchecked = Nicht vollständig geprüft

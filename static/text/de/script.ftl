@@ -43,20 +43,36 @@ script-unbound-this = Diese Funktion hat kein `this`. Rufe eine Hilfsfunktion al
 script-index = Der Index { $index } liegt außerhalb eines Arrays der Länge { $length }.
 script-not-a-map = Der Zustand eines Knotens muss eine Map sein. `{ $name }()` muss mit `#{ "{ … }" }` enden, und `this` muss eine bleiben.
 script-not-plain = Zustand und Nachrichten enthalten nur Zahlen, Strings, Wahrheitswerte, Arrays, Maps und `()`, nicht `{ $name }`.
-script-not-a-ballot = `{ $name }` ist kein Ballot. Das erste Argument einer Nachricht ist die Nummer des Ballots.
+script-not-a-ballot = `{ $name }` ist kein Ballot. Das erste Argument einer Nachricht ist die Nummer des Ballots. Um abzulehnen, sende `reject(ballot, promised)`.
 script-not-a-vote = Sie hat `{ $name }` als `voted` erhalten; das muss ein Ballot sein, oder 0 für keine Stimme. Prüfe die Reihenfolge in `promise(ballot, voted, value)`.
-script-not-a-message = Senden lässt sich nur eine Nachricht aus `prepare`, `promise`, `accept` oder `accepted`. Um abzulehnen, sende nichts.
+script-not-a-message = Senden lässt sich nur eine Nachricht aus `prepare`, `promise`, `accept`, `accepted` oder `reject`. Um abzulehnen, sende `reject(ballot, promised)` oder nichts.
 script-not-indexable = Nur ein Array oder eine Map hat einen Index. Eine leere Map ist `#{ "{}" }`, mit dem `#`.
 script-not-iterable = `for` braucht ein Array oder einen Bereich. Nimm bei einer Map `.keys()` oder `.values()`.
 script-declare-variable = Deklariere sie mit `let` oder lege sie in `this` ab.
 script-not-a-node = `{ $name }` ist nicht die Nummer eines Knotens. Antworte mit `send(from, …)`.
-script-proposers-send = Nur Proposer senden `{ $name }`. Acceptoren antworten mit `promise` und `accepted`.
+script-proposers-send = Nur Proposer senden `{ $name }`. Acceptoren antworten mit `promise`, `accepted` und `reject`.
 script-acceptors-send = Nur Acceptoren senden `{ $name }`. Proposer senden `prepare` und `accept`.
 script-sends-at-start = Diese Funktion liefert nur den Anfangszustand. Sie kann weder senden noch entscheiden.
 script-operations = Dieser Schritt braucht mehr als { $limit } Operationen. Gibt es eine Endlosschleife?
 script-recursion = Aufrufe sind mehr als { $limit } Ebenen tief verschachtelt. Ruft sich eine Funktion endlos selbst auf?
 script-size = Ein Wert ist zu groß oder zu tief verschachtelt. Wächst er ohne Ende?
 script-messages = Dieser Schritt sendet mehr als { $limit } Nachrichten.
+script-python-not-in = Rhai kennt kein `not in`. Schreibe `x !in list`.
+script-python-is = Rhai kennt weder `is` noch `None`. Schreibe `x == ()` oder `x != ()`.
+script-python-tuple = Rhai hat keine Tupel. Nimm ein Array, etwa `let pair = [a, b];`, und lies `pair[0]`. Weise jede Variable einzeln zu.
+script-python-items = Eine Map hat kein `.items()`. Schreibe `for key in map.keys()` und lies `map[key]`.
+script-python-set = Rhai hat keine Mengen. Nimm ein Array: `if x !in list { "{ list.push(x); }" }`.
+script-python-global = Hier gibt es keine globalen Variablen. Zustand gehört in `this`, und eine Konstante wird zur Funktion: `fn quorum() { "{ 2 }" }`.
+script-python-comprehension = Rhai hat keine Comprehensions. Schreibe `list.filter(|x| x > 0).map(|x| x + 1)` oder eine `for`-Schleife.
+script-python-conditional = Ein bedingter Wert lautet `if c { "{ a }" } else { "{ b }" }`.
+script-python-lambda = Ein Lambda lautet `|x| x + 1`.
+script-python-format-string = Rhai hat keine f-Strings. Setze den Text zwischen Backticks und jeden Wert in `${ "{ … }" }`.
+script-python-colon = Ein Block braucht geschweifte Klammern statt eines Doppelpunkts: `if x { "{ … }" }`.
+script-python-slice = Rhai hat keine Slices. Schreibe `list.extract(start..end)`.
+script-python-default = Für einen Ersatzwert schreibe `map.get(key) ?? default`.
+script-python-range = Ein Bereich lautet `0..n`.
+script-python-aggregate = Diese Funktion nimmt kein Array. Nimm eine `for`-Schleife oder `list.reduce(|a, b| max(a, b), 0)`. `list.sort()` sortiert das Array selbst.
+script-lost-change = `{ $name }` ist eine Kopie, daher erreicht diese Änderung den Zustand des Knotens nie. Ändere das Feld über `this` oder weise ihm die Kopie wieder zu.
 script-other = Rhai meldet: { $name }.
 
 ## Urteile
@@ -74,10 +90,15 @@ requirement-lone-proposer = Ein einzelner Proposer entscheidet
 requirement-minority-down = Auch wenn eine Minderheit ausfällt
     .failed = Fortschritt: keine Entscheidung, wenn { $down } von { $of } Acceptoren ausfallen
 requirement-later-proposer = Auch ein späteres Ballot entscheidet
-    .failed = Fortschritt: Ein späteres Ballot entscheidet nie
+    .failed = { $down ->
+        [0] Fortschritt: Ein späteres Ballot entscheidet nie
+       *[other] Fortschritt: Ein späteres Ballot entscheidet nie, wenn { $down } von { $of } Acceptoren ausfallen
+    }
 
 covered-exhaustive = Jeder Ablauf von 2 Ballots auf 3 Acceptoren, mit verzögerten und verlorenen Nachrichten ({ $states } Zustände).
 covered-abandoned = Keine vollständige Suche: Der Code hat zu viele Zustände.
+covered-ballots = Jede Folge von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Nach jeder entscheidet ein neues Ballot mit jeder Mehrheit, sofern kein Fehler aufgeführt ist.
+covered-ballots-sampled = Folgen von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Die Knoten merken sich mehr, als ihre nächsten Nachrichten zeigen; von diesen Unterschieden wurde nur eine Stichprobe geprüft.
 covered-random = { $count } zufällige Abläufe mit bis zu 6 Ballots und 5 Acceptoren, Duplikaten, Abstürzen und Neustarts. Das ist eine Stichprobe, kein Beweis.
 covered-progress = { $count } Abläufe auf 3 bis 5 Acceptoren, in denen ein Proposer entscheiden muss.
 
@@ -95,6 +116,9 @@ mistake-misreports = { $node } meldet im Versprechen für Ballot { $ballot } { $
 mistake-invents-vote = { $node } meldet im Versprechen für Ballot { $ballot } { $reported }, obwohl er nie abgestimmt hat
 mistake-promises-other = { $node } beantwortet ein Prepare für Ballot { $other } mit einem Versprechen für Ballot { $ballot }
 mistake-accepts-other = { $node } stimmt in Ballot { $ballot } für { $value }, worum ihn niemand gebeten hat
+mistake-fakes-refusal = { $node } sendet in Ballot { $ballot } `accepted` für { $value }, worum ihn niemand gebeten hat. Jedes `accepted` zählt als Stimme. Um abzulehnen, sende `reject(ballot, promised)`
+mistake-counts-refusal = { $node } zählt die Ablehnung von { $from } zu seiner Mehrheit
+mistake-refuses = { $node } lehnt das { $kind } für Ballot { $ballot } ab, obwohl er kein höheres Ballot gesehen hat
 mistake-foreign-ballot = { $node } benutzt Ballot { $ballot }, das ihm nicht zugeteilt wurde
 mistake-counts-twice = { $node } zählt { $kind ->
     [promise] das Versprechen

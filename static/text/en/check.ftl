@@ -196,6 +196,15 @@ preset-partitions = { $count ->
 preset-property = Checks the property “{ $property }”.
 preset-list = { $first } and { $last }
 
+# The ballot search.
+ballots-plan = A ballot search runs whole ballots one after another, with restarts in between: { $clusters }.
+ballots-cluster = { $count } ballots on { $cluster }
+ballots-pass = The ballot search found nothing in { $states } states. It has no late or duplicated messages.
+ballots-found = The ballot search found it with { $cluster }. A shorter run may exist.
+ballots-stall = The last ballot of this run does not decide, although it is the highest, a quorum is up and none of its messages is lost.
+verdict-found-ballots = Violated in { $steps } steps (ballot search)
+verdict-found-stall = No decision after { $steps } steps (ballot search)
+
 # The random search.
 random-plan = A random search adds competing commands, timeouts, crashes, restarts, and lost or duplicated messages on these clusters: { $clusters }.
 random-plan-accurate = A random search adds crashes, restarts and accurate timeouts on these clusters: { $clusters }.

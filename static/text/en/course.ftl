@@ -34,6 +34,7 @@ learn-score = Score: { $passed } of { $total }
 learn-best-test = Best test: { $passed } of { $total }
 learn-points = { $passed } of { $total } right
 learn-lesson-score = Your score: { $passed } of { $total }.
+learn-first-score = At the first attempt: { $passed } of { $total }.
 learn-lesson-done = Lesson finished.
 learn-lesson-open = The lesson is finished once you have got every question and task right.
 learn-back = Back to the course

@@ -10,3 +10,7 @@ role-leaders = leaders
 property-slot-agreement = A slot’s chosen command never changes
 property-logs-agree = Replicas execute one sequence
 property-linearizable = Clients’ results are linearizable
+unchecked-label = Not checked:
+unchecked-history = The client history has too many overlapping calls to decide whether it is linearizable.
+lesson-is-unchecked = { $property } cannot be checked, because the run is too large
+badge-unchecked = Not fully checked

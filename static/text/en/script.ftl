@@ -43,20 +43,36 @@ script-unbound-this = This function has no `this`. Call a helper as `this.helper
 script-index = The index { $index } is outside an array of length { $length }.
 script-not-a-map = A node’s state must be a map. `{ $name }()` must end with `#{ "{ … }" }`, and `this` must stay one.
 script-not-plain = State and messages can hold only numbers, strings, booleans, arrays, maps and `()`, not `{ $name }`.
-script-not-a-ballot = `{ $name }` is not a ballot. A message’s first argument is the ballot’s number.
+script-not-a-ballot = `{ $name }` is not a ballot. A message’s first argument is the ballot’s number. To refuse a request, send `reject(ballot, promised)`.
 script-not-a-vote = It received `{ $name }` as `voted`, which must be a ballot, or 0 for no vote. Check the order in `promise(ballot, voted, value)`.
-script-not-a-message = Only a message from `prepare`, `promise`, `accept` or `accepted` can be sent. To refuse a request, send nothing.
+script-not-a-message = Only a message from `prepare`, `promise`, `accept`, `accepted` or `reject` can be sent. To refuse a request, send `reject(ballot, promised)` or nothing.
 script-not-indexable = Only an array or a map can be indexed. An empty map is `#{ "{}" }`, with the `#`.
 script-not-iterable = `for` needs an array or a range. For a map, use `.keys()` or `.values()`.
 script-declare-variable = Declare it with `let`, or keep it in `this`.
 script-not-a-node = `{ $name }` is not the number of a node. Reply with `send(from, …)`.
-script-proposers-send = Only proposers send `{ $name }`. Acceptors reply with `promise` and `accepted`.
+script-proposers-send = Only proposers send `{ $name }`. Acceptors reply with `promise`, `accepted` and `reject`.
 script-acceptors-send = Only acceptors send `{ $name }`. Proposers send `prepare` and `accept`.
 script-sends-at-start = This function only returns the initial state. It cannot send or decide.
 script-operations = This step takes more than { $limit } operations. Is there an endless loop?
 script-recursion = Calls are nested more than { $limit } deep. Does a function call itself without end?
 script-size = A value has grown too large or too deeply nested. Does it grow without end?
 script-messages = This step sends more than { $limit } messages.
+script-python-not-in = Rhai has no `not in`. Write `x !in list`.
+script-python-is = Rhai has no `is` and no `None`. Write `x == ()` or `x != ()`.
+script-python-tuple = Rhai has no tuples. Use an array, as in `let pair = [a, b];`, and read `pair[0]`. Assign one variable at a time.
+script-python-items = A map has no `.items()`. Write `for key in map.keys()`, and read `map[key]`.
+script-python-set = Rhai has no sets. Use an array: `if x !in list { "{ list.push(x); }" }`.
+script-python-global = Rhai has no global variables here. Keep state in `this`, and write a constant as a function: `fn quorum() { "{ 2 }" }`.
+script-python-comprehension = Rhai has no comprehensions. Write `list.filter(|x| x > 0).map(|x| x + 1)`, or a `for` loop.
+script-python-conditional = Write a conditional value as `if c { "{ a }" } else { "{ b }" }`.
+script-python-lambda = Write a lambda as `|x| x + 1`.
+script-python-format-string = Rhai has no f-strings. Put the text between backticks, and each value in `${ "{ … }" }`.
+script-python-colon = A block needs braces instead of a colon: `if x { "{ … }" }`.
+script-python-slice = Rhai has no slices. Write `list.extract(start..end)`.
+script-python-default = For a default value, write `map.get(key) ?? default`.
+script-python-range = Write a range as `0..n`.
+script-python-aggregate = This function does not take an array. Use a `for` loop or `list.reduce(|a, b| max(a, b), 0)`. `list.sort()` sorts in place.
+script-lost-change = `{ $name }` is a copy, so this change never reaches the node’s state. Change the field through `this`, or assign the copy back to it.
 script-other = { $name }.
 
 ## Verdicts
@@ -74,10 +90,15 @@ requirement-lone-proposer = A lone proposer decides
 requirement-minority-down = It still decides with a minority down
     .failed = Progress: no decision with { $down } of { $of } acceptors down
 requirement-later-proposer = A later ballot decides too
-    .failed = Progress: a later ballot never decides
+    .failed = { $down ->
+        [0] Progress: a later ballot never decides
+       *[other] Progress: a later ballot never decides with { $down } of { $of } acceptors down
+    }
 
 covered-exhaustive = Every schedule of 2 ballots on 3 acceptors, with delayed and lost messages ({ $states } states).
 covered-abandoned = No exhaustive search: the code has too many states.
+covered-ballots = Every sequence of 5 whole ballots on 3 acceptors, and of 4 on 4 and 5 acceptors, with restarts in between ({ $states } states). After each, a fresh ballot decides with any majority up, unless a failure is listed.
+covered-ballots-sampled = Sequences of 5 whole ballots on 3 acceptors, and of 4 on 4 and 5 acceptors, with restarts in between ({ $states } states). Nodes remember more than their next messages show, so only a sample of those differences was tried.
 covered-random = { $count } random runs with up to 6 ballots and 5 acceptors, duplicates, crashes and restarts. They are a sample, not a proof.
 covered-progress = { $count } runs on 3 to 5 acceptors in which a proposer must decide.
 
@@ -95,6 +116,9 @@ mistake-misreports = { $node } reports { $reported } in its promise for ballot {
 mistake-invents-vote = { $node } reports { $reported } in its promise for ballot { $ballot }, although it has never voted
 mistake-promises-other = { $node } answers a prepare for ballot { $other } with a promise for ballot { $ballot }
 mistake-accepts-other = { $node } votes for { $value } in ballot { $ballot }, which nobody asked it to accept
+mistake-fakes-refusal = { $node } sends `accepted` for { $value } in ballot { $ballot }, which nobody asked it to accept. Every `accepted` counts as a vote. To refuse a request, send `reject(ballot, promised)`
+mistake-counts-refusal = { $node } counts the refusal of { $from } towards its majority
+mistake-refuses = { $node } refuses the { $kind } for ballot { $ballot }, although it has seen no higher ballot
 mistake-foreign-ballot = { $node } uses ballot { $ballot }, which it was not given
 mistake-counts-twice = { $node } counts the { $kind ->
     [promise] promise

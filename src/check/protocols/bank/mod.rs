@@ -23,6 +23,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: false,
         preset: config,
         workload: config,
+        ballots: None,
         backlog: config,
         experiments: &Experiments::NONE,
     }

@@ -38,6 +38,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        ballots: None,
         backlog: config,
         experiments: &Experiments::NONE,
     }

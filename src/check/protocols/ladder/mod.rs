@@ -1,5 +1,6 @@
 //! Checker support for the ladder to Multi-Paxos.
 
+mod ballots;
 pub(crate) mod canonical;
 pub(crate) mod experiments;
 mod obsolescence;
@@ -44,6 +45,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: config.takeover != Takeover::Never,
         preset: config,
         workload: config,
+        ballots: if config.has_rising_ballots() { Some(config) } else { None },
         backlog: config,
         experiments: &experiments::EXPERIMENTS,
     }

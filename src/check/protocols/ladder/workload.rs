@@ -3,8 +3,19 @@
 use crate::check::Invariant;
 use crate::check::random::workload::{VALUES, Workload};
 use crate::protocol::ladder::{Config, Executes, Rung, Takeover};
-use crate::protocol::{Sequence, Setup};
-use crate::sim::{Step, World};
+use crate::protocol::{MessageKind, NodeId, NodeSet, Sequence, Setup};
+use crate::sim::{Packet, Step, World};
+use std::rc::Rc;
+
+impl Config {
+    /// The number of servers, if the rung is designed for one. The rung `five-servers` shows what goes wrong with more.
+    pub(super) fn fixed_size(&self) -> Option<u8> {
+        let trusts_accepts = self.rung < Rung::FiveServers
+            && self.executes == Executes::OnAccept
+            && self.takeover != Takeover::Never;
+        (trusts_accepts || self.rung == Rung::SingleServer).then(|| Config::of_rung(self.rung).servers)
+    }
+}
 
 impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {
@@ -14,12 +25,7 @@ impl Workload for Config {
             config.set_clients(clients);
             Setup::Ladder(config)
         };
-        // These rungs are designed for their size. The rung `five-servers` shows what goes wrong with more servers.
-        let has_fixed_size = self.rung < Rung::FiveServers
-            && self.executes == Executes::OnAccept
-            && self.takeover != Takeover::Never;
-        if has_fixed_size || self.rung == Rung::SingleServer {
-            let servers = Config::of_rung(self.rung).servers;
+        if let Some(servers) = self.fixed_size() {
             return [(servers, 0), (servers, 2)].map(cluster).into();
         }
         [(4, 0), (5, 0), (5, 2)].map(cluster).into()
@@ -27,6 +33,18 @@ impl Workload for Config {
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         VALUES.into()
+    }
+
+    /// Only a server whose ballot is its name can prepare a ballot in which it has already proposed.
+    fn detail(&self, world: &World, node: NodeId) -> u64 {
+        let Some(server) = world.node(node).server().filter(|it| !it.promises.is_empty()) else { return 0 };
+        let has_proposed = server.accepted.iter().any(|(_, vote)| vote.round == server.round);
+        if !has_proposed || world.node(node).leads() {
+            return 0;
+        }
+        let is_promised = |it: &&Rc<Packet>| (it.to, it.message.kind()) == (node, MessageKind::Promise);
+        let arriving: NodeSet = world.in_flight().iter().filter(is_promised).map(|it| it.from).collect();
+        (server.promises.0 | arriving.0).count_ones().min(self.majority()).into()
     }
 
     /// Checks that the log still holds the commands that the server has executed.

@@ -1,19 +1,25 @@
 //! Checks that the client history is linearizable.
 //!
-//! The replicas' execution order is tried first. It is a linearization if it explains every response and respects
-//! real-time order. Otherwise, the algorithm of Wing, Gong and Lowe searches all orders.
+//! The replicas' execution order is tried first, as a witness. If it is not a linearization, the algorithm of Wing, Gong
+//! and Lowe searches all orders. Both are exact, so a violation is permanent: later calls begin after it.
 
 use crate::check::Verdict;
 use crate::protocol::pmmc::Config;
 use crate::protocol::store::{Operation, Store};
 use crate::protocol::{Sequence, Setup, Value};
 use crate::sim::{Call, World};
+use std::cell::Cell;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
 use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History};
 use todc_utils::specifications::Specification;
 
-/// The maximum number of calls to search. Longer histories could take too long and are assumed to be linearizable.
-const CALLS_MAX: usize = 200;
+/// The work after which a search gives up. Each call that it tries costs the length of the history. Without the feature
+/// `full` there is no verdict for that case, and so no limit.
+const WORK_MAX: u64 = if cfg!(feature = "full") { 50_000_000 } else { u64::MAX };
+/// The cost of trying a call in a short history.
+const CALL_COST: u64 = 100;
 
 /// Checks the client calls made so far.
 pub(crate) fn judge(world: &World) -> Verdict {
@@ -21,14 +27,21 @@ pub(crate) fn judge(world: &World) -> Verdict {
     let calls: Vec<&Call> = world.ledger().calls.iter().collect();
     let executed = world.setup().nodes().filter_map(|node| world.node(node).executed());
     let longest = executed.max_by_key(|executed| executed.len());
-    if longest.is_some_and(|longest| explains(config, longest, &calls)) || is_linearizable(config, &calls) {
+    if longest.is_some_and(|longest| explains(config, longest, &calls)) {
         return Verdict::Holds;
     }
-    Verdict::NoOrder(first_violation(config, &calls))
+    let result = is_linearizable(config, &calls);
+    // A search that gave up on the whole history may still refute a prefix.
+    match (result != Some(true)).then(|| first_violation(config, &calls)).flatten() {
+        Some(call) => Verdict::NoOrder(call),
+        #[cfg(feature = "full")]
+        None if result.is_none() => Verdict::Unchecked,
+        None => Verdict::Holds,
+    }
 }
 
 /// Returns the index of the first call whose response makes the history non-linearizable.
-fn first_violation(config: &Config, calls: &[&Call]) -> usize {
+fn first_violation(config: &Config, calls: &[&Call]) -> Option<usize> {
     let mut answered: Vec<(usize, u32)> =
         calls.iter().enumerate().filter_map(|(index, call)| Some((index, call.answer.as_ref()?.1))).collect();
     answered.sort_by_key(|(_, at)| *at);
@@ -40,42 +53,27 @@ fn first_violation(config: &Config, calls: &[&Call]) -> usize {
         };
         calls.iter().filter(known).map(answer).collect::<Vec<Call>>()
     };
-    let is_violation = |(_, step): &&(usize, u32)| {
-        let calls = until(*step);
-        !is_linearizable(config, &calls.iter().collect::<Vec<_>>())
-    };
-    answered.iter().find(is_violation).map_or(0, |(index, _)| *index)
+    let verdict =
+        |(_, step): &(usize, u32)| is_linearizable(config, &until(*step).iter().collect::<Vec<_>>());
+    let first = answered.get(answered.partition_point(|it| verdict(it) == Some(true)))?;
+    (verdict(first) == Some(false)).then_some(first.0)
 }
 
-/// Whether the execution order is a linearization of the answered calls.
+/// Whether the execution order is a linearization. Equal commands are matched with their calls in order of invocation.
 fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
-    let mut store = Store::default();
-    let mut results: crate::protocol::Map<&Value, (usize, Value)> = crate::protocol::Map::default();
-    for (index, command) in executed.values().into_iter().enumerate() {
-        results.insert(command, (index, Effect::of(config, command).apply(&mut store)));
+    let mut unmatched: BTreeMap<&Value, VecDeque<&Call>> = BTreeMap::new();
+    for call in calls {
+        unmatched.entry(&call.command).or_default().push_back(call);
     }
-    let mut ordered: Vec<(usize, &Call)> = Vec::new();
-    for call in calls.iter().filter(|call| call.answer.is_some()) {
-        match results.get(&call.command) {
-            Some((index, result)) if call.answer.as_ref().is_some_and(|(answer, _)| answer == result) => {
-                ordered.push((*index, call));
-            }
-            _ => return false,
-        }
-    }
-    ordered.sort_by_key(|(at, _)| *at);
-    // Real-time order: no call may return before a call ordered ahead of it is invoked.
-    let mut latest_invocation = 0;
-    ordered.iter().all(|(_, call)| {
+    let (mut store, mut latest_invocation) = (Store::default(), 0);
+    let is_in_order = executed.values().into_iter().all(|command| {
+        let Some(call) = unmatched.get_mut(command).and_then(VecDeque::pop_front) else { return false };
+        let result = Effect::of(config, command).apply(&mut store);
+        // No call may return before a call ordered ahead of it is invoked, even one that never returns.
         latest_invocation = latest_invocation.max(call.asked);
-        call.answer.as_ref().is_some_and(|(_, step)| *step >= latest_invocation)
-    }) && has_each_once(&ordered)
-}
-
-/// Whether each call maps to a different position. The execution order cannot distinguish identical commands, so those
-/// need the full search.
-fn has_each_once(ordered: &[(usize, &Call)]) -> bool {
-    ordered.windows(2).all(|pair| pair[0].0 != pair[1].0)
+        call.answer.as_ref().is_none_or(|(answer, step)| *answer == result && *step >= latest_invocation)
+    });
+    is_in_order && unmatched.values().flatten().all(|call| call.answer.is_none())
 }
 
 /// The effect of a command in this cluster.
@@ -104,6 +102,8 @@ impl Effect {
 struct CallOutcome {
     effect: Effect,
     result: Option<Value>,
+    /// The number of calls that the search may still try.
+    tries_left: Rc<Cell<u64>>,
 }
 
 /// The application's sequential specification.
@@ -119,20 +119,26 @@ impl Specification for Application {
 
     fn apply(call: &CallOutcome, state: &Store) -> (bool, Store) {
         let mut next = state.clone();
+        // Refusing every call makes the search back out at once.
+        if call.tries_left.replace(call.tries_left.get().saturating_sub(1)) == 0 {
+            return (false, next);
+        }
         let result = call.effect.apply(&mut next);
         (call.result.as_ref().is_none_or(|observed| *observed == result), next)
     }
 }
 
 /// Whether a linearization exists. A pending call may take effect at any time or never, so it is completed at the end
-/// with an unconstrained result.
-fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
-    if calls.is_empty() || calls.len() > CALLS_MAX {
-        return true;
+/// with an unconstrained result. Returns `None` if the search gives up.
+fn is_linearizable(config: &Config, calls: &[&Call]) -> Option<bool> {
+    if calls.is_empty() {
+        return Some(true);
     }
+    let tries_left = Rc::new(Cell::new(WORK_MAX / (CALL_COST + calls.len() as u64)));
     let outcome_of = |call: &Call| CallOutcome {
         effect: Effect::of(config, &call.command),
         result: call.answer.as_ref().map(|(result, _)| result.clone()),
+        tries_left: Rc::clone(&tries_left),
     };
     // Each call is a separate process, because manual requests from one client can overlap.
     let mut actions: Vec<(u32, usize, Action<CallOutcome>)> = Vec::new();
@@ -146,7 +152,8 @@ fn is_linearizable(config: &Config, calls: &[&Call]) -> bool {
         |(step, _, action): &(u32, usize, Action<CallOutcome>)| (*step, matches!(action, Action::Call(_)));
     actions.sort_by_key(order);
     let actions = actions.into_iter().map(|(_, process, action)| (process, action)).collect();
-    WGLChecker::<Application>::is_linearizable(History::from_actions(actions))
+    let is_found = WGLChecker::<Application>::is_linearizable(History::from_actions(actions));
+    (is_found || tries_left.get() > 0).then_some(is_found)
 }
 
 #[cfg(test)]
@@ -165,7 +172,7 @@ mod tests {
         let config = Config::usual("pmmc").expect("the protocol exists");
         let calls: Vec<&Call> = calls.iter().collect();
         let executed: Sequence = order.iter().map(|command| Value::new(command)).collect();
-        (is_linearizable(&config, &calls), explains(&config, &executed, &calls))
+        (is_linearizable(&config, &calls).expect("a verdict"), explains(&config, &executed, &calls))
     }
 
     #[test]
@@ -200,6 +207,29 @@ mod tests {
             (false, false),
             "a pending command takes effect at most once"
         );
+    }
+
+    #[test]
+    fn later_call_cannot_explain_an_earlier_read() {
+        let calls = [call(0, "Get k", 1, Some(("v", 4))), call(1, "Put k v", 5, None)];
+        assert_eq!(verdicts(&calls, &["Put k v", "Get k"]), (false, false));
+    }
+
+    #[test]
+    fn long_history_is_searched() {
+        let puts = (0..400).map(|at| call(0, "Put k v", 2 * at + 1, Some(("ok", 2 * at + 2))));
+        for (result, expected) in [("v", true), ("none", false)] {
+            let calls: Vec<Call> = puts.clone().chain([call(1, "Get k", 900, Some((result, 901)))]).collect();
+            assert_eq!(verdicts(&calls, &[]).0, expected, "{result}");
+        }
+    }
+
+    #[test]
+    fn search_that_gives_up_has_no_verdict() {
+        let writes = (0..40).map(|at| call(0, &format!("Put k{at} v"), at + 1, None));
+        let calls: Vec<Call> = writes.chain([call(1, "Get k", 50, Some(("v", 51)))]).collect();
+        let config = Config::usual("pmmc").expect("the protocol exists");
+        assert_eq!(is_linearizable(&config, &calls.iter().collect::<Vec<_>>()), None);
     }
 
     #[test]

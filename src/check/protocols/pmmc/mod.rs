@@ -1,6 +1,7 @@
 //! Checker support for Paxos Made Moderately Complex.
 
 pub(crate) mod abstraction;
+mod ballots;
 pub(crate) mod canonical;
 pub(crate) mod experiments;
 pub(crate) mod linearizability;
@@ -36,6 +37,8 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         needed_quorum: if config.configurations > 1 {
             // Each replica decides for itself which configuration applies.
             NeededQuorum::None
+        } else if !config.waits {
+            NeededQuorum::Phase2
         } else if config.elects_per_slot {
             NeededQuorum::BothPhases
         } else {
@@ -48,6 +51,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        ballots: Some(config),
         backlog: config,
         experiments: &experiments::EXPERIMENTS,
     }

@@ -1,5 +1,7 @@
 //! Checker support for a student's code. `check/lab/` builds its verdicts on this.
 
+mod ballots;
+
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
 use crate::check::experiments::Experiments;
 use crate::check::random::workload::Workload;
@@ -29,6 +31,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        ballots: Some(config),
         backlog: config,
         experiments: &Experiments::NONE,
     }

@@ -1,6 +1,7 @@
 //! Checker support for single-decree Paxos.
 
 pub(crate) mod abstraction;
+mod ballots;
 pub(crate) mod canonical;
 pub(crate) mod choosable;
 pub(crate) mod experiments;
@@ -12,7 +13,7 @@ pub(crate) mod refinement;
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};
 use crate::check::random::workload::{VALUES, Workload, competing_servers};
 use crate::check::{Preset, Property};
-use crate::protocol::synod::{Adoption, Config, Layout};
+use crate::protocol::synod::{Adoption, Config, Counting, Layout, Proposes};
 use crate::protocol::{Cluster, Node, Numbering, Setup, Value};
 use crate::sim::World;
 
@@ -49,7 +50,10 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         records_promises: true,
         has_leader: false,
         has_value_goals: true,
-        needed_quorum: NeededQuorum::BothPhases,
+        needed_quorum: match (config.switches.proposes, config.switches.counting) {
+            (Proposes::AfterQuorum, Counting::Senders) => NeededQuorum::BothPhases,
+            _ => NeededQuorum::Phase2,
+        },
         livelock: Ok(config),
         reduction: Some(config),
         obsolescence: None,
@@ -57,6 +61,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: true,
         preset: config,
         workload: config,
+        ballots: Some(config),
         backlog: config,
         experiments: &experiments::EXPERIMENTS,
     }
@@ -113,5 +118,9 @@ impl Backlog for Config {
 
     fn completed(&self, _: &Node) -> u32 {
         0
+    }
+
+    fn counts_copies(&self) -> bool {
+        self.switches.counting == Counting::Messages
     }
 }

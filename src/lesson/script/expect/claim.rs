@@ -3,10 +3,11 @@
 use super::{Evidence, Expectation, Wish, continuation};
 use crate::check::choosable;
 use crate::lesson::LessonError;
-use crate::lesson::script::names::normalized;
+use crate::lesson::script::names::{means_none, normalized};
 use crate::lesson::script::pattern::{self, Number};
 use crate::lesson::source::Span;
-use crate::protocol::{Ballot, FieldKey, FieldValue, NodeSet, Set, Setup, Value};
+use crate::protocol::synod::{Config, Promises};
+use crate::protocol::{Ballot, FieldKey, FieldValue, NodeSet, Numbering, Set, Setup, Value};
 use crate::sim::World;
 use crate::text::{Notation, say};
 
@@ -105,7 +106,7 @@ impl Claim {
     }
 }
 
-/// Returns the acceptors that have voted in a ballot, or have promised nothing higher.
+/// Returns the acceptors that have voted in a ballot, or that no binding promise keeps from it.
 fn possible_voters(world: &World, number: Number) -> NodeSet {
     let is_higher = |other: Ballot| match number.proposer {
         Some(proposer) => {
@@ -113,14 +114,20 @@ fn possible_voters(world: &World, number: Number) -> NodeSet {
         }
         None => other.round > number.round,
     };
-    let cast = world.ledger().acceptances.iter().filter(|(proposal, _)| number.matches(proposal.ballot));
+    // The ledger stores a plain ballot without its proposer.
+    let is_plain = world.setup().numbering() == Numbering::Plain;
+    let is_it = |ballot: Ballot| number.matches(ballot) || (is_plain && ballot.round == number.round);
+    let cast = world.ledger().acceptances.iter().filter(|(proposal, _)| is_it(proposal.ballot));
+    let binds = |it: &Config| it.switches.promises == Promises::Kept && !it.switches.promised.is_volatile();
+    let is_binding = matches!(&**world.setup(), Setup::Synod(config) if binds(config));
     let voters = world.setup().quorums().map(|quorums| quorums.voters).unwrap_or_default();
-    let unbound = voters.iter().filter(|&node| !world.node(node).promised().is_some_and(is_higher));
+    let unbound =
+        voters.iter().filter(|&node| !is_binding || !world.node(node).promised().is_some_and(is_higher));
     cast.flat_map(|(_, nodes)| nodes.iter()).chain(unbound).collect()
 }
 
-/// Decides whether one value can still be chosen, where the protocol allows an exact answer. A value that nobody wants or
-/// has proposed cannot.
+/// Decides whether one value can still be chosen, where the protocol allows an exact answer. A value that nobody wants,
+/// has proposed or is configured with cannot.
 fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
     let ([Expectation { wish: Wish::Chosen(values), .. }], Setup::Synod(config)) = (facts, &**world.setup())
     else {
@@ -136,10 +143,18 @@ fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
         (FieldKey::Wants, FieldValue::Value(value)) => value,
         _ => None,
     });
-    let known: Vec<Value> = wanted.chain(world.ledger().proposed.iter().cloned()).collect();
-    Some(match values.iter().collect::<Vec<_>>()[..] {
-        [] => world.ledger().chosen.is_empty(),
-        [name] => known.iter().any(|value| normalized(value.as_str()) == *name && choosable.allows(value)),
-        _ => return None,
-    })
+    // A restarted proposer wants its configured value again.
+    let configured = config.proposers.iter().filter_map(|proposer| proposer.wants.clone());
+    let known: Vec<Value> = wanted.chain(configured).chain(world.ledger().proposed.iter().cloned()).collect();
+    let named = |name: &str| {
+        known.iter().find(|value| [name, name.trim_matches('"')].contains(&&*normalized(value.as_str())))
+    };
+    match values.iter().collect::<Vec<_>>()[..] {
+        [] => Some(world.ledger().chosen.is_empty()),
+        [name] => Some(match named(name) {
+            None if means_none(name) => world.ledger().chosen.is_empty(),
+            value => value.is_some_and(|value| choosable.allows(value)),
+        }),
+        _ => None,
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::convert::{describe, size};
 use super::host::{self, Fallible, Trace, Tracer};
+use crate::protocol::script::message::Payload;
 use crate::protocol::script::{Cause, limits};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::packages::{self, Package};
@@ -10,6 +11,7 @@ use rhai::{
     Stmt,
 };
 use std::any::TypeId;
+use std::ops::{Range, RangeInclusive};
 
 /// Rhai's parser counts up to three levels for one of nesting, so `outline.rs` enforces the actual limit.
 const PARSER_DEPTH: usize = 3 * limits::EXPRESSION_DEPTH;
@@ -43,6 +45,7 @@ impl Interpreter {
 fn add_library(engine: &mut Engine) {
     packages::ArithmeticPackage::new().register_into_engine(engine);
     packages::LogicPackage::new().register_into_engine(engine);
+    packages::BitFieldPackage::new().register_into_engine(engine);
     packages::BasicMathPackage::new().register_into_engine(engine);
     packages::BasicIteratorPackage::new().register_into_engine(engine);
     packages::BasicStringPackage::new().register_into_engine(engine);
@@ -68,15 +71,28 @@ fn set_limits(engine: &mut Engine, tracer: &Tracer) {
 
 /// Makes `1 > ()` an error. Rhai evaluates it to `false`.
 fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
-    let ordered = [TypeId::of::<INT>(), TypeId::of::<ImmutableString>(), TypeId::of::<bool>()];
-    let unordered = [TypeId::of::<()>(), TypeId::of::<Array>(), TypeId::of::<Map>()];
+    let (text, character) = (TypeId::of::<ImmutableString>(), TypeId::of::<char>());
+    let ordered = [TypeId::of::<INT>(), TypeId::of::<bool>(), text, character];
+    let unordered = [
+        TypeId::of::<()>(),
+        TypeId::of::<Array>(),
+        TypeId::of::<Map>(),
+        TypeId::of::<FnPtr>(),
+        TypeId::of::<Payload>(),
+        TypeId::of::<Range<INT>>(),
+        TypeId::of::<RangeInclusive<INT>>(),
+    ];
+    let has_order = |pair: &[TypeId; 2]| {
+        (pair[0] == pair[1] && ordered.contains(&pair[0]))
+            || pair.iter().all(|it| [text, character].contains(it))
+    };
     let types = || ordered.into_iter().chain(unordered);
     // Built-in operators would otherwise take precedence.
     engine.set_fast_operators(false);
-    for pair in types().flat_map(|left| types().map(move |right| [left, right])) {
-        for operator in
-            ["<", "<=", ">", ">="].into_iter().filter(|_| pair[0] != pair[1] || unordered.contains(&pair[0]))
-        {
+    for pair in
+        types().flat_map(|left| types().map(move |right| [left, right])).filter(|pair| !has_order(pair))
+    {
+        for operator in ["<", "<=", ">", ">="] {
             let tracer = tracer.clone();
             engine.register_raw_fn(operator, pair, move |_, operands| -> Fallible<bool> {
                 Err(tracer.fail(Cause::Comparison {

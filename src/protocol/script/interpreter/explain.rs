@@ -2,6 +2,7 @@
 
 use super::host::SIGNATURES;
 use super::outline::Outline;
+use super::python;
 use crate::protocol::script::call::Call;
 use crate::protocol::script::shortened;
 use crate::protocol::script::{Cause, Data, Handler, ScriptError};
@@ -44,11 +45,13 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
     };
     let previous = previous_code_line(&lines, index);
     let cause = match &**kind {
+        _ if let Some(habit) = python::in_syntax_error(before, after) => Cause::PythonSyntax(habit),
         // Keywords of other languages.
         _ if ["and", "or", "not"].contains(&&*word(after)) => Cause::Reserved(word(after)),
         _ if ["def", "function", "elif"].contains(&&*word(text.trim_start_matches([' ', '\t', '}']))) => {
             Cause::Reserved(word(text.trim_start_matches([' ', '\t', '}'])))
         }
+        _ if before.trim_end().ends_with(" elif") => Cause::Reserved("elif".to_owned()),
         _ if before.trim_end().ends_with(" not") => Cause::Reserved("not".to_owned()),
         ParseErrorType::MissingToken(token, _) if token == "," && after.starts_with(';') => {
             Cause::Missing(")".to_owned())
@@ -93,6 +96,12 @@ fn divides_by_comment(line: &str) -> bool {
 fn previous_code_line(lines: &[&str], index: usize) -> usize {
     let is_code = |line: &&str| !line.trim().is_empty() && !line.trim().starts_with("//");
     lines[..index].iter().rposition(is_code).unwrap_or(index)
+}
+
+/// Returns an error if a function has a handler's name, but not its parameters.
+pub fn parameters(handler: Handler, outline: &Outline) -> Option<ScriptError> {
+    let function = outline.functions.iter().find(|it| it.name == handler.name())?;
+    Some(ScriptError::at(function.line, Cause::Parameters(handler)))
 }
 
 pub fn missing(handler: Handler, outline: &Outline) -> ScriptError {
@@ -159,12 +168,18 @@ fn unknown_function(signature: &str, outline: &Outline) -> Cause {
     if ["send", "broadcast"].contains(&name) && !signature.contains("message") {
         return Cause::NotAMessage;
     }
+    let call = readable(&signature.replacen(" (", "(", 1));
+    let arguments: Vec<&str> =
+        call.split(['(', ',', ')']).skip(1).map(str::trim).filter(|it| !it.is_empty()).collect();
+    if let Some(habit) = python::in_call(name, &arguments) {
+        return Cause::PythonCall(habit);
+    }
     let own = outline.functions.iter().map(|it| format!("{}({})", it.name, it.parameters.join(", ")));
     let usages: Vec<String> = SIGNATURES.map(str::to_owned).into_iter().chain(own).collect();
     let names = || usages.iter().filter_map(|usage| usage.split('(').next());
     let meant = names().find(|other| *other == name).or_else(|| similar(name, names()));
     let usage = names().position(|other| Some(other) == meant).map(|at| quoted(&usages[at]));
-    Cause::UnknownFunction { call: readable(&signature.replacen(" (", "(", 1)), usage }
+    Cause::UnknownFunction { call, usage }
 }
 
 fn host_function(name: &str) -> Option<String> {

@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub type Fallible<T> = Result<T, Box<EvalAltResult>>;
 
 /// The host's functions, as errors show their usage.
-pub const SIGNATURES: [&str; 8] = [
+pub const SIGNATURES: [&str; 9] = [
     "send(to, message)",
     "broadcast(message)",
     "decide(value)",
@@ -25,6 +25,7 @@ pub const SIGNATURES: [&str; 8] = [
     "promise(ballot, voted, value)",
     "accept(ballot, value)",
     "accepted(ballot, value)",
+    "reject(ballot, promised)",
 ];
 
 /// The length of a printed line, in characters.
@@ -170,6 +171,10 @@ pub fn register(engine: &mut Engine, tracer: &Tracer) {
     function!("accepted", |trace, n: Dynamic, value: Dynamic| Ok(Payload::Accepted {
         ballot: trace.ballot(&n)?,
         value: to_data(&value)?
+    }));
+    function!("reject", |trace, n: Dynamic, promised: Dynamic| Ok(Payload::Reject {
+        ballot: trace.ballot(&n)?,
+        promised: trace.ballot(&promised)?
     }));
     let (printer, debugger) = (tracer.clone(), tracer.clone());
     engine

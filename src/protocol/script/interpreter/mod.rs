@@ -1,17 +1,22 @@
 //! Compiles and runs scripts with Rhai. No Rhai type leaves this module.
 
 mod convert;
+mod copies;
 mod engine;
 mod explain;
+mod history;
 mod host;
 mod outline;
+mod python;
+mod syntax_tree;
 
 use super::call::{Call, Reaction, State};
-use super::{Cause, Data, Handler, Misspelling, ScriptError, Stage, shortened};
+use super::{Cause, Data, Handler, LostChange, Misspelling, ScriptError, Stage, shortened};
 use engine::Interpreter;
 use host::Trace;
 use outline::Outline;
 use rhai::{AST, CallFnOptions, Dynamic, Scope, Stmt};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 const SUPPLIED_CODE: &str = include_str!("../../../../static/lab/supplied.rhai");
@@ -25,6 +30,7 @@ thread_local! {
 pub(super) struct Script {
     ast: AST,
     outline: Outline,
+    lost_changes: Vec<LostChange>,
 }
 
 impl Script {
@@ -38,9 +44,9 @@ impl Script {
             return Err(ScriptError::at(explain::line(stray.position()), Cause::TopLevel));
         }
         let mut outline = Outline::of(&ast)?;
-        for handler in Handler::all().filter(|&handler| outline.definition(handler).is_none()) {
-            if let Some(function) = outline.functions.iter().find(|it| it.name == handler.name()) {
-                return Err(ScriptError::at(function.line, Cause::Parameters(handler)));
+        for handler in Handler::all().filter(|&it| !it.is_optional() && outline.definition(it).is_none()) {
+            if let Some(error) = explain::parameters(handler, &outline) {
+                return Err(error);
             } else if !stage.supplies(handler) {
                 return Err(explain::missing(handler, &outline));
             }
@@ -48,7 +54,7 @@ impl Script {
         if stage != Stage::Whole {
             SUPPLIED.with(|supplied| outline.literals.extend_from_slice(supplied.literals()));
         }
-        Ok(Script { ast, outline })
+        Ok(Script { lost_changes: copies::lost_changes(&ast), ast, outline })
     }
 
     /// The keys of each map literal, in source order.
@@ -60,9 +66,24 @@ impl Script {
         &self.outline.misspellings
     }
 
+    pub fn lost_changes(&self) -> &[LostChange] {
+        &self.lost_changes
+    }
+
+    /// Returns the fields that only accumulate, and that neither the script nor a supplied handler reads.
+    pub fn write_only_fields(&self, stage: Stage) -> BTreeSet<String> {
+        SUPPLIED.with(|supplied| {
+            history::write_only_fields(&[&self.ast, &supplied.ast][..=usize::from(stage != Stage::Whole)])
+        })
+    }
+
     pub fn run(&self, call: &Call) -> Reaction {
         let handler = call.handler();
-        let Some(function) = self.outline.definition(handler) else { return run_supplied(call) };
+        let Some(function) = self.outline.definition(handler) else {
+            // Code that never rejects may have a helper with the name of the optional handler.
+            return explain::parameters(handler, &self.outline)
+                .map_or_else(|| run_supplied(call), Reaction::failure);
+        };
         let mut this = call.state.as_ref().map_or(Dynamic::UNIT, |state| convert::to_map(&state.fields));
         let arguments: Vec<Dynamic> = call.arguments().iter().map(convert::to_dynamic).collect();
         let options = CallFnOptions::new().eval_ast(false);

@@ -1,6 +1,7 @@
 //! The functions and field names of a script, for errors and cards.
 
 use super::explain::{line, similar};
+use super::syntax_tree::{field, first_link, last_link, walk};
 use crate::protocol::script::{Cause, Handler, Misspelling, ScriptError, limits};
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,7 +50,7 @@ impl Outline {
             functions.insert((position, name.clone()), Function { name, parameters, line: line(position) });
         }
         let mut uses = Uses::default();
-        ast.walk(&mut |path| uses.visit(path));
+        walk(ast, &mut |path| uses.visit(path));
         if !uses.too_deep.is_empty() {
             return Err(ScriptError::at(uses.too_deep.into_iter().find_map(line), Cause::Nesting));
         }
@@ -69,18 +70,11 @@ impl Outline {
 }
 
 impl Uses {
-    /// Records the last node of `path`. Returns `true`, which tells Rhai to continue the walk.
-    fn visit(&mut self, path: &[ASTNode<'_>]) -> bool {
-        let Some(node) = path.last() else { return true };
+    /// Records the last node of `path`.
+    fn visit(&mut self, path: &[ASTNode<'_>]) {
+        let Some(node) = path.last() else { return };
         self.add(node);
         self.too_deep.extend((path.len() > limits::EXPRESSION_DEPTH).then(|| node.position()));
-        match node {
-            // Rhai's walk skips the value of a `break`.
-            ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..)) => {
-                value.walk(&mut path.to_vec(), &mut |path| self.visit(path))
-            }
-            _ => true,
-        }
     }
 
     fn add(&mut self, node: &ASTNode<'_>) {
@@ -92,12 +86,12 @@ impl Uses {
                 );
             }
             ASTNode::Stmt(Stmt::Assignment(assignment)) => {
-                self.assigned.extend(last_field(&assignment.1.lhs));
+                self.assigned.extend(field(last_link(&assignment.1.lhs)));
             }
             ASTNode::Expr(Expr::Dot(chain, ..)) if matches!(chain.lhs, Expr::ThisPtr(_)) => {
-                self.of_this.extend(first_field(&chain.rhs));
+                self.of_this.extend(field(first_link(&chain.rhs)));
             }
-            ASTNode::Expr(field @ Expr::Property(..)) => self.mentioned.extend(last_field(field)),
+            ASTNode::Expr(link) => self.mentioned.extend(field(link)),
             _ => {}
         }
     }
@@ -132,21 +126,4 @@ impl Uses {
 fn keys(expression: &Expr) -> Vec<String> {
     let Expr::Map(map, _) = expression else { return Vec::new() };
     map.0.iter().map(|(key, _)| key.name.to_string()).collect()
-}
-
-/// Returns the `a` of `a.b.c` or `a[0]`.
-fn first_field(expression: &Expr) -> Option<(Position, String)> {
-    match expression {
-        Expr::Dot(chain, ..) | Expr::Index(chain, ..) => first_field(&chain.lhs),
-        _ => last_field(expression),
-    }
-}
-
-/// Returns the `c` of `a.b.c`.
-fn last_field(expression: &Expr) -> Option<(Position, String)> {
-    match expression {
-        Expr::Dot(chain, ..) => last_field(&chain.rhs),
-        Expr::Property(property, position) => Some((*position, property.2.to_string())),
-        _ => None,
-    }
 }

@@ -96,7 +96,11 @@ impl Depiction for Config {
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
-        matches!(<&Rule>::try_from(rule), Ok(Rule::Ignore {})).then_some(Refusal::Unexplained)
+        match rule.script()? {
+            Rule::Ignore {} => Some(Refusal::Unexplained),
+            Rule::Reject { n, promised } if n <= promised => Some(Refusal::Outranked),
+            _ => None,
+        }
     }
 }
 

@@ -56,6 +56,7 @@ fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
                 if view.is_own {
                     { leaf("p", "", with_code(&say(&format!("lab-stage-{}.task", view.stage.key()), &[]))) }
                     <div aria-live="polite">{ for view.hints.iter().map(|hint| leaf("p", "lab-hint", with_code(hint))) }</div>
+                    if view.solutions_shown.contains(&view.stage) { { leaf("p", "quiet", localized("lab-solution-shown")) } }
                 } else {
                     { borrowed(dispatch, view.stage) }
                 }
@@ -82,14 +83,17 @@ fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
 fn stages(view: &LabView) -> Html {
     let link = |stage: Stage| {
         let (title, has_passed) = (stage_title(stage), view.passed.contains(&stage));
-        let label = if has_passed {
-            say("lab-stage-passed", &[("title", title.as_str().into())])
-        } else {
-            title.clone()
+        let key = match (has_passed, view.solutions_shown.contains(&stage)) {
+            (true, false) => Some("lab-stage-passed"),
+            (true, true) => Some("lab-stage-passed-with-solution"),
+            (false, true) => Some("lab-stage-with-solution"),
+            (false, false) => None,
         };
+        let label = key.map_or_else(|| title.clone(), |key| say(key, &[("title", title.as_str().into())]));
         let is_current = stage == view.stage && view.is_own;
         html! {
-            <a href={Location::Lab(Some(stage)).to_string()} aria-label={label} title={title.clone()} aria-current={is_current.then_some("step")} data-passed={flag(has_passed)}>
+            <a href={Location::Lab(Some(stage)).to_string()} aria-label={label.clone()} title={label} aria-current={is_current.then_some("step")}
+                data-passed={flag(has_passed)} data-helped={flag(view.solutions_shown.contains(&stage))}>
                 { if is_current { title } else { stage.number().to_string() } }
                 if has_passed { { icon("check") } }
             </a>

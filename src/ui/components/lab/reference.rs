@@ -7,18 +7,19 @@ use crate::ui::components::common::words::{leaf, localized};
 use yew::prelude::*;
 
 /// Code samples, each with the catalogue key of its explanation.
-const HOST: [(&str, &str); 8] = [
+const HOST: [(&str, &str); 9] = [
     ("send(from, message)", "lab-host.send"),
     ("broadcast(message)", "lab-host.broadcast"),
     ("prepare(ballot)", "lab-host.prepare"),
     ("promise(ballot, voted, value)", "lab-host.promise"),
     ("accept(ballot, value)", "lab-host.accept"),
     ("accepted(ballot, value)", "lab-host.accepted"),
+    ("reject(ballot, promised)", "lab-host.reject"),
     ("decide(value)", "lab-host.decide"),
     ("acceptor_count()", "lab-host.count"),
 ];
 
-const RHAI: [(&str, &str); 10] = [
+const RHAI: [(&str, &str); 11] = [
     ("this.disk.promised = ballot;", "lab-rhai.this"),
     ("if a > b && c != d { return; }", "lab-rhai.if"),
     ("if a || !b { … } else { … }", "lab-rhai.or"),
@@ -29,6 +30,21 @@ const RHAI: [(&str, &str); 10] = [
     ("map[from.to_string()] = x;", "lab-rhai.key"),
     ("for x in list { … }", "lab-rhai.for"),
     ("print(`ballot ${ballot}`);", "lab-rhai.print"),
+    ("n.set_bit(i, true); n.get_bit(i)", "lab-rhai.bit"),
+];
+
+const PYTHON: [(&str, &str); 11] = [
+    ("let d = this.disk;", "lab-python.copy"),
+    ("x !in list", "lab-python.not-in"),
+    ("else if", "lab-python.else-if"),
+    ("x == ()", "lab-python.none"),
+    ("let pair = [a, b];", "lab-python.tuple"),
+    ("for key in map.keys() { … }", "lab-python.items"),
+    ("parse_int(key)", "lab-python.keys"),
+    ("if x !in list { list.push(x); }", "lab-python.set"),
+    ("map.get(key) ?? 0", "lab-python.default"),
+    ("list.filter(|x| x > 0)", "lab-python.comprehension"),
+    ("fn quorum() { 2 }", "lab-python.global"),
 ];
 
 /// Renders the reference. On a blank page, the functions to write come first.
@@ -42,6 +58,7 @@ pub fn reference(is_blank: bool) -> Html {
     let mut sections = [
         section("lab-host", rows(&HOST)),
         section("lab-rhai", rows(&RHAI)),
+        section("lab-python", rows(&PYTHON)),
         section("lab-handlers", Handler::all().map(handler).collect()),
     ];
     sections.rotate_right(is_blank.into());

@@ -7,7 +7,9 @@ pub mod task;
 
 use super::common::words::{button, flag, lang_attr, leaf, localized, localized_attr};
 use super::common::{drawing, prose};
-use crate::app::{AppState, Author, Jump, LayoutChange, LessonPage, Navigation, Page, Playback, TaskView};
+use crate::app::{
+    AppState, Author, Jump, LayoutChange, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView,
+};
 use crate::lesson::{Block, Figure, Item, Part};
 use crate::scene;
 use crate::text::{Arg, Met, Notation, Terms, say};
@@ -27,6 +29,7 @@ pub struct LessonProps {
     /// The task at the current stop.
     pub task: Option<TaskView>,
     pub standing: Option<Standing>,
+    pub order: OptionOrder,
 }
 
 impl PartialEq for LessonProps {
@@ -34,7 +37,7 @@ impl PartialEq for LessonProps {
     fn eq(&self, other: &Self) -> bool {
         let (a, b) = (&self.page, &other.page);
         self.author == other.author
-            && (self.task, self.standing) == (other.task, other.standing)
+            && (self.task, self.standing, self.order) == (other.task, other.standing, other.order)
             && a.session.terms == b.session.terms
             && std::rc::Rc::ptr_eq(&a.course, &b.course)
             && (a.stop, a.is_told, a.follows_script(), &a.answers)
@@ -87,7 +90,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
                 }
                 // Keys preserve the items when others are added, so that an answer keeps the focus.
                 for (index, item) in page.readable().iter().enumerate() {
-                    <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, (index, item), props.task, &met) }</>
+                    <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, (index, item), (props.task, props.order), &met) }</>
                 }
             </div>
             { for props.standing.map(|standing| standing.render(&dispatch)) }
@@ -119,13 +122,13 @@ pub fn item_html(
     dispatch: &Dispatch,
     page: &LessonPage,
     (index, item): (usize, &Item),
-    current: Option<TaskView>,
+    (current, order): (Option<TaskView>, OptionOrder),
     met: &Met,
 ) -> Html {
     match item {
         Item::Prose(block) => prose::block(block, met),
         Item::Figure(figure) => figure_html(page, *figure),
-        Item::Ask(question) => quiz::of_lesson(dispatch, page, index, question, met),
+        Item::Ask(question) => quiz::of_lesson(dispatch, page, (index, question), order, met),
         _ => {
             let view = current.filter(|view| view.item == index);
             item.task().map(|it| task::card(dispatch, page, it, view, met)).unwrap_or_default()

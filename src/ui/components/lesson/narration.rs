@@ -29,7 +29,9 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     let (met, step) = (Met::default(), scene::step_panel(&view));
     let story: Html = super::text_of(state).map(|block| prose::block(block, &met)).collect();
     let question = lesson.zip(state.current_question()).and_then(|(page, at)| match &page.visible()[at] {
-        Item::Ask(question) => Some(quiz::of_lesson(dispatch, page, at, question, &met)),
+        Item::Ask(question) => {
+            Some(quiz::of_lesson(dispatch, page, (at, question), state.option_order(), &met))
+        }
         _ => None,
     });
     let task = lesson.and_then(|_| task::current(dispatch, state, &met));

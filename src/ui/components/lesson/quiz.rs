@@ -1,6 +1,6 @@
 //! Lesson questions and generated questions, answered by pointer, key or show of hands, and their explanations.
 
-use crate::app::{Feedback, Guess, LessonPage, Quiz, Simulation};
+use crate::app::{Feedback, Guess, LessonPage, OptionOrder, Quiz, Simulation};
 use crate::lesson::{Exercise, Question};
 use crate::picture::decimal;
 use crate::scene::invitation;
@@ -30,12 +30,14 @@ struct Card {
 pub fn of_lesson(
     dispatch: &Dispatch,
     page: &LessonPage,
-    item: usize,
-    question: &Question,
+    (item, question): (usize, &Question),
+    order: OptionOrder,
     met: &Met,
 ) -> Html {
     let is_told = page.is_revealed(item);
-    let answers = question.choices.iter().enumerate();
+    let order = order.of(item, question.choices.len());
+    let place = |choice: usize| order.iter().position(|&shown| shown == choice);
+    let answers = order.iter().map(|&choice| (choice, &question.choices[choice]));
     card(Card {
         text: if question.is_computed() {
             prediction(prose::inlines(&question.text, met))
@@ -47,8 +49,8 @@ pub fn of_lesson(
                 (prose::inlines(&answer.text, &Met::all()), send(dispatch, Quiz::Answer { item, choice }))
             })
             .collect(),
-        given: page.answer(item),
-        right: page.right_answer(item),
+        given: page.answer(item).and_then(place),
+        right: page.right_answer(item).and_then(place),
         is_told,
         // Hidden text must not count as the first mention of a term.
         why: if is_told { why(page, item, question, met) } else { Vec::new() },

@@ -75,8 +75,8 @@ fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, .. }: Tas
 /// The standing in a lesson of the course.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Standing {
-    /// The lesson has ended with this score.
-    Ended(Score),
+    /// The lesson has ended with this score, and this one at the first attempt.
+    Ended(Score, Score),
     /// A review has this many items left.
     Reviewing(usize),
 }
@@ -86,13 +86,15 @@ impl Standing {
         let page = state.page.shown_lesson()?;
         let has_ended =
             page.stop == page.course.last_stop() && page.follows_script() && !page.waits_for_answer();
-        let ended = || state.lesson_score().filter(|_| has_ended).map(Standing::Ended);
+        let ended = || {
+            Some(Standing::Ended(state.lesson_score().filter(|_| has_ended)?, state.first_lesson_score()?))
+        };
         state.review_left().map(Standing::Reviewing).or_else(ended)
     }
 
     pub fn render(self, dispatch: &Dispatch) -> Html {
-        let score = match self {
-            Standing::Ended(score) => score,
+        let (score, first) = match self {
+            Standing::Ended(score, first) => (score, first),
             Standing::Reviewing(left) => {
                 let count = u32::try_from(left).unwrap_or(u32::MAX);
                 let args = [("count", count.into()), ("others", count.saturating_sub(1).into())];
@@ -108,8 +110,11 @@ impl Standing {
                 } else {
                     <p><b>{ text }</b>{ " " }{ localized("learn-lesson-open") }</p>
                 }
+                if first.passed != score.passed {
+                    { leaf("p", "quiet", say("learn-first-score", &[("passed", first.passed.into()), ("total", first.total.into())])) }
+                }
                 <p class="actions">
-                    { review_button(dispatch, score) }
+                    { review_button(dispatch, Score { missed: score.total - score.passed, ..score }) }
                     <a class="button line small" href={Section::Learn.address()}>{ localized("learn-back") }</a>
                 </p>
             </div>

@@ -29,9 +29,9 @@ pub fn SafetyPanel(OpenRunProps { run }: &OpenRunProps) -> Html {
             <ul class="properties">
                 for row in &safety.properties {
                     <li data-holds={row.holds.to_string()} key={row.key}>
-                        { icon(if row.holds { "check" } else { "drop" }) }
+                        { icon(if row.is_unchecked() { "help" } else if row.holds { "check" } else { "drop" }) }
                         <span>
-                            <span class="visually-hidden">{ say(if row.holds { "property-holds" } else { "property-broken" }, &[]) }{ " " }</span>
+                            <span class="visually-hidden">{ say(if row.is_unchecked() { "unchecked-label" } else if row.holds { "property-holds" } else { "property-broken" }, &[]) }{ " " }</span>
                             { marked(&row.label, &met) }
                             if !row.reason.is_empty() {
                                 { leaf("span", "reason", &row.reason) }
@@ -94,6 +94,7 @@ pub fn SafetyBadge(SafetyBadgeProps { run, is_open }: &SafetyBadgeProps) -> Html
     let violated: Vec<_> = safety.properties.iter().filter(|row| !row.holds).collect();
     let (verdict, icon_name) = match violated[..] {
         _ if view.is_secret => ("badge-secret", "help"),
+        [] if safety.properties.iter().any(scene::PropertyRow::is_unchecked) => ("badge-unchecked", "help"),
         [] => ("badge-safe", "check"),
         _ => ("badge-violated", "drop"),
     };

@@ -3,9 +3,8 @@
 //! Removing a step renumbers the later messages and may change their ballots, so the remaining steps are matched by
 //! content instead of by id. Steps that have become impossible are removed as well.
 
-use super::Violation;
-use crate::check::checks;
-use crate::check::properties::invariants::Monitor;
+use super::properties::invariants::Monitor;
+use super::{Violation, checks};
 use crate::protocol::{Act, Value};
 use crate::sim::{Event, Packet, World};
 use std::mem::discriminant;
@@ -25,9 +24,28 @@ enum Matching {
     Exact,
     /// Also matches a message of the same kind on the same link, or a local step of the same kind.
     Similar,
+    /// Like `Exact`, but a prepare keeps its ballot instead of taking the proposer's next one.
+    SameBallots,
 }
 
+/// Returns the length of a run's shortest prefix that fails, if there is one.
+type Oracle<'a> = &'a dyn Fn(&[Event]) -> Option<usize>;
+
+/// Shrinks a run that reaches a goal or breaks an invariant.
 pub(super) fn shrink(root: &World, events: &[Event], violation: &Violation) -> Vec<Event> {
+    shrink_while(root, events, &|events| {
+        let (mut world, mut monitor) = (root.clone(), Monitor::new(root));
+        let is_violated = |event: &Event| match (world.apply(event), violation) {
+            (Ok(_), Violation::Goal(goal)) => goal.is_reached(&world),
+            (Ok(step), Violation::Invariant(invariant)) => monitor.check(&world, &step) == Some(*invariant),
+            _ => false,
+        };
+        events.iter().position(is_violated).map(|last| last + 1)
+    })
+}
+
+/// Shrinks a run as long as it fails.
+pub(super) fn shrink_while(root: &World, events: &[Event], oracle: Oracle<'_>) -> Vec<Event> {
     let mut world = root.clone();
     let record = |event: &Event| {
         let recorded = Move::of(&world, event.clone());
@@ -35,11 +53,11 @@ pub(super) fn shrink(root: &World, events: &[Event], violation: &Violation) -> V
         recorded
     };
     let moves: Vec<Move> = events.iter().map(record).collect();
-    let mut moves = replay(root, moves.iter(), Matching::Exact, violation).unwrap_or(moves);
+    let mut moves = replay(root, moves.iter(), Matching::Exact, oracle).unwrap_or(moves);
     let without = |moves: &[Move], is_removed: &dyn Fn(usize) -> bool| {
-        [Matching::Exact, Matching::Similar].into_iter().find_map(|matching| {
+        [Matching::Exact, Matching::Similar, Matching::SameBallots].into_iter().find_map(|matching| {
             let kept = moves.iter().enumerate().filter(|(index, _)| !is_removed(*index));
-            replay(root, kept.map(|(_, it)| it), matching, violation)
+            replay(root, kept.map(|(_, it)| it), matching, oracle)
         })
     };
     loop {
@@ -67,32 +85,25 @@ pub(super) fn shrink(root: &World, events: &[Event], violation: &Violation) -> V
     }
 }
 
-/// Replays the moves that are still possible and returns them up to the first violation, or `None` if there is no
-/// violation.
+/// Replays the moves that are still possible and returns them up to the failure, or `None` if there is no failure.
 fn replay<'a>(
     root: &World,
     moves: impl Iterator<Item = &'a Move>,
     matching: Matching,
-    violation: &Violation,
+    oracle: Oracle<'_>,
 ) -> Option<Vec<Move>> {
     let workload = checks(root.setup()).workload;
-    let (mut world, mut monitor, mut taken) = (root.clone(), Monitor::new(root), Vec::new());
+    let (mut world, mut taken) = (root.clone(), Vec::new());
     for original in moves {
-        let Some(event) = original.event_in(&world, matching).filter(|it| workload.admits(&world, it)) else {
-            continue;
+        let event = match (matching, &original.event) {
+            (Matching::SameBallots, event @ Event::Act(_, Act::Prepare { .. })) => Some(event.clone()),
+            _ => original.event_in(&world, matching).filter(|it| workload.admits(&world, it)),
         };
-        let recorded = Move::of(&world, event);
-        let Ok(step) = world.apply(&recorded.event) else { continue };
-        taken.push(recorded);
-        let is_violated = match violation {
-            Violation::Goal(goal) => goal.is_reached(&world),
-            Violation::Invariant(invariant) => monitor.check(&world, &step) == Some(*invariant),
-        };
-        if is_violated {
-            return Some(taken);
-        }
+        let recorded = event.map(|event| Move::of(&world, event));
+        taken.extend(recorded.filter(|it| world.apply(&it.event).is_ok()));
     }
-    None
+    taken.truncate(oracle(&taken.iter().map(|it| it.event.clone()).collect::<Vec<_>>())?);
+    Some(taken)
 }
 
 impl Move {

@@ -1,0 +1,63 @@
+//! Runs whole rounds of Multi-Paxos on the first slot, for the ballot search.
+
+use crate::check::ballots::driver::{BallotDriver, Start};
+use crate::check::ballots::run::Run;
+use crate::protocol::ladder::{Config, Leaders, Takeover};
+use crate::protocol::{Act, NodeId, Setup, Timer};
+use crate::sim::{Event, World};
+
+impl Config {
+    /// Whether any server can take over with a higher round, and then lead.
+    pub(super) fn has_rising_ballots(&self) -> bool {
+        self.has_leader
+            && self.keeps_slots()
+            && self.takeover == Takeover::Prepare
+            && self.leaders == Leaders::Rounds
+    }
+}
+
+impl BallotDriver for Config {
+    fn clusters(&self) -> Vec<Setup> {
+        let cluster = |servers| {
+            let mut config = self.clone();
+            config.servers = servers;
+            config.set_clients(0);
+            Setup::Ladder(config)
+        };
+        self.fixed_size().map_or(3..=5, |servers| servers..=servers).map(cluster).collect()
+    }
+
+    fn starts(&self) -> Vec<Start> {
+        Start::of_each(self.server_ids())
+    }
+
+    fn begin(&self, run: &mut Run, Start { proposer, value }: &Start) -> Option<()> {
+        let highest = self.server_ids().filter_map(|node| run.world.node(node).promised()).max();
+        run.apply(Event::Request(*proposer, value.clone()))?;
+        // Each timeout takes the server's next round, until it is the highest.
+        for _ in 0..=highest.map_or(0, |ballot| ballot.round) {
+            run.world.discard_messages();
+            run.apply(Event::Fire(*proposer, Timer::Detector))?;
+            if run.world.node(*proposer).promised() > highest {
+                return Some(());
+            }
+        }
+        None
+    }
+
+    fn next_act(&self, world: &World, Start { proposer, value }: &Start) -> Option<Act> {
+        let server = world.node(*proposer);
+        world.acts(*proposer).into_iter().find(|&act| match act {
+            Act::Resend { .. } | Act::Execute { .. } => true,
+            Act::Propose { .. } => {
+                server.accepted_in(1).is_none()
+                    && server.act_value(world.setup(), *proposer, act).as_ref() == Some(value)
+            }
+            _ => false,
+        })
+    }
+
+    fn has_decided(&self, world: &World, node: NodeId) -> bool {
+        world.node(node).server().is_some_and(|server| server.done > 0)
+    }
+}

@@ -1,0 +1,47 @@
+//! The ballot search passes the correct protocols, and finds bugs that need several ballots.
+
+use crate::common::cases::setup;
+use paxoscope::check::{
+    BallotSearch, Bounds, Counterexample, Finder, Goal, Preset, Property, StandardCheck, Violation,
+};
+use paxoscope::sim::World;
+
+/// Runs only the ballot search of a protocol's standard check. Returns its finding and its number of states.
+fn search(query: &str, goals: &[Goal]) -> (Option<Counterexample>, u64) {
+    let setup = setup(query);
+    let ballots = BallotSearch::new(&Preset::of(&setup).by_ballot, goals);
+    let nothing = Finder::new(World::new(setup.into()), Bounds::parse("depth=1").unwrap(), Vec::new());
+    let mut check = StandardCheck::exhaustive_only(nothing).with_ballot_search(ballots);
+    while !check.advance(1_000) {}
+    (check.counterexample().cloned(), check.ballot_coverage().states)
+}
+
+#[test]
+fn correct_protocols_pass() {
+    for query in
+        ["synod", "attempt-4-continued", "multi-paxos", "await-commit", "pmmc", "pmmc&office=at-once"]
+    {
+        let (found, states) = search(query, &[]);
+        assert!(found.is_none() && states > 200, "{query}: {states} states, {:?}", found.map(|it| it.events));
+    }
+}
+
+#[test]
+fn findings_replay_on_the_simulator() {
+    for (query, property) in [
+        ("synod&adoption=first", Property::Agreement),
+        ("synod&adoption=most-frequent", Property::Agreement),
+        ("synod&keep-acceptance=no", Property::Agreement),
+        ("multi-paxos&promises=empty", Property::SlotAgreement),
+        ("pmmc&adoption=most-frequent", Property::SlotAgreement),
+        ("pmmc&keep-accepted=no", Property::SlotAgreement),
+    ] {
+        let goal = Goal::Breaks(property);
+        let found = search(query, std::slice::from_ref(&goal)).0.unwrap_or_else(|| panic!("{query} passes"));
+        let mut world = found.root;
+        for event in &found.events {
+            world.apply(event).unwrap();
+        }
+        assert!(goal.is_reached(&world) && found.violation == Violation::Goal(goal), "{query}");
+    }
+}
