@@ -322,6 +322,7 @@ fn change_to_a_copy_is_a_warning_unless_it_is_stored() {
         ("this.disk = raised(this.disk);", "fn raised(d) { d.promised = 1; d }", false),
         ("let p = this.disk.promised; p = ballot; print(p);", "", false),
         ("let a = []; a.push(1);", "", false),
+        ("this.add(\"a\");", "fn add(key) { this.lists[key].push(1); this.maps[key].n = 1; }", false),
     ] {
         let setup = cluster(&(in_line_8(statements) + helper), Stage::Whole);
         let program = setup.script().unwrap().program();

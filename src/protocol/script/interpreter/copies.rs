@@ -81,6 +81,10 @@ fn classify(mention: &Expr, ancestors: &[ASTNode<'_>]) -> Use {
     let is_in_loop = ancestors
         .iter()
         .any(|it| matches!(it, ASTNode::Stmt(Stmt::For(..) | Stmt::While(..) | Stmt::Do(..))));
+    // In `a[i].push(x)`, the tree joins `i` to the call.
+    if ancestors.iter().any(|it| matches!(it, ASTNode::Expr(Expr::Index(chain, ..)) if starts(&chain.rhs))) {
+        return Use::Read;
+    }
     let enclosing = ancestors.iter().rev().find_map(|node| match node {
         ASTNode::Stmt(Stmt::Assignment(it)) if std::ptr::eq(&raw const it.1.lhs, mention) => {
             Some(if is_in_loop { Use::Read } else { Use::Replaced })
