@@ -156,7 +156,7 @@ fn covered(report: &Report, script_calls: u64) -> Covered {
         } else {
             None
         },
-        ballot_states: report.ballots.map(|it| it.states),
+        ballot_states: report.ballots.filter(|it| !it.is_abandoned).map(|it| it.states),
         random_runs: report.runs,
         progress_runs: report.scenarios,
         script_calls,

@@ -189,10 +189,12 @@ pub fn coverage<R>(report: &Report<R>) -> Vec<String> {
         Exhaustive::Complete { states } => Some(say("covered-exhaustive", &[("states", number(states))])),
     };
     let ballots = report.ballots.map(|it| {
-        say(
-            if it.is_sampled { "covered-ballots-sampled" } else { "covered-ballots" },
-            &[("states", number(it.states))],
-        )
+        let key = match it {
+            _ if it.is_abandoned => "covered-ballots-abandoned",
+            _ if it.is_sampled => "covered-ballots-sampled",
+            _ => "covered-ballots",
+        };
+        say(key, &[("states", number(it.states))])
     });
     let counts = [("covered-random", report.runs), ("covered-progress", report.scenarios.into())];
     let counts = counts.into_iter().filter(|(_, count)| *count > 0);

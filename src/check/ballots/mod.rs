@@ -52,6 +52,8 @@ pub struct BallotCoverage {
     pub states: u64,
     /// Whether some states were left out that send the same next messages as a visited one.
     pub is_sampled: bool,
+    /// Whether the caller has stopped the search before its end.
+    pub is_abandoned: bool,
 }
 
 struct ClusterSearch {

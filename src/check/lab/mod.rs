@@ -11,7 +11,8 @@ pub use mistake::{Diagnosis, Mistake, diagnose};
 pub use report::{Exhaustive, Grade, Report, Requirement, Status};
 
 use super::{
-    BallotSearch, Bounds, Counterexample, Finder, Goal, Outcome, RandomSearch, Violation, judge, properties,
+    BallotCoverage, BallotSearch, Bounds, Counterexample, Finder, Goal, Outcome, RandomSearch, Violation,
+    judge, properties,
 };
 use crate::protocol::script::{Config, ScriptError};
 use crate::protocol::{NodeId, Setup};
@@ -50,6 +51,8 @@ const FOLLOW_UP: Part = Part::Random { clusters: &[(2, 3), (2, 4), (2, 5)], runs
 /// An exhaustive search is abandoned above this many states, or this much work. Unusual code can have any number.
 const STATES_MAX: u64 = 250_000;
 const EXHAUSTIVE_WORK_MAX: u64 = 10_000_000;
+/// The ballot search is abandoned once the check has done this much work.
+const BALLOT_WORK_MAX: u64 = 100_000_000;
 /// The interpreter's work after which the check gives up, without a pass.
 const WORK_MAX: u64 = 400_000_000;
 /// A fresh ballot is tried after one random run in this many.
@@ -206,9 +209,12 @@ impl CodeCheck {
             (_, Search::Ballots(ballots)) => {
                 ballots.check_progress(self.makes_progress());
                 let found = ballots.advance();
-                self.report.ballots = ballots.has_ended().then(|| ballots.coverage());
+                let is_abandoned = !ballots.has_ended() && found.is_none() && self.work() > BALLOT_WORK_MAX;
+                let has_ended = ballots.has_ended() || is_abandoned;
+                self.report.ballots =
+                    has_ended.then(|| BallotCoverage { is_abandoned, ..ballots.coverage() });
                 let states = ballots.coverage().states.min(BALLOT_STATES);
-                (!ballots.has_ended()).then(|| (found, percent(states, BALLOT_STATES)))
+                (!has_ended).then(|| (found, percent(states, BALLOT_STATES)))
             }
             (Part::Random { runs, .. }, Search::Random(random)) => {
                 let has_ended = random.advance(1);

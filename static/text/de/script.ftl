@@ -99,6 +99,7 @@ covered-exhaustive = Jeder Ablauf von 2 Ballots auf 3 Acceptoren, mit verzögert
 covered-abandoned = Keine vollständige Suche: Der Code hat zu viele Zustände.
 covered-ballots = Jede Folge von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Nach jeder entscheidet ein neues Ballot mit jeder Mehrheit, sofern kein Fehler aufgeführt ist.
 covered-ballots-sampled = Folgen von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Die Knoten merken sich mehr, als ihre nächsten Nachrichten zeigen; von diesen Unterschieden wurde nur eine Stichprobe geprüft.
+covered-ballots-abandoned = Die Suche über ganze Ballots wurde nach { $states } Zuständen abgebrochen, weil der Code zu viel rechnet. Sie hat nicht jedes Cluster erfasst.
 covered-random = { $count } zufällige Abläufe mit bis zu 6 Ballots und 5 Acceptoren, Duplikaten, Abstürzen und Neustarts. Das ist eine Stichprobe, kein Beweis.
 covered-progress = { $count } Abläufe auf 3 bis 5 Acceptoren, in denen ein Proposer entscheiden muss.
 

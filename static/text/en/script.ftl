@@ -99,6 +99,7 @@ covered-exhaustive = Every schedule of 2 ballots on 3 acceptors, with delayed an
 covered-abandoned = No exhaustive search: the code has too many states.
 covered-ballots = Every sequence of 5 whole ballots on 3 acceptors, and of 4 on 4 and 5 acceptors, with restarts in between ({ $states } states). After each, a fresh ballot decides with any majority up, unless a failure is listed.
 covered-ballots-sampled = Sequences of 5 whole ballots on 3 acceptors, and of 4 on 4 and 5 acceptors, with restarts in between ({ $states } states). Nodes remember more than their next messages show, so only a sample of those differences was tried.
+covered-ballots-abandoned = The search of whole ballots was stopped after { $states } states, because the code does too much work. It did not cover every cluster.
 covered-random = { $count } random runs with up to 6 ballots and 5 acceptors, duplicates, crashes and restarts. They are a sample, not a proof.
 covered-progress = { $count } runs on 3 to 5 acceptors in which a proposer must decide.
 
