@@ -199,8 +199,12 @@ impl Node {
                 out.observe(Observation::Accepted(proposal.clone()));
                 out.rule(Rule::Accepted { proposal });
             }
+            #[cfg(feature = "full")]
             synod::Message::Accepted(proposal) => out.rule(Rule::Abstain { n: proposal.ballot }),
+            #[cfg(feature = "full")]
             synod::Message::Reject(n, promised) => out.rule(Rule::Reject { n, promised }),
+            #[cfg(not(feature = "full"))]
+            synod::Message::Accepted(_) | synod::Message::Reject(..) => unreachable!("no script runs"),
             synod::Message::Success(_) => unreachable!("scripts cannot build this message"),
         }
     }
