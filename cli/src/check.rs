@@ -1,7 +1,7 @@
 //! `check`: judges students' programs as the lab does. docs/lab.md describes the output.
 
 use crate::arguments::Check;
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, Report, Requirement, Status};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::{Config, Stage};
@@ -89,6 +89,10 @@ pub fn run(options: &Check) -> Result<ExitCode> {
 /// Reads the code from a source file, or from a run that contains it.
 fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
     let name = file.to_string_lossy();
+    ensure!(
+        file.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("md")),
+        "this command checks Rhai code; use `paxoscope lessons` for a lesson"
+    );
     let is_link = name.contains("#/run/") && !file.exists();
     let mut source = if is_link { name.into_owned() } else { crate::files::read(file)? };
     let text = source.trim_start_matches('\u{feff}').trim();

@@ -48,6 +48,8 @@ pub(crate) enum Ending {
     Solved,
     /// The index of a [`DeadEnd`].
     DeadEnd(usize),
+    /// Something permanent contradicts the goal.
+    OutOfReach,
     ForbiddenMove,
 }
 
@@ -70,7 +72,11 @@ impl Task {
             return Some(Ending::ForbiddenMove);
         }
         let dead_end = self.dead_ends.iter().position(|it| hold(&it.facts));
-        dead_end.map(Ending::DeadEnd).or_else(|| hold(&self.goal).then_some(Ending::Solved))
+        let is_out_of_reach = || self.goal.iter().any(|fact| fact.is_out_of_reach(world));
+        dead_end
+            .map(Ending::DeadEnd)
+            .or_else(|| hold(&self.goal).then_some(Ending::Solved))
+            .or_else(|| is_out_of_reach().then_some(Ending::OutOfReach))
     }
 }
 

@@ -28,6 +28,7 @@ pub use illustration::{Illustration, failures, majorities, roles};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
+pub(crate) use panels::caveats::shared_ballot_notice;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
 pub use panels::knowledge::Knowledge;

@@ -15,6 +15,7 @@ mod world;
 pub use analysis::causality::Causality;
 pub use analysis::compare::{Comparison, Difference, compare};
 pub use analysis::costs::Costs;
+pub(crate) use analysis::shared_ballots::{BallotLog, SharedBallot};
 pub(crate) use analysis::transpose::translate_event;
 pub use analysis::transpose::{Transposed, transpose};
 pub use event::{Event, MsgId, NotEnabled};
@@ -31,6 +32,7 @@ pub(crate) use schedule::random::SeededRng;
 pub use schedule::random::{Latency, RandomSchedule};
 pub(crate) use schedule::routine::{completion, routine_steps};
 pub use step::{Notice, Step};
+pub(crate) use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{
     cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
     world_fingerprint,

@@ -158,7 +158,7 @@ fn narrower_search_does_not_solve_an_impossible_challenge() {
     let mut state = start_challenge("two-orders");
     let other = CHALLENGES.iter().find(|challenge| challenge.key == "two-orders").expect("the challenge");
     let mut other = other.setup().expect("a cluster");
-    other.cluster_mut().set("servers", "2").expect("a setting");
+    other.cluster_mut().set("servers", "1").expect("a setting");
     state.reduce(Action::Go(Route::Sandbox(other)));
     assert_unsolved(&mut state, FROM_START);
 }
@@ -234,4 +234,19 @@ fn hint_counts_the_budget_already_spent() {
     do_all(&mut state, &[Event::Fire(wasted.node, wasted.timer)]);
     act(&mut state, CheckAction::Bound("timers", "9".into()));
     assert_eq!(hint(&mut state).0, "No schedule within the bounds reaches the goal from here. Step back.");
+}
+
+#[test]
+fn impossible_challenge_becomes_possible_under_a_wrong_rule() {
+    for (key, rule, option) in [("undo-a-choice", "adoption", "own"), ("two-orders", "promises", "empty")] {
+        let challenge = CHALLENGES.iter().find(|challenge| challenge.key == key).expect(key);
+        let mut setup = challenge.setup().expect("a cluster");
+        setup.cluster_mut().set(rule, option).expect(rule);
+        let search = Finder::new(
+            World::new(Rc::new(setup)),
+            challenge.bounds(),
+            challenge.goal().into_iter().collect(),
+        );
+        assert!(matches!(search.run().0, Outcome::Found(..)), "{key}");
+    }
 }

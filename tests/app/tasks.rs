@@ -174,3 +174,15 @@ fn order_that_changes_the_outcome_leaves_the_lesson() {
     make(&mut state, "Q>A prepare; P>A prepare");
     assert!(!page(&state).follows_script(), "A has refused the prepare of P");
 }
+
+#[test]
+fn task_without_a_fail_line_ends_when_another_value_is_chosen() {
+    let source = "---\ntitle: T\nproposers: P1 wants x; P2 wants y\nacceptors: A1\neager: yes\n---\n## P\n\
+                  ```task\nGet y chosen.\ngoal: chosen = y\nhint: H\n= E\n```\n\
+                  ```run\nP2 prepares\ndeliver every prepare\ndeliver every promise\ndeliver every accept\n```\n";
+    let mut state = at(&paxoscope::share::write_own_link(source).expect("a link"));
+    make(&mut state, "P1 prepares 1; P1>A1 prepare; A1>P1 promise");
+    assert_eq!(status(&state), TaskStatus::Begun);
+    make(&mut state, "P1>A1 accept");
+    assert_eq!(status(&state), TaskStatus::OutOfReach);
+}

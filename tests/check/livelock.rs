@@ -298,3 +298,12 @@ fn isolated_proposer_is_not_a_livelock() {
     }
     assert_eq!(shortest(&start), None);
 }
+
+#[test]
+fn eager_proposers_duel_without_emptying_the_network() {
+    let start = world(2, 1, &[("eager", "yes")]);
+    let (begin, events, _) = livelock(&start);
+    assert!(states_along(&start, &events).iter().all(|world| world.ledger().chosen.is_empty()));
+    assert_repeats(&start, begin, &events);
+    assert_eq!(explore(&world(1, 1, &[("eager", "yes")]), "depth=1000").0, Outcome::Complete);
+}

@@ -75,3 +75,12 @@ fn rules_that_weaken_phase_1_need_only_a_quorum_of_votes() {
         assert!(Goal::Stuck.is_reached(played(cluster, &script).world()), "{rule}");
     }
 }
+
+#[test]
+fn replicas_that_all_wait_at_a_gap_are_stuck() {
+    let script = "R1 wants Deposit $50; drop every learn; R1 wants Withdraw $20; deliver every learn";
+    for (order, is_stuck) in [("log", true), ("arrival", false)] {
+        let history = played(&format!("protocol: bank\norder: {order}"), script);
+        assert_eq!(Goal::Stuck.is_reached(history.world()), is_stuck, "{order}");
+    }
+}

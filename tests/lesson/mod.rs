@@ -1,5 +1,6 @@
 //! Parsing and running lessons.
 
+mod ballots;
 mod consequences;
 mod errors;
 mod exams;

@@ -1,6 +1,6 @@
 //! Lesson scripts get correct verdicts, and errors that name the cause.
 
-use paxoscope::lesson::{parse, run};
+use paxoscope::lesson::{parse, run, warnings};
 
 const ALL_RESTART: &str = include_str!("../cases/3pc-all-restart.md");
 const LADDER: &str = include_str!("../cases/ladder-chosen.md");
@@ -119,4 +119,37 @@ fn ballot_that_can_choose_or_has_chosen_is_open() {
     {
         assert_eq!(play(&lesson(rule, votes)), Ok(()), "{rule}{votes}");
     }
+}
+
+fn lesson(settings: &str, body: &str, script: &str) -> String {
+    format!("---\ntitle: T\n{settings}\n---\n## P\n{body}\n```run\n{}\n```\n", script.replace(';', "\n"))
+}
+
+#[test]
+fn divergence_outlasts_a_crash_and_a_wiped_disk() {
+    let diverge = "C1 asks; C2 asks; deliver request C1 -> S1; deliver request C2 -> S2; S1 executes m1; S2 executes m2";
+    let broken = "expect servers-agree broken; expect logs-agree broken; expect same-state broken";
+    let script = format!("{diverge}; {broken}; crash S1; {broken}; wipe S1; {broken}; restart S1; {broken}");
+    assert_eq!(play(&lesson("protocol: two-servers", "", &script)), Ok(()));
+}
+
+#[test]
+fn chosen_slot_does_not_apply_without_votes() {
+    assert_fails(
+        &lesson("protocol: bank", "", "R1 wants Deposit $50; expect chosen slot 0 = none"),
+        "does not apply",
+    );
+}
+
+#[test]
+fn claim_that_passes_unchecked_gets_a_warning() {
+    let synod = "proposers: P1 wants x; P2 wants y\nacceptors: a b c";
+    let messages = |body, script| -> Vec<String> {
+        warnings(&lesson(synod, body, script)).into_iter().map(|warning| warning.message).collect()
+    };
+    let question = "```ask\nWhat holds?\n- Never two. {impossible: agreement broken}\n+ None yet. {chosen = none}\n= Why.\n```";
+    assert!(messages(question, "P1 prepares")[0].contains("neither confirm nor refute"));
+    assert!(messages("", "P1 prepares; expect impossible: chosen = X")[0].contains("Check the spelling"));
+    let refutable = question.replace("agreement broken", "chosen = y");
+    assert_eq!(messages(&refutable, "P1 prepares"), [""; 0]);
 }

@@ -77,7 +77,14 @@ pub static CHALLENGES: &[Challenge] = &[
     challenge("both-alone", "wait-for-learn", &[], "proposals=1 timers=2", "clients-agree", Some(12)),
     challenge("small-quorum", "pmmc", LOG, "proposals=1", "slot-agreement", Some(12)),
     challenge("undo-a-choice", "synod", &[], "proposals=1", "agreement", None),
-    challenge("two-orders", "paxos", &[], "proposals=1", "servers-agree", None),
+    challenge(
+        "two-orders",
+        "paxos",
+        &[("servers", "2"), ("requests", "1")],
+        "proposals=1 timers=2",
+        "servers-agree",
+        None,
+    ),
 ];
 
 impl Challenge {

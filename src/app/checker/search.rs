@@ -71,7 +71,8 @@ impl AppState {
             }
             return;
         }
-        if let Some(challenge) = search.proves.filter(|_| state == SearchState::Complete) {
+        let is_proof = state == SearchState::Complete && report.coverage.is_some_and(|it| it.is_adequate());
+        if let Some(challenge) = search.proves.filter(|_| is_proof) {
             self.record_certificate(challenge);
         }
         self.checker.report = Some(report);

@@ -91,6 +91,8 @@ pub enum TaskStatus {
     Shown,
     /// The run has reached the dead end with this index.
     DeadEnd(usize),
+    /// The goal can no longer be reached, for example because another value is chosen.
+    OutOfReach,
     /// The run contains a forbidden move.
     Forbidden,
 }
@@ -146,6 +148,7 @@ impl AppState {
             Some(Ending::Solved) if credit == Credit::Earned => TaskStatus::Solved,
             Some(Ending::Solved) => TaskStatus::Shown,
             Some(Ending::DeadEnd(index)) => TaskStatus::DeadEnd(index),
+            Some(Ending::OutOfReach) => TaskStatus::OutOfReach,
             Some(Ending::ForbiddenMove) => TaskStatus::Forbidden,
             None if page.session.history.cursor() == page.course.moment(place.start) => TaskStatus::New,
             None if credit == Credit::Helped && page.is_on_path() => TaskStatus::Showing,

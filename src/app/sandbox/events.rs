@@ -2,7 +2,7 @@
 
 use crate::app::{AppState, Page, Problem, Sandbox, Session, Simulation};
 use crate::protocol::Setup;
-use crate::scene::{Target, Verb, offers};
+use crate::scene::{Target, Verb, offers, shared_ballot_notice};
 use crate::sim::Event;
 use crate::text::Terms;
 use std::rc::Rc;
@@ -46,6 +46,9 @@ impl AppState {
         };
         self.extension_mut().layout.is_menu_closed = matches!(event, Event::Act(..) | Event::Fire(..));
         self.problem = result.err().map(Problem::NotEnabled);
+        if let Some(warning) = self.session().and_then(|session| shared_ballot_notice(&session.history)) {
+            self.extension_mut().notice = Some(warning);
+        }
     }
 
     fn act_on(&mut self, verb: Verb, target: Option<Target>) {

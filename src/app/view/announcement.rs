@@ -183,6 +183,7 @@ pub(crate) fn task_feedback(task: &Task, status: TaskStatus) -> Option<(String, 
         TaskStatus::Solved => ("task-solved", &task.explanation[..]),
         TaskStatus::Shown => ("task-shown", &task.explanation[..]),
         TaskStatus::DeadEnd(index) => ("task-failed", &task.dead_ends[index].text[..]),
+        TaskStatus::OutOfReach => ("task-out-of-reach", &[][..]),
         TaskStatus::Forbidden => ("task-forbidden", &[][..]),
     };
     Some((say(key, &[]), text))

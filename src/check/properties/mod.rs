@@ -13,7 +13,7 @@ use super::protocols::{checks, commit};
 use crate::protocol::{
     Ballot, FieldKey, FieldValue, NodeId, NodeSet, Numbering, Proposal, Sequence, Setup, Value,
 };
-use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBreach, World};
+use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBreach, World, first_conflict};
 
 /// A property that is checked live on the current run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::VariantArray)]
@@ -37,27 +37,27 @@ pub enum Property {
     Consistency,
     /// Helwer's second requirement: once a value is chosen, no different value is chosen.
     Immutability,
-    /// Helwer's third requirement: while a majority is up, a value can still be chosen.
+    /// Helwer's third requirement: while a majority is up, a value can still be chosen. Evaluated on the current state only.
     Durability,
     /// Atomic commitment: all nodes that decide reach the same decision (AC1 and AC2 of Bernstein, Hadzilacos and
     /// Goodman, chapter 7).
     SameDecision,
     /// Atomic commitment: no node commits unless all participants voted yes (AC3).
     UnanimousCommit,
-    /// Atomic commitment: running nodes can decide without the crashed ones (Skeen).
+    /// Atomic commitment: running nodes can decide without the crashed ones (Skeen). Evaluated on the current state only.
     NonBlocking,
     /// At most one node considers itself leader. Evaluated on the current state only.
     OneLeader,
     /// Of any two states returned to clients, one is a prefix of the other (Meling, slides 4 to 8).
     ClientsAgree,
-    /// Of any two running servers' states, one is a prefix of the other. Evaluated on the current state only.
+    /// Of any two running servers' states, one has always been a prefix of the other.
     ServersAgree,
     /// Replicas that have executed the same number of commands have executed the same commands and have the same state.
     SameState,
     /// If a value is chosen for a slot on a ballot, any value accepted for that slot on a higher ballot is the same
     /// (Krishnamurthy, slide "Acceptors").
     SlotAgreement,
-    /// Of any two running replicas' executed logs, one is a prefix of the other. Evaluated on the current state only.
+    /// Of any two running replicas' executed logs, one has always been a prefix of the other.
     LogsAgree,
     /// Responses match a single copy of the application that executes each command at some point between its invocation
     /// and its response (Herlihy and Wing).
@@ -123,6 +123,15 @@ impl Property {
             #[cfg(feature = "full")]
             Property::CodeRuns => setup.script().is_some(),
         }
+    }
+
+    /// Whether a violation lasts for the rest of the run. The other properties describe only the current state.
+    pub(crate) fn is_permanent(self) -> bool {
+        #[cfg(feature = "full")]
+        if self == Property::CodeRuns {
+            return false;
+        }
+        !matches!(self, Property::Durability | Property::NonBlocking | Property::OneLeader)
     }
 
     /// Returns every property.
@@ -231,7 +240,9 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         }
         Property::SameState => same_state(world),
         Property::ClientsAgree => clients_agree(world),
-        Property::ServersAgree | Property::LogsAgree => servers_agree(world),
+        Property::ServersAgree | Property::LogsAgree => {
+            world.running_conflict().map_or(Verdict::Holds, |[a, b]| Verdict::NoPrefix(a, b))
+        }
         Property::SlotAgreement => ledger.slots.breach.clone().map_or(Verdict::Holds, Verdict::SlotBroken),
         Property::Linearizable => linearizability::judge(world),
         #[cfg(feature = "full")]
@@ -244,19 +255,20 @@ pub fn judge(property: Property, world: &World) -> Verdict {
 /// Checks that replicas agree on their common prefix. Commands are only appended, so each replica passed through that
 /// prefix at some point.
 fn same_state(world: &World) -> Verdict {
-    let executed = |node: NodeId| world.node(node).executed().filter(|executed| !executed.is_empty());
-    let nodes: Vec<(NodeId, &Sequence)> =
-        world.setup().nodes().filter_map(|node| Some((node, executed(node)?))).collect();
+    if let Some([(first, a), (second, b)]) = world.any_conflict() {
+        return Verdict::Diverged(a, b, first_difference(&first, &second));
+    }
+    let count = |node: NodeId| world.node(node).executed().map(Sequence::len).filter(|&count| count > 0);
+    let nodes: Vec<(NodeId, u32)> =
+        world.setup().nodes().filter_map(|node| Some((node, count(node)?))).collect();
     let balance = |node: NodeId| {
         let fields = world.fields(node);
         fields.into_iter().find(|field| field.key == FieldKey::Balance).map(|field| field.value)
     };
-    for (index, &(a, executed_a)) in nodes.iter().enumerate() {
-        for &(b, executed_b) in &nodes[index + 1..] {
-            let differs = !executed_a.fits(executed_b);
-            if differs || (executed_a.len() == executed_b.len() && balance(a) != balance(b)) {
-                return Verdict::Diverged(a, b, first_difference(executed_a, executed_b));
-            }
+    for (index, &(a, count)) in nodes.iter().enumerate() {
+        let differs = |&&(b, other): &&(NodeId, u32)| count == other && balance(a) != balance(b);
+        if let Some(&(b, _)) = nodes[index + 1..].iter().find(differs) {
+            return Verdict::Diverged(a, b, count);
         }
     }
     Verdict::Holds
@@ -276,29 +288,13 @@ fn clients_agree(world: &World) -> Verdict {
         let fields = world.fields(node);
         let seen = fields.into_iter().find(|field| field.key == FieldKey::Seen)?;
         let FieldValue::Seen(seen) = seen.value else { return None };
-        let seen: Vec<State> = seen.into_iter().map(|(state, _)| (state, node)).collect();
-        let (a, b) = conflicting_pair(&seen)?;
+        let seen: Vec<_> = seen.into_iter().map(|(state, _)| (state, node)).collect();
+        let [a, b] = first_conflict(&seen)?;
         Some(Verdict::NoPrefix(a, b))
     });
     single_client.unwrap_or_else(|| {
         Verdict::NoPrefix((first.state.clone(), first.client), (second.state.clone(), second.client))
     })
-}
-
-fn servers_agree(world: &World) -> Verdict {
-    let up = world.setup().nodes().filter(|&node| !world.is_down(node));
-    let states: Vec<State> =
-        up.filter_map(|node| Some((world.node(node).executed()?.clone(), node))).collect();
-    conflicting_pair(&states).map_or(Verdict::Holds, |(a, b)| Verdict::NoPrefix(a, b))
-}
-
-type State = (Sequence, NodeId);
-
-/// Returns the first two states of which neither is a prefix of the other.
-fn conflicting_pair(states: &[State]) -> Option<(State, State)> {
-    let pairs = states.iter().enumerate().flat_map(|(index, a)| states[..index].iter().map(move |b| (b, a)));
-    let mut conflicts = pairs.filter(|(a, b)| !a.0.fits(&b.0));
-    conflicts.next().map(|(a, b)| (a.clone(), b.clone()))
 }
 
 fn agreement(ledger: &Ledger) -> Verdict {

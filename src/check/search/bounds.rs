@@ -3,7 +3,7 @@
 //! Identical messages to one node count as one move. Deliveries to crashed nodes are skipped, because leaving a message
 //! in flight allows everything that losing it does.
 
-use crate::protocol::{NodeId, NodeSet, Role, Setup};
+use crate::protocol::{Ballot, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Event, MsgId, Packet, World};
 use std::rc::Rc;
 
@@ -249,6 +249,28 @@ pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
         moves.extend(splits(world));
     }
     moves
+}
+
+/// The highest ballot in a search's root. A run by hand can leave a proposer many ballots behind, and preparing them one by
+/// one would exhaust the bound on proposals.
+#[derive(Clone, Copy)]
+pub(super) struct BallotToBeat(Option<Ballot>);
+
+impl BallotToBeat {
+    pub(super) fn of(root: &World) -> Self {
+        let setup = root.setup();
+        let ballots = setup.nodes().flat_map(|id| [root.node(id).last_ballot(id), root.node(id).promised()]);
+        BallotToBeat(ballots.flatten().max_by(|a, b| setup.numbering().compare(*a, *b)))
+    }
+
+    /// Returns [`moves`], and a prepare above this ballot for each proposer whose next ballot is not.
+    pub(super) fn moves(self, world: &World, bounds: &Bounds) -> Vec<Event> {
+        let mut all = moves(world, bounds);
+        if let Some(highest) = self.0 {
+            all.extend(all.iter().filter_map(|event| world.raised_above(event, highest)).collect::<Vec<_>>());
+        }
+        all
+    }
 }
 
 /// Returns all two-way partitions, or the heal event if the cluster is partitioned.

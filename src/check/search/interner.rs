@@ -4,14 +4,14 @@
 //! effect on a node depends only on that node's state, and the resulting ledger only on that effect and the old ledger.
 //! The simulator computes each combination once. The search contains no protocol rules.
 
-use super::bounds::{Bounds, Spent, moves, splits};
+use super::bounds::{BallotToBeat, Bounds, Spent, splits};
 use super::code::EncodedState;
 use super::coverage::{self, Coverage};
 use super::goal::Goal;
 use super::memo::Memo;
 use crate::protocol::{Link, Node, NodeId, NodeSet, Set, Setup, Timer};
 use crate::sim::{
-    Event, Ledger, MsgId, Packet, Parts, PendingTimer, World, cuts_fingerprint, fingerprint_of,
+    Divergence, Event, Ledger, MsgId, Packet, Parts, PendingTimer, World, cuts_fingerprint, fingerprint_of,
     ledger_fingerprint, node_fingerprint, packet_fingerprint,
 };
 use std::rc::Rc;
@@ -117,6 +117,9 @@ pub(super) struct InternedBudget {
 pub(super) struct Interner {
     pub(super) setup: Rc<Setup>,
     pub(super) bounds: Bounds,
+    to_beat: BallotToBeat,
+    /// A search ends at the first divergence, so only the root can have an earlier one.
+    divergence: Divergence,
     pub(super) goals: Vec<Goal>,
     pub(super) states: Vec<State>,
     pub(super) messages: Vec<InternedPacket>,
@@ -158,6 +161,8 @@ impl Interner {
         let mut interner = Interner {
             setup: Rc::clone(root.setup()),
             bounds,
+            to_beat: BallotToBeat::of(root),
+            divergence: root.divergence().clone(),
             goals,
             states: Vec::new(),
             messages: Vec::new(),
@@ -226,7 +231,7 @@ impl Interner {
             let (mut acts, mut others) = (Vec::new(), Vec::new());
             // Link and message faults are enumerated globally, not per node.
             let own = Bounds { partitions: 0, drops: 0, duplicates: 0, ..self.bounds };
-            for event in moves(world, &own) {
+            for event in self.to_beat.moves(world, &own) {
                 let is_act = matches!(event, Event::Act(..));
                 if event.node() == Some(id) {
                     let event_id = self.intern_event(event);
@@ -319,7 +324,7 @@ impl Interner {
             ledger: Rc::clone(&record.ledger),
             steps: record.steps,
         };
-        World::of_parts(Rc::clone(&self.setup), parts)
+        World::of_parts(Rc::clone(&self.setup), parts).with_divergence(self.divergence.clone())
     }
 
     /// Returns the first goal that the encoded state satisfies.

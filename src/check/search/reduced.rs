@@ -1,7 +1,7 @@
 //! The search over a protocol's state abstraction, which merges states with equal abstractions.
 
 use super::abstraction::Reduction;
-use super::bounds::{Bounds, Spent, moves};
+use super::bounds::{BallotToBeat, Bounds, Spent};
 use super::coverage::{self, Coverage};
 use super::goal::Goal;
 use super::outcome::{Outcome, Progress};
@@ -18,6 +18,7 @@ const BYTES_PER_STATE: usize = 2_000;
 /// A breadth-first search that expands each abstract state once.
 pub(super) struct AbstractSearch {
     root: World,
+    to_beat: BallotToBeat,
     bounds: Bounds,
     goals: Vec<Goal>,
     reduction: Rc<dyn Reduction>,
@@ -51,6 +52,7 @@ impl AbstractSearch {
     ) -> Self {
         let mut search = AbstractSearch {
             root: root.clone(),
+            to_beat: BallotToBeat::of(&root),
             bounds,
             goals,
             reduction,
@@ -72,7 +74,7 @@ impl AbstractSearch {
         self.progress.depth = depth;
         let reduction = Rc::clone(&self.reduction);
         let abstraction = reduction.read(&reached.world, &bounds, &reached.spent);
-        for (choice, event) in abstraction.choose(moves(&reached.world, &bounds)) {
+        for (choice, event) in abstraction.choose(self.to_beat.moves(&reached.world, &bounds)) {
             let Some(spent) = reached.spent.after(&event, &bounds) else { continue };
             if depth == bounds.depth {
                 self.is_cut = true;
@@ -125,7 +127,7 @@ impl AbstractSearch {
         let mut world = self.root.clone();
         let mut events = Vec::new();
         for choice in choices.into_iter().rev() {
-            let event = moves(&world, &self.bounds).swap_remove(usize::from(choice));
+            let event = self.to_beat.moves(&world, &self.bounds).swap_remove(usize::from(choice));
             world.apply(&event).expect("the search has taken this step");
             events.push(event);
         }

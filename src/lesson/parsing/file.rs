@@ -2,6 +2,7 @@
 
 use super::markdown::{Fence, Piece};
 use super::{ask, front, lint, markdown, task};
+use crate::lesson::playing::run;
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
@@ -31,7 +32,9 @@ pub(crate) fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonEr
 pub fn warnings(source: &str) -> Vec<LessonError> {
     const WARNINGS_MAX: usize = 20;
     let mut warnings = Vec::new();
-    drop(read_stored("", source, &mut warnings));
+    if let Ok(lesson) = read_stored("", source, &mut warnings) {
+        warnings.extend(run::warnings(&lesson));
+    }
     warnings.sort_by_key(|warning| warning.line);
     warnings.truncate(WARNINGS_MAX);
     warnings

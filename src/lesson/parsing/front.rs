@@ -57,6 +57,9 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
         None => Setup::Synod(entries.config()?),
         Some(usual) => entries.apply_settings(usual)?,
     };
+    if let (Some(config), Some(proposers)) = (setup.apart(), entries.get("proposers")) {
+        warnings.extend(lint::overlapping_ballots(config, proposers));
+    }
     Ok(Front {
         title,
         deck: entries.deck()?,
@@ -184,7 +187,8 @@ impl<'a> Entries<'a> {
         let proposers = self.require("proposers")?;
         let has_first =
             config.proposers.iter().zip(1..).any(|(it, position)| ![1, position].contains(&it.first));
-        if shared != config.proposers.len() || !config.learners.is_empty() || has_first {
+        let has_own_ballots = has_first || config.is_changed(Setting::Stride);
+        if shared != config.proposers.len() || !config.learners.is_empty() || has_own_ballots {
             return Err(proposers.error("lesson-both-roles", &[]));
         }
         if let Some(learning) = self.get("learning").filter(|_| config.learning != Learning::ViaProposer) {

@@ -3,7 +3,8 @@
 use super::yaml::NODE_LISTS;
 use crate::lesson::LessonError;
 use crate::lesson::source::Span;
-use crate::protocol::{Setup, is_name};
+use crate::protocol::synod::Config;
+use crate::protocol::{Cluster, NodeId, Numbering, Setup, is_name};
 
 /// Words that are valid names, but mean something else in a list of nodes.
 const NOT_NAMES: [&str; 11] =
@@ -17,6 +18,24 @@ pub(super) fn front_matter<'a>(get: impl Fn(&str) -> Option<Span<'a>>) -> Vec<Le
     let names = listed.chain(entries("proposers").map(|entry| entry.word().0));
     warnings.extend(names.filter(is_suspect_name).map(|name| name.quoting_error("lesson-suspect-name")));
     warnings
+}
+
+/// Warns if two proposers will reach the same plain ballot, unless both are given the same first one.
+pub(super) fn overlapping_ballots(config: &Config, proposers: Span<'_>) -> Option<LessonError> {
+    let entries: Vec<_> = proposers.split(';').into_iter().filter(|entry| !entry.text.is_empty()).collect();
+    let has_first =
+        |id: NodeId| entries.get(id.index()).is_some_and(|it| it.rsplit_at_word("from").is_some());
+    let is_intended =
+        |[a, b]: [NodeId; 2]| config.first_round(a) == config.first_round(b) && has_first(a) && has_first(b);
+    let mut pairs = config.proposer_ids().flat_map(|a| config.proposer_ids().map(move |b| [a, b]));
+    let [node, owner] =
+        pairs.find(|&[a, b]| a != b && config.owns(a, config.first_round(b)) && !is_intended([a, b]))?;
+    let args = [
+        ("node", config.name(node).into()),
+        ("owner", config.name(owner).into()),
+        ("ballot", config.first_round(owner).to_string().into()),
+    ];
+    (config.numbering == Numbering::Plain).then(|| proposers.error("lesson-ballots-overlap", &args))
 }
 
 /// Checks an entry such as `A wants foo from 8`. Values may contain commas, so `A wants x, B wants y` is one node.

@@ -4,14 +4,14 @@
 //! state after `n` events. Comparing moment numbers therefore tells whether the reader is on the lesson's path. The
 //! reader's own steps become branches.
 
-use super::verdict::{LineId, decided_at, judge};
+use super::verdict::{LineId, decided_at, judge, undecided_answers};
 use super::{refusal, tasks, trial, vacuous};
 use crate::lesson::script::expect::Evidence;
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line::Order;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
-use crate::sim::{Event, Step, World};
+use crate::sim::{BallotLog, Event, SharedBallot, Step, World};
 use crate::text::Notation;
 use std::rc::Rc;
 
@@ -84,22 +84,30 @@ pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), 
 /// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
 /// not enabled.
 pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
-    with_search_budget(|| play(lesson))
+    let Player { run, failures, .. } = with_search_budget(|| play(lesson));
+    (run, failures)
 }
 
-fn play(lesson: &Lesson) -> (Run, Vec<LessonError>) {
+/// Plays a lesson, and returns the lines that pass but probably do not mean what the author intended.
+pub(in crate::lesson) fn warnings(lesson: &Lesson) -> Vec<LessonError> {
+    with_search_budget(|| play(lesson)).warnings
+}
+
+fn play(lesson: &Lesson) -> Player<'_> {
     let mut player = Player {
         notation: Notation { setup: &lesson.setup, terms: lesson.terms },
         world: World::new(Rc::clone(&lesson.setup)),
         steps: Vec::new(),
         run: Run::default(),
         weight: 0,
+        ballots: BallotLog::default(),
         failures: Vec::new(),
+        warnings: Vec::new(),
     };
     for (index, part) in lesson.parts.iter().enumerate() {
         if let Err(failure) = player.play(index, &part.items) {
             player.failures.push(failure);
-            return (player.run, player.failures);
+            return player;
         }
     }
     let (trials, failures) = trial::play(lesson, &player.run);
@@ -107,7 +115,7 @@ fn play(lesson: &Lesson) -> (Run, Vec<LessonError>) {
     player.failures.extend(failures);
     player.failures.extend(tasks::check(lesson, &player.run));
     player.failures.extend(vacuous::check(lesson, &player.run));
-    (player.run, player.failures)
+    player
 }
 
 struct Player<'a> {
@@ -118,7 +126,9 @@ struct Player<'a> {
     run: Run,
     /// The messages in flight, summed over all steps.
     weight: usize,
+    ballots: BallotLog,
     failures: Vec<LessonError>,
+    warnings: Vec<LessonError>,
 }
 
 impl Player<'_> {
@@ -168,6 +178,7 @@ impl Player<'_> {
         match judge(question, &self.evidence()) {
             Ok(choice) => {
                 self.run.verdicts.push(Verdict { part, item, choice, events: self.run.events.len() });
+                self.warnings.extend(undecided_answers(question, &self.evidence()));
             }
             Err(failure) => self.failures.push(failure),
         }
@@ -197,6 +208,7 @@ impl Player<'_> {
         self.run.expectations += 1;
         let failure = expectation.check(&self.evidence()).err();
         self.failures.extend(failure);
+        self.warnings.extend(expectation.unknown_value(&self.world));
     }
 
     fn evidence(&self) -> Evidence<'_> {
@@ -218,6 +230,12 @@ impl Player<'_> {
                     &[("events", EVENTS_MAX.into()), ("messages", WEIGHT_MAX.into())],
                 ));
             }
+            // A given state says nothing about which proposer used a ballot.
+            if !matches!(command, Command::Given(_))
+                && let Some(shared) = self.ballots.record(&step, &self.world)
+            {
+                self.warnings.push(shared_ballot(&self.world, shared, place));
+            }
             self.steps.push(step);
             self.run.events.push(event);
         }
@@ -228,6 +246,17 @@ impl Player<'_> {
         let events = self.run.events.len();
         self.run.stops.push(Stop { part, events, items });
     }
+}
+
+fn shared_ballot(world: &World, shared: SharedBallot, place: Place) -> LessonError {
+    let setup = world.setup();
+    let args = [
+        ("node", setup.name(shared.proposer).into()),
+        ("owner", setup.name(shared.owner).into()),
+        ("ballot", shared.round.to_string().into()),
+        ("roles", if setup.apart().is_some() { "apart" } else { "together" }.into()),
+    ];
+    place.error("lesson-shared-ballot", &args)
 }
 
 /// Returns the number of items before the first script with a step at or after `from`. These are the visible items.

@@ -43,7 +43,7 @@ fn check_solution(
     for event in events {
         let step = world.apply(event).expect("the lesson has just been played");
         match task.ending(lesson.terms, &step, &world) {
-            None => {}
+            None | Some(Ending::OutOfReach) => {}
             Some(Ending::Solved) => return Ok(()),
             Some(Ending::ForbiddenMove) => return Err(task.place.error("lesson-task-forbidden", &[])),
             Some(Ending::DeadEnd(index)) => {

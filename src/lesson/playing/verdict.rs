@@ -72,3 +72,13 @@ pub(in crate::lesson) fn judge(question: &Question, evidence: &Evidence<'_>) -> 
         }
     }
 }
+
+/// Returns a warning for each answer that counts as wrong only because the checker could not decide one of its facts.
+pub(super) fn undecided_answers(question: &Question, evidence: &Evidence<'_>) -> Vec<LessonError> {
+    let warning = |choice: &Choice| {
+        let unmet: Vec<_> = choice.facts.iter().filter(|fact| !fact.holds(evidence)).collect();
+        let first = unmet.first().filter(|_| unmet.iter().all(|fact| fact.is_undecided(evidence)))?;
+        Some(first.place.error("lesson-answer-undecided", &[("text", first.text.as_str().into())]))
+    };
+    question.choices.iter().filter_map(warning).collect()
+}

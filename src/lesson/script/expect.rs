@@ -16,7 +16,7 @@ use super::{synonyms, syntax};
 use crate::check::{Property, judge, properties};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
-use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Set, Setup};
+use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Proposal, Set, Setup};
 use crate::sim::{Step, World};
 use crate::text::{Notation, Terms, in_english, say};
 
@@ -88,6 +88,8 @@ impl Expectation {
         match &self.wish {
             Wish::Property(property, _) => property.applies_to(setup),
             Wish::Chosen(_) => setup.quorums().is_some(),
+            #[cfg(feature = "full")]
+            Wish::Claim(Claim::ChosenIn(..)) => setup.quorums().is_some(),
             Wish::Leaders(_) => Property::OneLeader.applies_to(setup),
             _ => true,
         }
@@ -107,6 +109,54 @@ impl Expectation {
     /// Whether the expectation holds.
     pub(in crate::lesson) fn holds(&self, evidence: &Evidence<'_>) -> bool {
         self.check(evidence).is_ok()
+    }
+
+    /// Whether the checker can neither confirm nor refute the expectation.
+    pub(in crate::lesson) fn is_undecided(&self, evidence: &Evidence<'_>) -> bool {
+        match &self.wish {
+            Wish::Property(property, _) => {
+                let verdict = judge(*property, evidence.world);
+                !verdict.holds() && !verdict.is_violated()
+            }
+            #[cfg(feature = "full")]
+            Wish::Claim(claim) => claim.is_undecided(evidence),
+            _ => false,
+        }
+    }
+
+    /// Whether the expectation fails in this state and in every later one, because choices and violations are permanent.
+    pub(in crate::lesson) fn is_out_of_reach(&self, world: &World) -> bool {
+        let is_unlisted = |values: &Set<String>, proposal: &Proposal| {
+            let value = normalized(proposal.value.as_str());
+            // The text may name one value that is quoted or contains commas.
+            !values.iter().any(|it| it.trim_matches('"') == value) && !value.contains(',')
+        };
+        match &self.wish {
+            Wish::Chosen(values) => world.ledger().all_chosen().any(|it| is_unlisted(values, it)),
+            #[cfg(feature = "full")]
+            Wish::Claim(Claim::ChosenIn(slot, values)) => world
+                .ledger()
+                .slots
+                .page(*slot)
+                .is_some_and(|page| page.chosen.iter().any(|it| is_unlisted(values, it))),
+            Wish::Property(property, true) => {
+                property.is_permanent() && judge(*property, world).is_violated()
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns a warning if `impossible` names a value that does not occur in the run, as a misspelt one would.
+    #[cfg_attr(not(feature = "full"), expect(unused_variables, reason = "there are no claims"))]
+    pub(in crate::lesson) fn unknown_value(&self, world: &World) -> Option<LessonError> {
+        match &self.wish {
+            #[cfg(feature = "full")]
+            Wish::Claim(claim) => {
+                let value = claim.unknown_value(world)?;
+                Some(self.place.error("lesson-unknown-value", &[("text", value.into())]))
+            }
+            _ => None,
+        }
     }
 
     /// Checks the expectation, and reports the actual state if it fails.

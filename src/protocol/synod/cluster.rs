@@ -130,9 +130,9 @@ impl Config {
         Ok(())
     }
 
-    /// Whether a setting applies. Servers with combined roles have no learners to notify.
+    /// Whether a setting applies. Servers with combined roles have no learners to notify, and no first ballots to space out.
     fn has(&self, setting: Setting) -> bool {
-        setting != Setting::Learning || self.layout == Layout::Apart
+        ![Setting::Learning, Setting::Stride].contains(&setting) || self.layout == Layout::Apart
     }
 }
 

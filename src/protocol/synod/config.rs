@@ -268,10 +268,12 @@ impl Config {
         acceptances.len() >= self.accept_quorum()
     }
 
-    /// The gap between a proposer's successive rounds. It equals the number of proposers, so proposers with consecutive
-    /// initial rounds never collide. Servers step by 1 if their ballots are pairs, which their names make unique.
+    /// The gap between a proposer's successive rounds. By default it equals the number of proposers, so proposers with
+    /// consecutive initial rounds never collide. Servers step by 1 if their ballots are pairs, which their names make unique.
     pub fn stride(&self) -> u32 {
-        if self.layout == Layout::Apart || self.has_interleaved_ballots() {
+        if let Some(stride) = self.switches.stride {
+            stride.into()
+        } else if self.layout == Layout::Apart || self.has_interleaved_ballots() {
             u32::try_from(self.proposers.len()).expect("at most 9 proposers")
         } else {
             1
@@ -298,6 +300,11 @@ impl Config {
         let next =
             if floor < first { first } else { first + ((floor - first) / self.stride() + 1) * self.stride() };
         (next <= Self::ROUND_MAX).then_some(next)
+    }
+
+    /// Whether a round is in a proposer's sequence.
+    pub(crate) fn owns(&self, proposer: NodeId, round: u32) -> bool {
+        self.next_round(proposer, round.saturating_sub(1)) == Some(round)
     }
 
     /// Whether ballot `a` is higher than `b`. Every ballot is higher than `None`.

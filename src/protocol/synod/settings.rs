@@ -89,6 +89,7 @@ settings! {
     Notation: Display, switches.notation { "pairs" => BallotNotation::Pairs, "round.server" => BallotNotation::RoundServer }
     ServerBallots: Erratum, switches.server_ballots { "own" => ServerBallots::Own, "shared" => ServerBallots::Shared }
     Ties: Erratum, switches.ties { "names" => Ties::Names, "listed" => Ties::Listed }
+    Stride: Display, switches.stride { "proposers" => None, "10" => Some(10), "100" => Some(100), "1000" => Some(1_000) }
 }
 
 /// The purpose of a setting.
@@ -98,7 +99,7 @@ pub(crate) enum SettingKind {
     Basic,
     /// A rule that can be switched off.
     Rule,
-    /// A choice of notation.
+    /// A choice of how ballots are written or spaced.
     Display,
     /// A mistake of a released version, which stored runs may depend on.
     Erratum,

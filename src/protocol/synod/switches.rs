@@ -20,6 +20,8 @@ pub struct Switches {
     pub(crate) notation: BallotNotation,
     pub(crate) server_ballots: ServerBallots,
     pub(crate) ties: Ties,
+    /// The gap between a proposer's successive rounds, if it is not the number of proposers.
+    pub(crate) stride: Option<u16>,
 }
 
 /// The phases in which an acceptor honours its promise.

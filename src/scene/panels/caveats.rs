@@ -1,12 +1,13 @@
 //! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
 use crate::check::{Bounds, Coverage, Milestone, checks};
-use crate::protocol::Setup;
+use crate::protocol::{Numbering, Setup};
 use crate::scene::rule_name;
+use crate::sim::{BallotLog, History};
 use crate::text::{has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
-const NOT_RULES: [&str; 13] = [
+const NOT_RULES: [&str; 14] = [
     "application",
     "begins",
     "collect",
@@ -19,6 +20,7 @@ const NOT_RULES: [&str; 13] = [
     "numbers",
     "office",
     "rejections",
+    "stride",
     "termination",
 ];
 
@@ -64,6 +66,28 @@ pub fn changed_rules(setup: &Setup) -> String {
 pub fn erratum_notice(setup: &Setup) -> Option<String> {
     let bugs = errata_names(setup);
     (!bugs.is_empty()).then(|| say("erratum-notice", &[("bug", bugs.join("; ").into())]))
+}
+
+/// Returns a warning if the last step prepared a plain ballot that another proposer has used or may still use.
+pub(crate) fn shared_ballot_notice(history: &History) -> Option<String> {
+    let world = history.world();
+    let line = &history.line()[..=history.position()];
+    let last = history.moment(history.cursor()).step.as_deref()?;
+    if world.setup().numbering() != Numbering::Plain || last.event.message().is_some() {
+        return None;
+    }
+    let (mut ballots, mut shared) = (BallotLog::default(), None);
+    for moment in line.iter().map(|&id| history.moment(id)) {
+        shared = moment.step.as_deref().and_then(|step| ballots.record(step, &moment.world));
+    }
+    let shared = shared?;
+    let args = [
+        ("node", world.setup().name(shared.proposer).into()),
+        ("owner", world.setup().name(shared.owner).into()),
+        ("ballot", shared.round.to_string().into()),
+        ("roles", if world.setup().apart().is_some() { "apart" } else { "together" }.into()),
+    ];
+    Some(say("warning-shared-ballot", &args))
 }
 
 fn errata_names(setup: &Setup) -> Vec<String> {

@@ -188,7 +188,7 @@ fn read_name(bits: &mut BitReader<'_>, usual: String) -> Result<String, LinkErro
 const FIRST: [Setting; 4] = [Setting::Numbers, Setting::Rejections, Setting::Learning, Setting::Adoption];
 
 /// The switches, in the groups in which versions added them. A new switch needs a new group.
-const SWITCHES: [&[Setting]; 3] = [
+const SWITCHES: [&[Setting]; 4] = [
     &[
         Setting::Promises,
         Setting::Accepting,
@@ -201,6 +201,7 @@ const SWITCHES: [&[Setting]; 3] = [
     ],
     &[Setting::Counting, Setting::Learns, Setting::Notation],
     &[Setting::ServerBallots, Setting::Ties],
+    &[Setting::Stride],
 ];
 
 /// Writes the options, in one bit if all have their default values. A set bit precedes each group of switches, up to the

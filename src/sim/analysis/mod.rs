@@ -4,4 +4,5 @@ pub(super) mod causality;
 pub(super) mod compare;
 pub(super) mod costs;
 pub(super) mod rounds;
+pub(super) mod shared_ballots;
 pub(super) mod transpose;

@@ -1,6 +1,6 @@
 //! The local steps that are offered to the user. Their plain ballots are kept unique.
 
-use crate::protocol::{Act, Context, Node, NodeId, Numbering, Setup};
+use crate::protocol::{Act, Ballot, Context, Node, NodeId, Numbering, Setup};
 use crate::sim::{Event, World};
 
 impl World {
@@ -15,14 +15,13 @@ impl World {
         let first = |node: NodeId| config.first_round(node);
         let competitors = || self.setup().proposers().filter(|&other| first(other) != first(me));
         let last = |node: NodeId| self.node(node).last_ballot(node).map_or(0, |ballot| ballot.round);
-        let owns = |node, round: u32| config.next_round(node, round.saturating_sub(1)) == Some(round);
         let ledger = self.ledger();
         let may_have_used = |other: NodeId| {
             let sent = self.in_flight().iter().filter_map(|packet| packet.message.ballot());
             let accepted = ledger.acceptances.keys().map(|proposal| &proposal.ballot);
             let mut seen =
                 ledger.promised.values().chain(ledger.led.keys()).chain(accepted).copied().chain(sent);
-            (last(other) >= round && (owns(other, round) || !owns(other, last(other))))
+            (last(other) >= round && (config.owns(other, round) || !config.owns(other, last(other))))
                 || seen.any(|ballot| (ballot.round, ballot.proposer) == (round, other))
         };
         if config.numbering != Numbering::Plain || !competitors().any(may_have_used) {
@@ -30,6 +29,17 @@ impl World {
         }
         let highest = competitors().map(last).fold(round, u32::max);
         config.next_round(me, highest).map_or(event, |round| Event::Act(me, Act::Prepare { round }))
+    }
+
+    /// Returns the same proposer's lowest prepare above a ballot, if this event is a prepare that is not above it.
+    pub(crate) fn raised_above(&self, event: &Event, ballot: Ballot) -> Option<Event> {
+        let (Setup::Synod(config), &Event::Act(proposer, Act::Prepare { round })) = (&**self.setup(), event)
+        else {
+            return None;
+        };
+        let is_low = !config.is_above(Ballot { round, proposer }, Some(ballot));
+        let round = config.next_round(proposer, ballot.round).filter(|_| is_low)?;
+        Some(Event::Act(proposer, Act::Prepare { round }))
     }
 
     /// Returns the node's local steps, as offered to the user.

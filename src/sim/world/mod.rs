@@ -4,6 +4,7 @@
 //! erases a node's volatile state and leaves its stable storage and the network unchanged.
 
 pub(super) mod ballots;
+pub(super) mod divergence;
 pub(super) mod enabled;
 pub(super) mod fingerprint;
 
@@ -13,7 +14,7 @@ pub use parts::Parts;
 
 use super::schedule::turn::Turn;
 use super::step::{Notice, Step};
-use super::{Costs, Event, Ledger, MsgId, NotEnabled};
+use super::{Costs, Divergence, Event, Ledger, MsgId, NotEnabled};
 use crate::protocol::script::Variable;
 use crate::protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
@@ -36,6 +37,7 @@ pub struct World {
     turn: Turn,
     costs: Costs,
     ledger: Rc<Ledger>,
+    divergence: Divergence,
 }
 
 /// A message in flight.
@@ -84,6 +86,7 @@ impl World {
             turn: Turn::default(),
             costs: Costs::default(),
             ledger: Rc::default(),
+            divergence: Divergence::default(),
         };
         let mut step = Step::of(Event::Heal);
         for node in world.setup.nodes() {
@@ -313,6 +316,7 @@ impl World {
     }
 
     fn crash(&mut self, node: NodeId, step: &mut Step) {
+        self.record_divergence();
         self.down.insert(node);
         self.timers.retain(|t| t.node != node);
         // Call the handler directly, because a crash only erases state and sends nothing.
@@ -322,6 +326,7 @@ impl World {
 
     #[cfg(feature = "full")]
     fn wipe(&mut self, node: NodeId, step: &mut Step) {
+        self.record_divergence();
         self.wiped.insert(node);
         self.nodes[node.index()] = Rc::new(self.setup.start().swap_remove(node.index()));
         // The node will restart after a crash, and not as at the start of the run, where it may be the leader.

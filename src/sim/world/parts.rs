@@ -4,7 +4,7 @@ use super::{Packet, PendingTimer, World};
 use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
 use crate::sim::analysis::costs::Costs;
 use crate::sim::schedule::turn::Turn;
-use crate::sim::{Event, Ledger, MsgId, Step};
+use crate::sim::{Divergence, Event, Ledger, MsgId, Step};
 use std::rc::Rc;
 
 /// The parts of a [`World`] that affect future steps.
@@ -46,6 +46,7 @@ impl World {
             turn,
             costs,
             ledger,
+            divergence: Divergence::default(),
         }
     }
 

@@ -9,6 +9,7 @@ task-show = Zeig es mir
 task-solved = Gelöst.
 task-shown = Das ist eine Lösung.
 task-failed = So nicht.
+task-out-of-reach = Von hier aus ist das Ziel nicht mehr erreichbar. Nimm deine letzten Schritte zurück oder versuch es noch einmal.
 task-forbidden = Dieser Lauf enthält einen Zug, den die Aufgabe nicht erlaubt.
 next-solution = überspringen und Lösung zeigen
 next-after-task = weiter mit der Lösung der Lektion

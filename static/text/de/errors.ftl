@@ -46,7 +46,11 @@ config-names = Jeder Knoten braucht einen eigenen, sichtbaren Namen.
 config-first-number = Vorschlagsnummern beginnen bei 1 und bleiben unter einer Million.
 config-value = Ein Wert hat 1 bis 24 sichtbare Zeichen.
 warning-quorums-do-not-meet = Diese Quoren müssen sich nicht treffen: Zwei verschiedene Werte können gewählt werden.
-warning-numbers-not-unique = Zwei Proposer können dieselbe Nummer benutzen.
+warning-numbers-not-unique = Zwei Proposer können dasselbe Ballot benutzen. Gib ihnen verschiedene erste Ballots und einen Ballot-Abstand, der größer ist als das höchste.
+warning-shared-ballot = Ballot { $ballot } gehört auch { $owner }. Paxos braucht eindeutige Ballots. Nimm den Schritt zurück und wähle für { $node } ein anderes Ballot{ $roles ->
+    [apart] , oder stelle beim Cluster die ersten Ballots und einen größeren Ballot-Abstand ein.
+   *[together] , oder benutze Paare als Ballots.
+}
 warning-rule-off = Paxos braucht eine Regel, die abgeschaltet ist: { $rule }.
 warning-no-adoption = Proposer übernehmen nicht, was akzeptiert wurde: Das ist nicht Paxos.
 

@@ -9,6 +9,7 @@ task-show = Show me
 task-solved = Solved.
 task-shown = That is one solution.
 task-failed = Not this way.
+task-out-of-reach = The goal can no longer be reached from here. Undo your last moves, or try again.
 task-forbidden = This run contains a move that the task does not allow.
 next-solution = skip, and show the solution
 next-after-task = go on, with the lesson’s solution

@@ -46,7 +46,11 @@ config-names = Every node needs a unique, printable name.
 config-first-number = The first ballot must be at least 1 and less than a million.
 config-value = A value must have 1 to 24 printable characters.
 warning-quorums-do-not-meet = These quorums need not intersect: two different values can be chosen.
-warning-numbers-not-unique = Two proposers may use the same ballot.
+warning-numbers-not-unique = Two proposers may use the same ballot. Give them different first ballots, and a ballot stride above the highest.
+warning-shared-ballot = Ballot { $ballot } also belongs to { $owner }. Paxos needs unique ballots. Undo the step and pick another ballot for { $node }{ $roles ->
+    [apart] , or set each proposer’s first ballot and a larger ballot stride in the cluster settings.
+   *[together] , or use ballots that are pairs.
+}
 warning-rule-off = A rule that Paxos needs is turned off: { $rule }.
 warning-no-adoption = Proposers don’t adopt accepted values, so this is not Paxos.
 

@@ -190,7 +190,7 @@ unmet-held = every such message is held
 lesson-misspelt-key = Unknown front-matter key "{ $text }" is ignored. Did you mean "{ $nearest }"?
 lesson-fence-in-html = A fenced block inside this HTML is shown as text. Close the tag or comment, and leave a blank line before the block
 lesson-separator = "{ $text }" is read as one node. Separate nodes with ";"
-lesson-both-roles = A proposer has the same name as an acceptor. For servers in both roles, list every proposer once among the acceptors, without "from" and without learners
+lesson-both-roles = A proposer has the same name as an acceptor. For servers in both roles, list every proposer once among the acceptors, without "from", "stride" or learners
 lesson-not-a-receiver = { $node } is not among the receivers of this message
 lesson-foreign-ballot = The ballot "{ $text }" belongs to another proposer than { $node }
 lesson-ambiguous-link = "{ $text }" can mean more than one link. Put spaces around the dash between the two names
@@ -212,6 +212,13 @@ lesson-asks-whom = "asks { $text }" is not a command. Write "prepares" to ask fo
 lesson-asks-value = "asks { $text }" is read as "wants { $text }", which gives the node a value
 lesson-suspect-value = All of "{ $text }" is read as one value. Write a value without quotes, a first ballot as "from 8", a comment after " # ", and ";" between nodes
 lesson-hidden-script = A "run" block here is shown as code and not run. Remove its indentation, or close the block before it
+lesson-ballots-overlap = { $node } and { $owner } can both use ballot { $ballot }, but Paxos needs unique ballots. Give each a first ballot of its own with "from", and add "stride: 10", or 100 or 1000 for larger ballots
+lesson-shared-ballot = { $node } prepares ballot { $ballot }, which also belongs to { $owner }, but Paxos needs unique ballots. { $roles ->
+    [apart] In the front matter, give each proposer a first ballot of its own, as in "{ $node } wants x from 2", and add "stride: 10", or 100 or 1000 for larger ballots
+   *[together] Write "{ $node } prepares" to get a ballot of its own, or use "numbers: pairs"
+}
+lesson-answer-undecided = The checker can neither confirm nor refute "{ $text }", so this answer only counts as wrong. Give it facts that can be checked, or none
+lesson-unknown-value = No proposer wants or has proposed "{ $text }", so this holds in any run. Check the spelling
 lesson-erratum = This lesson holds only with a bug that earlier versions had: { $bug }. It is played with that bug. Add "{ $setting }" to the front matter to keep it, or update the script
 lesson-bad-slot = Expected "chosen slot N = VALUE" or "chosen slot N = none"
 lesson-no-slots = This protocol has no log. Write "chosen = VALUE"

@@ -1,6 +1,6 @@
 //! Checker support for the replicated bank account.
 
-use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
+use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
 use crate::check::experiments::Experiments;
 use crate::check::random::workload::Workload;
 use crate::check::search::stuck::has_laggard;
@@ -48,7 +48,9 @@ impl Workload for Config {
 
 impl Backlog for Config {
     fn is_outstanding(&self, world: &World) -> bool {
+        let waits_at_gap = |node: &Node| matches!(node, Node::Bank(it) if it.entries.iter().flatten().count() > it.executed.len() as usize);
         has_laggard(world)
+            || running(world).any(waits_at_gap)
             || world.in_flight().iter().any(|packet| packet.message.kind() == MessageKind::Forward)
     }
 

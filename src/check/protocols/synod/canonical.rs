@@ -15,6 +15,17 @@ impl Contention for Config {
         free.map(|packet| Event::Deliver(packet.id))
     }
 
+    /// Eager proposers send their accepts with the last promise, so a duel never empties the network. Every cycle has a prepare.
+    fn can_start_cycle(&self, world: &World, enabled: &[Event]) -> bool {
+        world.in_flight().is_empty()
+            || self.eager && enabled.iter().any(|event| self.preparing_node(world, event).is_some())
+    }
+
+    fn must_retry(&self, world: &World) -> NodeSet {
+        let ballots = world.in_flight().iter().filter_map(|packet| packet.message.ballot());
+        ballots.filter(|_| self.eager).map(|ballot| ballot.proposer).collect()
+    }
+
     fn is_over(&self, world: &World) -> bool {
         !world.ledger().chosen.is_empty()
     }

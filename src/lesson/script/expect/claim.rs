@@ -73,6 +73,22 @@ fn possible(notation: &Notation<'_>, text: Span<'_>, is_possible: bool) -> Resul
 }
 
 impl Claim {
+    /// Whether there is no exact answer, and the search finds no continuation.
+    pub(super) fn is_undecided(&self, evidence: &Evidence<'_>) -> bool {
+        matches!(self, Claim::Possible(facts, _)
+            if exactly_possible(evidence.world, facts).is_none() && !continuation::exists(evidence, facts))
+    }
+
+    /// Returns the value of `impossible: chosen = …` if the run has no such value.
+    pub(super) fn unknown_value(&self, world: &World) -> Option<&str> {
+        let (Claim::Possible(facts, false), Setup::Synod(config)) = (self, &**world.setup()) else {
+            return None;
+        };
+        let [Expectation { wish: Wish::Chosen(values), .. }] = &facts[..] else { return None };
+        let known = known_values(world, config);
+        values.iter().map(String::as_str).find(|name| !means_none(name) && named(&known, name).is_none())
+    }
+
     /// Describes the actual state if it contradicts the claim.
     pub(super) fn contradiction(&self, evidence: &Evidence<'_>) -> Option<String> {
         let world = evidence.world;
@@ -138,23 +154,27 @@ fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
     if !config.validate().is_ok_and(|warnings| warnings.is_empty()) {
         return None;
     }
-    let fields = config.proposer_ids().flat_map(|node| world.fields(node));
-    let wanted = fields.filter_map(|field| match (field.key, field.value) {
-        (FieldKey::Wants, FieldValue::Value(value)) => value,
-        _ => None,
-    });
-    // A restarted proposer wants its configured value again.
-    let configured = config.proposers.iter().filter_map(|proposer| proposer.wants.clone());
-    let known: Vec<Value> = wanted.chain(configured).chain(world.ledger().proposed.iter().cloned()).collect();
-    let named = |name: &str| {
-        known.iter().find(|value| [name, name.trim_matches('"')].contains(&&*normalized(value.as_str())))
-    };
     match values.iter().collect::<Vec<_>>()[..] {
         [] => Some(world.ledger().chosen.is_empty()),
-        [name] => Some(match named(name) {
+        [name] => Some(match named(&known_values(world, config), name) {
             None if means_none(name) => world.ledger().chosen.is_empty(),
             value => value.is_some_and(|value| choosable.allows(value)),
         }),
         _ => None,
     }
+}
+
+/// Returns the values that a proposer wants, has proposed, or will want again after a restart.
+fn known_values(world: &World, config: &Config) -> Vec<Value> {
+    let fields = config.proposer_ids().flat_map(|node| world.fields(node));
+    let wanted = fields.filter_map(|field| match (field.key, field.value) {
+        (FieldKey::Wants, FieldValue::Value(value)) => value,
+        _ => None,
+    });
+    let configured = config.proposers.iter().filter_map(|proposer| proposer.wants.clone());
+    wanted.chain(configured).chain(world.ledger().proposed.iter().cloned()).collect()
+}
+
+fn named<'a>(values: &'a [Value], name: &str) -> Option<&'a Value> {
+    values.iter().find(|value| [name, name.trim_matches('"')].contains(&&*normalized(value.as_str())))
 }

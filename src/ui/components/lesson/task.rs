@@ -24,7 +24,7 @@ pub fn card(dispatch: &Dispatch, page: &LessonPage, task: &Task, view: Option<Ta
     let status = view.map(|view| view.status);
     let tone = match status {
         Some(TaskStatus::Solved) => "solved",
-        Some(TaskStatus::DeadEnd(_) | TaskStatus::Forbidden) => "failed",
+        Some(TaskStatus::DeadEnd(_) | TaskStatus::OutOfReach | TaskStatus::Forbidden) => "failed",
         Some(TaskStatus::Showing | TaskStatus::Shown) => "shown",
         _ => "open",
     };
@@ -58,7 +58,7 @@ fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, .. }: Tas
     let is_open = matches!(status, TaskStatus::New | TaskStatus::Begun);
     let retry = match status {
         TaskStatus::Shown | TaskStatus::Showing => action("solid small", "task-try", TaskAction::Retry, true),
-        TaskStatus::DeadEnd(_) | TaskStatus::Forbidden => {
+        TaskStatus::DeadEnd(_) | TaskStatus::OutOfReach | TaskStatus::Forbidden => {
             action("solid small", "task-retry", TaskAction::Retry, true)
         }
         _ => action("line small", "task-retry", TaskAction::Retry, status != TaskStatus::New),

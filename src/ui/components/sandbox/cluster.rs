@@ -236,8 +236,14 @@ fn change<T: Clone + 'static>(
 }
 
 /// The settings that the form shows above the rules.
-const CHOICES: [Setting; 5] =
-    [Setting::Numbers, Setting::Notation, Setting::Rejections, Setting::Learning, Setting::Eager];
+const CHOICES: [Setting; 6] = [
+    Setting::Numbers,
+    Setting::Stride,
+    Setting::Notation,
+    Setting::Rejections,
+    Setting::Learning,
+    Setting::Eager,
+];
 
 fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, index: usize) -> Html {
     let name = char::from(b'A' + u8::try_from(index).unwrap_or(0)).to_string();
