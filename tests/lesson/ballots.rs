@@ -49,8 +49,9 @@ fn first_ballots_whose_sequences_meet_get_a_warning_unless_written_as_equal() {
 #[test]
 fn stride_makes_the_ballots_of_an_exam_safe() {
     let is_safe = |settings: &str| {
-        let root =
-            played(&format!("{settings}\nrepeats: promised"), "P1 prepares; P2 prepares").world().clone();
+        let root = World::clone(
+            played(&format!("{settings}\nrepeats: promised"), "P1 prepares; P2 prepares").world(),
+        );
         let bounds = Bounds::parse("proposals=2").expect("bounds");
         Finder::new(root, bounds, vec![Goal::parse("agreement").expect("a goal")]).run().0
             == Outcome::Complete
@@ -74,7 +75,7 @@ fn search_from_a_run_lets_a_proposer_catch_up_with_one_proposal() {
         (USUAL, "P1 prepares 41"),
         (&USUAL.replace("plain", "pairs"), "P1 prepares 7"),
     ] {
-        let root: World = played(settings, &vote(prepare)).world().clone();
+        let root = World::clone(played(settings, &vote(prepare)).world());
         let goals = || vec![Goal::Chosen(Some(Value::new("y")))];
         let full = Search::new(root.clone(), Bounds::default(), goals()).run().0;
         for outcome in [full, Finder::new(root, Bounds::default(), goals()).run().0] {
