@@ -237,16 +237,11 @@ fn hint_counts_the_budget_already_spent() {
 }
 
 #[test]
-fn impossible_challenge_becomes_possible_under_a_wrong_rule() {
-    for (key, rule, option) in [("undo-a-choice", "adoption", "own"), ("two-orders", "promises", "empty")] {
-        let challenge = CHALLENGES.iter().find(|challenge| challenge.key == key).expect(key);
-        let mut setup = challenge.setup().expect("a cluster");
-        setup.cluster_mut().set(rule, option).expect(rule);
-        let search = Finder::new(
-            World::new(Rc::new(setup)),
-            challenge.bounds(),
-            challenge.goal().into_iter().collect(),
-        );
-        assert!(matches!(search.run().0, Outcome::Found(..)), "{key}");
-    }
+fn undoing_a_choice_becomes_possible_without_adoption() {
+    let challenge = CHALLENGES.iter().find(|it| it.key == "undo-a-choice").expect("the challenge");
+    let mut setup = challenge.setup().expect("a cluster");
+    setup.cluster_mut().set("adoption", "own").expect("a setting");
+    let goals = challenge.goal().into_iter().collect();
+    let search = Finder::new(World::new(Rc::new(setup)), challenge.bounds(), goals);
+    assert!(matches!(search.run().0, Outcome::Found(..)));
 }

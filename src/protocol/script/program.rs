@@ -33,18 +33,12 @@ struct Usage {
     work: Cell<u64>,
 }
 
-#[expect(
-    clippy::disallowed_types,
-    reason = "the cache is never iterated, and a tree is several times slower"
-)]
-type Table<T> = std::collections::HashMap<u64, T, foldhash::fast::FixedState>;
-
 /// Handlers are pure, so a search of a million states needs only a few thousand calls.
 #[derive(Default)]
 struct Cache {
-    reactions: Table<(Call, Rc<Reaction>)>,
+    reactions: BTreeMap<u64, (Call, Rc<Reaction>)>,
     /// Equal states share their memory, which also makes them quick to compare.
-    states: Table<Rc<State>>,
+    states: BTreeMap<u64, Rc<State>>,
     size: usize,
 }
 
