@@ -40,6 +40,13 @@ fn only_a_ballot_that_another_proposer_uses_or_can_reach_gets_a_warning() {
 }
 
 #[test]
+fn ballot_of_a_given_state_gets_a_warning_when_another_proposer_uses_it() {
+    let usual = format!("{USUAL}\neager: no");
+    assert_eq!(warned(&usual, "given a: accepted = (5, y); P1 prepares 5"), [11]);
+    assert_eq!(warned(&usual, "given a: accepted = (5, y); P1 prepares 7"), [0; 0]);
+}
+
+#[test]
 fn first_ballots_whose_sequences_meet_get_a_warning_unless_written_as_equal() {
     assert_eq!(warned(EXAM, "P1 prepares"), [3]);
     assert_eq!(warned(&EXAM.replace(" from 6", ""), "P1 prepares"), [3], "P2 starts at 2 as well");

@@ -230,9 +230,9 @@ impl Player<'_> {
                     &[("events", EVENTS_MAX.into()), ("messages", WEIGHT_MAX.into())],
                 ));
             }
-            // A given state says nothing about which proposer used a ballot.
-            if !matches!(command, Command::Given(_))
-                && let Some(shared) = self.ballots.record(&step, &self.world)
+            // The author does not pick the proposers of a given state, but later lines can collide with their ballots.
+            if let Some(shared) = self.ballots.record(&step, &self.world)
+                && !matches!(command, Command::Given(_))
             {
                 self.warnings.push(shared_ballot(&self.world, shared, place));
             }

@@ -59,7 +59,7 @@ term-replica = Replik
     .marshall = –
     .meling = server
 meaning-replica = Eine von mehreren Kopien eines Dienstes. Alle führen dieselben Befehle in derselben Reihenfolge aus und bleiben so gleich.
-forms-replica = Replik, Repliken, replica, replicas
+forms-replica = Replik, Repliken, Replikat, Replikate, Replikaten, Replikats, replica, replicas
 
 term-quorum = Quorum
     .marshall = majority

@@ -213,12 +213,12 @@ lesson-asks-whom = „asks { $text }“ ist kein Befehl. Schreib „prepares“,
 lesson-asks-value = „asks { $text }“ wird als „wants { $text }“ gelesen und gibt dem Knoten einen Wert
 lesson-suspect-value = „{ $text }“ wird insgesamt als ein Wert gelesen. Schreib einen Wert ohne Anführungszeichen, ein erstes Ballot als „from 8“, einen Kommentar nach „ # “ und „;“ zwischen Knoten
 lesson-hidden-script = Ein „run“-Block wird hier als Code angezeigt und nicht ausgeführt. Entferne die Einrückung oder schließe den Block davor
-lesson-ballots-overlap = { $node } und { $owner } können beide Ballot { $ballot } benutzen, aber Paxos braucht eindeutige Ballots. Gib jedem mit „from“ ein eigenes erstes Ballot und ergänze „stride: 10“, bei größeren Ballots 100 oder 1000
+lesson-ballots-overlap = { $node } und { $owner } können beide Ballot { $ballot } benutzen, aber Paxos braucht eindeutige Ballots. Gib ihnen mit „from“ verschiedene erste Ballots und setze „stride“ (10, 100 oder 1000) höher als diese
 lesson-shared-ballot = { $node } beginnt Ballot { $ballot }, das auch { $owner } gehört, aber Paxos braucht eindeutige Ballots. { $roles ->
-    [apart] Gib im Kopf jedem Proposer ein eigenes erstes Ballot, etwa „{ $node } wants x from 2“, und ergänze „stride: 10“, bei größeren Ballots 100 oder 1000
+    [apart] Wähle ein anderes Ballot. Oder gib allen Proposern mit „from“ verschiedene erste Ballots und setze einen Abstand über jedem Ballot des Skripts, etwa „stride: 10“ (oder 100 oder 1000)
    *[together] Schreibe „{ $node } prepares“ für ein eigenes Ballot, oder benutze „numbers: pairs“
 }
-lesson-answer-undecided = Der Checker kann „{ $text }“ weder bestätigen noch widerlegen, die Antwort gilt also nur als falsch. Gib ihr prüfbare Fakten oder keine
+lesson-answer-undecided = Der Checker kann „{ $text }“ weder bestätigen noch widerlegen, die Antwort gilt also ohne Beweis als falsch. Gib ihr prüfbare Fakten oder keine
 lesson-unknown-value = Kein Proposer will „{ $text }“ oder hat es vorgeschlagen, also gilt das in jedem Lauf. Prüfe die Schreibweise
 lesson-erratum = Diese Lektion stimmt nur mit einem Fehler früherer Versionen: { $bug }. Sie wird mit diesem Fehler abgespielt. Schreibe „{ $setting }“ in den Kopf, um ihn zu behalten, oder passe das Skript an
 lesson-bad-slot = Erwartet wird „chosen slot N = WERT“ oder „chosen slot N = none“

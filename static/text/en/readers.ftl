@@ -212,12 +212,12 @@ lesson-asks-whom = "asks { $text }" is not a command. Write "prepares" to ask fo
 lesson-asks-value = "asks { $text }" is read as "wants { $text }", which gives the node a value
 lesson-suspect-value = All of "{ $text }" is read as one value. Write a value without quotes, a first ballot as "from 8", a comment after " # ", and ";" between nodes
 lesson-hidden-script = A "run" block here is shown as code and not run. Remove its indentation, or close the block before it
-lesson-ballots-overlap = { $node } and { $owner } can both use ballot { $ballot }, but Paxos needs unique ballots. Give each a first ballot of its own with "from", and add "stride: 10", or 100 or 1000 for larger ballots
+lesson-ballots-overlap = { $node } and { $owner } can both use ballot { $ballot }, but Paxos needs unique ballots. Give them different first ballots with "from", and set "stride" (10, 100 or 1000) above all of them
 lesson-shared-ballot = { $node } prepares ballot { $ballot }, which also belongs to { $owner }, but Paxos needs unique ballots. { $roles ->
-    [apart] In the front matter, give each proposer a first ballot of its own, as in "{ $node } wants x from 2", and add "stride: 10", or 100 or 1000 for larger ballots
+    [apart] Pick another ballot. Or give all proposers different first ballots with "from", and set a stride above every ballot in the script, such as "stride: 10" (or 100 or 1000)
    *[together] Write "{ $node } prepares" to get a ballot of its own, or use "numbers: pairs"
 }
-lesson-answer-undecided = The checker can neither confirm nor refute "{ $text }", so this answer only counts as wrong. Give it facts that can be checked, or none
+lesson-answer-undecided = The checker can neither confirm nor refute "{ $text }", so this answer counts as wrong without proof. Give it facts that can be checked, or none
 lesson-unknown-value = No proposer wants or has proposed "{ $text }", so this holds in any run. Check the spelling
 lesson-erratum = This lesson holds only with a bug that earlier versions had: { $bug }. It is played with that bug. Add "{ $setting }" to the front matter to keep it, or update the script
 lesson-bad-slot = Expected "chosen slot N = VALUE" or "chosen slot N = none"
