@@ -185,7 +185,7 @@ pub fn coverage<R>(report: &Report<R>) -> Vec<String> {
     let number = |count: u64| Arg::from(u32::try_from(count).unwrap_or(u32::MAX));
     let exhaustive = match report.exhaustive {
         Exhaustive::Unfinished => None,
-        Exhaustive::Abandoned => Some(say("covered-abandoned", &[])),
+        Exhaustive::Abandoned => Some(say("covered-abandoned", &[("steps", report.exhaustive_steps.into())])),
         Exhaustive::Complete { states } => Some(say("covered-exhaustive", &[("states", number(states))])),
     };
     let ballots = report.ballots.map(|it| {

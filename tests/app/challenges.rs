@@ -62,6 +62,21 @@ fn par_is_the_length_of_the_shortest_solution() {
     }
 }
 
+/// The bounds must leave room for a violation, or the proof would say nothing about the rules.
+#[test]
+fn impossible_challenges_become_possible_without_a_rule() {
+    let impossible: Vec<_> = CHALLENGES.iter().filter(|challenge| challenge.par.is_none()).collect();
+    let changes = [("adoption", "none"), ("takeover", "lead")];
+    assert_eq!(impossible.len(), changes.len());
+    for (challenge, (key, value)) in impossible.into_iter().zip(changes) {
+        let mut setup = challenge.setup().expect("a cluster");
+        setup.cluster_mut().set(key, value).expect("a setting");
+        let goals = vec![challenge.goal().expect("a goal")];
+        let (outcome, _) = Finder::new(World::new(Rc::new(setup)), challenge.bounds(), goals).run();
+        assert!(matches!(outcome, Outcome::Found(..)), "{}", challenge.key);
+    }
+}
+
 #[test]
 fn every_deck_has_a_challenge() {
     let protocols: Vec<&str> =

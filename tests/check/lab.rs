@@ -213,6 +213,17 @@ fn acceptor_that_never_changes_its_value_stalls_in_its_stage() {
 }
 
 #[test]
+fn stopped_exhaustive_search_says_how_far_it_got() {
+    let mut check = CodeCheck::new(&cluster(&case("lab/safe-textbook-reject.rhai"), Stage::Whole)).unwrap();
+    while check.report().exhaustive == Exhaustive::Unfinished && !check.advance(20) {}
+    assert_eq!(check.report().exhaustive, Exhaustive::Abandoned);
+    let sentence = &coverage(check.report())[0];
+    let steps = sentence.split("up to ").nth(1).and_then(|it| it.split(' ').next()?.parse::<u32>().ok());
+    // Two ballots that each choose a value take 14 steps.
+    assert!(steps.is_some_and(|steps| steps >= 14), "{sentence}");
+}
+
+#[test]
 fn debugging_history_does_not_stop_the_exhaustive_search() {
     let source = edited(&[
         ("#{ disk: #{ promised: 0", "#{ log: [], disk: #{ promised: 0"),

@@ -101,7 +101,7 @@ impl Grade {
 pub enum Exhaustive {
     /// The search has not ended.
     Unfinished,
-    /// The code has too many states.
+    /// The search reached its limit, and covers only the shorter runs.
     Abandoned,
     /// No state violates a property that has passed.
     Complete {
@@ -118,6 +118,8 @@ pub struct Report<R = History> {
     pub verdicts: Vec<(Requirement, Status<R>)>,
     /// How far the exhaustive search got.
     pub exhaustive: Exhaustive,
+    /// The length up to which the exhaustive search has covered every run.
+    pub(crate) exhaustive_steps: u32,
     /// What the ballot search has covered, once it has ended.
     #[doc(hidden)]
     pub ballots: Option<BallotCoverage>,
@@ -138,6 +140,7 @@ impl<R> Report<R> {
         Report {
             verdicts,
             exhaustive: Exhaustive::Unfinished,
+            exhaustive_steps: 0,
             ballots: None,
             runs: 0,
             scenarios: 0,
@@ -182,9 +185,19 @@ impl<R> Report<R> {
             };
             Some((*requirement, status))
         };
-        let Report { exhaustive, ballots, runs, scenarios, is_too_slow, percent, .. } = *self;
+        let Report { exhaustive, exhaustive_steps, ballots, runs, scenarios, is_too_slow, percent, .. } =
+            *self;
         let verdicts = self.verdicts.iter().map(verdict).collect::<Option<_>>()?;
-        Some(Report { verdicts, exhaustive, ballots, runs, scenarios, is_too_slow, percent })
+        Some(Report {
+            verdicts,
+            exhaustive,
+            exhaustive_steps,
+            ballots,
+            runs,
+            scenarios,
+            is_too_slow,
+            percent,
+        })
     }
 
     /// Ends a check that was cancelled.

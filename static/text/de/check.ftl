@@ -53,7 +53,7 @@ challenges-title = Aufgaben
 challenges-lead = Erreiche jedes Ziel von Hand, in möglichst wenigen Schritten. Züge, die eine Aufgabe nicht erlaubt, sind gesperrt.
 challenge-hint = Tipp
 challenge-par = kürzeste Lösung: { $steps } Schritte
-challenge-impossible = bewiesen unmöglich
+challenge-impossible = geht das überhaupt?
 challenge-allowed = Erlaubt: beliebige Verzögerungen, { $faults }. Keine anderen Fehler.
 challenge-crashes = { $count ->
     [one] ein Absturz

@@ -96,7 +96,7 @@ requirement-later-proposer = Auch ein späteres Ballot entscheidet
     }
 
 covered-exhaustive = Jeder Ablauf von 2 Ballots auf 3 Acceptoren, mit verzögerten und verlorenen Nachrichten ({ $states } Zustände).
-covered-abandoned = Keine vollständige Suche: Der Code hat zu viele Zustände.
+covered-abandoned = Jeder Ablauf von 2 Ballots auf 3 Acceptoren bis zu { $steps } Schritten, mit verzögerten und verlorenen Nachrichten. Längere Abläufe gibt es zu viele für die Suche. Das ist kein Fehler des Codes.
 covered-ballots = Jede Folge von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Nach jeder entscheidet ein neues Ballot mit jeder Mehrheit, sofern kein Fehler aufgeführt ist.
 covered-ballots-sampled = Folgen von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Die Knoten merken sich mehr, als ihre nächsten Nachrichten zeigen; von diesen Unterschieden wurde nur eine Stichprobe geprüft.
 covered-ballots-abandoned = Die Suche über ganze Ballots wurde nach { $states } Zuständen abgebrochen, weil der Code zu viel rechnet. Sie hat nicht jedes Cluster erfasst.

@@ -53,7 +53,7 @@ challenges-title = Challenges
 challenges-lead = Reach each goal by hand, in as few steps as you can. Moves that a challenge does not allow are disabled.
 challenge-hint = Hint
 challenge-par = shortest: { $steps } steps
-challenge-impossible = proved impossible
+challenge-impossible = can it be done?
 challenge-allowed = Allowed: any delay, { $faults }. No other faults.
 challenge-crashes = { $count ->
     [one] one crash

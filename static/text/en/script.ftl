@@ -96,7 +96,7 @@ requirement-later-proposer = A later ballot decides too
     }
 
 covered-exhaustive = Every schedule of 2 ballots on 3 acceptors, with delayed and lost messages ({ $states } states).
-covered-abandoned = No exhaustive search: the code has too many states.
+covered-abandoned = Every schedule of 2 ballots on 3 acceptors up to { $steps } steps, with delayed and lost messages. There are too many longer ones to search, which is no fault of the code.
 covered-ballots = Every sequence of 5 whole ballots on 3 acceptors, and of 4 on 4 and 5 acceptors, with restarts in between ({ $states } states). After each, a fresh ballot decides with any majority up, unless a failure is listed.
 covered-ballots-sampled = Sequences of 5 whole ballots on 3 acceptors, and of 4 on 4 and 5 acceptors, with restarts in between ({ $states } states). Nodes remember more than their next messages show, so only a sample of those differences was tried.
 covered-ballots-abandoned = The search of whole ballots was stopped after { $states } states, because the code does too much work. It did not cover every cluster.

@@ -116,7 +116,7 @@ async fn hints_solve_a_challenge_and_the_score_is_saved() -> Result<()> {
 async fn impossible_challenge_is_solved_by_a_proof() -> Result<()> {
     const TILE: &str = r##".tile[href="#/challenges/two-orders"]"##;
     visit("#/challenges", async |page| {
-        wait_for_text(page, TILE, "proved impossible").await?;
+        wait_for_text(page, TILE, "can it be done?").await?;
         press(page, TILE).await?;
         wait_for_text(page, ".challenge", "Two orders").await?;
         page.click("button", "Search every schedule").await?;
