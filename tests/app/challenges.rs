@@ -66,7 +66,7 @@ fn par_is_the_length_of_the_shortest_solution() {
 #[test]
 fn impossible_challenges_become_possible_without_a_rule() {
     let impossible: Vec<_> = CHALLENGES.iter().filter(|challenge| challenge.par.is_none()).collect();
-    let changes = [("adoption", "none"), ("takeover", "lead")];
+    let changes = [("adoption", "own"), ("takeover", "lead")];
     assert_eq!(impossible.len(), changes.len());
     for (challenge, (key, value)) in impossible.into_iter().zip(changes) {
         let mut setup = challenge.setup().expect("a cluster");
