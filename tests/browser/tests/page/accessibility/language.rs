@@ -33,7 +33,7 @@ async fn language_switch_keeps_the_lesson_step() -> Result<()> {
         select_language(page, "de").await?;
         page.wait_for_hash("#/lesson/duel/16?lang=de").await?;
         page.wait_until(
-            "document.querySelector('.lesson')?.textContent.includes('Das Accept von A geht los')",
+            "document.querySelector('.lesson')?.textContent.includes('A beginnt Phase 2')",
         )
         .await?;
         ensure!(page.list(cards).await? == before, "the run should not change");
@@ -85,7 +85,7 @@ async fn language_persists_across_reloads_and_links() -> Result<()> {
 async fn link_sets_the_language_and_share_links_keep_it() -> Result<()> {
     visit("#/start/pmmc-large?lang=de", async |page| {
         wait_for_language(page, "de").await?;
-        page.shows("Lektion", "Alle fünf Acceptoren haben L0 gewählt.").await?;
+        page.shows("Lektion", "Alle fünf Acceptoren haben das Ballot von L0 übernommen.").await?;
         page.key("l").await?;
         page.wait_until("document.querySelector('dialog input[readonly]')?.value.endsWith('lang=de')").await
     })
@@ -98,7 +98,7 @@ async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
     let folder =
         std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
     let copy = tempfile::tempdir()?;
-    let (translated, untranslated) = (b"title: Siebzehn Knoten", b"titel: Siebzehn Knoten");
+    let (translated, untranslated) = (b"title: Ein Cluster mit siebzehn", b"titel: Ein Cluster mit siebzehn");
     for file in fs::read_dir(folder)? {
         let file = file?;
         let Ok(mut bytes) = fs::read(file.path()) else { continue };

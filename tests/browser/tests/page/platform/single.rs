@@ -71,7 +71,7 @@ async fn single_file_supports_german_and_saves_runs() -> Result<()> {
     page.open("#/lesson/duel/2?lang=de").await?;
     session
         .wait_until(
-            "document.querySelector(':is(.lesson, .story) h2')?.textContent === 'A eröffnet mit (8,A)'",
+            "document.querySelector(':is(.lesson, .story) h2')?.textContent === 'A bereitet Ballot (8,A) vor'",
         )
         .await?;
     page.open("#/sandbox?lang=en").await?;
