@@ -1,5 +1,7 @@
 //! Every language is complete, translated lessons match the originals, and switching the language keeps the run.
 
+use crate::common::cases::case;
+use crate::common::source::files;
 use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
 use paxoscope::app::{Action, AppState, LocaleSource, Page, Progress, Report};
 use paxoscope::lesson::{
@@ -205,6 +207,31 @@ fn translated_lessons_match_the_originals() {
             run(&english).expect("the lesson passes").stops
         );
     }
+}
+
+/// Returns a checksum of an English lesson's words. Scripts and line breaks do not count.
+fn checksum(slug: &str) -> String {
+    let source = files(&[&format!("static/lessons/{slug}.md"), &format!("static/starts/{slug}.md")], &[".md"]);
+    let mut is_script = false;
+    let prose = source[0].text.lines().filter(|line| {
+        is_script = if line.starts_with("```") { line.starts_with("```run") } else { is_script };
+        !is_script
+    });
+    let words: Vec<&str> = prose.flat_map(str::split_whitespace).collect();
+    format!("{:08x}", crc32fast::hash(words.join(" ").as_bytes()))
+}
+
+#[test]
+fn no_original_has_changed_since_it_was_translated() {
+    let recorded = case("translated-originals.txt");
+    let lines = TRANSLATIONS.iter().map(|(tag, slug, _)| format!("{tag} {slug} {}", checksum(slug)));
+    let stale: Vec<String> = lines.filter(|line| recorded.lines().all(|it| it != line)).collect();
+    assert!(
+        stale.is_empty(),
+        "The English text of these lessons has changed. Update each translation, and then its line in \
+         tests/cases/translated-originals.txt:\n{}",
+        stale.join("\n")
+    );
 }
 
 fn duel_at(stop: usize) -> AppState {

@@ -3,22 +3,22 @@
 
 property-consistency = 1 Konsistenz: Nur ein Wert kann gewählt werden
 property-immutability = 2 Unveränderlichkeit: Ein gewählter Wert wird nie ersetzt
-property-durability = 3 Dauerhaftigkeit (Lebendigkeit): Solange eine Mehrheit läuft, geht es weiter
+property-durability = 3 Dauerhaftigkeit (Liveness): Solange eine Mehrheit läuft, geht es weiter
 standstill-short-down = { $have } von { $of } laufen, { $need } nötig
 standstill-short-cut = { $have } von { $of } erreichbar, { $need } nötig
-standstill-nobody = Kein Knoten läuft, der vorschlägt: Bis einer neu startet, kann nur gewählt werden, was schon unterwegs ist
-standstill-short-nobody = niemand schlägt vor
-standstill-down = Von denen, die abstimmen, laufen nur { $have } von { $of }; { $need } sind nötig: Was ab jetzt vorgeschlagen wird, kann erst gewählt werden, wenn genug neu starten
-standstill-cut = Kein Proposer erreicht mehr als { $have } von { $of }, die abstimmen; { $need } sind nötig: Was ab jetzt vorgeschlagen wird, kann erst gewählt werden, wenn genug Verbindungen wieder gehen
+standstill-nobody = Kein Proposer läuft: Bis einer neu startet, kann nur ein Vorschlag gewählt werden, der schon unterwegs ist
+standstill-short-nobody = kein Proposer läuft
+standstill-down = Nur { $have } von { $of } Acceptoren laufen ({ $need } nötig): Ein neuer Vorschlag kann erst gewählt werden, wenn genug neu starten
+standstill-cut = Kein Proposer erreicht mehr als { $have } von { $of } Acceptoren ({ $need } nötig): Ein neuer Vorschlag kann erst gewählt werden, wenn genug Verbindungen wiederhergestellt sind
 
 cluster-protocol = Protokoll
 cluster-servers = Server
 protocol-attempt-1 = Versuch 1: der erste Wert
 protocol-attempt-2 = Versuch 2: jeder Wert
 protocol-attempt-3 = Versuch 3: erst nachsehen
-protocol-attempt-4 = Versuch 4: Nummern
+protocol-attempt-4 = Versuch 4: Ballots
 protocol-attempt-4-continued = Versuch 4, weiter: Paxos mit Servern
 
 broken-consistency = { $a } und { $b } wurden beide gewählt
 broken-immutability = { $first } wurde bei Schritt { $step } gewählt, und { $then } bei Schritt { $later }
-broken-durability = { $nodes } laufen, eine Mehrheit, aber kein Wert kann mehr { $need } Acceptoren finden: Jeder behält, was er hat
+broken-durability = Eine Mehrheit läuft ({ $nodes }), aber kein Wert kann mehr { $need } Stimmen bekommen: Jeder Acceptor behält seinen Wert

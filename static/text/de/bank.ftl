@@ -4,10 +4,10 @@
 kind-forward = forward
 kind-learn = learn
     .krishnamurthy = executed
-role-replica = Replik
-role-replicas = Repliken
+role-replica = Replikat
+role-replicas = Replikate
 
-property-same-state = Repliken, die gleich viel ausgeführt haben, sind gleich
+property-same-state = Replikate stimmen nach gleich vielen Befehlen überein
 
 protocol-bank = Repliziertes Bankkonto
-rules-bank-arrival = Repliziertes Bankkonto, Befehle wie sie ankommen
+rules-bank-arrival = Repliziertes Bankkonto, in Ankunftsreihenfolge

@@ -1,6 +1,6 @@
 # Atomares Commit, ohne seine Regeln: Die stehen mit ihren Quellen in rules/.
 
-refused-no-vote = Von einem Teilnehmer wird eine Stimme verlangt: yes oder no
+refused-no-vote = Die Stimme eines Teilnehmers muss yes oder no sein
 
 kind-can-commit = can-commit
 kind-vote = vote
@@ -19,7 +19,7 @@ role-coordinators = Koordinator
 role-participant = Teilnehmer
 role-participants = Teilnehmer
 
-property-same-decision = Atomar: Alle, die entscheiden, entscheiden gleich (AC1)
+property-same-decision = Atomarität: Keine zwei Knoten entscheiden verschieden (AC1)
 property-unanimous-commit = Commit nur, wenn alle mit Ja gestimmt haben (AC3)
 property-non-blocking = Blockadefrei: Wer läuft, kann entscheiden
 

@@ -40,7 +40,7 @@ learn-lesson-done = Lektion abgeschlossen.
 learn-lesson-open = Die Lektion ist abgeschlossen, sobald du alle Fragen und Aufgaben richtig gelöst hast.
 learn-back = Zurück zum Kurs
 review-start = { $count ->
-    [one] Die eine offene wiederholen
+    [one] Die offene Frage wiederholen
    *[other] Die { $count } offenen wiederholen
 }
 review-left = { $count ->
@@ -53,7 +53,7 @@ next-review-end = Wiederholung beenden
 # Die Karte mit den Regeln.
 command-rules = Die Regeln von Paxos
 rulecard-proposer = Proposer
-    .prepare = Phase 1: Wähle ein Ballot n, das nur dir gehört und das du noch nie benutzt hast. Sende prepare n an die Acceptors.
+    .prepare = Phase 1: Wähle ein Ballot n, das nur dir gehört und das du noch nie benutzt hast. Sende prepare n an die Acceptoren.
     .propose = Phase 2: Warte, bis eine Mehrheit n versprochen hat. Nimm den Wert der gemeldeten Stimme mit dem höchsten Ballot, oder deinen eigenen, wenn keine gemeldet wird. Sende accept (n, Wert). Sende in Ballot n nie einen anderen Wert.
 rulecard-acceptor = Acceptor
     .promise = Bei prepare n: Ist n höher als dein versprochenes Ballot, versprich n und antworte mit deiner letzten Stimme.
@@ -72,21 +72,21 @@ rulecard-log = Multi-Paxos
 # Der Abschlusstest.
 test-title = Abschlusstest
 test-lead = Test { $seed }. Bearbeite die Aufgaben ohne die Lektionen, wie in einer Klausur, und gib dann ab. Quoren sind Mehrheiten.
-test-review = Du kannst zuerst wiederholen, was du in den Lektionen verpasst hast.
+test-review = Du kannst zuerst wiederholen, was du in den Lektionen nicht richtig hattest.
 test-hand-in = Abgeben
 test-unanswered = { $count } noch ohne Antwort
 test-score = Du hast { $passed } von { $total } richtig.
 test-skipped = Nicht beantwortet.
 test-another = Noch ein Test
 test-nothing = keine
-test-crashes = Ein Cluster hat { $count } Acceptors. Wie viele davon dürfen gleichzeitig ausfallen, sodass Paxos noch einen Wert wählen kann?
-    .solution = Eine Mehrheit von { $count } sind { $quorum }, und so viele müssen laufen. Also dürfen { $count } − { $quorum } = { $crashes } ausfallen. Mehr Ausfälle stoppen den Fortschritt, verletzen aber nie die Sicherheit.
-test-role-acceptor = Ein Acceptor vergleicht nur Ballots: Ein Prepare muss über seinem Versprechen liegen, ein Accept mindestens gleichauf. Der Wert spielt keine Rolle.
+test-crashes = Ein Cluster hat { $count } Acceptoren. Wie viele davon dürfen gleichzeitig ausfallen, sodass Paxos noch einen Wert wählen kann?
+    .solution = Eine Mehrheit von { $count } sind { $quorum }, und so viele müssen laufen. Also dürfen { $count } − { $quorum } = { $crashes } ausfallen. Mehr Ausfälle stoppen den Fortschritt, verletzen aber nie Safety.
+test-role-acceptor = Ein Acceptor vergleicht nur Ballots: Ein Prepare muss über seinem Promise liegen, ein Accept mindestens gleichauf. Der Wert spielt keine Rolle.
 test-role-proposer = Zähle zuerst die Promises. Bei einer Mehrheit gilt der Wert des höchsten gemeldeten Ballots, egal wie viele einen anderen melden.
 test-role-learner = Zähle jedes Ballot für sich. Stimmen für einen Wert aus verschiedenen Ballots ergeben keine Summe.
 test-restart = A₂ akzeptiert ({ $voted }, x) und verspricht später Ballot { $promised }. Er stürzt ab und startet neu. Dann kommt „prepare { $asked }“ an. Was tut A₂?
-    .promises = Versprechen und Stimme liegen im stabilen Speicher. { $asked } ist höher als { $promised }, also verspricht A₂ es und meldet seine letzte Stimme. Sie hat weiterhin Ballot { $voted }: Ein Versprechen ändert sie nicht.
-    .refuses = Versprechen und Stimme liegen im stabilen Speicher, der Neustart ändert also nichts. { $asked } ist niedriger als das versprochene Ballot { $promised }, und A₂ lehnt ab.
+    .promises = Promise und Stimme liegen im stabilen Speicher. { $asked } ist höher als { $promised }, also verspricht A₂ es und meldet seine letzte Stimme. Sie hat weiterhin Ballot { $voted }: Ein Promise ändert sie nicht.
+    .refuses = Promise und Stimme liegen im stabilen Speicher, der Neustart ändert also nichts. { $asked } ist niedriger als das versprochene Ballot { $promised }, und A₂ lehnt ab.
 test-outbid = Ballots werden als Runde.Server geschrieben. { $node } hat Ballot { $seen } gesehen. Welches ist das niedrigste Ballot, das { $node } benutzen darf und das es überbietet?
     .same-round = { $node } besitzt nur die Ballots, die auf seine Nummer enden. Zuerst zählt die Runde, bei Gleichstand der Server. Also ist schon { $tie } höher als { $seen }.
     .next-round = { $node } besitzt nur die Ballots, die auf seine Nummer enden. { $tie } verliert bei gleicher Runde gegen { $seen }, also braucht er die nächste Runde: { $lowest }.
@@ -95,12 +95,12 @@ test-values = Die Tabelle zeigt die letzte Stimme jedes Acceptors als Ballot:Wer
 test-reachable = Die Tabelle zeigt die letzte Stimme jedes Acceptors als Ballot:Wert. Jedes Ballot ab 1 kann benutzt worden sein. Kann Paxos diesen Zustand erreichen?
 test-execution = Ein Replikat hat noch nichts ausgeführt. Es kennt die gewählten Befehle der Slots { $known } und keine anderen. Welche Slots darf es jetzt ausführen?
     .solution = Befehle werden in der Reihenfolge der Slots ausgeführt. Den Befehl von Slot { $gap } kennt das Replikat nicht, also führt es die Slots davor aus. Die späteren warten, obwohl sie gewählt sind.
-test-leader = Es gibt drei Acceptors, und ein neuer Leader hat Promises von zweien. Sie melden diese Stimmen, geschrieben als Slot → Befehl, alle aus dem vorigen Ballot. A₁ meldet { $first }. A₂ meldet { $second }. Was schlägt der Leader vor jedem neuen Befehl vor?
+test-leader = Es gibt drei Acceptoren, und ein neuer Leader hat Promises von zweien. Sie melden diese Stimmen, geschrieben als Slot → Befehl, alle aus dem vorigen Ballot. A₁ meldet { $first }. A₂ meldet { $second }. Was schlägt der Leader vor jedem neuen Befehl vor?
     .solution = Eine einzelne Meldung kann die einzige Spur eines gewählten Befehls sein. Deshalb schlägt der Leader jeden gemeldeten Befehl in dessen Slot erneut vor.
     .gap = In einem Slot ohne Meldung kann nichts gewählt sein. Diese Lücke füllt der Leader mit einem No-op, damit spätere Slots ausgeführt werden können.
     .no-gap = Es gibt keine Lücke zu füllen. Die Slots nach der letzten Meldung sind frei für neue Befehle.
-test-reconfiguration = Bei einem Fenster von { $window } darf ein Replikat, das die Slots bis s ausgeführt hat, für Slots bis s + { $window } vorschlagen. In Slot { $slot } wird ein Befehl gewählt, der die Acceptors austauscht. Welchen Slot entscheiden die neuen Acceptors als ersten?
-    .solution = Bevor es Slot { $slot } ausgeführt hat, darf ein Replikat schon für jeden Slot unter { $slot } + { $window } vorschlagen. Diese müssen bei den alten Acceptors bleiben. Wer für Slot { $first } vorschlägt, hat den Wechsel ausgeführt.
+test-reconfiguration = Bei einem Fenster von { $window } darf ein Replikat, das die Slots bis s ausgeführt hat, für Slots bis s + { $window } vorschlagen. In Slot { $slot } wird ein Befehl gewählt, der die Acceptoren austauscht. Welchen Slot entscheiden die neuen Acceptoren als ersten?
+    .solution = Bevor es Slot { $slot } ausgeführt hat, darf ein Replikat schon für jeden Slot unter { $slot } + { $window } vorschlagen. Diese müssen bei den alten Acceptoren bleiben. Wer für Slot { $first } vorschlägt, hat den Wechsel ausgeführt.
 test-read = Ein Schlüssel hat den Wert alt. Ein Client sendet Put neu zur Zeit { $write } und erhält seine Antwort zur Zeit { $written }. Ein anderer sendet Get zur Zeit { $read } und erhält seine Antwort zur Zeit { $answered }. Sonst geschieht nichts. Was darf ein linearisierbarer Speicher liefern?
 test-read-old = Nur alt
     .solution = Das Lesen endet, bevor das Schreiben beginnt, also muss es zuerst wirken.

@@ -5,20 +5,20 @@ lesson-number = „{ $text }“ ist keine ganze Zahl von 1 bis { $max }
 
 lesson-unknown-node = Es gibt keinen Knoten „{ $text }“. Die Knoten sind: { $nodes }
 lesson-unknown-kind = „{ $text }“ ist keine Art von Nachricht. Es gibt: { $kinds }
-lesson-bad-pair = „{ $text }“ beginnt nicht mit einer Nummer wie (8,A)
+lesson-bad-pair = „{ $text }“ beginnt nicht mit einem Ballot wie (8,A)
 
 lesson-unknown-field = { $node } hat kein Feld „{ $text }“. Die Felder sind: { $fields }
 
 # Warum etwas nicht geschehen kann.
 refused-no-such-node = diesen Knoten gibt es nicht
 refused-no-such-message = keine solche Nachricht ist unterwegs
-refused-node-is-down = der Knoten ist aus
+refused-node-is-down = der Knoten ist ausgefallen
 refused-node-is-up = der Knoten läuft
 refused-act-not-allowed = der Zustand des Knotens erlaubt diesen Schritt nicht
 refused-takes-no-requests = der Knoten nimmt keine Anfragen an
 refused-bad-value = ein Wert hat 1 bis 24 sichtbare Zeichen
 refused-timer-not-set = der Timer ist nicht gestellt
-refused-no-such-link = diese Knoten tauschen keine Nachrichten aus
+refused-no-such-link = zwischen diesen Knoten gibt es keine Verbindung
 refused-link-is-cut = die Verbindung ist schon getrennt
 refused-link-is-whole = die Verbindung ist nicht getrennt
 refused-nothing-is-cut = keine Verbindung ist getrennt
@@ -28,64 +28,64 @@ refused-bad-groups = eine Partition braucht mindestens zwei Gruppen, mit jedem K
 
 # Adressen und Cluster.
 problem-page = Eine Seite „{ $page }“ gibt es hier nicht.
-problem-stop = „{ $stop }“ ist kein Schritt: Schritte sind Zahlen.
+problem-stop = „{ $stop }“ ist keine Schrittnummer.
 problem-no-such-lesson = Es gibt keine Lektion „{ $slug }“.
-problem-no-such-start = Es gibt keinen Startpunkt „{ $slug }“. Die Seite der Lektionen nennt alle, die es gibt.
+problem-no-such-start = Es gibt kein Szenario „{ $slug }“.
 problem-no-such-stop = Die Lektion hat keinen Schritt { $stop }: Der letzte ist { $last }.
-problem-nothing-to-guess = Hier gibt es nichts zu raten: Weder der nächste Schritt noch eine Nachricht unterwegs lässt einem Knoten etwas zu entscheiden.
-problem-no-duel = Ein Duell braucht zwei Proposer, die laufen und etwas wollen.
+problem-nothing-to-guess = Es gibt nichts vorherzusagen: Im nächsten Schritt trifft kein Knoten eine Entscheidung.
+problem-no-duel = Ein Duell braucht zwei Proposer, die laufen und einen Wert vorzuschlagen haben.
 problem-protocol = Es gibt hier kein Protokoll „{ $name }“. Die Sandbox nennt alle, die es gibt, unter „Protokoll“.
 problem-setting = Es gibt keine Einstellung „{ $name }“.
-problem-value = „{ $value }“ passt nicht zur Einstellung „{ $setting }“.
+problem-value = „{ $value }“ ist kein gültiger Wert für die Einstellung „{ $setting }“.
 config-proposers = Ein Cluster hat 1 bis 5 Proposer, nicht { $count }.
 config-acceptors = Ein Cluster hat 1 bis 9 Acceptoren, nicht { $count }.
 config-learners = Ein Cluster hat 0 bis 3 Learner, nicht { $count }.
-config-members = Ein solcher Cluster hat 2 bis 9 Knoten dieser Art, nicht { $count }.
-config-quorum = Ein Quorum von { $quorum } passt nicht zur Zahl der Acceptoren.
+config-members = Dieses Protokoll braucht 2 bis 9 Knoten in dieser Rolle, nicht { $count }.
+config-quorum = Die Quorumgröße muss zwischen 1 und der Zahl der Acceptoren liegen; { $quorum } geht nicht.
 config-names = Jeder Knoten braucht einen eigenen, sichtbaren Namen.
-config-first-number = Vorschlagsnummern beginnen bei 1 und bleiben unter einer Million.
+config-first-number = Das erste Ballot muss mindestens 1 und kleiner als eine Million sein.
 config-value = Ein Wert hat 1 bis 24 sichtbare Zeichen.
-warning-quorums-do-not-meet = Diese Quoren müssen sich nicht treffen: Zwei verschiedene Werte können gewählt werden.
+warning-quorums-do-not-meet = Diese Quoren müssen sich nicht schneiden: Zwei verschiedene Werte können gewählt werden.
 warning-numbers-not-unique = Zwei Proposer können dasselbe Ballot benutzen. Gib ihnen verschiedene erste Ballots und einen Ballot-Abstand, der größer ist als das höchste.
 warning-shared-ballot = Ballot { $ballot } gehört auch { $owner }. Paxos braucht eindeutige Ballots. Nimm den Schritt zurück und wähle für { $node } ein anderes Ballot{ $roles ->
     [apart] , oder stelle beim Cluster die ersten Ballots und einen größeren Ballot-Abstand ein.
    *[together] , oder benutze Paare als Ballots.
 }
 warning-rule-off = Paxos braucht eine Regel, die abgeschaltet ist: { $rule }.
-warning-no-adoption = Proposer übernehmen nicht, was akzeptiert wurde: Das ist nicht Paxos.
+warning-no-adoption = Proposer übernehmen keine akzeptierten Werte, also ist das nicht Paxos.
 
 # Weiter bis zu einem Moment, und der Baum der Läufe.
-problem-never-came = { $goal }: nicht in { $count } Schritten. „Zurück“ führt dahin, wo du warst.
-problem-ended = { $goal }: nicht, bevor nichts mehr zu tun war. „Zurück“ führt dahin, wo du warst.
-problem-is-so = { $goal }: Das ist schon so.
+problem-never-came = { $goal }: in { $count } Schritten nicht erreicht. „Zurück“ führt dahin, wo du warst.
+problem-ended = { $goal }: bis zum Ende des Laufs nicht erreicht. „Zurück“ führt dahin, wo du warst.
+problem-is-so = { $goal }: Das gilt bereits.
 problem-no-way = { $goal }: Es gibt nichts mehr zu tun.
-problem-first-branch = Der einzige Zweig bleibt.
-problem-lesson-branch = Die Schritte der Lektion bleiben; was du hinzugefügt hast, lässt sich löschen.
+problem-first-branch = Der einzige Zweig lässt sich nicht löschen.
+problem-lesson-branch = Du kannst deine eigenen Schritte löschen, aber nicht die der Lektion.
 predicate-form = „{ $text }“ hat nicht die Form KNOTEN.FELD = WERT, wie in A2.promised >= (9,B).
-predicate-nothing = Nach dem Zeichen steht, womit das Feld verglichen wird.
-predicate-order = „{ $text }“ hat keine Ordnung: Vergleiche mit = oder !=.
-predicate-number = „{ $text }“ ist keine Vorschlagsnummer wie 9 oder (9,B).
-predicate-count = „{ $text }“ ist keine Zahl von Antworten.
-predicate-phase = „{ $text }“ ist nichts von: { $phases }.
+predicate-nothing = Nach dem Vergleichsoperator fehlt ein Wert.
+predicate-order = „{ $text }“ lässt sich nur mit = oder != vergleichen.
+predicate-number = „{ $text }“ ist kein Ballot wie 9 oder (9,B).
+predicate-count = „{ $text }“ ist keine gültige Anzahl von Antworten.
+predicate-phase = „{ $text }“ ist ungültig. Möglich sind: { $phases }.
 
 # Links, und Läufe, die von außen kommen.
 problem-link-too-long = Ein Link zu diesem Lauf hätte { $length } Zeichen. Links haben höchstens { $max }: Speichere ihn stattdessen als Datei.
 problem-link-long = Dieser Link hat { $length } Zeichen. Links haben höchstens { $max }.
-problem-link-damaged = Dieser Link ist unvollständig oder wurde unterwegs verändert. Lass ihn dir noch einmal geben.
+problem-link-damaged = Dieser Link ist unvollständig oder beschädigt. Bitte den Absender um einen neuen.
 problem-link-newer = Dieser Link kommt von einer neueren Version dieser Seite.
 problem-run-refused = Ereignis { $event } des Laufs kann nicht geschehen: { $why }.
-problem-run-parent = Ereignis { $event } des Laufs folgt auf keines, das vor ihm kommt.
-problem-run-moment = Der Lauf hat auf seiner Linie keinen Moment { $moment }.
-problem-run-too-large = Dieser Lauf ist zu groß für die Seite, ab Ereignis { $event }.
+problem-run-parent = Der Vorgänger von Ereignis { $event } ist kein früheres Ereignis des Laufs.
+problem-run-moment = Der Lauf hat im aktuellen Zweig keinen Schritt { $moment }.
+problem-run-too-large = Dieser Lauf ist zu groß: Bei Ereignis { $event } überschreitet er die Grenze.
 
 # Dateien, und was der Browser behält.
-problem-not-kept = Dieser Browser behält deinen Lauf nicht: Speichere ihn als Datei, bevor du den Tab schließt.
-problem-file-large = Die Datei hat { $length } MB. Dateien haben höchstens { $max } MB.
+problem-not-kept = Dieser Browser kann deinen Lauf nicht speichern: Sichere ihn als Datei, bevor du den Tab schließt.
+problem-file-large = Die Datei hat { $length } MB. Erlaubt sind höchstens { $max } MB.
 
 # Nach einer Panic sagt die Seite nichts anderes mehr.
-panic-title = Paxoscope ist stehen geblieben. Das ist unser Fehler.
+panic-title = Paxoscope wurde wegen eines internen Fehlers angehalten.
 panic-reload = Seite neu laden
-panic-link = Dieser Link führt dorthin, wo du warst, dich und alle, denen du ihn weitergibst:
+panic-link = Mit diesem Link kommst du zurück an deine Stelle oder kannst das Problem melden:
 warning-unknown-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen.
 warning-misspelt-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen. Ist „{ $nearest }“ gemeint?
 draft-not-stored = Dein Entwurf ist nicht gesichert: Der Speicher des Browsers ist voll oder abgeschaltet.

@@ -12,39 +12,39 @@ term-number = Ballot
     .helwer = proposal ID
     .krishnamurthy = ballot
     .meling = round
-meaning-number = Die Vorschlagsnummer: Sie sagt, zu welchem Versuch eine Nachricht gehört. Keine zwei Proposer benutzen dasselbe Ballot, und das höhere hat Vorrang.
+meaning-number = Die Nummer eines Versuchs, einen Wert wählen zu lassen, auch Vorschlagsnummer genannt. Keine zwei Proposer benutzen dasselbe Ballot, und das höhere hat Vorrang.
 forms-number = Vorschlagsnummer, Vorschlagsnummern, Rundennummer, Rundennummern, Ballot, Ballots, proposal number, proposal numbers, proposal ID, proposal IDs, round number, round numbers, round 1, round 2, round 3, round 4, round 5, round 6, round 7, round 8, round 9, Runde 1, Runde 2, Runde 3, Runde 4, Runde 5, Runde 6, Runde 7, Runde 8, Runde 9, seine Runde, ihre Runde, höhere Runde, neue Runde, ballot number, ballot numbers
 
 term-value = Wert
     .helwer = value, client request
     .krishnamurthy = command
     .meling = request
-meaning-value = Worauf sich alle einigen sollen: hier ein Wort, anderswo eine Buchung auf einem Konto. Paxos ist es gleich, welcher gewinnt, solange es nur einer ist.
+meaning-value = Worauf sich die Knoten einigen müssen, etwa ein Wort oder eine Buchung auf einem Konto. Paxos darf jeden vorgeschlagenen Wert wählen, aber nur einen.
 forms-value = –
 
 term-proposer = Proposer
     .helwer = proposer, leader
     .krishnamurthy = leader
     .meling = leader
-meaning-proposer = Will, dass ein Wert gewählt wird. Er bittet erst um Versprechen und dann um Stimmen.
+meaning-proposer = Ein Knoten, der einen Wert wählen lassen will. Er bittet die Acceptoren erst um Promises und dann um Stimmen.
 forms-proposer = Proposer, Proposers, Proposern
 
 term-leader = Leader
     .marshall = distinguished proposer
     .javed = master proposer
-meaning-leader = Der eine Proposer, dem die anderen nicht dazwischenkommen, damit jemand fertig wird. Einig bleiben alle auch ohne Leader; Fortschritt braucht einen.
+meaning-leader = Der eine Proposer, dem die anderen den Vortritt lassen, damit er beide Phasen abschließen kann. Paxos braucht einen Leader für Liveness, aber nicht für Safety.
 forms-leader = Leader, Leaders, Leadern, distinguished proposer
 
 term-acceptor = Acceptor
     .meling = server
-meaning-acceptor = Stimmt ab. Er verspricht, für nichts unter einer Nummer zu stimmen, und merkt sich, was er versprochen und wofür er gestimmt hat.
+meaning-acceptor = Ein Knoten, der über Vorschläge abstimmt. Er merkt sich seine letzte Stimme und das höchste Ballot, das er versprochen hat, und stimmt nie in einem niedrigeren ab.
 forms-acceptor = Acceptor, Acceptors, Acceptoren
 
 term-learner = Learner
     .helwer = replica
     .krishnamurthy = replica
     .meling = server
-meaning-learner = Will wissen, welcher Wert gewählt wurde, und hat keine Stimme.
+meaning-learner = Ein Knoten, der erfährt, welcher Wert gewählt wurde. Er stimmt nicht ab.
 forms-learner = Learner, Learners, Learnern
 
 term-server = Server
@@ -52,36 +52,36 @@ term-server = Server
     .javed = machine
     .helwer = process
     .krishnamurthy = machine
-meaning-server = Eine Maschine, die mitmacht. Sie kann eine Rolle spielen, oder alle zugleich.
+meaning-server = Ein Rechner, der am Protokoll teilnimmt. Er kann eine oder mehrere Rollen spielen.
 forms-server = Server, Servers, Servern
 
-term-replica = Replik
+term-replica = Replikat
     .marshall = –
     .meling = server
-meaning-replica = Eine von mehreren Kopien eines Dienstes. Alle führen dieselben Befehle in derselben Reihenfolge aus und bleiben so gleich.
+meaning-replica = Eine von mehreren Kopien eines Dienstes. Alle Replikate führen dieselben Befehle in derselben Reihenfolge aus und erreichen so denselben Zustand.
 forms-replica = Replik, Repliken, Replikat, Replikate, Replikaten, Replikats, replica, replicas
 
 term-quorum = Quorum
     .marshall = majority
     .krishnamurthy = majority
     .meling = majority
-meaning-quorum = Genug Acceptoren, um weiterzumachen: meist mehr als die Hälfte. Je zwei Quoren haben einen Acceptor gemeinsam, der einem späteren Proposer seine eigene letzte Stimme meldet.
+meaning-quorum = Genug Acceptoren, um eine Phase abzuschließen, meist eine Mehrheit. Je zwei Quoren haben einen Acceptor gemeinsam, der einem späteren Proposer seine eigene letzte Stimme meldet.
 forms-quorum = Quorum, Quorums, Quoren, Mehrheit, Mehrheiten, majority, majorities
 
 term-prepare = Prepare
-meaning-prepare = Die erste Frage eines Proposers (Phase 1a): Versprichst du, alle Nummern unter meiner zu ignorieren? Bei einem Commit: Kannst du zustimmen?
+meaning-prepare = Die erste Anfrage eines Proposers (Phase 1a). Der Acceptor soll versprechen, alle niedrigeren Ballots zu ignorieren. In einem Commit-Protokoll fragt sie, ob ein Teilnehmer zum Commit bereit ist.
 forms-prepare = Prepare, Prepares, prep, p1a
 
 term-promise = Promise
-meaning-promise = Die Antwort auf ein Prepare (Phase 1b): Ich stimme für nichts mit kleinerer Nummer, und dafür habe ich zuletzt gestimmt.
+meaning-promise = Die Antwort auf ein Prepare (Phase 1b). Der Acceptor verspricht, in keinem niedrigeren Ballot abzustimmen, und meldet seine letzte Stimme.
 forms-promise = Promise, Promises, Versprechen, Versprechens, verspricht, versprochen, promised, prom, p1b
 
 term-accept = Accept
-meaning-accept = Die zweite Frage eines Proposers (Phase 2a): Stimmst du für diesen Wert, mit dieser Nummer?
+meaning-accept = Die zweite Anfrage eines Proposers (Phase 2a). Der Acceptor soll im Ballot des Proposers für einen Wert stimmen.
 forms-accept = Accept, acc, p2a
 
 term-accepted = akzeptiert
-meaning-accepted = Die Stimme, und die Nachricht, die von ihr berichtet (Phase 2b). Ein Wert ist gewählt, sobald ein Quorum unter derselben Vorschlagsnummer für ihn gestimmt hat.
+meaning-accepted = Die Stimme eines Acceptors und die Nachricht, die sie meldet (Phase 2b). Ein Wert ist gewählt, sobald ein Quorum im selben Ballot für ihn gestimmt hat.
 forms-accepted = akzeptiert, akzeptieren, akzeptierte, akzeptierten, accepted, acceptance, acceptances, lrn, p2b
 
 term-refusal = Nack
@@ -90,17 +90,17 @@ term-refusal = Nack
     .helwer = Rejected
     .krishnamurthy = ein höheres ballot in der Antwort
     .meling = ignore
-meaning-refusal = Eine Ablehnung (negative acknowledgement): die Antwort eines Acceptors auf ein Ballot unter dem versprochenen. Schweigen ist ebenso sicher; ein Nack spart Zeit.
+meaning-refusal = Eine Ablehnung (negative acknowledgement): die Antwort eines Acceptors auf ein Ballot unter dem versprochenen. Die Anfrage zu ignorieren ist ebenso sicher, aber nach einem Nack kann der Proposer es früher erneut versuchen.
 forms-refusal = Nack, Nacks, negative acknowledgement, rejection, rejections, Ablehnung, Ablehnungen, abgelehnt, ablehnen, rejects, rejected, refusal, refusals, preempted
 
-term-promised = höchstes Versprechen
+term-promised = höchstes Promise
     .marshall = highest proposed
     .javed = max proposal number, n′
     .helwer = proposal ID seen
     .krishnamurthy = ballot_num
     .meling = rnd
-meaning-promised = Die Nummer, unter der ein Acceptor nicht mehr abstimmt. Sie muss einen Absturz überstehen.
-forms-promised = höchstes Versprechen, höchste Versprechen, highest promise, highest proposed, max n, proposal ID seen, ballot_num, rnd
+meaning-promised = Das Ballot, unter dem ein Acceptor nicht mehr abstimmt. Es muss einen Absturz überstehen.
+forms-promised = höchstes Promise, höchste Promise, höchstes Versprechen, höchste Versprechen, highest promise, highest proposed, max n, proposal ID seen, ballot_num, rnd
 
 term-last-accepted = letzte Stimme
     .marshall = highest accepted
@@ -108,13 +108,13 @@ term-last-accepted = letzte Stimme
     .helwer = accepted ID and value
     .krishnamurthy = accepted
     .meling = vrnd, vval
-meaning-last-accepted = Von allem, was ein Acceptor akzeptiert hat, der Vorschlag mit der höchsten Nummer. Jedes Promise meldet ihn, und er muss einen Absturz überstehen.
+meaning-last-accepted = Der Vorschlag mit dem höchsten Ballot, den ein Acceptor akzeptiert hat. Jedes Promise meldet ihn, und er muss einen Absturz überstehen.
 forms-last-accepted = letzte Stimme, letzten Stimme, last vote, highest accepted, vrnd, vval
 
 term-chosen = gewählt
     .javed = agreed
     .meling = safe to execute
-meaning-chosen = Ein Quorum hat denselben Wert unter derselben Vorschlagsnummer akzeptiert. Von da an kann nichts anderes mehr gewählt werden, auch wenn es noch niemand weiß. Ein Leader ist gewählt, wenn ein Quorum sein Ballot übernommen hat.
+meaning-chosen = Ein Quorum hat denselben Wert im selben Ballot akzeptiert. Von da an kann kein anderer Wert mehr gewählt werden, auch wenn es noch kein Knoten weiß.
 forms-chosen = gewählt, gewählte, gewählten, gewählter, chosen
 
 term-decided = entschieden
@@ -122,7 +122,7 @@ term-decided = entschieden
     .javed = –
     .helwer = –
     .meling = executed
-meaning-decided = Das Ergebnis steht fest, und jemand weiß es und handelt danach.
+meaning-decided = Das Ergebnis steht fest, und ein Knoten weiß es und handelt danach.
 forms-decided = entschieden, decided
 
 term-learned = gelernt
@@ -131,7 +131,7 @@ term-learned = gelernt
     .helwer = –
     .krishnamurthy = decision ist da
     .meling = learn (Lrn) ist eine Stimme
-meaning-learned = Ein Learner hat gehört, was gewählt wurde. Vorsicht bei den Vorlesungen: Eine nennt schon die Stimme „learn“.
+meaning-learned = Ein Learner hat erfahren, welcher Wert gewählt wurde. Achtung: Eine Vorlesung nennt schon die Stimme „learn“.
 forms-learned = gelernt, learned
 
 term-slot = Slot
@@ -139,16 +139,16 @@ term-slot = Slot
     .javed = –
     .helwer = log entry
     .meling = sequence number
-meaning-slot = Ein Platz in der Liste der Befehle. Für jeden läuft Paxos einmal.
+meaning-slot = Eine Position im Log der Befehle. Jeder Slot wird von einer eigenen Paxos-Instanz entschieden.
 forms-slot = Slot, Slots, sequence number, sequence numbers
 
 term-duel = Livelock
     .marshall = duelling proposers
     .javed = –
     .helwer = livelock
-    .krishnamurthy = preempted, immer wieder
+    .krishnamurthy = wiederholtes Verdrängen
     .meling = –
-meaning-duel = Zwei Proposer überbieten einander für immer, jeder kurz bevor der andere seine Stimmen bekommt. Nichts Falsches wird gewählt, aber auch sonst nichts.
+meaning-duel = Proposer im Duell verdrängen einander immer wieder mit höheren Ballots, sodass keiner Phase 2 abschließt. Safety gilt weiter, aber kein Wert wird gewählt.
 forms-duel = Duell, Duells, Duelle, Duellen, Livelock, Livelocks, duel, duels, duelling proposers, dueling proposers, duelling, dueling
 
 term-storage = stabiler Speicher
@@ -156,7 +156,7 @@ term-storage = stabiler Speicher
     .javed = –
     .helwer = –
     .meling = –
-meaning-storage = Was ein Absturz nicht löscht, zum Beispiel eine Festplatte. Versprechen und Stimmen stehen dort, bevor die Antwort hinausgeht.
+meaning-storage = Speicher, der einen Absturz übersteht, etwa eine Festplatte. Ein Acceptor schreibt jedes Promise und jede Stimme dorthin, bevor er antwortet.
 forms-storage = stabiler Speicher, stabilen Speicher, stabilem Speicher, stable storage
 
 term-scout = Scout
@@ -174,7 +174,7 @@ term-commander = Commander
     .helwer = –
     .krishnamurthy = leader
     .meling = –
-meaning-commander = Der Teilprozess eines Leaders, der Phase 2 für ein Ballot, einen Slot und einen Befehl ausführt. Er sendet p2a und benachrichtigt die Repliken, sobald eine Mehrheit akzeptiert hat.
+meaning-commander = Der Teilprozess eines Leaders, der Phase 2 für ein Ballot, einen Slot und einen Befehl ausführt. Er sendet p2a und benachrichtigt die Replikate, sobald eine Mehrheit akzeptiert hat.
 forms-commander = Commander, Commanders, Commandern
 
 term-safety = Safety
@@ -191,7 +191,7 @@ term-liveness = Liveness
     .helwer = progress
     .krishnamurthy = –
     .meling = progress
-meaning-liveness = Die Garantie, dass irgendwann das Gewünschte geschieht: Ein Wert wird gewählt. Paxos garantiert das nur, wenn ein Proposer lange genug ein Quorum erreicht, ohne überboten zu werden.
+meaning-liveness = Die Garantie, dass irgendwann das Gewünschte geschieht: Ein Wert wird gewählt. Paxos garantiert das nur, wenn ein Proposer lange genug ein Quorum erreicht, ohne verdrängt zu werden.
 forms-liveness = Lebendigkeit, Lebendigkeitseigenschaft, liveness, liveness property, liveness properties
 
 term-split-brain = Split Brain
@@ -231,6 +231,6 @@ meaning-three-phase-commit = Ein Protokoll für atomare Commits (3PC), das 2PC u
 forms-three-phase-commit = Drei-Phasen-Commit, Drei-Phasen-Commits, three-phase commit, three phase commit, 3PC
 
 glossary-title = Glossar
-glossary-lead = Fünf Vorlesungen, fünf Vokabulare: wie jede von ihnen dasselbe nennt.
+glossary-lead = Die Standardbegriffe und wie sie in den fünf Vorlesungen heißen.
 glossary-common = Paxoscope
 glossary-link = Wörter der anderen Vorlesungen

@@ -10,18 +10,18 @@ home-continue = { $count ->
    *[other] Weiter, wo du warst: dein Lauf mit { $count } Schritten
 }
 
-search-label = Lektionen und Startpunkte durchsuchen
+search-label = Lektionen und Szenarien durchsuchen
 search-hint = Suche: Livelock, Quorum, 3PC …
 search-found = { $lessons ->
     [0] Keine Lektion
     [one] Eine Lektion
    *[other] { $lessons } Lektionen
 } und { $starts ->
-    [0] kein Startpunkt
-    [one] ein Startpunkt
-   *[other] { $starts } Startpunkte
+    [0] kein Szenario
+    [one] ein Szenario
+   *[other] { $starts } Szenarien
 } gefunden.
-search-nothing = Hier passt nichts zu „{ $text }“. Versuch es mit einem Wort aus einem Titel, dem Namen eines Dozenten oder der Kennung einer Szene wie R4.
+search-nothing = Keine Treffer für „{ $text }“. Versuch es mit einem Begriff wie Quorum oder dem Namen eines Dozenten.
 search-part = in „{ $part }“
 
 reading-new = noch nicht gelesen
@@ -36,27 +36,27 @@ deck-read = { $done ->
 deck-none = Neben den Vorlesungen
 deck-none-lead = Der Kurs und weitere Themen
 
-what-if-title = Was wäre, wenn …
-what-if-lead = Läufe, angehalten im spannenden Moment. Geh zurück und sieh, wie es dazu kam, oder mach weiter, wie du magst.
-starts-crashes = Jemand stürzt ab
-starts-network = Das Netz macht Ärger
-starts-numbers = Zwei Proposer und ihre Ballots
+what-if-title = Szenarien
+what-if-lead = Jeder Lauf ist in einem entscheidenden Moment angehalten. Geh zurück und sieh, wie es dazu kam, oder setze ihn selbst fort.
+starts-crashes = Abstürze
+starts-network = Netzfehler
+starts-numbers = Konkurrierende Ballots
 starts-quorums = Andere Cluster
 starts-attempts = Vor Paxos
-starts-slots = „Moderately Complex“, mit einer geänderten Regel
-starts-by-hand = Von Hand, von null an
+starts-slots = Replizierte Logs mit einer geänderten Regel
+starts-by-hand = Neue Cluster
 start-two-proposers = Zwei Proposer, von Hand
 start-two-proposers-summary = Drei Acceptoren, ein Learner: alles, was ein Duell braucht.
-start-five-acceptors = Fünf Acceptoren, die antworten
-start-five-acceptors-summary = Zwei dürfen abstürzen, und wer zu spät kommt, erfährt es.
-start-told-by-proposer = Der Proposer sagt es weiter
+start-five-acceptors = Fünf Acceptoren mit Nacks
+start-five-acceptors-summary = Zwei dürfen abstürzen, und wer verdrängt wird, erfährt es.
+start-told-by-proposer = Lernen über den Proposer
 start-told-by-proposer-summary = Thomas Marshalls Cluster: Acceptoren antworten dem Proposer, er sagt es drei Learnern.
 start-crowd = Gedränge
-start-crowd-summary = Drei Proposer, neun Acceptoren: Lass den Zufall spielen, und teile das Netz 3–3–3.
-start-split-quorums = Quoren, die sich nicht treffen
+start-crowd-summary = Drei Proposer, neun Acceptoren. Probier einen zufälligen Ablauf und teile das Netz 3–3–3.
+start-split-quorums = Quoren ohne Überschneidung
 start-split-quorums-summary = Zwei von vier sind keine Mehrheit: Zwei Werte können gewählt werden. Probier es aus.
-start-eyebrow = Was wäre, wenn …
-start-return = Zurück zum Startpunkt
+start-eyebrow = Szenario
+start-return = Zurück zum Anfang
 home-decks = Vorlesungen
 home-sandbox = Stell Nachrichten zu, verwirf sie, lass Knoten abstürzen oder wähle ein anderes Protokoll.
 home-scenarios = Übernimm einen Lauf nach einem Absturz, einer Partition oder einer verlorenen Nachricht.
@@ -70,6 +70,7 @@ duel-status = Ballot { $ballot }, und nichts ist gewählt. Kannst du das Duell b
 duel-over = Ein Proposer wartet, also bringt der andere { $value } durch.
 duel-preempt = Höheres Ballot
 duel-back-off = Abwarten
+duel-continue = In der Sandbox fortsetzen
 duel-again = Neues Duell
 learn-title = Paxos lernen
 learn-lead = Vom Konsensproblem bis zum replizierten Log in der Praxis. Du sagst voraus, was geschieht, löst Aufgaben auf der Bühne und schließt mit einem Test ab.

@@ -1,9 +1,9 @@
 # Gebrauch ohne Netz, neue Versionen.
 offline-version = Paxoscope { $version }.
-offline-ready = Geht auch ohne Netz.
-offline-filling = Wird für den Gebrauch ohne Netz vorbereitet …
-offline-take = Für den Gebrauch ohne Netz behalten (2 MB)
-offline-update = Eine neue Version ist da. Dein Lauf bleibt.
+offline-ready = Offline verfügbar.
+offline-filling = Wird für die Offline-Nutzung gespeichert …
+offline-take = Offline verfügbar machen (2 MB)
+offline-update = Eine neue Version ist da. Dein Lauf bleibt beim Aktualisieren erhalten.
 offline-update-now = Aktualisieren
 offline-update-later = Später
-offline-failed = Paxoscope konnte nicht für die Nutzung ohne Netz gespeichert werden. Prüfe Verbindung und freien Speicher.
+offline-failed = Paxoscope konnte nicht für die Offline-Nutzung gespeichert werden. Prüfe Verbindung und freien Speicher.

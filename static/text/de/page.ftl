@@ -44,7 +44,7 @@ region-network = Netz
 region-time = Raum-Zeit
 region-in-flight = Unterwegs
 region-inspector = Inspektor
-region-safety = Sicherheit
+region-safety = Safety
 region-transport = Steuerung
 
 
@@ -66,10 +66,13 @@ figure-failures-spoken = { $count } Knoten in einer Reihe. Die ersten { $need },
     [one] Einer davon ist ausgefallen
    *[other] { $spare } davon sind ausgefallen
 }. Die { $need }, die übrig sind, sind eine Mehrheit, und Knoten { $meet } erinnert sich an v.
-figure-roles-spoken = Proposer, { $proposers }, schicken { $prepare } an die Acceptoren, { $acceptors }, die mit { $promise } antworten; dann schicken sie { $accept }, worauf { $accepted } folgt.
-figure-roles-success = Ein Proposer sagt es den Learnern, { $learners }, mit { $told }.
-figure-roles-accepted = Die Acceptoren sagen es den Learnern, { $learners }, mit { $told }.
+figure-roles-spoken = Die Proposer, { $proposers }, schicken { $prepare } an die Acceptoren, { $acceptors }, die mit { $promise } antworten. Dann schicken die Proposer { $accept }, und die Acceptoren antworten mit { $accepted }.
+figure-roles-success = Ein Proposer schickt { $told } an die Learner, { $learners }.
+figure-roles-accepted = Die Acceptoren schicken { $told } an die Learner, { $learners }.
 
+next-slide = der Rest des Textes
+sandbox-empty = Sende die ersten Nachrichten mit „Weiter“ oder einem Knopf an einer Karte. Klicke dann auf eine Nachricht, um sie zuzustellen oder zu verwerfen, oder auf einen Knoten, um ihn abstürzen zu lassen.
+sandbox-idle = Klicke auf einen Knoten, um ihm eine Anfrage zu geben oder ihn abstürzen zu lassen.
 quiz-label = Frage
 quiz-predict = Sag voraus:{" "}
 quiz-right = Richtig.
@@ -78,10 +81,10 @@ quiz-shown = Richtig ist „{ $answer }“.
 quiz-mark-right = richtig
 quiz-mark-wrong = falsch
 quiz-suppose = Angenommen, es wäre „{ $answer }“.
-quiz-watch = Sieh, wie es geschieht
-quiz-watch-without = Sieh, wie es geschieht, ohne die Regel „{ $rule }“
-quiz-watch-with = Sieh, wie es geschieht, mit der Regel „{ $rule }“
-quiz-watch-set = Sieh, wie es geschieht, mit „{ $setting }: { $option }“
+quiz-watch = Sieh es dir an
+quiz-watch-without = Sieh es dir ohne die Regel „{ $rule }“ an
+quiz-watch-with = Sieh es dir mit der Regel „{ $rule }“ an
+quiz-watch-set = Sieh es dir mit „{ $setting }: { $option }“ an
 keep-duelling = Weiter duellieren
 
 stage-nodes = Knoten
@@ -94,12 +97,12 @@ stage-table = Tabelle
 table-message = Nachricht
 table-name = Name
 table-inspect = Der ganze Zustand, im Inspektor
-table-acts = was du tun kannst
-menu-label = Was du damit tun kannst
+table-acts = Aktionen
+menu-label = Aktionen
 
 time-hide = Diagramm einklappen
 time-show = Diagramm zeigen
-time-tabs = Was hier zu sehen ist
+time-tabs = Ansicht
 time-diagram = Diagramm
 time-log = Log
 time-rules = Regeln
@@ -126,12 +129,12 @@ timer-of = { $timer } von { $node }
 inspector-why = Der letzte Schritt, und warum
 node-title = { $name } · { $role }
 field-stable = auf stabilem Speicher
-storage-none = Nichts davon liegt auf stabilem Speicher: Ein Absturz vergisst alles.
+storage-none = Nichts davon liegt auf stabilem Speicher: Ein Absturz löscht den ganzen Zustand.
 storage-some = Einen Absturz überstehen: { $fields }.
-storage-proposer = Einen Absturz überstehen: { $fields }. Sein Wunsch geht verloren: Danach will er wieder, was beim Cluster eingestellt ist.
+storage-proposer = Einen Absturz überstehen: { $fields }. Sein gewünschter Wert wird auf den aus den Cluster-Einstellungen zurückgesetzt.
 know = Was weiß dieser Knoten?
 know-hint = Grau ist, was er aus den empfangenen Nachrichten nicht wissen kann
-card-unheard = nie gehört
+card-unheard = unbekannt
 propose-label = Bitte um einen Vorschlag
 propose-button = Bitten
 links-title = Verbindungen und Partitionen
@@ -143,29 +146,29 @@ links-split = In diese Gruppen teilen
 property-agreement = Übereinstimmung: Höchstens ein Wert wird gewählt
 property-validity = Gültigkeit: Nur vorgeschlagene Werte werden akzeptiert
 property-learned-is-chosen = Nur gewählte Werte werden gelernt
-property-promises-kept = Versprechen werden gehalten
-property-one-value = Eine Nummer, ein Wert
-property-safe-proposals = Vorschläge sind bei ihrer Nummer sicher (P2c)
+property-promises-kept = Promises werden gehalten
+property-one-value = Ein Wert je Ballot
+property-safe-proposals = Jeder Vorschlag ist in seinem Ballot sicher (P2c)
 property-holds = Gilt:
 property-broken = Verletzt:
 broken-agreement = { $a } und { $b } wurden beide gewählt
 broken-validity = { $value } wurde akzeptiert, aber niemand hat es vorgeschlagen
 broken-learned-is-chosen = { $node } hat { $value } gelernt, was nicht gewählt wurde
-broken-one-value = { $a } und { $b } haben dieselbe Nummer
-broken-safe-proposals = { $a } wurde vorgeschlagen, aber darunter wurde { $b } akzeptiert, und kein Quorum zeigt, dass es überholt ist
+broken-one-value = { $a } und { $b } haben dasselbe Ballot
+broken-safe-proposals = { $a } wurde vorgeschlagen, aber { $b } wurde in einem niedrigeren Ballot akzeptiert, und kein Quorum schließt es aus
 broken-promises-kept = { $node } hat { $accepted } akzeptiert, nachdem { $promised } versprochen war
 chosen-nothing = noch nichts gewählt
 chosen-one = { $value } ist gewählt
 chosen-several = { $first } und { $second } sind gewählt!
 quorum-one = Quorum { $need } von { $of }
-quorum-miss = Quoren { $promise } und { $accept } von { $of } müssen sich nicht treffen!
+quorum-miss = Quoren { $promise } und { $accept } von { $of } müssen sich nicht schneiden!
 quorum-two = Quoren { $promise } und { $accept } von { $of }
 meeting = { $chosen } wurde von { $quorum } gewählt; { $promises } haben { $leader } versprochen. In beiden: { $nodes }.
-meeting-none = { $chosen } wurde von { $quorum } gewählt; { $promises } haben { $leader } versprochen. Niemand ist in beiden.
+meeting-none = { $chosen } wurde von { $quorum } gewählt; { $promises } haben { $leader } versprochen. Die Quoren schneiden sich nicht.
 
-safety-secret = Das steht hier, sobald die Frage beantwortet ist.
+safety-secret = Erscheint nach deiner Antwort.
 prospects-title = Kann noch gewählt werden
-prospects-none = Was noch gewählt werden kann, ist ohne diese Regel nicht an den Knoten abzulesen: { $rule }. Prüfen sagt es.
+prospects-none = Was noch gewählt werden kann, ist ohne diese Regel nicht an den Knoten abzulesen: { $rule }. Finde es mit „Prüfen“ heraus.
 prospect-any = jeder andere Wert
 prospect-chosen = { $value }: ist gewählt. { $nodes } haben { $proposal } akzeptiert.
 prospect-pending =
@@ -173,12 +176,12 @@ prospect-pending =
         [0] { $value }: { $nodes } können { $proposal } noch akzeptieren.
        *[other] { $value }: { $accepted } haben { $proposal } akzeptiert, und { $nodes } können es noch.
     }
-prospect-adoptable = { $value }: Wenn { $nodes } eine neue Nummer versprechen, ist { $proposal } das Höchste, was sie melden, und wird übernommen.
-prospect-coming = { $value }: { $open } kann { $proposal } noch akzeptieren. Versprechen { $nodes } dann eine neue Nummer, ist es das Höchste, was sie melden, und wird übernommen.
-prospect-free = { $value }: Bei { $nodes } ist nichts akzeptiert; eine Nummer, die dort versprochen wird, kann also jeden Wert bringen.
-prospect-no-adoption = { $value }: Proposer übernehmen nicht, was gemeldet wird; eine neue Nummer kann ihn also bringen.
-prospect-other = { $value }: nicht mehr. Jedes Quorum trifft { $nodes }, und dort wurde { $proposal } akzeptiert.
-prospect-bound = { $value }: nein. Ein Quorum von Promises braucht jemanden aus { $nodes }, und gemeldet wird von dort etwas anderes.
+prospect-adoptable = { $value }: Wenn { $nodes } ein neues Ballot versprechen, ist { $proposal } die höchste gemeldete Stimme und wird übernommen.
+prospect-coming = { $value }: { $open } kann { $proposal } noch akzeptieren. Wenn { $nodes } dann ein neues Ballot versprechen, ist { $proposal } die höchste gemeldete Stimme und wird übernommen.
+prospect-free = { $value }: Bei { $nodes } ist nichts akzeptiert. Mit diesem Quorum darf ein neuer Vorschlag also jeden Wert tragen.
+prospect-no-adoption = { $value }: Proposer übernehmen keine gemeldeten Werte, also kann ein neuer Vorschlag diesen Wert tragen.
+prospect-other = { $value }: nicht mehr möglich. Jedes Quorum enthält einen von { $nodes }, und dort wurde { $proposal } akzeptiert.
+prospect-bound = { $value }: nicht möglich. Jedes Promise-Quorum enthält einen von { $nodes }, und der würde einen anderen Wert melden.
 
 speed-label = Tempo
 transport-pause = Pause
@@ -190,21 +193,21 @@ next-lesson = Lektion „{ $title }“
 next-nothing = nichts mehr zu tun
 
 sandbox-title = Dein eigener Lauf
-sandbox-lead = Mit allem auf der Bühne kannst du etwas tun: mit Nachrichten, Knoten, Verbindungen. Bei „Schritt“ wählt der Spieler; alles andere, was du tust, beginnt einen neuen Zweig.
+sandbox-lead = Wähle eine Nachricht, einen Knoten oder eine Verbindung, um damit etwas zu tun. Bei „Schritt“ wählt der Scheduler das nächste Ereignis; jede andere Aktion beginnt einen neuen Zweig.
 sandbox-from = Du erkundest von „{ $title }“ aus.
-cluster-numbers = Nummern
-cluster-rejections = Ablehnungen
+cluster-numbers = Ballots
+cluster-rejections = Nacks
 cluster-learning = Lernen
 cluster-eager = Accept schicken
-cluster-switch-adoption = Den Wert des Vorschlags mit der höchsten Nummer übernehmen
-cluster-switch-promises = Versprechen halten
-cluster-switch-accepting = Auch Akzeptieren verspricht
-cluster-switch-repeats = Eine Nummer wird einmal versprochen
+cluster-switch-adoption = Den Wert des Vorschlags mit dem höchsten Ballot übernehmen
+cluster-switch-promises = Promises halten
+cluster-switch-accepting = Accept erhöht das Promise
+cluster-switch-repeats = Jedes Ballot nur einmal versprechen
 cluster-switch-waits = Auf ein Quorum warten
 cluster-switch-choice = Vorschläge zählen, nicht Werte
-cluster-switch-keep-promise = Versprechen auf stabilem Speicher
+cluster-switch-keep-promise = Promise auf stabilem Speicher
 cluster-switch-keep-acceptance = Akzeptiertes auf stabilem Speicher
-cluster-switch-keep-number = Nummer des Proposers auf stabilem Speicher
+cluster-switch-keep-number = Ballot des Proposers auf stabilem Speicher
 cluster-promise-quorum = Quorum für Promises
 cluster-accept-quorum = Quorum für Accepts
 option-switch-adoption-own = den eigenen Wert
@@ -212,12 +215,12 @@ option-switch-adoption-first = die erste Meldung
 option-switch-adoption-most-frequent = die häufigste Meldung
 option-switch-promises-prepare-only = nur gegenüber Prepares
 option-switch-promises-none = keine
-option-switch-accepting-keeps-highest = das Höchste wird gemeldet
-option-switch-accepting-keeps-last = das Letzte wird gemeldet
+option-switch-accepting-keeps-highest = die höchste Stimme melden
+option-switch-accepting-keeps-last = die letzte Stimme melden
 option-numbers-pairs = Paare (n, Proposer)
-option-numbers-plain = bloße Nummern n
-option-rejections-silent = stumm
-option-rejections-answered = mit Antwort
+option-numbers-plain = ganze Zahlen n
+option-rejections-silent = keine
+option-rejections-answered = senden
 option-learning-direct = Acceptoren sagen es den Learnern
 option-learning-proposer = über den Proposer
 option-eager-no = als eigener Schritt
@@ -235,7 +238,7 @@ command-previous-part = Voriger Teil der Lektion
 command-next-part = Nächster Teil der Lektion
 command-faster = Schneller
 command-slower = Langsamer
-command-choose = Das n-te mögliche Ereignis, oder die n-te Antwort
+command-choose = Das n-te Ereignis oder die n-te Antwort wählen
 command-deliver = Nachricht zustellen
 command-drop = Nachricht verwerfen
 command-duplicate = Nachricht verdoppeln
@@ -256,40 +259,40 @@ command-search = In den Lektionen suchen
 command-help = Hilfe
 command-close = Schließen
 
-help-title = Tasten, Nachrichten, Handgriffe
+help-title = Bedienung und Nachrichten
 help-keys = Tasten
 # Tasten, in jeder Sprache in derselben Reihenfolge, ohne Leerzeichen in ihren Namen.
 help-key-names = Leertaste Pos1 Ende Bild↑ Bild↓ Strg ⇧
-help-letters = Auch einzelne Buchstaben, Ziffern und Zeichen sind Tasten. Schalte sie ab, wenn du mit deinem Gerät sprichst.
+help-letters = Kürzel aus einer Taste (bei Sprachsteuerung abschalten)
 help-messages = Nachrichten
 help-glossary = Glossar
-help-hands = Von Hand
+help-hands = Einen Lauf steuern
 help-hands-text = Klick auf eine Nachricht, einen Knoten oder eine Verbindung, und du siehst, was du damit tun kannst; ein zweiter Klick auf eine ausgewählte Nachricht stellt sie zu. Mit der Tabulatortaste gehst du durch Knoten und Nachrichten; die Eingabetaste wählt aus. Im Diagramm zeigt ⇧ mit Bild↑ oder Bild↓ frühere oder spätere Schritte.
-help-kind-prepare = bittet um ein Versprechen (Phase 1a); beim Zwei-Phasen-Commit um eine Stimme
-help-kind-promise = gibt es (Phase 1b)
-help-kind-accept = bittet, einen Wert zu akzeptieren (Phase 2a)
-help-kind-accepted = sagt, dass er akzeptiert wurde (Phase 2b)
-help-kind-success = sagt es einem Learner
-help-kind-reject = sagt, dass die Nummer abgelehnt ist und welche versprochen war
+help-kind-prepare = bittet um ein Promise (Phase 1a); beim Zwei-Phasen-Commit um eine Stimme
+help-kind-promise = gibt das Promise (Phase 1b)
+help-kind-accept = bittet einen Acceptor, einen Wert zu akzeptieren (Phase 2a)
+help-kind-accepted = meldet, dass der Wert akzeptiert wurde (Phase 2b)
+help-kind-success = nennt einem Learner den gewählten Wert
+help-kind-reject = ein Nack: lehnt ein Ballot ab und meldet das versprochene
 
 message-from = von
 message-to = an
-message-says = Sagt
-message-number = Nummer
+message-says = Inhalt
+message-number = Ballot
 message-proposal = Vorschlag
 message-reports = meldet
 message-promised = versprochen
 message-sent = geschickt
 message-sent-at = bei Schritt { $step }
 message-copy = Duplikat
-message-copy-yes = vom Netz gemacht
+message-copy-yes = vom Netz erzeugt
 
 fork-label = Anderer Zweig ab Schritt { $step }: { $event }
 next-answer = die Antwort zeigen
 next-outcome = sehen, was geschieht
 
 region-runs = Läufe
-runs-name-here = Name dieses Moments
+runs-name-here = Schritt benennen
 runs-name-of = Name des Zweigs: { $words }
 runs-unnamed = kein Name
 runs-start = Der Anfang
@@ -313,7 +316,7 @@ runs-hidden = { $count ->
 runs-second = Markiere einen zweiten Lauf, um beide nebeneinander zu sehen.
 runs-side-by-side = Zwei Läufe nebeneinander
 runs-common = { $count ->
-    [0] Sie trennen sich am Anfang.
+    [0] Die Läufe trennen sich gleich am Anfang.
     [one] Der erste Schritt ist gleich.
    *[other] Die ersten { $count } Schritte sind gleich.
 }
@@ -322,8 +325,8 @@ runs-pairs-hidden = { $count ->
     [one] Ein weiterer Schritt ist nicht zu sehen.
    *[other] { $count } weitere Schritte sind nicht zu sehen.
 }
-runs-agree = Nach Schritt { $step } sehen beide wieder gleich aus.
-runs-agree-never = Sie sehen nie wieder gleich aus.
+runs-agree = Nach Schritt { $step } stimmen die Läufe wieder überein.
+runs-agree-never = Die Läufe stimmen nie wieder überein.
 runs-step = Schritt
 flag-label = { $name }: Schritt { $step }
 
@@ -337,20 +340,20 @@ goal-predicate-hint = A2.promised >= (9,B)
 goal-go = Los
 
 # Das Blatt „Teilen“.
-share-title = Nimm diesen Lauf mit
+share-title = Teilen, exportieren
 share-link = Link
-share-link-hint = Er öffnet diese Lektion bei diesem Schritt, oder deinen Lauf mit jedem Schritt dieser Linie.
-share-link-file = Diese Seite ist eine Datei auf diesem Rechner, darum öffnet sich der Link nur hier: Gib anderen den Lauf als Datei.
+share-link-hint = Der Link öffnet diese Lektion bei diesem Schritt oder deinen Lauf mit allen Schritten des aktuellen Zweigs.
+share-link-file = Diese Seite ist eine lokale Datei, darum funktioniert der Link nur auf diesem Rechner. Speichere den Lauf als Datei, um ihn zu teilen.
 share-link-field = Der Link
 share-copy = Kopieren
 share-copied = Kopiert.
-share-copy-by-hand = Der Browser lässt uns nicht kopieren: Der Link ist markiert, kopiere ihn von Hand.
+share-copy-by-hand = Der Browser hat das Kopieren blockiert. Der Link ist markiert: Kopiere ihn von Hand.
 share-system = Teilen …
-share-present = Link, der die Seite gleich vor Publikum öffnet, für Folien und Fernbedienung
-share-qr-fine = Die Quadrate sind klein: Für die letzte Reihe ist der Link der sicherere Weg.
+share-present = Link im Vortragsmodus öffnen, für Folien und Fernbedienung
+share-qr-fine = Dieser Code ist sehr fein und aus der letzten Reihe vielleicht nicht lesbar.
 share-qr = QR-Code des Links
-share-qr-large = Groß, für die letzte Reihe
-share-qr-small = Wieder klein
+share-qr-large = Vergrößern
+share-qr-small = Verkleinern
 share-file = Datei
 share-file-hint = Der Lauf mit allen Zweigen und Namen. Öffne die Datei hier wieder oder zieh sie auf die Seite.
 share-save = Lauf speichern
@@ -358,10 +361,10 @@ share-open = Lauf oder Lektion öffnen …
 share-record = Als Lektion aufzeichnen
 share-picture = Bild für Folien
 share-picture-hint = Ein SVG bringt seine Schrift mit. Für Programme, die sie nicht beachten, gibt es PNG.
-share-motif = Was
-share-motif-stage = die Bühne
+share-motif = Ansicht
+share-motif-stage = das Netz
 share-motif-diagram = das Diagramm
-share-form = Als
+share-form = Format
 share-form-svg = SVG
 share-form-png = PNG
 share-form-tikz = TikZ, zum Einbinden
@@ -378,13 +381,13 @@ share-events = JSON-Ereignisse
 
 # Vortragen.
 nav-present = Vortragen
-command-present = Im Hörsaal zeigen, oder das beenden
+command-present = Vortragsmodus ein oder aus
 command-speaker = Vortragsfenster: Notizen und was als Nächstes kommt
-command-view = Bühne, Diagramm oder beides zeigen
+command-view = Netz, Diagramm oder beides zeigen
 command-blank = Leinwand dunkel schalten
 command-spotlight = Lichtkegel
-command-pen = Stift: Striche verschwinden mit dem Schritt
-command-stay = Nichts beim Vortragen: Eine Fernbedienung darf es schicken
+command-pen = Stift (wird bei jedem Schritt gelöscht)
+command-stay = Im Vortrag ignoriert, da Fernbedienungen es senden
 hall-blank = Die Leinwand ist dunkel. Jeder Schritt zeigt sie wieder.
 hall-open = In eigenem Fenster öffnen
 hands-label = Gezählte Handzeichen
@@ -394,7 +397,7 @@ hands-fewer = Ein Handzeichen weniger für Antwort { $number }
 
 # Das Vortragsfenster.
 speaker-title = Vortrag · Paxoscope
-speaker-clock = Zeit seit dem Anfang
+speaker-clock = Verstrichene Zeit
 speaker-again = Von vorn
 speaker-now = Jetzt
 speaker-next = Als Nächstes
@@ -403,10 +406,10 @@ speaker-notes = Notizen
 speaker-back = ← Zurück
 speaker-step = Schritt →
 speaker-blank = Dunkel
-speaker-waiting = Warten auf die Seite …
+speaker-waiting = Warten auf den Vortrag …
 
 # Fragen, die aus den Regeln entstehen.
-command-guess = Fragen, was die ausgewählte Nachricht oder der nächste Schritt tun wird
+command-guess = Vorhersagen, was die gewählte Nachricht oder der nächste Schritt bewirkt
 predict-message = Was tut { $node } mit { $message } von { $from }?
 predict-timer = Was tut { $node }, wenn sein { $timer } abläuft?
 predict-field = { $field } wird { $value }
@@ -423,8 +426,8 @@ predict-missed-soon = Das kommt vielleicht später, in einem eigenen Schritt.
 # Eine Lektion, die jemand hier schreibt.
 own-edit = Lektion bearbeiten
 own-save = Lektion speichern
-own-source = Die Datei der Lektion
-own-sound = Sie läuft von Anfang bis Ende.
+own-source = Quelltext der Lektion
+own-sound = Die Lektion läuft ohne Fehler.
 own-resume = Weiterschreiben: { $title }
 own-hint = Der Schritt folgt dem Cursor, und der Cursor folgt dem Schritt.
 time-spec = Spezifikation
@@ -441,11 +444,11 @@ option-stride-proposers = Anzahl der Proposer
 option-stride-10 = 10
 option-stride-100 = 100
 option-stride-1000 = 1000
-option-gaps-wait = bleiben den Repliken überlassen
+option-gaps-wait = bleiben den Replikaten überlassen
 option-gaps-no-op = werden mit No-ops gefüllt
 cluster-switch-counting = Jeden Acceptor einmal je Ballot zählen
 cluster-why-counting = alte und doppelte Antworten zählen nicht
-option-switch-counting-stale = veraltete Versprechen zählen
+option-switch-counting-stale = veraltete Promises zählen
 option-switch-counting-messages = Duplikate zählen doppelt
 cluster-switch-learns = Nur von einem Quorum lernen
 cluster-why-learns = eine Stimme wählt keinen Wert

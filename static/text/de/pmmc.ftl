@@ -9,9 +9,9 @@ role-leaders = Leader
 
 # Was am Ende einer Lektion verletzt ist, steht auch im Katalog.
 property-slot-agreement = Was für einen Slot gewählt ist, bleibt
-property-logs-agree = Repliken führen eine einzige Folge aus
+property-logs-agree = Replikate führen eine einzige Folge aus
 property-linearizable = Ergebnisse der Clients sind linearisierbar
 unchecked-label = Nicht geprüft:
 unchecked-history = Die Historie der Clients hat zu viele überlappende Aufrufe, um über ihre Linearisierbarkeit zu entscheiden.
-lesson-is-unchecked = { $property } lässt sich nicht prüfen, weil der Ablauf zu groß ist
+lesson-is-unchecked = { $property } lässt sich nicht prüfen, weil der Lauf zu groß ist
 badge-unchecked = Nicht vollständig geprüft

@@ -1,60 +1,60 @@
 # Was nur die Leser von Lektionen und von Dateien anderer Programme sagen: die Kommandozeile und die Werkzeuge der Seite. Die
 # Seite selbst kommt ohne aus. Wörter einer Lektion („run“, „deliver“, „chosen = foo“) sind in jeder Sprache dieselben.
 
-lesson-too-long = So lang kann keine Lektion sein
+lesson-too-long = Die Lektion überschreitet die zulässige Größe
 lesson-no-head = Eine Lektion beginnt mit ihrem Kopf: Zeilen „key: value“ zwischen zwei Zeilen „---“
 lesson-bad-head-line = „{ $text }“ hat nicht die Form „key: value“
 lesson-unknown-key = Der unbekannte Schlüssel „{ $text }“ wird ignoriert
 lesson-key-twice = „{ $text }“ steht zweimal im Kopf
-lesson-key-missing = Der Kopf sagt nichts über „{ $key }“
-lesson-bad-choice = „{ $text }“ ist nichts von: { $words }
+lesson-key-missing = Im Kopf fehlt der Schlüssel „{ $key }“
+lesson-bad-choice = „{ $text }“ ist ungültig. Möglich sind: { $words }
 lesson-bad-name = Ungültiger Knotenname „{ $text }“: Erlaubt sind höchstens 12 Buchstaben, Ziffern, „-“ und „_“, mit einem Buchstaben am Anfang
-lesson-bad-proposer = „{ $text }“ ist nicht zu verstehen: Ein Proposer ist „NAME“, „NAME wants WERT“ oder „NAME wants WERT from NUMMER“
+lesson-bad-proposer = Ungültiger Proposer „{ $text }“: Erwartet wird „NAME“, „NAME wants WERT“ oder „NAME wants WERT from NUMMER“
 lesson-proposers = Ein Cluster hat 1 bis { $max } Proposer
 lesson-acceptors = Ein Cluster hat 1 bis { $max } Acceptoren
-lesson-bad-setting = „{ $text }“ lässt sich nicht als diese Einstellung lesen
+lesson-bad-setting = „{ $text }“ ist kein gültiger Wert für diese Einstellung
 lesson-members = Ein solcher Cluster hat 2 bis { $max } Knoten, jeder mit eigenem Namen
 lesson-learners = Ein Cluster hat höchstens { $max } Learner
-lesson-quorum = Ein Quorum ist mindestens ein Acceptor, und höchstens alle
+lesson-quorum = Die Quorumgröße muss zwischen 1 und der Zahl der Acceptoren liegen
 lesson-names = Zwei Knoten des Clusters haben denselben Namen
-lesson-first-number = Die erste Nummer eines Proposers ist mindestens 1
+lesson-first-number = Das erste Ballot eines Proposers muss mindestens 1 sein
 lesson-value = Ein Wert hat 1 bis { $max } Zeichen
 lesson-unknown-scene = „{ $text }“ ist keine Szene aus dem Foliensatz der Lektion
-lesson-fence-inside = Ein solcher Block steht am Rand, nicht in einer Liste oder einem Zitat
+lesson-fence-inside = Dieser Block darf nicht in einer Liste oder einem Zitat stehen
 lesson-unknown-fence = Der Block „{ $text }“ wird als Code gezeigt. Meinst du „{ $nearest }“?
-lesson-unknown-figure = „{ $text }“ ist keine Figur. Es gibt „majorities KNOTEN“, „failures KNOTEN“ und „roles“
-lesson-figure-nodes = Eine Figur zeigt eine ungerade Zahl von Knoten, von 3 bis { $max }
+lesson-unknown-figure = „{ $text }“ ist keine Abbildung. Es gibt „majorities KNOTEN“, „failures KNOTEN“ und „roles“
+lesson-figure-nodes = Eine Abbildung braucht eine ungerade Zahl von Knoten, von 3 bis { $max }
 lesson-paragraph = Der Text einer Frage, Antwort oder Erklärung fehlt
-lesson-choices = Eine Frage hat mindestens zwei Antworten, „- falsch“ oder „+ richtig“, und genau eine davon ist richtig. Wo Antworten mit Fakten enden, „{"{"}chosen = foo{"}"}“, hat die richtige welche, und „+“ darf vor ihr stehen
+lesson-choices = Eine Frage braucht mindestens zwei Antworten („- falsch“ oder „+ richtig“), und genau eine muss richtig sein. Endet eine Antwort mit Fakten wie „{"{"}chosen = foo{"}"}“, braucht auch die richtige Fakten, und ihr „+“ ist optional
 lesson-no-explanation = Eine Frage endet mit ihrer Erklärung, „= Text“
-lesson-undecided = Nach dieser Frage geschieht in ihrem Teil bis zur nächsten nichts, also stellt sich keine Antwort als richtig heraus
-lesson-answers-nothing = Keine Frage dieses Teils wartet hier auf ihre Antwort
-lesson-no-answer = Keine der Antworten stellt sich als richtig heraus: { $why }
-lesson-two-answers = Das stellt sich als richtig heraus, und ebenso die Antwort in Zeile { $line }
-lesson-wrong-answer = Das ist als richtige Antwort markiert, stellt sich aber nicht so heraus: { $why }
-lesson-trial = Ein Versuch sagt, was mit denselben Knoten anders ist, geschrieben wie im Kopf der Lektion, und dann, was daraus wird, wie in „{"{"}promises: none; chosen = foo, bar{"}"}“. Anders sein kann: { $keys }
-lesson-trial-idle = Das trifft schon in der Lektion selbst zu, zeigt also nichts von der anderen Einstellung
-lesson-trial-fails = Am Kern ausprobiert, kommt es nicht dazu: { $why }
-lesson-unknown-line = „{ $text }“ ist nicht zu verstehen. Eine Zeile sagt, was ein Knoten tut (A prepares 8, A sends accept, A wants foo), was mit einer Nachricht geschieht (deliver, drop, duplicate, hold, release), mit einem Timer (fire), einem Knoten (crash, restart, reboot, wipe) oder dem Netz (cut, mend, partition, heal), was zu erwarten ist, oder dass eine Frage entschieden ist (answer)
+lesson-undecided = Diese Frage lässt sich nicht entscheiden: Bis zur nächsten Frage oder zum Ende des Teils folgt kein Schritt
+lesson-answers-nothing = Dieser Teil hat hier keine offene Frage
+lesson-no-answer = Keine der Antworten passt zum Lauf: { $why }
+lesson-two-answers = Sowohl diese Antwort als auch die in Zeile { $line } passt zum Lauf
+lesson-wrong-answer = Diese Antwort ist als richtig markiert, passt aber nicht zum Lauf: { $why }
+lesson-trial = Ein Versuch nennt geänderte Einstellungen für dieselben Knoten, geschrieben wie im Kopf der Lektion, und dann das Ergebnis, wie in „{"{"}promises: none; chosen = foo, bar{"}"}“. Diese Einstellungen lassen sich ändern: { $keys }
+lesson-trial-idle = Dieses Ergebnis tritt auch in der Lektion selbst ein, zeigt also nicht die Wirkung der geänderten Einstellung
+lesson-trial-fails = Der Versuch führt nicht zu diesem Ergebnis: { $why }
+lesson-unknown-line = Unbekannter Befehl „{ $text }“. Eine Zeile sagt, was ein Knoten tut (A prepares 8, A sends accept, A wants foo), was mit einer Nachricht geschieht (deliver, drop, duplicate, hold, release), mit einem Timer (fire), einem Knoten (crash, restart, reboot, wipe) oder dem Netz (cut, mend, partition, heal), was zu erwarten ist, oder dass eine Frage entschieden ist (answer)
 lesson-unknown-timer = „{ $text }“ ist kein Timer. Die Timer sind: { $timers }
-lesson-not-sent-by-itself = Ein Proposer schickt von sich aus „accept“ oder „success“, nicht „{ $text }“
+lesson-not-sent-by-itself = Ein Skript kann einen Proposer „accept“ oder „success“ schicken lassen, aber nicht „{ $text }“
 lesson-no-arrow = „{ $text }“ ist keine Nachricht: Eine Nachricht schreibt man „ART VON -> AN“, wie in „accept (8,A) A -> mid“
-lesson-two-lists = „{ $text }“ hat mehrere Absender und mehrere Empfänger: Zähl nur die einen oder die anderen auf
+lesson-two-lists = „{ $text }“ hat mehrere Absender und mehrere Empfänger: Nur eine Seite darf eine Liste sein
 lesson-bad-link = „{ $text }“ ist keine Verbindung: Eine Verbindung schreibt man „A - B“
-lesson-unknown-expectation = „{ $text }“ kann man nicht erwarten. Es gibt „KNOTEN: FELD = WERT“, „KNOTEN: up“, „KNOTEN: down“, „chosen = WERT“, „chosen slot N = WERT“, „leaders = KNOTEN“, „in flight: …“, „no NACHRICHT“, „rule REGEL at KNOTEN“, „agreement holds“, „ballot N closed“, „possible: …“ und „cannot: …“
-lesson-bad-chosen = Was gewählt wurde, erwartet man als „chosen = WERT“ oder „chosen = none“
-lesson-bad-leaders = Wer führt, erwartet man als „leaders = KNOTEN, KNOTEN“ oder „leaders = none“
-lesson-bad-in-flight = Was unterwegs ist, erwartet man als „in flight: ZAHL“ oder „in flight: NACHRICHT“
-lesson-bad-rule = Eine Regel erwartet man als „rule REGEL at KNOTEN“
+lesson-unknown-expectation = Unbekannte Erwartung „{ $text }“. Es gibt „KNOTEN: FELD = WERT“, „KNOTEN: up“, „KNOTEN: down“, „chosen = WERT“, „chosen slot N = WERT“, „leaders = KNOTEN“, „in flight: …“, „no NACHRICHT“, „rule REGEL at KNOTEN“, „agreement holds“, „ballot N closed“, „possible: …“ und „cannot: …“
+lesson-bad-chosen = Erwartet wird „chosen = WERT“ oder „chosen = none“
+lesson-bad-leaders = Erwartet wird „leaders = KNOTEN, KNOTEN“ oder „leaders = none“
+lesson-bad-in-flight = Erwartet wird „in flight: ZAHL“ oder „in flight: NACHRICHT“
+lesson-bad-rule = Erwartet wird „rule REGEL at KNOTEN“
 lesson-unknown-rule = Es gibt keine Regel „{ $text }“
-lesson-bad-verdict = Eine Eigenschaft gilt („holds“) oder ist verletzt („broken“)
+lesson-bad-verdict = Nach der Eigenschaft wird „holds“ oder „broken“ erwartet
 lesson-bad-field = „{ $text }“ hat nicht die Form „FELD = WERT“
 lesson-impossible = Das kann nicht geschehen: { $why }
 lesson-not-one-message = { $count ->
     [0] keine solche Nachricht ist unterwegs
    *[other] { $count } solche Nachrichten sind unterwegs
 }. Unterwegs: { $list }
-lesson-no-such-message = keine solche Nachricht ist unterwegs, die nicht zurückgehalten wird. Unterwegs: { $list }
+lesson-no-such-message = keine solche Nachricht ist unterwegs, oder sie wird zurückgehalten. Unterwegs: { $list }
 lesson-no-timer-set = kein solcher Timer ist gestellt
 lesson-nothing-in-flight = nichts
 lesson-more-in-flight = { $list }; und { $count } weitere
@@ -93,32 +93,32 @@ lessons-fail = { $lessons ->
    *[other] { $failures } Fehler
 }
 problem-file-events = Die Datei hat { $length } Ereignisse. Ein Lauf hat höchstens { $max }.
-problem-file-names = Die Datei benennt { $length } Momente. Eine Datei benennt höchstens { $max }.
-problem-file-json = Die Datei ist kein JSON: Zeile { $line }, Spalte { $column } ist nicht zu lesen.
+problem-file-names = Die Datei hat { $length } benannte Schritte. Erlaubt sind höchstens { $max }.
+problem-file-json = Die Datei ist kein gültiges JSON: Syntaxfehler in Zeile { $line }, Spalte { $column }.
 problem-file-not-ours = Die Datei ist kein Lauf von Paxoscope: Ihr fehlt das Feld „paxoscope“ mit der Formatversion.
 problem-file-version = Das Feld „paxoscope“ ist { $found }, muss aber eine ganze Zahl ohne Anführungszeichen sein, etwa 1.
-problem-file-newer = Die Datei kommt von einer neueren Version dieser Seite: Sie hat Version { $version }.
+problem-file-newer = Die Datei hat die Formatversion { $version } und braucht eine neuere Version von Paxoscope.
 problem-file-member = { $event ->
     [0] In der Datei
    *[other] In Ereignis { $event }
 } kann „{ $key }“ nicht „{ $found }“ sein.
 problem-file-missing = { $event ->
-    [0] Die Datei
-   *[other] Ereignis { $event }
-} sagt nichts über „{ $key }“.
+    [0] In der Datei
+   *[other] In Ereignis { $event }
+} fehlt „{ $key }“.
 problem-trace-states = Der Trace hat { $length } Zustände. Ein Trace hat höchstens { $max }.
 problem-trace-not-itf = Die Datei ist kein Trace im Informal Trace Format: Sie hat keine Zustände.
-problem-trace-unknown = Zustand { $index } des Trace zeigt keine Variable, die diese Seite kennt.
-problem-trace-start = Der Trace beginnt nicht da, wo ein Lauf seines Clusters beginnt.
-problem-trace-unexplained = Nichts, was geschehen kann, führt zu Zustand { $index } des Trace.
-problem-trace-too-hard = Es dauert zu lange, herauszufinden, was zu Zustand { $index } des Trace führt.
+problem-trace-unknown = Zustand { $index } des Trace hat keine Variable, die Paxoscope kennt.
+problem-trace-start = Der Trace beginnt nicht im Anfangszustand seines Clusters.
+problem-trace-unexplained = Keine möglichen Ereignisse führen zu Zustand { $index } des Trace.
+problem-trace-too-hard = Die Suche nach Ereignissen, die zu Zustand { $index } des Trace führen, hat zu lange gedauert.
 lesson-switches = Das passt nicht zu den anderen Einstellungen
 lesson-no-such-step = { $node } kann diesen Schritt nur tun für: { $values }
 
-# Die Berichte über Startpunkte und darüber, was abgedeckt ist.
+# Die Berichte über Szenarien und darüber, was abgedeckt ist.
 starts-hold = { $lessons ->
-    [one] 1 Startpunkt
-   *[other] { $lessons } Startpunkte
+    [one] 1 Szenario
+   *[other] { $lessons } Szenarien
 }, { $steps ->
     [one] 1 Schritt
    *[other] { $steps } Schritte
@@ -127,8 +127,8 @@ starts-hold = { $lessons ->
    *[other] { $expectations } Erwartungen
 }: alles trifft zu
 starts-fail = { $lessons ->
-    [one] 1 Startpunkt
-   *[other] { $lessons } Startpunkte
+    [one] 1 Szenario
+   *[other] { $lessons } Szenarien
 }, { $steps ->
     [one] 1 Schritt
    *[other] { $steps } Schritte
@@ -139,7 +139,7 @@ starts-fail = { $lessons ->
     [one] 1 Fehler
    *[other] { $failures } Fehler
 }
-start-shape = { $name }: Ein Startpunkt hat einen Teil mit einem Lauf und etwas zu lesen, und fragt nichts
+start-shape = { $name }: Ein Szenario braucht genau einen Teil, mit einem Lauf, etwas Text und ohne Fragen
 coverage-place = { $lesson }, { $count ->
     [one] Schritt
    *[other] Schritte
@@ -165,18 +165,18 @@ picture-band-over = vorbei: { $what }
 record-title = Ein aufgezeichneter Lauf
 record-summary = Was geschah, Schritt für Schritt.
 record-part = Was geschah
-record-prose = Schreib hierher, was zu sehen ist.
-record-ambiguous = Schritt { $step } lässt sich in einer Lektion nicht erzählen: Es gibt mehrere Nachrichten, die gleich aussehen. Verwirf die anderen zuerst, oder stell sie zu.
+record-prose = Beschreibe hier, worauf zu achten ist.
+record-ambiguous = Schritt { $step } lässt sich nicht als Lektion aufzeichnen: Mehrere Nachrichten sehen gleich aus. Verwirf die anderen zuerst oder stell sie zu.
 own-too-long = Die Lektion ist zu lang für einen Link. Speichere sie als Datei.
 own-bad-link = Dieser Link enthält keine Lektion: Vielleicht wurde er abgeschnitten.
 lesson-not-applicable = „{ $text }“ passt nicht zu diesem Cluster ({ $protocol }). Seine Eigenschaften sind: { $properties }
 lesson-run-too-large = Der Lauf ist zu groß. Erlaubt sind { $events } Schritte und, über alle Schritte summiert, { $messages } Nachrichten unterwegs
 unmet-value = { $node } hat keinen Wert vorzuschlagen
-unmet-higher = { $node } braucht eine höhere Nummer als die letzte, { $last }
-unmet-next = { $node } kann diese Nummer nicht benutzen; die nächste ist { $next }
-unmet-promises = { $node } hat { $have } von { $need } nötigen Versprechen
-unmet-prepared = { $node } ist nicht in Phase 1 und muss erst vorbereiten
-unmet-unsent = { $node } hat diese Nachricht für die Nummer schon gesendet
+unmet-higher = { $node } braucht ein höheres Ballot als das letzte, { $last }
+unmet-next = { $node } kann dieses Ballot nicht benutzen; das nächste ist { $next }
+unmet-promises = { $node } hat { $have } von { $need } nötigen Promises
+unmet-prepared = { $node } hat kein Ballot in Phase 1 und muss erst ein Prepare senden
+unmet-unsent = { $node } hat diese Nachricht für sein Ballot schon gesendet
 unmet-acceptances = { $node } weiß noch von keinem Quorum, das den Vorschlag akzeptiert hat
 unmet-learners = { $node } sendet das nur mit „learning: proposer“ und mindestens einem Learner
 unmet-coordinator = { $node } ist in { $state }, fragt nur in INIT nach Stimmen und verkündet nur die eigene Entscheidung, einmal
@@ -187,20 +187,20 @@ unmet-propose = { $node } kann nur als Leader vorschlagen, mit einer offenen Anf
 unmet-resend = { $node } hat keine Anfrage, die erneut zu senden wäre
 unmet-execute = { $node } hat keine Anfrage, die ausgeführt werden kann
 unmet-reply = { $node } hat keine ausgeführte Anfrage, die auf Antwort wartet
-unmet-held = jede solche Nachricht wird festgehalten
+unmet-held = jede solche Nachricht wird zurückgehalten
 lesson-misspelt-key = Der unbekannte Schlüssel „{ $text }“ wird ignoriert. Meinst du „{ $nearest }“?
 lesson-fence-in-html = Ein Codeblock in diesem HTML wird als Text gezeigt. Schließ das Tag oder den Kommentar und lass vor dem Block eine Leerzeile
 lesson-separator = „{ $text }“ wird als ein Knoten gelesen. Trenne Knoten mit „;“
 lesson-both-roles = Ein Proposer heißt wie ein Acceptor. Für Server in beiden Rollen nenne jeden Proposer einmal unter den Acceptoren, ohne „from“, „stride“ und Learner
 lesson-not-a-receiver = { $node } gehört nicht zu den Empfängern dieser Nachricht
-lesson-foreign-ballot = Der Ballot „{ $text }“ gehört nicht { $node }
+lesson-foreign-ballot = Das Ballot „{ $text }“ gehört nicht { $node }
 lesson-ambiguous-link = „{ $text }“ kann mehrere Verbindungen bedeuten. Setz Leerzeichen um den Strich zwischen den beiden Namen
 lesson-value-none = ein gewählter Wert namens none. Ohne Anführungszeichen heißt none, dass nichts gewählt ist; schreib chosen = "none"
 lesson-given-late = „given“-Zeilen müssen zusammen vor dem ersten Schritt der Lektion stehen
 lesson-given-protocol = „given“ und „expect unreachable“ brauchen Paxos für einen Wert, mit Mehrheiten und allen Regeln
 lesson-bad-given = Ungültiger Zustand „{ $text }“: Erwartet wird „ACCEPTOR: accepted = (BALLOT, WERT)“ oder „ACCEPTOR: promised = BALLOT“
 lesson-given-twice = „{ $text }“ nennt ein Feld zum zweiten Mal
-lesson-given-pair = Der Ballot „{ $text }“ nennt keinen Proposer. Schreib (3,P) oder 3.1, oder setz „numbers: plain“
+lesson-given-pair = Das Ballot „{ $text }“ nennt keinen Proposer. Schreib (3,P) oder 3.1, oder setz „numbers: plain“
 lesson-impossible-vote = kein Lauf führt zu diesem Zustand, denn die Stimme von { $node } ist unmöglich
 lesson-reachable = ein Lauf mit { $steps } Schritten, der dorthin führt
 file-encoding = Zeile { $line } ist weder UTF-8 noch UTF-16. Öffne die Datei in einem Editor und speichere sie als UTF-8
@@ -226,7 +226,7 @@ lesson-no-slots = Dieses Protokoll hat kein Log. Schreibe „chosen = WERT“
 lesson-slot-range = Das Log beginnt bei Slot { $first }
 lesson-ballot-protocol = „ballot N closed“ braucht Paxos für einen einzelnen Wert
 lesson-bad-ballot-state = Erwartet wird „ballot N closed“ oder „ballot N open“
-lesson-ballot-voters = Acceptors, die darin abgestimmt haben oder es noch dürfen: { $count }
+lesson-ballot-voters = Acceptoren, die darin abgestimmt haben oder es noch dürfen: { $count }
 lesson-nested-possible = „possible“ und „impossible“ lassen sich nicht schachteln
 lesson-is-possible = eine Fortsetzung, die dorthin führt
 lesson-is-impossible = dass keine Fortsetzung dorthin führt

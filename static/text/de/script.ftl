@@ -80,9 +80,9 @@ script-other = Rhai meldet: { $name }.
 requirement-runs = Der Code läuft ohne Fehler
     .failed = Der Code enthält einen Fehler
 requirement-agreement = Höchstens ein Wert wird gewählt
-    .failed = Übereinstimmung: Dieser Ablauf wählt sowohl { $first } als auch { $second }
+    .failed = Übereinstimmung: Dieser Lauf wählt sowohl { $first } als auch { $second }
 requirement-validity = Nur vorgeschlagene Werte werden gewählt
-    .failed = Gültigkeit: Dieser Ablauf wählt { $stray }, was niemand vorgeschlagen hat
+    .failed = Gültigkeit: Dieser Lauf wählt { $stray }, was niemand vorgeschlagen hat
 requirement-decision = Nur gewählte Werte werden entschieden
     .failed = Entscheidung: { $node } entscheidet { $decided }, was nicht gewählt ist
 requirement-lone-proposer = Ein einzelner Proposer entscheidet
@@ -99,9 +99,9 @@ covered-exhaustive = Jeder Ablauf von 2 Ballots auf 3 Acceptoren, mit verzögert
 covered-abandoned = Jeder Ablauf von 2 Ballots auf 3 Acceptoren bis zu { $steps } Schritten, mit verzögerten und verlorenen Nachrichten. Längere Abläufe gibt es zu viele für die Suche. Das ist kein Fehler des Codes.
 covered-ballots = Jede Folge von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Nach jeder entscheidet ein neues Ballot mit jeder Mehrheit, sofern kein Fehler aufgeführt ist.
 covered-ballots-sampled = Folgen von 5 ganzen Ballots auf 3 Acceptoren und von 4 auf 4 und 5 Acceptoren, mit Neustarts dazwischen ({ $states } Zustände). Die Knoten merken sich mehr, als ihre nächsten Nachrichten zeigen; von diesen Unterschieden wurde nur eine Stichprobe geprüft.
-covered-ballots-abandoned = Die Suche über ganze Ballots wurde nach { $states } Zuständen abgebrochen, weil der Code zu viel rechnet. Sie hat nicht jedes Cluster erfasst.
-covered-random = { $count } zufällige Abläufe mit bis zu 6 Ballots und 5 Acceptoren, Duplikaten, Abstürzen und Neustarts. Das ist eine Stichprobe, kein Beweis.
-covered-progress = { $count } Abläufe auf 3 bis 5 Acceptoren, in denen ein Proposer entscheiden muss.
+covered-ballots-abandoned = Die Suche über ganze Ballots wurde nach { $states } Zuständen abgebrochen, weil der Code zu viel rechnet. Sie hat nicht jeden Cluster erfasst.
+covered-random = { $count } zufällige Läufe mit bis zu 6 Ballots und 5 Acceptoren, Duplikaten, Abstürzen und Neustarts. Das ist eine Stichprobe, kein Beweis.
+covered-progress = { $count } Läufe auf 3 bis 5 Acceptoren, in denen ein Proposer entscheiden muss.
 
 ## Der erste falsche Schritt. $node macht ihn, und es gibt $of Acceptoren. Den Punkt ergänzt der Code.
 
@@ -113,25 +113,25 @@ mistake-forgets-promise = { $node } verspricht Ballot { $ballot }, ohne seinen Z
 mistake-forgets-vote = { $node } stimmt in Ballot { $ballot } für { $value }, ohne seinen Zustand zu ändern, und verschweigt diese Stimme später
 mistake-breaks-promise = { $node } akzeptiert Ballot { $ballot }, nachdem er Ballot { $other } versprochen hat
 mistake-accepts-lower = { $node } akzeptiert Ballot { $ballot }, nachdem er Ballot { $other } akzeptiert hat
-mistake-misreports = { $node } meldet im Versprechen für Ballot { $ballot } { $reported }, obwohl er { $vote } abgegeben hat
-mistake-invents-vote = { $node } meldet im Versprechen für Ballot { $ballot } { $reported }, obwohl er nie abgestimmt hat
-mistake-promises-other = { $node } beantwortet ein Prepare für Ballot { $other } mit einem Versprechen für Ballot { $ballot }
+mistake-misreports = { $node } meldet im Promise für Ballot { $ballot } { $reported }, obwohl er { $vote } abgegeben hat
+mistake-invents-vote = { $node } meldet im Promise für Ballot { $ballot } { $reported }, obwohl er nie abgestimmt hat
+mistake-promises-other = { $node } beantwortet ein Prepare für Ballot { $other } mit einem Promise für Ballot { $ballot }
 mistake-accepts-other = { $node } stimmt in Ballot { $ballot } für { $value }, worum ihn niemand gebeten hat
 mistake-fakes-refusal = { $node } sendet in Ballot { $ballot } `accepted` für { $value }, worum ihn niemand gebeten hat. Jedes `accepted` zählt als Stimme. Um abzulehnen, sende `reject(ballot, promised)`
 mistake-counts-refusal = { $node } zählt die Ablehnung von { $from } zu seiner Mehrheit
 mistake-refuses = { $node } lehnt das { $kind } für Ballot { $ballot } ab, obwohl er kein höheres Ballot gesehen hat
 mistake-foreign-ballot = { $node } benutzt Ballot { $ballot }, das ihm nicht zugeteilt wurde
 mistake-counts-twice = { $node } zählt { $kind ->
-    [promise] das Versprechen
+    [promise] das Promise
    *[accepted] die Stimme
 } von { $from } ein zweites Mal
 mistake-counts-stale = { $node } zählt { $kind ->
-    [promise] das Versprechen
+    [promise] das Promise
    *[accepted] die Stimme
 } von { $from } aus Ballot { $other } für Ballot { $ballot } mit
-mistake-accepts-early = { $node } sendet Accept für Ballot { $ballot } mit Versprechen von nur { $have } der { $of } Acceptoren
-mistake-ignores-vote = { $node } sendet in Ballot { $ballot } den Wert { $value }, obwohl { $from } { $vote } gemeldet hat, die höchste in den Versprechen
-mistake-invents-value = { $node } sendet in Ballot { $ballot } den Wert { $value }, den kein Versprechen gemeldet und niemand vorgeschlagen hat
+mistake-accepts-early = { $node } sendet Accept für Ballot { $ballot } mit Promises von nur { $have } der { $of } Acceptoren
+mistake-ignores-vote = { $node } sendet in Ballot { $ballot } den Wert { $value }, obwohl { $from } { $vote } gemeldet hat, die höchste in den Promises
+mistake-invents-value = { $node } sendet in Ballot { $ballot } den Wert { $value }, den kein Promise gemeldet und niemand vorgeschlagen hat
 mistake-second-value = { $node } sendet in Ballot { $ballot } den Wert { $value }, nachdem er im selben Ballot { $other } gesendet hat
 mistake-decides-early = { $node } entscheidet { $value } mit Stimmen von nur { $have } der { $of } Acceptoren in einem Ballot
 mistake-decides-other = { $node } entscheidet { $value }, obwohl eine Mehrheit für { $other } gestimmt hat
@@ -141,7 +141,7 @@ mistake-too-few-requests = { $have ->
 }
 mistake-silent = { $node } beantwortet das { $kind } für Ballot { $ballot } nicht, obwohl er kein höheres Ballot gesehen hat
 mistake-waits = { $kind ->
-    [promise] { $node } hat jetzt Versprechen einer Mehrheit, sendet aber kein Accept, selbst mit { $have } von { $of }
+    [promise] { $node } hat jetzt Promises einer Mehrheit, sendet aber kein Accept, selbst mit { $have } von { $of }
    *[accepted] { $node } hat jetzt Stimmen einer Mehrheit, entscheidet aber nicht, selbst mit { $have } von { $of }
 }
 mistake-endless = Die Knoten senden immer weiter Nachrichten, und niemand entscheidet

@@ -4,13 +4,13 @@
 # Single-Decree Paxos. PMS ist Lamports Paxos Made Simple (2001).
 rule-want = { $node } soll { $value } vorschlagen
 source-want = Lamport, Paxos Made Simple §2.1: Prozesse können Werte vorschlagen
-rule-prepare = { $node } bereitet { $n } vor: bittet jeden Acceptor um ein Promise
+rule-prepare = { $node } bereitet { $n } vor und bittet jeden Acceptor um ein Promise
 source-prepare = Lamport, Paxos Made Simple §2.2, Phase 1(a)
 rule-prepare-again = { $node } bereitet neu vor, mit dem höheren Ballot { $n }
 source-prepare-again = Lamport, Paxos Made Simple §2.2, Phase 1(a); ein Proposer darf einen Vorschlag jederzeit aufgeben
-rule-retry = { $node } verliert die Geduld und bereitet neu vor, mit { $n }
+rule-retry = { $node } bereitet nach dem Timeout neu vor, mit Ballot { $n }
 source-retry = Lamport, Paxos Made Simple §2.4: Fortschritt braucht einen Proposer, der es mit einem höheren Ballot wieder versucht
-rule-promise-fresh = { $node } verspricht { $n }: akzeptiert kein kleineres Ballot mehr, und hat bisher nichts akzeptiert
+rule-promise-fresh = { $node } verspricht { $n }, akzeptiert also kein niedrigeres Ballot mehr, und hat bisher nichts akzeptiert
 source-promise-fresh = Lamport, Paxos Made Simple §2.2, Phase 1(b)
 rule-promise-report = { $node } verspricht { $n } und meldet, was zuletzt akzeptiert wurde: { $accepted }
 source-promise-report = Lamport, Paxos Made Simple §2.2, Phase 1(b)
@@ -27,9 +27,9 @@ rule-promise-quorum = { $have ->
    *[other] { $node } hat { $have } Promises für { $n }, und { $need } genügen: Accept darf folgen
   }
 source-promise-quorum = Lamport, Paxos Made Simple §2.2, Phase 2(a)
-rule-stale-promise = { $node } ignoriert ein Promise für { $n }: an diesem Ballot wird nicht mehr gearbeitet
+rule-stale-promise = { $node } ignoriert ein Promise für { $n }: Dieses Ballot läuft nicht mehr
 source-stale-promise = Lamport, Paxos Made Simple §2.2: Ein Vorschlag darf jederzeit aufgegeben werden; was spät kommt, schadet nicht
-rule-late-promise = { $node } braucht für { $n } keine Promises mehr: Das Accept ist unterwegs
+rule-late-promise = { $node } braucht für { $n } keine Promises mehr: Das Accept ist schon gesendet
 source-late-promise = Lamport, Paxos Made Simple §2.2, Phase 2(a)
 rule-repeated-promise = { $node } hat das Promise von { $from } für { $n } schon gezählt
 source-repeated-promise = Lamport, Paxos Made Simple §2.1: Nachrichten können verdoppelt werden
@@ -47,49 +47,49 @@ source-promise-anyway = Nicht Paxos: Diese Variante lässt P1a weg, um zu zeigen
 rule-promise-again = { $node } verspricht { $n } noch einmal
 source-promise-again = Van Renesse und Altinbuken, Abbildung 4: Jedes p1a wird beantwortet
 rule-adopt-first = { $node } schickt accept { $n } { $value }: Die Meldung, die zuerst kam, ist { $reported }
-source-adopt-first = Nicht Paxos: P2c (b) verlangt den Vorschlag mit der höchsten Nummer
-rule-adopt-most-frequent = { $node } schickt accept { $n } { $value }, was die meisten Acceptoren melden, als { $reported }
-source-adopt-most-frequent = Nicht Paxos: P2c (b) verlangt den Vorschlag mit der höchsten Nummer
+source-adopt-first = Nicht Paxos: P2c (b) verlangt den Vorschlag mit dem höchsten Ballot
+rule-adopt-most-frequent = { $node } schickt accept { $n } { $value }: { $reported } hat den am häufigsten gemeldeten Wert
+source-adopt-most-frequent = Nicht Paxos: P2c (b) verlangt den Vorschlag mit dem höchsten Ballot
 rule-propose-early = { $node } schickt accept { $n } { $value } mit { $have } von { $need } Promises
 source-propose-early = Nicht Paxos: Phase 2(a) wartet auf eine Mehrheit
 rule-accept-anyway = { $node } akzeptiert { $proposal }, obwohl { $promised } versprochen ist
 source-accept-anyway = Nicht Paxos: Diese Variante lässt P1a weg, um zu zeigen, wozu es da ist
-rule-accept-unbound = { $node } akzeptiert { $proposal }; was versprochen ist, bleibt, wie es ist
-source-accept-unbound = Lamport, Paxos Made Simple §2.2: Nur die Antwort auf ein Prepare bindet
+rule-accept-unbound = { $node } akzeptiert { $proposal }, ohne das versprochene Ballot anzuheben
+source-accept-unbound = Lamport, Paxos Made Simple §2.2: Nur die Antwort auf ein Prepare ist ein Promise
 rule-accept = { $node } akzeptiert { $proposal } und lehnt ab jetzt jedes kleinere Ballot ab
-source-accept = Lamport, Paxos Made Simple §2.2, Phase 2(b), P1a; dass auch Akzeptieren bindet, steht in Lamports TLA+-Spezifikation
+source-accept = Lamport, Paxos Made Simple §2.2, Phase 2(b), P1a; in Lamports TLA+-Spezifikation hebt auch Akzeptieren das versprochene Ballot an
 rule-ignore-accept = { $node } ignoriert accept { $n }: versprochen ist { $promised }
     .javed = { $node } ignoriert ACCEPT({ $n }): versprochen ist { $promised }
 source-ignore-accept = Lamport, Paxos Made Simple §2.2, Phase 2(b), P1a
 rule-reject-accept = { $node } lehnt accept { $n } ab: versprochen ist { $promised }
     .javed = { $node } lehnt ACCEPT({ $n }) ab: versprochen ist { $promised }
 source-reject-accept = Lamport, Paxos Made Simple §2.2, letzter Absatz: Es dem Proposer zu sagen ist eine Optimierung
-rule-count-accepted = { $node } weiß von { $have } der { $need } Acceptoren, die { $proposal } akzeptieren müssen, damit es gewählt ist
-source-count-accepted = Lamport, Paxos Made Simple §2.2: Gewählt ist, was eine genügend große Menge akzeptiert hat
+rule-count-accepted = { $node } hat { $have } von { $need } Stimmen, die nötig sind, um { $proposal } zu wählen
+source-count-accepted = Lamport, Paxos Made Simple §2.2: Ein Wert ist gewählt, sobald ein Quorum denselben Vorschlag akzeptiert hat
 rule-know-chosen = { $have ->
-    [one] { $node } weiß, dass der eine Acceptor akzeptiert hat, der nötig ist: { $proposal } ist gewählt
-   *[other] { $node } weiß, dass { $have } akzeptiert haben: { $proposal } ist gewählt
+    [one] { $node } hat die eine nötige Stimme: { $proposal } ist gewählt
+   *[other] { $node } hat { $have } Stimmen: { $proposal } ist gewählt
   }
-source-know-chosen = Lamport, Paxos Made Simple §2.2: Gewählt ist, was eine genügend große Menge akzeptiert hat
-rule-more-accepted = { $node } hört, dass nun { $have } Acceptoren { $proposal } akzeptiert haben, was schon gewählt ist
-source-more-accepted = Lamport, Paxos Made Simple §2.2: Gewählt ist, was eine genügend große Menge akzeptiert hat
-rule-stale-accepted = { $node } ignoriert, dass { $n } akzeptiert wurde: an diesem Ballot wird nicht mehr gearbeitet
+source-know-chosen = Lamport, Paxos Made Simple §2.2: Ein Wert ist gewählt, sobald ein Quorum denselben Vorschlag akzeptiert hat
+rule-more-accepted = { $node } hat jetzt { $have } Stimmen für { $proposal }, das schon gewählt ist
+source-more-accepted = Lamport, Paxos Made Simple §2.2: Ein Wert ist gewählt, sobald ein Quorum denselben Vorschlag akzeptiert hat
+rule-stale-accepted = { $node } ignoriert eine Stimme für { $n }: Dieses Ballot läuft nicht mehr
 source-stale-accepted = Lamport, Paxos Made Simple §2.2: Ein Vorschlag darf jederzeit aufgegeben werden; was spät kommt, schadet nicht
-rule-repeated-accepted = { $node } hat schon gezählt, dass { $from } { $n } akzeptiert hat
+rule-repeated-accepted = { $node } hat die Stimme von { $from } für { $n } schon gezählt
 source-repeated-accepted = Lamport, Paxos Made Simple §2.1: Nachrichten können verdoppelt werden
-rule-hear-rejection = { $node } hört, dass { $n } abgelehnt ist: versprochen ist schon { $promised }
+rule-hear-rejection = { $node } erhält ein Nack für { $n }: Der Acceptor hat schon { $promised } versprochen
 source-hear-rejection = Lamport, Paxos Made Simple §2.2, letzter Absatz
-rule-hear-repeat = { $node } hört, dass ein zweites Exemplar von prepare { $n } abgelehnt ist: Das Ballot gilt weiter
+rule-hear-repeat = { $node } erhält ein Nack für ein Duplikat von prepare { $n }: Das Ballot gilt weiter
 source-hear-repeat = Lamport, Paxos Made Simple §2.1: Nachrichten können verdoppelt werden
-rule-stale-rejection = { $node } ignoriert die Ablehnung von { $n }: an diesem Ballot wird nicht mehr gearbeitet
+rule-stale-rejection = { $node } ignoriert ein Nack für { $n }: Dieses Ballot läuft nicht mehr
 source-stale-rejection = Lamport, Paxos Made Simple §2.2: Ein Vorschlag darf jederzeit aufgegeben werden; was spät kommt, schadet nicht
 rule-announce = { $node } sagt den Learnern, dass { $proposal } gewählt ist
-source-announce = Lamport, Paxos Made Simple §2.3: Wer es weiß, sagt es den anderen
+source-announce = Lamport, Paxos Made Simple §2.3: Ein ausgezeichneter Learner informiert die anderen
 rule-learn-from-proposer = { $node } lernt { $value }
 source-learn-from-proposer = Lamport, Paxos Made Simple §2.3
-rule-count-vote = { $node } hat von { $have } der { $need } Acceptoren gehört, die { $proposal } akzeptieren müssen, damit es gewählt ist
+rule-count-vote = { $node } hat { $have } von { $need } Stimmen erhalten, die nötig sind, um { $proposal } zu wählen
 source-count-vote = Lamport, Paxos Made Simple §2.3
-rule-learn-from-quorum = { $node } hat gehört, dass { $have } denselben Vorschlag akzeptiert haben, ein Quorum von { $need }: lernt { $value }
+rule-learn-from-quorum = { $node } hat { $have } Stimmen für denselben Vorschlag erhalten ({ $need } nötig) und lernt { $value }
 source-learn-from-quorum = Lamport, Paxos Made Simple §2.3
 rule-know-already = { $node } hat { $value } schon gelernt
 source-know-already = Lamport, Paxos Made Simple §2.3
@@ -111,7 +111,7 @@ step-miss-several = { $message } an { $to }: verloren, weil { $count ->
 step-messages = { $kind }-Nachrichten
 step-likewise = Dasselbe gilt für { $nodes }
 step-more = Es folgen { $count } weitere Schritte
-notice-lost-at-crashed-node = { $message } erreicht { $to }, aber der Knoten ist aus: verloren
+notice-lost-at-crashed-node = { $message } erreicht den ausgefallenen Knoten { $to } und geht verloren
 notice-dropped = { $message } von { $from } an { $to } geht verloren
 notice-duplicated = { $message } von { $from } an { $to } wird verdoppelt
 notice-held = { $message } von { $from } an { $to } wird zurückgehalten
@@ -119,9 +119,9 @@ notice-released = { $message } von { $from } an { $to } wird freigegeben
 notice-crashed = { $node } stürzt ab. Was schon geschickt wurde, ist noch unterwegs
 notice-restarted = { $node } startet neu, mit dem, was auf stabilem Speicher liegt
 notice-cut = Die Verbindung zwischen { $a } und { $b } ist getrennt: Was ab jetzt darüber geschickt wird, geht verloren
-notice-mended = Die Verbindung zwischen { $a } und { $b } geht wieder
+notice-mended = Die Verbindung zwischen { $a } und { $b } ist wiederhergestellt
 notice-partitioned = Das Netz zerfällt in { $groups }
-notice-healed = Alle Verbindungen gehen wieder
+notice-healed = Alle Verbindungen sind wiederhergestellt
 notice-lost-across-cut = { $count ->
     [one] Eine Nachricht wurde über eine getrennte Verbindung geschickt und ist verloren
    *[other] { $count } Nachrichten wurden über getrennte Verbindungen geschickt und sind verloren
@@ -133,11 +133,11 @@ source-notice-held = Lamport, Paxos Made Simple §2.1: Nachrichten können belie
 source-notice-released = Lamport, Paxos Made Simple §2.1: Nachrichten können beliebig lange brauchen
 source-notice-crashed = Lamport, Paxos Made Simple §2.1: Teilnehmer können ausfallen, indem sie anhalten, und wieder starten
 source-notice-restarted = Lamport, Paxos Made Simple §2.5: Stabiler Speicher übersteht Ausfälle
-source-notice-cut = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; über eine getrennte Verbindung gehen es alle
-source-notice-mended = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; über eine getrennte Verbindung gehen es alle
+source-notice-cut = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; eine getrennte Verbindung verliert alle
+source-notice-mended = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; eine getrennte Verbindung verliert alle
 source-notice-partitioned = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; bei einer Partition gehen alle verloren, die über sie hinweg sollen
 source-notice-healed = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; bei einer Partition gehen alle verloren, die über sie hinweg sollen
-source-notice-lost-across-cut = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; über eine getrennte Verbindung gehen es alle
+source-notice-lost-across-cut = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen; eine getrennte Verbindung verliert alle
 notice-chosen = { $value } ist gewählt, in Ballot { $ballot }, von { $nodes }
 
 # Was geschehen kann, wie Knöpfe und Steuerung es sagen.
@@ -210,7 +210,7 @@ diagram-cuts = { $count ->
 }
 event-wipe = { $node } verliert seine Festplatte
 notice-wiped = { $node } verliert seine Festplatte und damit alles Gespeicherte
-source-notice-wiped = Außerhalb des Fehlermodells von Paxos. Chandra, Griesemer und Redstone, Paxos Made Live §5.1: Ein Replikat, das seine Festplatte verliert, kann seine Versprechen brechen
+source-notice-wiped = Außerhalb des Fehlermodells von Paxos. Chandra, Griesemer und Redstone, Paxos Made Live §5.1: Ein Replikat, das seine Festplatte verliert, kann seine Promises brechen
 offer-wipe = Festplatte löschen
 offer-announce = Ergebnis verkünden
 event-announce = { $node } verkündet das Ergebnis

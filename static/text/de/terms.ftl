@@ -36,7 +36,7 @@ field-number = n
 field-phase = Zustand
 field-promises = Promises
     .marshall = ready
-field-reported = höchstes gemeldet
+field-reported = höchste Meldung
 field-proposing = schlägt vor
 field-acceptances = akzeptiert von
 field-promised = versprochen
@@ -70,7 +70,7 @@ state-precommit = PRECOMMIT
 state-commit = COMMIT
 state-abort = ABORT
 
-# Was in einem Feld für eine Nummer steht, bevor es eine gab.
+# Was in einem Feld für ein Ballot steht, bevor es eines gab.
 number-none = keine
     .javed = 0
     .krishnamurthy = 0

@@ -1,22 +1,22 @@
-# Ein repliziertes Bankkonto: Regeln und Quellen. $node ist die Replik, die die Regel anwendet. Foliensatz: Andrew Helwers
+# Ein repliziertes Bankkonto: Regeln und Quellen. $node ist das Replikat, das die Regel anwendet. Foliensatz: Andrew Helwers
 # „The Paxos Protocol“ aus der Reihe Dr. TLA+.
 
 rule-not-a-command = { $node } kennt keinen Befehl „{ $value }“. Es gibt „Withdraw $20“ und „Deposit $50“, mit jedem Betrag
 source-not-a-command = Helwer, Folie 6: die Befehle des Kontos
-rule-forward-command = { $node } reicht { $command } an { $to } weiter, wo die Befehle nummeriert werden
+rule-forward-command = { $node } reicht { $command } an { $to } weiter, wo die Befehle geordnet werden
 source-forward-command = Helwer, Folie 5: Ein Knoten bearbeitet alle Anfragen von Clients
-rule-number-command = { $node } gibt { $command } die Stelle { $index } im Log und sagt es jeder Replik
-source-number-command = Helwer, Folie 6: das Log. Wer es nummeriert, und das auch bei Ausfällen, dafür ist Paxos da
-rule-log-entry = { $node } notiert { $command } an Stelle { $index } des Logs
-source-log-entry = Helwer, Folie 6: Jede Replik hat das Log
-rule-know-entry = { $node } hat den Eintrag an Stelle { $index } schon
+rule-number-command = { $node } weist { $command } Slot { $index } des Logs zu und sagt es jedem Replikat
+source-number-command = Helwer, Folie 6: das Log. Um es trotz Ausfällen zu ordnen, braucht man Paxos
+rule-log-entry = { $node } notiert { $command } in Slot { $index } des Logs
+source-log-entry = Helwer, Folie 6: Jedes Replikat hat das Log
+rule-know-entry = { $node } hat den Eintrag für Slot { $index } schon
 source-know-entry = Helwer, Folie 4: Nachrichten können mehrfach zugestellt werden
-rule-await-entry = { $node } wartet auf den Eintrag an Stelle { $missing }, bevor ausgeführt wird, was danach kommt
-source-await-entry = Helwer, Folie 6: Repliken führen in der Reihenfolge des Logs aus
+rule-await-entry = { $node } wartet auf Slot { $missing } und führt spätere Einträge erst danach aus
+source-await-entry = Helwer, Folie 6: Replikate führen Befehle in der Reihenfolge des Logs aus
 rule-execute-command = { $node } führt { $command } aus: Der Kontostand ist ${ $balance }
-source-execute-command = Helwer, Folie 6: Die Repliken sind Zustandsmaschinen
-rule-refuse-withdrawal = { $node } führt { $command } aus und lehnt ab: Auf dem Konto sind ${ $balance }
-source-refuse-withdrawal = Nicht im Foliensatz, der nur abhebt, was da ist; jede Replik lehnt gleich ab
+source-execute-command = Helwer, Folie 6: Die Replikate sind Zustandsmaschinen
+rule-refuse-withdrawal = { $node } lehnt { $command } ab: Der Kontostand ist nur ${ $balance }
+source-refuse-withdrawal = Nicht im Foliensatz, der das Konto nie überzieht; jedes Replikat lehnt auf dieselbe Weise ab
 
 # Was sonst nur von seinen Läufen gesagt wird.
 
@@ -27,12 +27,12 @@ broken-same-state = { $nodes } unterscheiden sich { $count ->
     [one] in ihrem ersten Befehl
    *[other] in ihren ersten { $count } Befehlen
 }
-check-no-livelock-bank = Nach einem Livelock wird hier nicht gesucht: Eine Replik nummeriert die Befehle, und niemand macht ihr das streitig.
+check-no-livelock-bank = Nach einem Livelock wird hier nicht gesucht: Ein einziges Replikat ordnet die Befehle, ohne Konkurrenz.
 
-help-kind-forward = reicht einen Befehl an die Replik weiter, die nummeriert
+help-kind-forward = reicht einen Befehl an das Replikat weiter, das die Befehle ordnet
 help-kind-learn = nennt einen Eintrag des Logs
 
-cluster-replicas = Repliken
+cluster-replicas = Replikate
 cluster-balance = Kontostand am Anfang
 cluster-order = Befehle werden ausgeführt
 option-order-log = in der Reihenfolge des Logs
