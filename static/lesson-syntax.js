@@ -27,7 +27,7 @@ const REGIONS = {
   run: [
     [
       [/^\s*(#|\/\/).*/, "comment"],
-      [/^\s*(expect|given|answer)\b/i, "propertyName"],
+      [/^\s*(expect|given|answer|together)\b/i, "propertyName"],
       [/^\s*(deliver|drop|duplicate|hold|release|fire|crash|restart|reboot|wipe|cut|mend|heal|partition)\b/i, "keyword"],
     ],
     [

@@ -51,9 +51,10 @@ pub use playback::branches::RunsAction;
 pub use playback::goal::Goal;
 pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
 pub use playback::session::Session;
-pub use presentation::frame::StoryPlace;
 pub use presentation::report::{AudienceQuestion, Report};
 pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
+#[cfg(feature = "ui")]
+pub(crate) use presentation::{layout::SlideLayout, slides::Backdrop, slides::Slide, slides::SlideCard};
 pub use problem::{Problem, warnings_of};
 pub use request::{
     Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,
@@ -81,6 +82,8 @@ pub(crate) use {sandbox::restrictions::describe_restrictions, view::announcement
 pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::quiz::{numbered, outcome};
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::story_place::StoryPlace;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::renamed::{

@@ -6,6 +6,10 @@ impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
         let request = request.into();
+        if self.turn_slide(&request) {
+            return;
+        }
+        let (slide_place, is_back) = (self.slide_place(), request == Request::Jump(Jump::Back));
         let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
         let skipped = self.skipped_by(&request);
         self.route_request(request);
@@ -15,6 +19,7 @@ impl AppState {
         self.update_attempt(mover, origin.as_ref().map(|origin| origin.to));
         self.update_review();
         self.record_advance(origin, takes_steps);
+        self.follow_slides(&slide_place, is_back);
     }
 
     fn route_request(&mut self, request: Request) {

@@ -218,6 +218,9 @@ pub enum ViewChange {
     Search(String),
     /// Record the stage's new size.
     Resize(Size),
+    /// Record the size of the presentation's screen.
+    #[doc(hidden)]
+    ResizeScreen(Size),
 }
 
 /// A change to the settings that persist between visits.
@@ -280,6 +283,7 @@ impl Request {
                     | ViewChange::ToggleDialog(_)
                     | ViewChange::Highlight(_)
                     | ViewChange::Resize(_)
+                    | ViewChange::ResizeScreen(_)
             ),
             Request::Layout(_)
             | Request::Course(_)

@@ -8,6 +8,7 @@ use super::lab::Lab;
 use super::lesson::caret::Editor;
 use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
+use super::presentation::slides::Slides;
 use super::{
     Author, Checker, Course, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PresentationState,
     Problem, Progress, RequestQueue, Saved, Scores, Section, Session, TimeView,
@@ -80,6 +81,7 @@ pub(super) struct Extension {
     /// The section that [`Page::Home`] shows.
     pub section: Section,
     pub layout: Layout,
+    pub slides: Slides,
     pub editor: Editor,
     pub lab: Lab,
     /// See [`AppState::notice`].

@@ -9,6 +9,7 @@ pub mod lesson;
 pub mod quiz;
 pub mod renamed;
 pub mod stage;
+pub mod story_place;
 pub mod switch;
 pub mod text;
 

@@ -204,6 +204,7 @@ impl Stage {
                 PillState::Lost => TokenState::Lost,
             },
             owner: Some(pill.owner),
+            shares_label: false,
             is_dot: false,
             is_copy: pill.is_copy,
         }

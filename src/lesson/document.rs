@@ -1,7 +1,7 @@
 //! The data types of a parsed lesson.
 
 use super::source::Place;
-use super::{Deck, Expectation, Figure, Line, Order, Trial};
+use super::{Deck, Expectation, Figure, Line, Trial};
 use crate::protocol::Setup;
 use crate::text::Terms;
 use std::rc::Rc;
@@ -69,11 +69,21 @@ impl Item {
 
     /// The number of stops that the item adds to its lesson.
     pub(crate) fn stop_count(&self) -> usize {
-        let commands = |line: &Line| match &line.order {
-            Order::Do(commands) if line.order.is_step() => commands.len(),
-            _ => 0,
-        };
-        self.lines().iter().map(commands).sum()
+        self.lines().iter().map(Line::stop_count).sum()
+    }
+}
+
+impl Part {
+    /// Whether the stop at this distance from the part's first is in a `together` group that goes on after it.
+    pub(crate) fn group_continues(&self, stop: usize) -> bool {
+        let groups =
+            self.items.iter().flat_map(|item| item.lines().chunk_by(|_, next| !next.order.starts_group()));
+        let mut end = 0;
+        groups.into_iter().any(|lines| {
+            let start = end;
+            end += lines.iter().map(Line::stop_count).sum::<usize>();
+            lines[0].order.starts_group() && (start + 1..end).contains(&stop)
+        })
     }
 }
 

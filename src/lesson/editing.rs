@@ -104,5 +104,5 @@ pub(crate) fn split_line(source: &str, line: usize, count: usize) -> Option<Stri
 /// Whether a line of a script takes a step. The other lines belong to the step before them.
 fn is_command(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default().to_lowercase();
-    !["", "expect", "answer", "given"].contains(&&*word) && !word.starts_with(['#', '/'])
+    !["", "expect", "answer", "given", "together"].contains(&&*word) && !word.starts_with(['#', '/'])
 }

@@ -12,7 +12,7 @@ mod catalogue;
 mod document;
 pub(crate) mod editing;
 mod figure;
-mod markup;
+pub(crate) mod markup;
 mod math;
 mod parsing;
 mod playing;

@@ -20,6 +20,13 @@ pub(crate) enum Block {
     Footnote(Vec<Inline>),
 }
 
+impl Block {
+    /// Whether the block holds nothing but a picture from the course folder.
+    pub fn is_picture(&self) -> bool {
+        matches!(self, Block::Paragraph(content) if matches!(content[..], [Inline::Picture { .. }]))
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Cell {
     pub alignment: Alignment,

@@ -1,7 +1,7 @@
 //! The style of each `Ink`, shared by SVG and TikZ.
 
 use super::Palette;
-use crate::scene::{Course, Ink, Sign};
+use crate::scene::{Course, Ink, Part, Sign};
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -93,8 +93,14 @@ fn code(fill: &'static str, size: f32) -> Paint {
     Paint { type_face: Some(face), ..filled(fill) }
 }
 
-/// Returns the style of an ink.
-pub(super) fn paint(ink: Ink, palette: Palette) -> Paint {
+/// Returns the style of a part.
+pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
+    let paint = ink_paint(part.ink, palette);
+    let Some(colour) = part.owner().map(owner) else { return paint };
+    Paint { fill: paint.fill.and(Some(colour)), stroke: paint.stroke.and(Some(colour)), ..paint }
+}
+
+fn ink_paint(ink: Ink, palette: Palette) -> Paint {
     match ink {
         Ink::Flight(kind, course) => {
             flight(Paint { dash: palette.dash(kind), ..stroked(kind.key(), 1.9) }, course)

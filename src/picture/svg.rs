@@ -92,7 +92,7 @@ impl Pen {
     }
 
     fn part(&mut self, part: &Part) {
-        let paint = paint(part.ink, self.palette);
+        let paint = paint(part, self.palette);
         let style = self.style(part, &paint);
         let name = match &part.shape {
             Shape::Line(..) => "line",

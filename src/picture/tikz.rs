@@ -132,7 +132,7 @@ impl Pen {
     }
 
     fn part(&mut self, part: &Part) {
-        let paint = paint(part.ink, self.palette);
+        let paint = paint(part, self.palette);
         if let Shape::Text(at, anchor, text) = &part.shape {
             self.label(part, *at, *anchor, text, &paint);
             return;

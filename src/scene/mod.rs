@@ -18,6 +18,8 @@ pub use controls::offers::{Marks, Offer, Target, Verb, card_offers, next_action,
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
 pub(crate) use controls::rounds::round_with;
 pub use controls::rounds::{Round, has_routine_steps, rounds};
+#[doc(hidden)]
+pub use controls::timeline::arrival_owner;
 pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
 pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,
@@ -29,6 +31,8 @@ pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
 pub(crate) use panels::caveats::shared_ballot_notice;
+#[doc(hidden)]
+pub use panels::caveats::unsafe_rules;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
 pub use panels::knowledge::Knowledge;
@@ -46,6 +50,7 @@ pub(crate) use protocols::synod::reach::quorum_reports;
 pub use protocols::synod::reach::{ReachView, reach_view};
 pub use protocols::synod::specification::{SpecLine, SpecSheet, spec_sheet};
 pub use stage::arrange::Medium;
+pub(crate) use stage::arrange::stage_room;
 pub use stage::card::{Card, Dots, Line, ValuePill};
 pub use stage::label::{Label, LabelRow};
 pub use stage::node::{Effect, NodeLayout};
@@ -55,9 +60,11 @@ pub use stage::popover::beside;
 pub use stage::refusals::{RefusalTag, Severity};
 pub use stage::reports::ReportLine;
 pub use stage::route::Route;
+pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};
 pub use summary::summary;
+pub(crate) use tables::grid::format::{GridFormat, slots_used};
 pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
 pub use tables::journal::{JournalRow, journal};
 use tables::runs::run_title;

@@ -8,7 +8,7 @@ use crate::sim::{Notice, Packet, Step};
 use crate::text::{Arg, Notation, say};
 
 /// The number of waves that are described in full. Of a longer group, only the first and last waves are.
-const WAVES_MAX: usize = 2;
+const WAVES_MAX: usize = 3;
 /// The maximum number of distinct rules described per wave.
 const RULES_MAX: usize = 5;
 

@@ -18,6 +18,7 @@ mod opening;
 mod reducer;
 mod run_to;
 mod saved;
+mod slides;
 mod tour;
 mod syllabus;
 mod tab;

@@ -151,6 +151,7 @@ fn command_without_a_quorum_stops_instead_of_retrying_forever() {
 }
 
 #[test]
+#[expect(deprecated, reason = "it gives the number of slots that slides show")]
 fn presented_grid_shows_every_slot_of_a_short_log() {
     for (lesson, slots) in [("course-multi-paxos/12", 2), ("all-to-all/6", 1)] {
         let state = opened(&format!("#/lesson/{lesson}"));

@@ -5,7 +5,7 @@ use crate::common::cases::{case, setup};
 use crate::common::seeds;
 use paxoscope::check::{Outcome, Preset, RandomSearch};
 use paxoscope::protocol::Setup;
-use paxoscope::scene::erratum_notice;
+use paxoscope::scene::{erratum_notice, unsafe_rules};
 use paxoscope::share::{parse_cluster, write_cluster};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
@@ -88,6 +88,25 @@ fn safe_list_names_only_existing_settings() {
     let unknown: Vec<_> =
         entries().into_keys().filter(|(protocol, it)| with(protocol, &[it]).is_none()).collect();
     assert_eq!(unknown, []);
+}
+
+/// A setting that repairs a flawed protocol may be unlisted too, if the protocol has a second flaw.
+#[test]
+fn notice_names_every_setting_that_makes_a_safe_protocol_flawed() {
+    let listed = listed();
+    let is_safe = |protocol: &str| listed.contains(&(protocol.to_owned(), USUAL.to_owned()));
+    let mut flawed = matrix();
+    flawed.retain(|pair| is_safe(&pair.0) && !listed.contains(pair));
+    assert!(flawed.len() > 50);
+    flawed.retain(|(protocol, it)| unsafe_rules(&with(protocol, &[it]).expect("a cluster")).is_empty());
+    assert_eq!(flawed, []);
+}
+
+#[test]
+fn notice_is_absent_for_safe_settings() {
+    let mut safe = listed();
+    safe.retain(|(protocol, it)| !unsafe_rules(&with(protocol, &[it]).expect("a cluster")).is_empty());
+    assert_eq!(safe, BTreeSet::new());
 }
 
 #[test]

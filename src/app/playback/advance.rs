@@ -5,6 +5,7 @@ use crate::app::{AppState, Jump, Page, Playback, Request, Simulation, TaskAction
 use crate::protocol::Setup;
 use crate::scene::{self, StepGroup, Transition};
 use crate::sim::MomentId;
+use crate::text::say;
 use std::rc::Rc;
 
 /// The maximum number of phases to animate. A longer group of steps is shown at once.
@@ -89,6 +90,13 @@ impl AppState {
 
     /// Describes the steps that led to the current moment.
     pub fn describe_step(&self) -> String {
+        if let Page::Sandbox(sandbox) = &self.page
+            && sandbox.session.history.is_empty()
+            && self.lab_stage().is_none()
+        {
+            let can_step = sandbox.session.next_event().is_some();
+            return say(if can_step { "sandbox-empty" } else { "sandbox-idle" }, &[]);
+        }
         self.view()
             .zip(self.step_group())
             .map(|(view, group)| scene::summary(&view, &group))

@@ -1,7 +1,7 @@
 //! Applies several events in one gesture: a round, the routine steps after an action, or a whole command. They are groups of
 //! ordinary events, so links and step numbers do not depend on them.
 
-use crate::app::{AppState, Fate, Page};
+use crate::app::{AppState, Fate, LessonPage, Page};
 use crate::lesson::Item;
 use crate::scene::{Target, round_with};
 use crate::sim::{Event, MsgId, completion, routine_steps};
@@ -71,12 +71,19 @@ impl AppState {
         Some(round_with(&session.history, &view, member?).messages())
     }
 
-    /// Whether stepping by round passes over the current moment. It stops for a lesson's text, questions and answers.
+    /// Whether a step passes over the current moment, because it takes a whole round or a presented lesson's group of
+    /// steps. It stops for a lesson's text, questions and answers.
     pub(crate) fn is_inside_round(&self) -> bool {
-        self.layout().preferences.by_round
-            && self.guess.is_none()
+        let is_in_group = |page: &LessonPage| {
+            page.is_on_path()
+                && page.part().group_continues(page.stop - page.first_stop(page.at().part))
+                && !page.has_just_decided()
+                && page.task().is_none()
+        };
+        self.guess.is_none()
             && !self.is_at_finding()
-            && self.page.is_inside_round()
+            && (self.layout().preferences.by_round && self.page.is_inside_round()
+                || self.hall.is_on && self.page.shown_lesson().is_some_and(is_in_group))
     }
 
     /// Describes the next step, if it is a round of several events.

@@ -3,8 +3,11 @@
 //! A presentation must work with only a remote. For that reason `?present` opens the page in this mode, the mode
 //! survives a reload, and stepping alone reveals answers and opens the next lesson.
 
-pub(crate) mod frame;
+mod cards;
+pub(crate) mod layout;
+mod pages;
 pub(crate) mod report;
+pub(crate) mod slides;
 
 use super::{AppState, Jump, LessonPage, Page, Playback, Request, TimeTab, TimeView, ViewChange};
 use crate::lesson::{Block, Item};

@@ -140,6 +140,11 @@ impl AppState {
 
     /// Describes the next step.
     pub fn next_words(&self) -> String {
+        if let (index, count) = self.slide_and_count()
+            && index + 1 < count
+        {
+            return say("next-slide", &[]);
+        }
         if let Some(description) = self.describe_way_on().or_else(|| self.describe_next_round()) {
             return description;
         }

@@ -44,7 +44,7 @@ impl AppState {
             Page::Lesson(page) => page.act(event),
             page => page.session_mut().map_or(Ok(()), |session| session.act(event)),
         };
-        self.extension_mut().layout.is_menu_closed = matches!(event, Event::Act(..) | Event::Fire(..));
+        self.extension_mut().layout.is_menu_closed = true;
         self.problem = result.err().map(Problem::NotEnabled);
         if let Some(warning) = self.session().and_then(|session| shared_ballot_notice(&session.history)) {
             self.extension_mut().notice = Some(warning);

@@ -18,6 +18,7 @@ impl AppState {
             ViewChange::FocusSearch => self.asked_to_search += 1,
             ViewChange::Search(text) => self.wanted = text,
             ViewChange::Resize(size) => self.stage_size = size,
+            ViewChange::ResizeScreen(size) => self.extension_mut().slides.screen = size,
         }
     }
 

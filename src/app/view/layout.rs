@@ -32,7 +32,8 @@ pub struct Layout {
     pub is_setup_open: bool,
     /// Whether all safety properties are listed, and not only the violated ones.
     pub is_safety_open: bool,
-    /// Whether the selected node's menu is closed, so that it does not cover the messages that the node has just sent.
+    /// Whether the selection's menu is closed. It closes after an action, so that it covers no new message and a second
+    /// click does nothing.
     pub is_menu_closed: bool,
     /// Whether a presentation shows the run's costs.
     pub shows_costs: bool,
@@ -83,12 +84,11 @@ impl AppState {
 
     /// Whether the grid is shown beside the stage.
     pub fn shows_grid(&self) -> bool {
-        let (Some(kind), layout) = (self.grid_kind(), self.layout()) else { return false };
+        let layout = self.layout();
         if self.hall.is_seen() {
-            self.hall.view == PresentationView::Stage
-                && layout.wants_grid.unwrap_or_else(|| kind == GridKind::Log && self.presented_slots() > 0)
+            self.slide_layout().is_some_and(|slides| slides.grid.is_some())
         } else {
-            layout.wants_grid.unwrap_or(!layout.preferences.details)
+            self.grid_kind().is_some() && layout.wants_grid.unwrap_or(!layout.preferences.details)
         }
     }
 

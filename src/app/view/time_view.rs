@@ -2,6 +2,7 @@
 
 use crate::app::AppState;
 use crate::protocol::{NodeId, Role};
+use crate::scene::stage::measure::count;
 use crate::scene::{Metrics, Size, Stretch};
 use std::rc::Rc;
 
@@ -15,6 +16,8 @@ pub struct TimeView {
     pub tab: TimeTab,
     /// The width of a step, as an index into [`TimeView::COLUMNS`].
     zoom: usize,
+    /// The number of steps that a presentation fits into the window, if it can.
+    fitted_steps: Option<usize>,
     /// Whether the diagram scrolls to keep the current moment visible.
     pub follows: bool,
     /// The first visible step.
@@ -71,6 +74,7 @@ impl Default for TimeView {
             is_open: true,
             tab: TimeTab::Diagram,
             zoom: 4,
+            fitted_steps: None,
             follows: true,
             first: 0,
             size,
@@ -92,7 +96,17 @@ impl TimeView {
     /// The width of a step, in CSS pixels.
     pub fn column(&self) -> f32 {
         // A phone can use the presentation layout too, but a few wide steps would fill its screen.
-        Self::COLUMNS[self.zoom] * if self.is_large && self.size.width >= 600.0 { 2.5 } else { 1.0 }
+        let usual =
+            Self::COLUMNS[self.zoom] * if self.is_large && self.size.width >= 600.0 { 2.5 } else { 1.0 };
+        self.fitted_column().unwrap_or(usual)
+    }
+
+    /// The width of a step at which a presented lesson's whole run fills the window, unless that is too narrow for labels.
+    fn fitted_column(&self) -> Option<f32> {
+        // The lanes' names and the last message's label.
+        const MARGINS: f32 = 300.0;
+        let column = (self.size.width - MARGINS) / count(self.fitted_steps.filter(|_| self.is_large)?.max(1));
+        (column >= Self::COLUMNS[2]).then(|| column.min(2.5 * Self::COLUMNS[5]))
     }
 
     /// Whether the diagram can zoom further in (`is_in`) or out.
@@ -132,7 +146,9 @@ impl TimeView {
         let behind = (Metrics::RIGHT / self.column()) as usize + 2;
         let is_out = now < self.first
             || now + visible_steps.div_ceil(8) + behind.min(visible_steps / 4) > self.first + visible_steps;
-        if self.follows && is_out {
+        if self.fitted_column().is_some() {
+            self.first = 0;
+        } else if self.follows && is_out {
             self.first =
                 if length < visible_steps * 3 / 4 { 0 } else { now.saturating_sub(visible_steps * 2 / 5) };
         }
@@ -232,6 +248,8 @@ impl AppState {
     pub(crate) fn scroll_diagram(&mut self) {
         if let Some(session) = self.session() {
             let (now, length) = (session.history.position(), session.history.line().len() - 1);
+            self.time.fitted_steps =
+                self.page.shown_lesson().map(|page| length.max(page.course.run.events.len()));
             self.time.follow(now, length);
         }
     }

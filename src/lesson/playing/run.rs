@@ -188,6 +188,8 @@ impl Player<'_> {
         match &line.order {
             Order::Expect(expectation) => self.check(expectation),
             Order::Answer => {}
+            #[cfg(feature = "full")]
+            Order::Together => {}
             Order::Do(commands) => {
                 for command in commands {
                     self.apply_command(line.place, command)?;

@@ -17,8 +17,19 @@ pub struct Line {
     pub order: Order,
 }
 
+impl Line {
+    /// The number of stops that the line adds to its lesson.
+    pub(in crate::lesson) fn stop_count(&self) -> usize {
+        match &self.order {
+            Order::Do(commands) if self.order.is_step() => commands.len(),
+            _ => 0,
+        }
+    }
+}
+
 /// The instruction on one line of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Order {
     /// Runs commands in sequence, one for each node that the line lists.
     Do(Vec<Command>),
@@ -26,9 +37,19 @@ pub enum Order {
     Expect(Expectation),
     /// Decides the most recent question at this point.
     Answer,
+    /// Starts a group of steps that a presentation takes with one press. It ends at the next such line, or with the block.
+    #[cfg(feature = "full")]
+    Together,
 }
 
 impl Order {
+    pub(in crate::lesson) fn starts_group(&self) -> bool {
+        #[cfg(feature = "full")]
+        return *self == Order::Together;
+        #[cfg(not(feature = "full"))]
+        false
+    }
+
     /// Whether the reader steps through this line.
     pub(in crate::lesson) fn is_step(&self) -> bool {
         matches!(self, Order::Do(commands) if !matches!(commands[..], [Command::Given(_)]))
@@ -40,6 +61,7 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Resu
     let lines = block.lines().map(|line| line.without_comment().trim());
     let lines: Vec<_> = lines
         .filter(|line| !line.text.is_empty() && !line.text.starts_with('#') && !line.text.starts_with("//"))
+        .filter(|line| cfg!(feature = "full") || !line.is("together"))
         .collect();
     let is_given = |line: &Span<'_>| {
         line.word().0.is("given") && notation.setup.node_named(line.word().0.text).is_none()
@@ -66,6 +88,8 @@ fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonErr
             Order::Expect(expect::parse(notation, rest)?)
         }
         _ if text.is("answer") => Order::Answer,
+        #[cfg(feature = "full")]
+        _ if text.is("together") => Order::Together,
         _ => Order::Do(syntax::commands(notation, text)?),
     };
     Ok(Line { place: text.place, order })

@@ -81,7 +81,7 @@ pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) ->
         label,
         kind,
         owner: message_slot(member),
-        hue: hue(view, member),
+        hue: hue(view.setup(), member),
         is_by_sender,
         nodes: view.setup().nodes().filter_map(of_node).collect(),
     }

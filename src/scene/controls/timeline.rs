@@ -1,6 +1,6 @@
 //! The scrubber: a tick per step of the current branch, with markers for forks and chosen values.
 
-use crate::scene::event_words;
+use crate::scene::{event_words, hue};
 use crate::sim::{History, Mark, MomentId};
 use crate::text::{Arg, Terms, say};
 
@@ -73,11 +73,34 @@ fn fork(history: &History, terms: Terms, at: usize) -> Fork {
 
 /// A step on the scrubber.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "full", non_exhaustive)]
 pub struct Tick {
     /// The position, from 1 to the timeline's length.
     pub at: usize,
     /// The kind of step: a message kind's key, `act`, `fault` or `chosen`.
     pub kind: &'static str,
+    #[cfg(feature = "full")]
+    owner: Option<usize>,
+}
+
+impl Tick {
+    /// The palette index of the delivered message's owner, if any.
+    #[doc(hidden)]
+    pub fn owner(&self) -> Option<usize> {
+        #[cfg(feature = "full")]
+        return self.owner;
+        #[cfg(not(feature = "full"))]
+        None
+    }
+}
+
+/// Returns the palette index of the owner of the message that led to a moment, unless it was lost or decisive.
+#[doc(hidden)]
+pub fn arrival_owner(history: &History, id: MomentId) -> Option<usize> {
+    let moment = Some(id)
+        .filter(|&id| matches!(history.glance(id).mark, Mark::Arrival(_)))
+        .map(|id| history.moment(id))?;
+    hue(moment.world.setup(), moment.step.as_ref()?.consumed.as_ref()?)
 }
 
 /// The maximum number of ticks that remain distinguishable. It also limits forks and flags.
@@ -91,7 +114,12 @@ pub fn timeline(history: &History, terms: Terms) -> Timeline {
     let tick = |at: usize| {
         let mark = history.glance(line[at]).mark;
         let is_kept = (at - 1).is_multiple_of(stride) || matches!(mark, Mark::Chosen | Mark::Fault);
-        is_kept.then_some(Tick { at, kind: mark.key() })
+        is_kept.then(|| Tick {
+            at,
+            kind: mark.key(),
+            #[cfg(feature = "full")]
+            owner: arrival_owner(history, line[at]),
+        })
     };
     let ticks = (1..=length).filter_map(tick).collect();
     let forks = history.forks().take(TICKS_MAX).map(|(at, _)| fork(history, terms, at)).collect();

@@ -24,26 +24,87 @@ const NOT_RULES: [&str; 14] = [
     "termination",
 ];
 
-/// Names every rule in which a cluster differs from its protocol; empty if there is none.
-pub fn changed_rules(setup: &Setup) -> String {
-    let Some(usual) = Setup::usual(setup.key()) else { return String::new() };
-    let (mut off, mut changed) = (Vec::new(), Vec::new());
-    let usual = usual.all_settings();
+/// The options that never break safety, whatever protocol they depart from. `tests/check/matrix.rs` checks them.
+const HARMLESS: [(&str, &str); 22] = [
+    ("accept", "at-least"),
+    ("accepting", "keeps-highest"),
+    ("execute", "commit"),
+    ("execute", "learns"),
+    ("instances", "many"),
+    ("instances", "one"),
+    ("keep-decisions", "no"),
+    ("keep-leader-proposals", "yes"),
+    ("keep-requests", "yes"),
+    ("leaders", "rounds"),
+    ("learns", "yes"),
+    ("one-at-a-time", "no"),
+    ("one-at-a-time", "yes"),
+    ("order", "leader"),
+    ("phase-1", "every-slot"),
+    ("promises", "accepted"),
+    ("pvalues", "latest"),
+    ("repeats", "promised"),
+    ("sequence-numbers", "yes"),
+    ("takeover", "never"),
+    ("takeover", "prepare"),
+    ("wait", "yes"),
+];
+
+/// A rule in which a cluster differs from its protocol.
+enum Change {
+    /// The name of a rule that is switched off.
+    Off(String),
+    /// The names of a setting and of its option.
+    Set(String, String),
+}
+
+/// Returns the changes, each with whether it is harmless. They do not include errata and quorum sizes.
+fn changes(setup: &Setup) -> Vec<(Change, bool)> {
+    let Some(usual) = Setup::usual(setup.key()).map(|usual| usual.all_settings()) else { return Vec::new() };
     let errata = setup.errata();
     let is_erratum = |key: &str| errata.iter().any(|erratum| erratum.setting().0 == key);
-    for (key, option) in
-        setup.all_settings().into_iter().filter(|it| !usual.contains(it) && !is_erratum(it.0))
-    {
-        let Some(standard) = setup.cluster().options(key).first().filter(|_| !NOT_RULES.contains(&key))
-        else {
-            continue;
-        };
+    let change = |(key, option): (&str, String)| {
+        let standard = setup.cluster().options(key).first().filter(|_| !NOT_RULES.contains(&key))?;
+        let is_harmless = HARMLESS.contains(&(key, &option));
         if let Some(rule) = rule_name(setup, key) {
-            off.extend((option != *standard).then_some(rule));
-        } else {
-            let label = format!("option-{key}-{option}");
-            let option = if has(&label) { say(&label, &[]) } else { option };
-            changed.push(format!("{} ({option})", say(&format!("cluster-{key}"), &[])));
+            return (option != *standard).then_some((Change::Off(rule), is_harmless));
+        }
+        let label = format!("option-{key}-{option}");
+        let option = if has(&label) { say(&label, &[]) } else { option };
+        Some((Change::Set(say(&format!("cluster-{key}"), &[]), option), is_harmless))
+    };
+    setup
+        .all_settings()
+        .into_iter()
+        .filter(|it| !usual.contains(it) && !is_erratum(it.0))
+        .filter_map(change)
+        .collect()
+}
+
+/// Tells a student which settings make a run unsafe; empty if none does.
+pub fn unsafe_rules(setup: &Setup) -> String {
+    let describe = |change| match change {
+        Change::Off(rule) => say("unsafe-off", &[("rule", rule.into())]),
+        Change::Set(setting, option) => {
+            say("unsafe-set", &[("setting", setting.into()), ("option", option.into())])
+        }
+    };
+    let bugs = errata_names(setup).into_iter().map(|bug| say("unsafe-bug", &[("bug", bug.into())]));
+    let rules = changes(setup)
+        .into_iter()
+        .filter(|(_, is_harmless)| !is_harmless)
+        .map(|(change, _)| describe(change));
+    let quorums = setup.quorums().filter(|quorums| !quorums.meet()).map(|_| say("unsafe-quorums", &[]));
+    bugs.chain(rules).chain(quorums).collect::<Vec<_>>().join(" ")
+}
+
+/// Names every rule in which a cluster differs from its protocol; empty if there is none.
+pub fn changed_rules(setup: &Setup) -> String {
+    let (mut off, mut changed) = (Vec::new(), Vec::new());
+    for (change, _) in changes(setup) {
+        match change {
+            Change::Off(rule) => off.push(rule),
+            Change::Set(setting, option) => changed.push(format!("{setting} ({option})")),
         }
     }
     let sentence = |key, rules: Vec<String>| {

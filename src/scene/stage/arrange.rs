@@ -27,7 +27,7 @@ const UNIT_LAPTOP: f32 = 1.0;
 const UNIT_PHONE: f32 = 0.93;
 
 /// The height from which a projected stage aims for the larger of the projector font sizes.
-const PROJECTOR_HEIGHT: f32 = 600.0;
+const PROJECTOR_HEIGHT: f32 = 660.0;
 
 /// The place where the stage is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub enum Medium {
 }
 
 impl Medium {
-    fn is_projected(self) -> bool {
+    pub(super) fn is_projected(self) -> bool {
         matches!(self, Medium::Projector | Medium::Slide)
     }
 
@@ -118,23 +118,35 @@ impl Group {
     }
 }
 
+/// The space that a stage offers its cards and messages.
+pub(crate) struct Room {
+    /// The font size of the cards, in pixels.
+    pub font_size: f32,
+    /// The least distance between columns, in pixels at unit 1.
+    pub gap: f32,
+}
+
+/// Returns the space on a slide's stage of this size.
+pub(crate) fn stage_room(view: &View<'_>, size: Size) -> Room {
+    let Style { unit, gap, .. } = Arrangement::best(view.setup(), &groups(view), size, Medium::Slide).style;
+    Room { font_size: 13.0 * unit, gap }
+}
+
+fn groups(view: &View<'_>) -> Vec<Group> {
+    let group = |role| Group {
+        role,
+        nodes: view.shown().filter(|&node| view.setup().role(node) == role).collect(),
+        wide: card_size(view, role, false),
+        narrow: card_size(view, role, true),
+    };
+    view.setup().cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect()
+}
+
 impl Frame {
     pub(crate) fn new(view: &View<'_>, size: Size, medium: Medium) -> Self {
-        let setup = view.setup();
-        let group = |role| Group {
-            role,
-            nodes: view.shown().filter(|&node| setup.role(node) == role).collect(),
-            wide: card_size(view, role, false),
-            narrow: card_size(view, role, true),
-        };
-        let groups: Vec<Group> =
-            setup.cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect();
-        let attempt = |style| Arrangement::new(setup, &groups, size, style);
-        let best = styles(size, medium)
-            .map(attempt)
-            .find(|it| it.fits)
-            .or_else(|| styles(size, medium).last().map(attempt));
-        let Arrangement { style, rects, columns, .. } = best.expect("there is at least one style");
+        let groups = groups(view);
+        let Arrangement { style, rects, columns, .. } =
+            Arrangement::best(view.setup(), &groups, size, medium);
         let buttons: Vec<(NodeId, usize)> = view
             .shown()
             .filter(|_| medium.has_buttons())
@@ -144,6 +156,7 @@ impl Frame {
             |least| buttons.iter().filter(|(_, count)| *count >= least).map(|(node, _)| *node).collect();
         Frame {
             size,
+            medium,
             top: HEADER + if columns.is_empty() { 0.0 } else { COLUMN_TITLE * style.unit },
             unit: style.unit,
             is_narrow: style.is_narrow,
@@ -168,6 +181,12 @@ struct Arrangement {
 }
 
 impl Arrangement {
+    fn best(setup: &Setup, groups: &[Group], size: Size, medium: Medium) -> Self {
+        let attempt = |style| Arrangement::new(setup, groups, size, style);
+        let fitting = styles(size, medium).map(attempt).find(|it| it.fits);
+        fitting.or_else(|| styles(size, medium).last().map(attempt)).expect("there is at least one style")
+    }
+
     fn new(setup: &Setup, groups: &[Group], size: Size, style: Style) -> Self {
         let rects = vec![Rect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 }; setup.size()];
         let mut this = Arrangement { style, rects, columns: Vec::new(), fits: true };

@@ -1,6 +1,6 @@
 //! Decides which messages in flight keep their labels. The others shrink to dots.
 
-use super::Recent;
+use super::{Medium, Recent};
 use crate::protocol::{Ballot, MessageKind, NodeId};
 use crate::scene::View;
 use crate::sim::Packet;
@@ -44,8 +44,9 @@ pub(crate) fn is_reply(kind: MessageKind) -> bool {
 }
 
 /// Returns the exchanges whose messages get labels, most important first: those of the last steps and of the next one, and
-/// then the newest ones that neither a higher ballot nor their sender's next request has overtaken.
-pub(super) fn labelled(view: &View<'_>, recent: &Recent<'_>) -> Vec<Exchange> {
+/// then the newest ones that neither a higher ballot nor their sender's next request has overtaken. A projector gets
+/// the newest only if no step concerns a message in flight.
+pub(super) fn labelled(view: &View<'_>, recent: &Recent<'_>, medium: Medium) -> Vec<Exchange> {
     let mut exchanges = Vec::new();
     for step in recent.last_wave().iter().rev() {
         let handled = step.event.message().and_then(|id| view.world.packet(id)).or(step.consumed.as_ref());
@@ -69,7 +70,11 @@ pub(super) fn labelled(view: &View<'_>, recent: &Recent<'_>) -> Vec<Exchange> {
         !exchange.ballot.is_some_and(is_below) && !in_flight[..index].iter().any(follows)
     };
     let current = in_flight.iter().enumerate().filter(is_current).map(|(_, exchange)| *exchange);
-    push_new(&mut exchanges, current.take(LABELLED_MAX));
+    let is_shown = in_flight.iter().any(|it| exchanges.contains(it));
+    push_new(
+        &mut exchanges,
+        current.take(if medium.is_projected() { usize::from(!is_shown) } else { LABELLED_MAX }),
+    );
     exchanges
 }
 

@@ -16,11 +16,15 @@ pub(super) const VALUE_PADDING: f32 = 10.0;
 /// The width of bold text, relative to the estimate for regular text.
 pub(super) const BOLD: f32 = 1.12;
 
-/// Abbreviates values first, and then drops labels.
-pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
+/// Abbreviates values first, and then drops labels. A field that has `nothing` keeps its label instead.
+pub(crate) fn fitted(mut card: Card, frame: &Frame, nothing: &str) -> Card {
     let room = frame.rects[card.node.index()].width / frame.unit - PADDING_X;
     let is_flat = frame.is_flat && card.role == Role::Acceptor;
     for line in &mut card.lines {
+        if line.text == nothing && line.value.is_none() && (is_flat || line_width(line) > room) {
+            shorten_empty(line, if is_flat { 0.0 } else { room });
+            continue;
+        }
         if (is_flat || line_width(line) > room)
             && let Some(value) = &mut line.value
         {
@@ -56,6 +60,18 @@ pub(crate) fn fitted(mut card: Card, frame: &Frame) -> Card {
         }
     }
     card
+}
+
+/// Replaces the word for no value with a dash, and shortens the label to its last word or the start of that.
+fn shorten_empty(line: &mut Line, room: f32) {
+    "–".clone_into(&mut line.text);
+    let mut word = line.label.rsplit(' ').next().unwrap_or_default().to_owned();
+    if line_width(line) > room {
+        line.label.clone_from(&word);
+    }
+    while line_width(line) > room && word.pop().is_some() {
+        line.label = if word.chars().count() < 3 { String::new() } else { format!("{word}.") };
+    }
 }
 
 impl StageLayout {

@@ -1,6 +1,6 @@
 //! The routes of links and messages between placed cards.
 
-use super::arrange::{BUTTON, HEADER};
+use super::arrange::{BUTTON, HEADER, Medium};
 use super::fit::LINE_HEIGHT;
 use super::measure::{count, text_width};
 use super::place::{Point, Rect};
@@ -13,6 +13,7 @@ use crate::scene::drawing::distance;
 /// The positions of the cards.
 pub(crate) struct Frame {
     pub size: Size,
+    pub medium: Medium,
     pub unit: f32,
     pub is_narrow: bool,
     pub is_flat: bool,

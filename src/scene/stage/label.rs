@@ -22,6 +22,8 @@ const VALUE_CHARS_MAX: usize = 12;
 pub struct Label {
     /// The rows, from top to bottom. The first one starts with the message's kind.
     pub rows: Vec<LabelRow>,
+    /// The number of equal messages that share the label.
+    pub(crate) messages: usize,
 }
 
 /// A row of a token's label.
@@ -44,19 +46,36 @@ impl LabelRow {
 
 impl Label {
     pub(crate) fn plain(text: String) -> Self {
-        Label { rows: vec![LabelRow { text, value: None }] }
+        Label { rows: vec![LabelRow { text, value: None }], messages: 1 }
     }
 
     /// Returns the label as one line of text, such as "accept 2 x".
     pub fn text(&self) -> String {
         let words = self.rows.iter().flat_map(|row| [Some(&row.text), row.value.as_ref().map(|it| &it.text)]);
-        words.flatten().filter(|word| !word.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
+        let tally = self.tally();
+        words
+            .flatten()
+            .chain(&tally)
+            .filter(|word| !word.is_empty())
+            .map(String::as_str)
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+
+    /// Returns the text after the rows of a shared label, such as "×4".
+    pub(crate) fn tally(&self) -> Option<String> {
+        (self.messages > 1).then(|| format!("×{}", self.messages))
+    }
+
+    /// Estimates the width that the tally adds, at unit 1.
+    pub(super) fn tally_width(&self) -> f32 {
+        self.tally().map_or(0.0, |tally| GAP + 3.0 + BOLD * text_width(&tally))
     }
 
     /// Estimates the size of a token with this label.
     pub fn size(&self, unit: f32) -> Size {
         let widths = self.rows.iter().enumerate().map(|(index, row)| row.widths(index));
-        let width = widths.map(|(text, value)| text + value).fold(0.0, f32::max);
+        let width = widths.map(|(text, value)| text + value).fold(0.0, f32::max) + self.tally_width();
         let height = count(self.rows.len()) * ROW_HEIGHT;
         Size { width: (width + PADDING_X) * unit, height: (height + PADDING_Y) * unit }
     }
@@ -76,11 +95,16 @@ pub(crate) enum Form {
 }
 
 /// All forms of a message's label. Some of them may be equal.
+#[derive(Clone)]
 pub(crate) struct Labels([Label; 4]);
 
 impl Labels {
     pub fn get(&self, form: Form) -> &Label {
         &self.0[form as usize]
+    }
+
+    pub fn shared_by(&self, messages: usize) -> Self {
+        Labels(self.0.clone().map(|label| Label { messages, ..label }))
     }
 }
 
@@ -151,7 +175,7 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         | Content::State(_)
         | Content::Sequence(..) => simple(&notation.content(message), None),
     };
-    Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows }))
+    Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows, messages: 1 }))
 }
 
 fn pill(view: &View<'_>, value: &Value) -> ValuePill {

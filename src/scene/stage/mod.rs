@@ -138,7 +138,7 @@ impl StageLayout {
         let mut frame = Frame::new(view, size, medium);
         let nodes = node::nodes(view, recent, &mut frame);
         let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
-        let tokens = tokens::tokens(view, recent, &frame);
+        let tokens = tokens::tokens(view, recent, &frame, &nodes);
         let in_flight = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
         StageLayout {
             size,

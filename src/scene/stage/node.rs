@@ -68,7 +68,7 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> 
         let reports = reports(view, recent, node);
         let limit = frame.grow(node, condensed(reports.clone(), LINES_MAX).len());
         let rect = frame.rects[node.index()];
-        let mut card = fitted(card(view, node), frame);
+        let mut card = fitted(card(view, node), frame, &view.terms.nothing());
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
         for report in lines(view, reports.clone(), LINES_MAX, f32::INFINITY) {
             card.spoken = format!("{}. {}", card.spoken, spoken(&report));

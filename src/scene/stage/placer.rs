@@ -1,11 +1,11 @@
 //! Places tokens on their routes, clear of the cards and of each other, with the fullest labels that fit.
 
-use super::Size;
 use super::frame::Frame;
 use super::label::{Form, Labels};
 use super::place::{POSITIONS, Point, Rect};
 use super::route::Route;
 use super::tokens::{Token, TokenState, hue};
+use super::{NodeLayout, Size};
 use crate::scene::View;
 use crate::scene::narration::message_spoken;
 use crate::sim::Packet;
@@ -26,8 +26,11 @@ const NUDGES: [(f32, f32); 9] = [
     (0.4, -0.4),
     (-0.4, -0.4),
 ];
-/// The largest fractions of a label and of a dot's touch target that may cover something else.
-const LABEL_COVERS_MAX: f32 = 0.01;
+/// The forms of a label, from the fullest to the shortest.
+const FORMS: [Form; 4] = [Form::Full, Form::Stacked, Form::Short, Form::Kind];
+/// More equal messages than this always share a label.
+const SEPARATE_LABELS_MAX: usize = 3;
+/// The largest fraction of a dot's touch target that may cover something else.
 const DOT_COVERS_MAX: f32 = 0.17;
 
 pub(super) fn dot_size(unit: f32) -> Size {
@@ -55,6 +58,14 @@ pub(super) struct Draft<'a> {
     pub labels: Labels,
 }
 
+impl Draft<'_> {
+    /// A duplicate keeps its own label, which has a mark.
+    fn can_share_label(&self, other: &Draft<'_>) -> bool {
+        (&self.packet.message, self.state, self.stop) == (&other.packet.message, other.state, other.stop)
+            && self.packet.copy_of.or(other.packet.copy_of).is_none()
+    }
+}
+
 /// A candidate position for a token.
 #[derive(Clone, Copy)]
 struct Spot {
@@ -70,73 +81,89 @@ struct Spot {
 pub(super) struct Placer<'a> {
     view: &'a View<'a>,
     unit: f32,
-    /// The cards, the column titles and the surroundings of the stage.
+    is_projected: bool,
+    /// The cards and their tags, the column titles and the surroundings of the stage.
     obstacles: Vec<Rect>,
     /// The tokens placed so far.
     taken: Vec<Rect>,
 }
 
 impl<'a> Placer<'a> {
-    pub fn new(view: &'a View<'a>, frame: &Frame) -> Self {
-        // A token may cover a card's border and padding.
-        let cards = view.shown().map(|node| frame.with_buttons(node).inset(3.0 * frame.unit));
+    pub fn new(view: &'a View<'a>, frame: &Frame, nodes: &[NodeLayout]) -> Self {
+        // A token may touch a card's border.
+        let cards = view.shown().map(|node| frame.with_buttons(node).inset(1.0));
+        let tags = nodes.iter().filter_map(|it| {
+            Some(it.refusal.as_ref()?.rect(it.rect, frame.second_buttons.contains(it.card.node), frame.unit))
+        });
         Placer {
             view,
             unit: frame.unit,
-            obstacles: cards.chain(frame.surroundings()).collect(),
+            is_projected: frame.medium.is_projected(),
+            obstacles: cards.chain(tags).chain(frame.surroundings()).collect(),
             taken: Vec::new(),
         }
     }
 
-    /// Places the tokens of one exchange, and omits those for which no label fits.
+    /// Places the tokens of one exchange, and omits those that fit nowhere. Equal messages share a label, unless a few fit
+    /// on the user's own screen.
     pub fn place_labelled(&mut self, drafts: &[&Draft<'_>], is_terse: bool) -> Vec<Token> {
-        let spots =
-            if is_terse { self.place_each(drafts, &[Form::Short, Form::Kind]) } else { self.arrange(drafts) };
-        drafts.iter().zip(spots).filter_map(|(draft, spot)| Some(self.token(draft, spot?))).collect()
+        let mut groups: Vec<Vec<&Draft<'_>>> = Vec::new();
+        for &draft in drafts {
+            match groups.iter_mut().find(|group| group[0].can_share_label(draft)) {
+                Some(group) => group.push(draft),
+                None => groups.push(vec![draft]),
+            }
+        }
+        if !is_terse && !self.is_projected && groups.iter().all(|group| group.len() <= SEPARATE_LABELS_MAX) {
+            let spots: Option<Vec<Spot>> = self.place_each(drafts, &[Form::Full]).into_iter().collect();
+            if let Some(spots) = spots {
+                return drafts.iter().zip(spots).map(|(draft, spot)| self.token(draft, spot)).collect();
+            }
+        }
+        let forms = if is_terse { &FORMS[2..] } else { &FORMS[..] };
+        let mut tokens: Vec<Token> =
+            groups.iter().filter_map(|group| self.place_shared(group, forms)).collect();
+        for group in &groups {
+            let Some(labelled) = group.iter().find(|it| tokens.iter().any(|token| token.id == it.packet.id))
+            else {
+                continue;
+            };
+            let dots = group
+                .iter()
+                .filter(|it| it.packet.id != labelled.packet.id)
+                .filter_map(|it| self.place_dot(it));
+            tokens.extend(dots.map(|dot| Token { shares_label: true, ..dot }));
+        }
+        tokens
     }
 
-    /// Places arrived or lost tokens. One that fits nowhere shows only its kind, in the least covered spot.
+    /// Places the label of equal messages on the first whose route has room for the fullest form.
+    fn place_shared(&mut self, group: &[&Draft<'_>], forms: &[Form]) -> Option<Token> {
+        let labels = group[0].labels.shared_by(group.len());
+        let (draft, spot) = forms.iter().find_map(|&form| {
+            group.iter().find_map(|&member| {
+                let draft = Draft { labels: labels.clone(), ..*member };
+                self.first_fit(&draft, &[form], &[]).map(|spot| (draft, spot))
+            })
+        })?;
+        Some(self.token(&draft, spot))
+    }
+
+    /// Places arrived or lost tokens. One whose label fits nowhere becomes a dot in the least covered spot.
     pub fn place_finished(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
-        let spots = self.arrange(&drafts.iter().collect::<Vec<_>>());
-        let forced = |draft| self.best_spot(draft, Some(Form::Kind), &[]);
-        let spots: Vec<Spot> =
-            drafts.iter().zip(spots).map(|(draft, spot)| spot.unwrap_or_else(|| forced(draft))).collect();
-        drafts.iter().zip(spots).map(|(draft, spot)| self.token(draft, spot)).collect()
+        let mut tokens = self.place_labelled(&drafts.iter().collect::<Vec<_>>(), false);
+        for draft in drafts {
+            if tokens.iter().all(|token| token.id != draft.packet.id) {
+                tokens.push(self.token(draft, self.best_spot(draft, None, &[])));
+            }
+        }
+        tokens
     }
 
     /// Places a token as a dot, if there is room.
     pub fn place_dot(&mut self, draft: &Draft<'_>) -> Option<Token> {
         let spot = self.best_spot(draft, None, &[]);
         (spot.covered <= DOT_COVERS_MAX).then(|| self.token(draft, spot))
-    }
-
-    /// Gives every token its full label if they all fit. Otherwise some get short ones, and of each distinct message one
-    /// token gets a fuller label where there is room.
-    fn arrange(&self, drafts: &[&Draft<'_>]) -> Vec<Option<Spot>> {
-        let mut spots = self.place_each(drafts, &[Form::Full]);
-        if spots.iter().all(Option::is_some) {
-            return spots;
-        }
-        let is_one_row = |draft: &&Draft<'_>| draft.labels.get(Form::Full).rows.len() == 1;
-        let forms = if drafts.iter().all(is_one_row) {
-            [Form::Full, Form::Short, Form::Kind]
-        } else {
-            [Form::Short, Form::Full, Form::Kind]
-        };
-        spots = self.place_each(drafts, &forms);
-        let mut spelled_out = Vec::new();
-        for form in [Form::Full, Form::Stacked] {
-            for (index, draft) in drafts.iter().enumerate() {
-                let message = &draft.packet.message;
-                if !spelled_out.contains(&message) {
-                    let short = spots[index].take();
-                    let fuller = self.first_fit(draft, &[form], &spots);
-                    spelled_out.extend(fuller.map(|_| message));
-                    spots[index] = fuller.or(short);
-                }
-            }
-        }
-        spots
     }
 
     /// Gives each token in turn the first of these forms that fits.
@@ -150,7 +177,7 @@ impl<'a> Placer<'a> {
 
     fn first_fit(&self, draft: &Draft<'_>, forms: &[Form], others: &[Option<Spot>]) -> Option<Spot> {
         let mut spots = forms.iter().map(|&form| self.best_spot(draft, Some(form), others));
-        spots.find(|spot| spot.covered <= LABEL_COVERS_MAX)
+        spots.find(|spot| spot.covered <= 0.0)
     }
 
     /// Returns the first free spot on a token's route, or else the least covered one.
@@ -205,9 +232,10 @@ impl<'a> Placer<'a> {
             at: spot.rect.centre(),
             start: None,
             state,
-            owner: hue(self.view, packet),
+            owner: hue(self.view.setup(), packet),
             is_dot: spot.form.is_none(),
             is_copy: packet.copy_of.is_some(),
+            shares_label: false,
         }
     }
 }

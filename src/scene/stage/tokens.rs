@@ -6,8 +6,8 @@ use super::label::{Label, labels};
 use super::place::{Point, Rect};
 use super::placer::{Draft, Placer, Stop, dot_size};
 use super::route::Route;
-use super::{Recent, Size};
-use crate::protocol::MessageKind;
+use super::{NodeLayout, Recent, Size};
+use crate::protocol::{MessageKind, Setup};
 use crate::scene::{View, node_slot, owner_slot};
 use crate::sim::{Event, MsgId, Notice, Packet};
 
@@ -44,6 +44,8 @@ pub struct Token {
     pub is_dot: bool,
     /// Whether the message is a duplicate.
     pub is_copy: bool,
+    /// Whether the token is a dot only because an equal message carries its label.
+    pub(crate) shares_label: bool,
 }
 
 /// The delivery state of a message on the stage.
@@ -79,6 +81,11 @@ impl Token {
         is_reply(self.kind)
     }
 
+    /// Whether the message is in the background, with a thin arrow.
+    pub(crate) fn is_faint(&self) -> bool {
+        self.is_dot && !self.shares_label
+    }
+
     /// Estimates the token's bounds.
     pub fn rect(&self, unit: f32) -> Rect {
         let Size { width, height } = if self.is_dot { dot_size(unit) } else { self.label.size(unit) };
@@ -87,20 +94,25 @@ impl Token {
 }
 
 /// Returns the tokens in the order of their messages' IDs.
-pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<Token> {
+pub(super) fn tokens(
+    view: &View<'_>,
+    recent: &Recent<'_>,
+    frame: &Frame,
+    nodes: &[NodeLayout],
+) -> Vec<Token> {
     let draft = |(packet, state, stop)| {
         let packet: &Packet = packet;
         let (route, labels) = (frame.route(packet.from, packet.to), labels(view, &packet.message));
         Draft { packet, state, stop, route, labels }
     };
-    let exchanges = labelled(view, recent);
+    let exchanges = labelled(view, recent, frame.medium);
     let (arrived, lost): (Vec<_>, Vec<_>) =
         finished(view, recent).map(draft).partition(|it| it.state == TokenState::Arrived);
     let state = |packet: &Packet| if packet.is_held { TokenState::Held } else { TokenState::Flying };
     let waiting: Vec<Draft<'_>> =
         in_flight(view, &exchanges).into_iter().map(|it| draft((it, state(it), Stop::Midway))).collect();
 
-    let mut placer = Placer::new(view, frame);
+    let mut placer = Placer::new(view, frame, nodes);
     // An arrived token disappears before the others matter, so it takes no room from them.
     let mut tokens = placer.clone().place_finished(&arrived);
     tokens.extend(placer.place_finished(&lost));
@@ -187,6 +199,6 @@ fn mark_departures(tokens: &mut [Token], recent: &Recent<'_>) {
 }
 
 /// Returns the palette index of a message's ballot's owner or, without a ballot, of the proposer whose exchange it is.
-pub(crate) fn hue(view: &View<'_>, packet: &Packet) -> Option<usize> {
-    packet.message.ballot().map(owner_slot).or_else(|| node_slot(view.setup(), Exchange::of(packet).origin))
+pub(crate) fn hue(setup: &Setup, packet: &Packet) -> Option<usize> {
+    packet.message.ballot().map(owner_slot).or_else(|| node_slot(setup, Exchange::of(packet).origin))
 }

@@ -2,7 +2,6 @@
 
 pub mod address;
 pub mod deferred;
-pub mod fit;
 pub mod focus;
 pub mod keys;
 pub mod motion;
@@ -11,4 +10,5 @@ pub mod pointer;
 pub mod remote;
 pub mod reveal;
 pub mod saving;
+pub mod size;
 pub mod tools;

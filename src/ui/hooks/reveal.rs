@@ -33,9 +33,9 @@ pub fn use_reveal(state: &AppState) {
     let previous = use_mut_ref(|| None);
     use_effect_with((place, state.lesson_focus()), move |(place, focus)| {
         let lesson = place.as_ref().map(|(slug, _)| slug.clone());
-        // A lesson opens at its top.
-        let is_open = lesson.is_some() && previous.replace(lesson.clone()) == lesson;
-        if is_open && is_stacked() {
+        // A lesson opens at its top, unless it opens at a question.
+        let is_open = previous.replace(lesson.clone()) == lesson;
+        if lesson.is_some() && (is_open || *focus == Focus::Question) && is_stacked() {
             dom::reveal(match focus {
                 Focus::Stage => ".overview > .network",
                 Focus::Question => ".question .quiz",

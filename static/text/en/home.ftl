@@ -70,6 +70,7 @@ duel-status = Ballot { $ballot }, and nothing is chosen. Can you end the duel?
 duel-over = One proposer waits, so the other gets { $value } chosen.
 duel-preempt = Try a higher ballot
 duel-back-off = Back off
+duel-continue = Continue in the sandbox
 duel-again = Duel again
 learn-title = Learn Paxos
 learn-lead = From the consensus problem to a replicated log in practice. You predict what happens, solve tasks on the stage, and finish with a test.

@@ -19,7 +19,7 @@ fn outline(token: &Token) -> Ink {
 
 impl Pen {
     pub(super) fn arrow(&mut self, token: &Token) {
-        let is_faint = token.is_dot || token.state == TokenState::Lost;
+        let is_faint = token.is_faint() || token.state == TokenState::Lost;
         for segment in token.route.points().windows(2) {
             let ink = if is_faint { Ink::Lane } else { outline(token) };
             self.add(Shape::Line(segment[0], segment[1]), ink).target = Some(Target::Message(token.id));
@@ -65,15 +65,20 @@ impl Pen {
 
     fn label(&mut self, token: &Token, ink: Ink) {
         let (unit, rows) = (self.unit, &token.label.rows);
+        let middle = token.at.x - token.label.tally_width() / 2.0 * unit;
+        if let Some(tally) = token.label.tally() {
+            let x = middle + (token.label.size(1.0).width / 2.0 - 2.0 * GAP) * unit;
+            self.text(Point { x, y: token.at.y + 4.5 * unit }, Anchor::Middle, &tally, ink);
+        }
         for (index, row) in rows.iter().enumerate() {
             let y = token.at.y + (count(index) - count(rows.len() - 1) / 2.0) * ROW_HEIGHT * unit;
             let (words, value) = row.widths(index);
-            let centre = Point { x: token.at.x - value / 2.0 * unit, y: y + 4.5 * unit };
+            let centre = Point { x: middle - value / 2.0 * unit, y: y + 4.5 * unit };
             if !row.text.is_empty() {
                 self.text(centre, Anchor::Middle, &row.text, ink);
             }
             if let Some(pill) = &row.value {
-                let x = token.at.x + words.midpoint(GAP) * unit;
+                let x = middle + words.midpoint(GAP) * unit;
                 let rect = Rect::around(Point { x, y }, (value - GAP) * unit, 15.0 * unit);
                 self.add(Shape::Rect(rect, 7.5 * unit), Ink::Value(pill.slot));
                 self.text(Point { x, y: y + 4.0 * unit }, Anchor::Middle, &pill.text, Ink::ValueText);

@@ -2,6 +2,7 @@
 
 mod argument;
 mod ballots;
+pub(crate) mod format;
 mod records;
 mod sketch;
 mod slots;

@@ -111,14 +111,15 @@ fn style_of(ink: Ink) -> Style {
 
 /// Renders a part as one styled element. A part with a target becomes a group with a title and a larger hit area.
 fn part_html(part: &Part, marks: Marks) -> Html {
-    let style = style_of(part.ink);
+    let mut style = style_of(part.ink);
+    style.owner = part.owner().map(slot_attribute).or(style.owner);
     let unknown = part.is_unknown.then_some("true");
     let key = part.key;
     let Some(target) = part.target else {
         let title = (!part.title.is_empty()).then(|| title_html(&part.title));
         return shape_html(&part.shape, style, unknown, key, title.unwrap_or_default());
     };
-    let Style { class, kind, state, .. } = style;
+    let Style { class, kind, state, owner, .. } = style;
     let is_lit = marks.lights(target) || marks.selects(target);
     // Only the hovered part needs a title, because hovering highlights it before the tooltip appears.
     let inner = html! {
@@ -132,7 +133,7 @@ fn part_html(part: &Part, marks: Marks) -> Html {
     };
     let role = if part.can_act { "button" } else { "img" };
     html! {
-        <g {class} data-kind={kind} data-state={state} data-unknown={unknown} data-lit={is_lit.then_some("true")} {key}
+        <g {class} data-kind={kind} data-owner={owner} data-state={state} data-unknown={unknown} data-lit={is_lit.then_some("true")} {key}
             data-target={target_attribute(target)} {role} tabindex={part.can_act.then_some("0")}
             aria-label={part.title.clone()}>{ inner }</g>
     }

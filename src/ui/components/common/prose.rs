@@ -24,8 +24,7 @@ pub fn inlines(content: &[lesson::Inline], met: &Met) -> Html {
 
 /// Whether a block holds nothing but a picture from the course folder.
 pub fn is_picture(block: &lesson::Block) -> bool {
-    let Block::Paragraph(content) = block.into() else { return false };
-    matches!(&content[..], [Inline::Picture { .. }])
+    Block::from(block).is_picture()
 }
 
 /// Renders the title of a part, which may contain formulas.
@@ -33,7 +32,7 @@ pub fn title(text: &str) -> Html {
     if text.contains('$') { phrase(&lesson::title_content(text), &Met::all()) } else { text.into() }
 }
 
-fn block_element(block: &Block, met: &Met) -> Html {
+pub fn block_element(block: &Block, met: &Met) -> Html {
     let children = |blocks: &[Block]| blocks.iter().map(|block| block_element(block, met)).collect::<Html>();
     match block {
         Block::Paragraph(content) => leaf("p", "", phrase(content, met)),

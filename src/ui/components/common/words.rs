@@ -1,8 +1,11 @@
 //! Small helpers for markup: catalogue text, boolean attributes and plain buttons.
 
+use crate::protocol::MessageKind;
 use crate::protocol::NodeId;
 use crate::scene::Knowledge;
+use crate::scene::stage::emphasis::is_reply;
 use crate::text::{say, spoken};
+use crate::ui::store::slot_attribute;
 use yew::prelude::*;
 
 /// Returns a catalogue message as an attribute value.
@@ -59,4 +62,11 @@ pub fn last_message_from(known: Option<&Knowledge>, node: NodeId) -> Option<Stri
 /// (<https://github.com/yewstack/yew/issues/4092>).
 pub fn nothing() -> Html {
     Html::from("")
+}
+
+/// Renders a message's mark in a list, in the colour that it has on the stage. Requests are filled, and replies outlined.
+pub fn swatch(kind: MessageKind, owner: Option<usize>) -> Html {
+    html! {
+        <span class="swatch" data-kind={kind.key()} data-owner={owner.map(slot_attribute)} data-reply={flag(is_reply(kind))} aria-hidden="true"></span>
+    }
 }

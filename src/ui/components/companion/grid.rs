@@ -1,7 +1,8 @@
 //! The log grid and the ballot table.
 
 use crate::app::Playback;
-use crate::scene::{self, CellState, Emphasis, GridCell, GridKind, GridRow, GridWindow};
+use crate::picture::decimal;
+use crate::scene::{self, CellState, Emphasis, GridCell, GridFormat, GridKind, GridRow, GridWindow};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
 use crate::ui::components::stage::card::{dots, value_pill};
@@ -15,12 +16,13 @@ const ROOMY_ROWS_MAX: usize = 6;
 #[derive(PartialEq, Properties)]
 pub struct GridProps {
     pub run: OpenRun,
-    /// The number of slots, if the grid is to be no wider than necessary.
-    pub length: Option<usize>,
+    /// The format on a slide.
+    #[prop_or_default]
+    pub format: Option<GridFormat>,
 }
 
 #[component]
-pub fn GridView(GridProps { run, length }: &GridProps) -> Html {
+pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
     // A selection lasts as long as the run, and a page until the next step.
     let selected = use_state(|| None);
     let page = use_state(|| None);
@@ -29,10 +31,17 @@ pub fn GridView(GridProps { run, length }: &GridProps) -> Html {
     let window = GridWindow {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
         first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
-        length: *length,
-        is_tight: length.is_some(),
+        length: format.map(|it| it.length),
+        is_tight: format.is_some(),
     };
-    let Some(grid) = scene::grid(&session.history, &view, window) else { return nothing() };
+    let Some(mut grid) = scene::grid(&session.history, &view, window) else { return nothing() };
+    let mut style = format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len());
+    if let Some(GridFormat { scale, columns: [first, other], size, .. }) = *format {
+        grid.abbreviate();
+        let lengths =
+            [("scale", scale), ("first", first), ("column", other), ("height", size.height / scale)];
+        style.extend(lengths.map(|(name, length)| format!(";--{name}:{}", decimal(length, 2))));
+    }
     let select = Callback::from(move |ballot| {
         selected.set((window.selected != Some(ballot)).then_some((run, ballot)));
     });
@@ -44,7 +53,7 @@ pub fn GridView(GridProps { run, length }: &GridProps) -> Html {
     let can_select = window.selected.is_none() && grid.rows.iter().any(|row| row.ballot.is_some());
     html! {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)}
-            data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
+            data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|it| flag(it.has_second_line))} {style}>
             { table(&grid, window.selected, &select) }
             if grid.earlier.or(grid.later).is_some() {
                 <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>

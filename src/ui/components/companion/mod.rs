@@ -15,9 +15,12 @@ use crate::app::{
 };
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};
+use crate::sim::History;
 use crate::text::{Arg, say};
 use crate::ui::platform::dom;
-use crate::ui::store::{Dispatch, OpenRun, StateProps, send, target_attribute, use_dispatch, use_language};
+use crate::ui::store::{
+    Dispatch, OpenRun, StateProps, send, slot_attribute, target_attribute, use_dispatch, use_language,
+};
 use grid::GridView;
 use neighbour::NeighbourRung;
 use paired::pair;
@@ -34,7 +37,6 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let Some(session) = state.session() else { return nothing() };
     let time = state.time_in_sight();
-    let is_presented_log = state.hall.is_seen() && state.grid_kind() == Some(scene::GridKind::Log);
     let toggle = if time.is_open { "time-hide" } else { "time-show" };
     html! {
         <section class="spacetime" aria-label={localized_attr("region-time")} data-open={flag(time.is_open)}>
@@ -52,7 +54,7 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
                 </button>
             </header>
             if let Some(run) = OpenRun::of(state).filter(|_| time.is_open && state.shows_grid()) {
-                <GridView {run} length={is_presented_log.then(|| state.presented_slots().max(1))} />
+                <GridView {run} />
             } else if time.is_open {
                 { page(dispatch, session, &time, state) }
             }
@@ -81,7 +83,7 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
         TimeTab::Log => {
             let stretch = TimeView::log_stretch(history.position()).until(until);
             let rows = scene::journal(history, session.terms, stretch);
-            log_list(dispatch, &rows, history.position(), marks, session.knowledge().as_ref())
+            log_list(dispatch, &rows, history, marks, session.knowledge().as_ref())
         }
         TimeTab::Runs => html! {
             <div class="runs-page" tabindex="0" role="group" aria-label={localized_attr("time-runs")}>
@@ -222,10 +224,11 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
 fn log_list(
     dispatch: &Dispatch,
     rows: &[JournalRow],
-    now: usize,
+    history: &History,
     marks: Marks,
     known: Option<&Knowledge>,
 ) -> Html {
+    let now = history.position();
     html! {
         <ol class="log" tabindex="0" aria-label={localized_attr("time-log")}>
             if rows.is_empty() {
@@ -236,7 +239,7 @@ fn log_list(
                     data-lit={flag(row.is_lit(marks))} data-unknown={unknown(known, |known| row.at <= now && !known.knows_step(row.at))}>
                     <button type="button" aria-current={(row.at == now).then_some("step")} onclick={send(dispatch, Playback::TravelTo(row.at))}>
                         <span class="log-at">{ row.at }</span>
-                        <span class="swatch" data-kind={row.mark.key()} aria-hidden="true"></span>
+                        <span class="swatch" data-kind={row.mark.key()} data-owner={scene::arrival_owner(history, row.moment).map(slot_attribute)} aria-hidden="true"></span>
                         <span>{ &row.words }</span>
                     </button>
                 </li>

@@ -9,8 +9,7 @@ use crate::text::say;
 use crate::ui::components::common::drawing::{drawing, label_above};
 use crate::ui::components::common::offers::menu;
 use crate::ui::components::common::words::{flag, localized_attr};
-use crate::ui::platform::geometry;
-use crate::ui::platform::geometry::SizeWatch;
+use crate::ui::hooks::size::use_size;
 use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -43,19 +42,8 @@ pub struct TimelineProps {
 pub fn Timeline(props: &TimelineProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
-    let window = use_node_ref();
+    let window = use_size(|size| Request::Time(TimeChange::Resize(size)));
     let metrics = props.metrics;
-    use_effect_with(window.clone(), {
-        let dispatch = dispatch.clone();
-        move |window| {
-            let watch = window.cast::<Element>().and_then(|element| {
-                let resize = move |size: Size| dispatch.dispatch(Request::Time(TimeChange::Resize(size)));
-                resize(geometry::size_of(&element));
-                SizeWatch::new(&element, resize)
-            });
-            move || drop(watch)
-        }
-    });
     // The scroll offset, whether set by the code or the user. It is cached because reading it would force a layout.
     let scrolled = use_mut_ref(|| 0);
     // The first visible step that the code last scrolled to.

@@ -34,11 +34,32 @@ pub fn of_lesson(
     order: OptionOrder,
     met: &Met,
 ) -> Html {
-    let is_told = page.is_revealed(item);
+    // Hidden text must not count as the first mention of a term.
+    let open = lesson_card(dispatch, page, (item, question), order, met);
+    card(Card { why: if open.is_told { why(page, item, question, met) } else { Vec::new() }, ..open })
+}
+
+/// Renders a lesson's question for a slide, which sets the feedback itself.
+pub fn without_feedback(
+    dispatch: &Dispatch,
+    page: &LessonPage,
+    question: (usize, &Question),
+    order: OptionOrder,
+) -> Html {
+    card(lesson_card(dispatch, page, question, order, &Met::all()))
+}
+
+fn lesson_card(
+    dispatch: &Dispatch,
+    page: &LessonPage,
+    (item, question): (usize, &Question),
+    order: OptionOrder,
+    met: &Met,
+) -> Card {
     let order = order.of(item, question.choices.len());
     let place = |choice: usize| order.iter().position(|&shown| shown == choice);
     let answers = order.iter().map(|&choice| (choice, &question.choices[choice]));
-    card(Card {
+    Card {
         text: if question.is_computed() {
             prediction(prose::inlines(&question.text, met))
         } else {
@@ -51,10 +72,9 @@ pub fn of_lesson(
             .collect(),
         given: page.answer(item).and_then(place),
         right: page.right_answer(item).and_then(place),
-        is_told,
-        // Hidden text must not count as the first mention of a term.
-        why: if is_told { why(page, item, question, met) } else { Vec::new() },
-    })
+        is_told: page.is_revealed(item),
+        why: Vec::new(),
+    }
 }
 
 /// Renders the consequence of the wrong answer, with a link to a run that shows it, followed by the explanation.

@@ -6,7 +6,7 @@ use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::Move;
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, unknown};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, swatch, unknown};
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
@@ -24,6 +24,7 @@ pub fn in_flight_region(
     // A node cannot know what another node is about to do.
     let is_others = |event: &Event| unknown(known, |known| event.node() != Some(known.knower));
     let (steps, messages) = (list.steps.len(), list.messages.len());
+    let owner = |row: &MessageRow| scene::hue(view.setup(), view.world.packet(row.id)?);
     let hidden = list.count.saturating_sub(messages);
     html! {
         <section class="block" aria-label={localized_attr("region-in-flight")}>
@@ -39,7 +40,7 @@ pub fn in_flight_region(
                     </li>
                 }
                 for (index, row) in list.messages.iter().enumerate() {
-                    { message_item(dispatch, row, digit(steps + index), marks, known) }
+                    { message_item(dispatch, (row, owner(row)), digit(steps + index), marks, known) }
                 }
                 if hidden > 0 {
                     { leaf("li", "row quiet", say("in-flight-hidden", &[("count", hidden.to_string().into())])) }
@@ -70,7 +71,7 @@ fn digit(at: usize) -> Html {
 
 fn message_item(
     dispatch: &Dispatch,
-    row: &MessageRow,
+    (row, owner): (&MessageRow, Option<usize>),
     digit: Html,
     marks: Marks,
     known: Option<&Knowledge>,
@@ -84,7 +85,7 @@ fn message_item(
             <button type="button" class="row-main" aria-pressed={flag(is_selected)}
                 onclick={send(dispatch, ViewChange::Select(Some(target)))}>
                 { leaf("span", "visually-hidden", &row.spoken) }
-                <span class="swatch" data-kind={row.kind.key()} aria-hidden="true"></span>
+                { swatch(row.kind, owner) }
                 <span class="row-label" aria-hidden="true">{ &row.label }
                     if row.is_copy {
                         { leaf("span", "copy", "×2") }

@@ -7,7 +7,7 @@ use crate::protocol::MessageKind;
 use crate::share::{Route, write_route};
 use crate::text::{Terms, in_english, say};
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
-use crate::ui::components::common::words::{button, leaf, localized};
+use crate::ui::components::common::words::{button, leaf, localized, swatch};
 use crate::ui::store::{send, use_dispatch, use_language};
 use yew::prelude::*;
 
@@ -59,7 +59,7 @@ pub fn HelpDialog(HelpProps { kinds, terms, has_single_keys }: &HelpProps) -> Ht
                     <ul class="legend">
                         for kind in kinds {
                             <li>
-                                <span class="swatch" data-kind={kind.key()} aria-hidden="true"></span>
+                                { swatch(*kind, None) }
                                 { leaf("b", "", terms.kind(*kind)) }
                                 { " " }{ say(&format!("help-kind-{}", kind.key()), &[]) }
                             </li>

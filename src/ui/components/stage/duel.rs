@@ -2,8 +2,9 @@
 
 use super::replay::Replay;
 use crate::app::duel::{back_off, preempt, start};
+use crate::share::{Run, write_link};
 use crate::sim::History;
-use crate::text::say;
+use crate::text::{Terms, say};
 use crate::ui::components::common::words::{button, localized, localized_attr};
 use crate::ui::store::use_language;
 use std::rc::Rc;
@@ -41,6 +42,9 @@ pub fn LiveDuel() -> Html {
                 <span aria-live="polite">{ status }</span>
                 { button("solid small", localized(label), advance) }
                 <button type="button" class="line small" aria-disabled={chosen.map(|_| "true")} onclick={change(back_off)}>{ localized("duel-back-off") }</button>
+                if let Ok(href) = write_link(&Run::of_line(&run, Terms::Standard, None)) {
+                    <a class="button line small" {href}>{ localized("duel-continue") }</a>
+                }
             </p>
         </section>
     }

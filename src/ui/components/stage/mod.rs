@@ -3,6 +3,7 @@
 //! An ancestor's `data-phase` attribute starts the CSS animations in `motion.css`. Without it, nothing moves.
 
 pub mod card;
+pub mod chips;
 pub mod duel;
 pub mod enlarged;
 pub mod network;

@@ -1,21 +1,21 @@
 //! The network panel: the stage with its controls, or the same state as tables.
 
+use super::chips::{choice_chip, status_chips};
 use super::enlarged::enlarged_state;
 use super::rounds::RoundBar;
 use super::table::{table_region, table_switch};
 use super::{Scene, contents};
 use crate::app::{AppState, Page, Simulation, ViewChange};
 use crate::picture::decimal;
-use crate::scene::{self, Knowledge, Medium, PhaseKind, Safety, Size, StageLayout, Target, Verb};
+use crate::scene::{self, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
 use crate::text::say;
 use crate::ui::components::common::offers::menu;
-use crate::ui::components::common::words::{flag, localized, localized_attr, nothing, unknown};
+use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
 use crate::ui::hooks::focus::rescue;
 use crate::ui::hooks::keys::target_of;
 use crate::ui::hooks::motion::{Motion, Travel, phase_style};
-use crate::ui::platform::geometry;
-use crate::ui::platform::geometry::SizeWatch;
-use crate::ui::store::{Dispatch, StateProps, Store, slot_attribute, use_dispatch};
+use crate::ui::hooks::size::use_size;
+use crate::ui::store::{Dispatch, StateProps, Store, use_dispatch};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -28,7 +28,7 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
     if !state.progress.reads_tables {
         return html! { <StageView state={state.clone()} /> };
     }
-    let (table, rules) = (scene::table(&view), scene::changed_rules(view.setup()));
+    let (table, rules) = (scene::table(&view), scene::unsafe_rules(view.setup()));
     table_region(
         &dispatch,
         &table,
@@ -46,7 +46,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     let Motion { actual, phase, travel, is_waypoint } =
         use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
-    let changed_rules = state.view().map(|view| scene::changed_rules(view.setup())).unwrap_or_default();
+    let changed_rules = state.view().map(|view| scene::unsafe_rules(view.setup())).unwrap_or_default();
     let has_actions = has_actions(&actual);
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
@@ -55,7 +55,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
             { table_switch(&dispatch, false) }
             <Canvas state={state.clone()} {travel} has_actions={has_actions && !is_waypoint} />
             if has_actions {
-                <RoundBar state={actual} />
+                <RoundBar state={actual} shown={state.clone()} />
             }
             if !changed_rules.is_empty() {
                 <p class="changed-rules">{ changed_rules }</p>
@@ -80,17 +80,7 @@ struct CanvasProps {
 #[component]
 fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> Html {
     let dispatch = use_dispatch();
-    let canvas = use_node_ref();
-    use_effect_with(canvas.clone(), {
-        let dispatch = dispatch.clone();
-        move |canvas| {
-            let watch = canvas.cast::<Element>().and_then(|element| {
-                dispatch.dispatch(ViewChange::Resize(geometry::size_of(&element)));
-                SizeWatch::new(&element, move |size| dispatch.dispatch(ViewChange::Resize(size)))
-            });
-            move || drop(watch)
-        }
-    });
+    let canvas = use_size(|size| ViewChange::Resize(size).into());
     let layouts = use_mut_ref(Layouts::default);
     let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
     let Some(mut stage) = layouts.borrow_mut().of(state, state.stage_size) else { return nothing() };
@@ -110,7 +100,9 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
         stage.nodes.iter().find(|it| state.hall.is_seen() && marks.selects(Target::Node(it.card.node)));
     html! {
         <>
-            { chips(safety, knowledge.as_ref()) }
+            if !state.hall.is_seen() {
+                <p class="chips">{ choice_chip(safety, knowledge.as_ref()) }{ status_chips(safety, knowledge.as_ref()) }</p>
+            }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
                 { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions, own: None }) }
@@ -140,42 +132,12 @@ impl Layouts {
             (false, true) => Medium::Screen,
             (false, false) => Medium::Picture,
         };
-        let layout = Rc::new(StageLayout::new(&state.view()?, &state.step_group()?, size, medium));
+        let (view, slides) = (state.view()?, state.hall.is_on.then(|| state.slide_layout()).flatten());
+        let hidden = view.hidden.iter().chain(slides.map(|it| it.idle).unwrap_or_default().iter()).collect();
+        let layout = Rc::new(StageLayout::new(&View { hidden, ..view }, &state.step_group()?, size, medium));
         self.0.insert(0, (state.clone(), Rc::clone(&layout)));
         self.0.truncate(2);
         Some(layout)
-    }
-}
-
-/// Renders status chips for the leaders, the chosen value and the quorum sizes.
-fn chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
-    let chosen = safety.chosen.last().map(|choice| slot_attribute(choice.slot));
-    let state = if safety.choice_holds { "sound" } else { "broken" };
-    let is_choice_unknown = unknown(knowledge, |known| !known.knows_chosen);
-    // Leadership and connectivity are visible only to an outside observer.
-    let is_unobservable = unknown(knowledge, |_| true);
-    html! {
-        <p class="chips">
-            if let Some(row) = safety.properties.iter().find(|row| !row.holds) {
-                <span class="chip violated" data-unknown={is_unobservable} data-state="broken" title={row.reason.clone()}>
-                    { localized("property-broken") }{ " " }{ &row.label }
-                </span>
-            }
-            if let Some(leaders) = &safety.leaders_words {
-                <span class="chip" data-unknown={is_unobservable} data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
-            }
-            if !safety.chosen_words.is_empty() {
-                <span class="chip" data-unknown={is_choice_unknown} data-value={chosen.clone()} data-state={if chosen.is_some() { state } else { "open" }}>
-                    <i aria-hidden="true"></i>{ &safety.chosen_words }
-                </span>
-            }
-            if let Some(standstill) = &safety.standstill {
-                <span class="chip standing" data-unknown={is_unobservable} data-state="warning" title={standstill.words.clone()}>{ &standstill.short }</span>
-            }
-            if !safety.quorum_words.is_empty() {
-                <span class="chip" data-state={safety.may_miss.then_some("warning")}>{ &safety.quorum_words }</span>
-            }
-        </p>
     }
 }
 

@@ -7,15 +7,29 @@ use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{button, flag, localized, localized_attr, nothing};
-use crate::ui::store::{StateProps, send, slot_attribute, use_dispatch, use_language};
+use crate::ui::store::{Store, send, slot_attribute, use_dispatch, use_language};
 use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct RoundBarProps {
+    pub state: Store,
+    /// The state on the stage, which lags behind while messages travel.
+    pub shown: Store,
+}
 
 /// Shows the newest round. A menu holds the older ones, and the controls that take several steps at once.
 #[component]
-pub fn RoundBar(StateProps { state }: &StateProps) -> Html {
+pub fn RoundBar(RoundBarProps { state, shown }: &RoundBarProps) -> Html {
     let dispatch = &use_dispatch();
     let Some((session, view)) = state.session().zip(state.view()) else { return nothing() };
-    let rounds = if session.is_playing { Vec::new() } else { scene::rounds(&session.history, &view) };
+    let mut rounds = if session.is_playing { Vec::new() } else { scene::rounds(&session.history, &view) };
+    // The buttons already act on the next round, but the bar does not name it before it has been sent.
+    if let Some((earlier, view)) = shown.session().zip(shown.view()).filter(|_| shown != state)
+        && let Some((next, travelling)) =
+            rounds.first_mut().zip(scene::rounds(&earlier.history, &view).first())
+    {
+        (next.label, next.hue) = (travelling.label.clone(), travelling.hue);
+    }
     let controls = |round: &Round| {
         html! { <RoundControls key={round.messages().last().map_or(0, |id| id.0)} round={round.clone()} /> }
     };
@@ -97,10 +111,10 @@ fn RoundControls(RoundProps { round }: &RoundProps) -> Html {
     html! {
         <div class="round" role="group" aria-label={round.label.clone()} data-kind={round.kind.key()} data-owner={round.hue.map(slot_attribute)}
             data-open={flag(choices.is_some())}>
-            <b class="round-name" title={round.label.clone()}>{ &round.label }</b>
-            <span class="round-name">{ format!("×{}", messages.len()) }</span>
+            <b title={round.label.clone()}>{ &round.label }</b>
+            <span>{ format!("×{}", messages.len()) }</span>
             if choices.is_none() {
-                { all("solid", "round-deliver", Fate::Deliver) }
+                { all("line usual", "round-deliver", Fate::Deliver) }
             }
             if round.nodes.len() > 1 || choices.is_some() {
                 <button type="button" class="line" aria-expanded={flag(choices.is_some())} onclick={pick(choices.is_none().then(Vec::new))}>

@@ -7,7 +7,7 @@ use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Sa
 use crate::text::say;
 use crate::ui::components::common::moves::Move;
 use crate::ui::components::common::words::{
-    flag, last_message_from, leaf, localized, localized_attr, unknown,
+    flag, last_message_from, leaf, localized, localized_attr, swatch, unknown,
 };
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
@@ -79,7 +79,7 @@ fn message_line(line: &MessageLine, known: Option<&Knowledge>) -> Html {
         <tr role="row" data-unknown={unknown(known, |_| true)}
             data-target={target_attribute(Target::Message(line.id))} key={line.id.0}>
             <th scope="row" role="rowheader">
-                <span class="swatch" data-kind={line.kind.key()} aria-hidden="true"></span>{ " " }{ &line.label }
+                { swatch(line.kind, None) }{ " " }{ &line.label }
                 if line.is_copy {
                     { leaf("span", "held", localized("message-copy")) }
                 }

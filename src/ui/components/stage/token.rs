@@ -42,6 +42,7 @@ pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Htm
                     for row in &token.label.rows {
                         <span>{ &row.text }{ " " }{ for row.value.iter().map(value_pill) }{ " " }</span>
                     }
+                    if let Some(tally) = token.label.tally() { <b>{ tally }</b> }
                 </span>
                 { for mark }
             </button>

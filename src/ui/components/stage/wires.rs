@@ -31,11 +31,11 @@ pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Ht
             }
             for token in &stage.tokens {
                 <g class={classes!("arrow", motion_classes(token))} data-unknown={unknown(known, |_| true)} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
-                    data-state={token.state.key()} data-dot={flag(token.is_dot)}
+                    data-state={token.state.key()} data-dot={flag(token.is_faint())}
                     data-lit={flag(marks.lights(Target::Message(token.id)))} key={token.id.0}>
                     { shaft(&token.route) }
                     if token.state != TokenState::Lost {
-                        <path class="head" d={polygon(&token.route.head(if token.is_dot { 6.0 } else { 10.0 } * stage.unit))} />
+                        <path class="head" d={polygon(&token.route.head(if token.is_faint() { 6.0 } else { 10.0 } * stage.unit))} />
                     }
                 </g>
             }

@@ -9,8 +9,9 @@ use crate::picture::{decimal, number};
 use crate::protocol::Setup;
 use crate::scene::{self, Tick, Timeline};
 use crate::text::{Arg, Terms, say};
-use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, send, slot_attribute, use_dispatch, use_language};
 use run_to::run_to_menu;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -157,10 +158,6 @@ fn share(at: usize, of: usize) -> f32 {
     share
 }
 
-/// The kinds of ticks: the message kinds, a local step, a fault and a chosen value.
-const TICKS: [&str; 9] =
-    ["prepare", "promise", "accept", "accepted", "success", "reject", "act", "fault", "chosen"];
-
 /// The track is rescaled only when the run has grown by about one part in this many, which is too little to see.
 const SCALES: usize = 500;
 
@@ -170,22 +167,19 @@ pub struct TrackProps {
     pub ticks: Vec<Tick>,
 }
 
-/// The ticks behind the slider. Each kind is one path, because hundreds of elements would cost more than the rest of a
+/// The ticks behind the slider. Each kind and colour is one path, because hundreds of elements would cost more than the rest of a
 /// step. Ticks are positioned by step and the picture is scaled, so that a new step leaves earlier ticks unchanged.
 #[component]
 fn Track(TrackProps { length, ticks }: &TrackProps) -> Html {
-    let path = |kind: &str| {
-        let mut path = String::new();
-        for tick in ticks.iter().filter(|tick| tick.kind == kind) {
-            path.extend(["M", &tick.at.to_string(), " 16v12"]);
-        }
-        path
-    };
+    let mut paths: BTreeMap<_, String> = BTreeMap::new();
+    for tick in ticks {
+        paths.entry((tick.kind, tick.owner())).or_default().extend(["M", &tick.at.to_string(), " 16v12"]);
+    }
     let width = length.max(&1).next_multiple_of(length / SCALES + 1);
     html! {
         <svg class="track" aria-hidden="true" viewBox={format!("0 0 {width} 44")} preserveAspectRatio="none" width="100%" height="44">
-            for kind in TICKS {
-                <path class="tick" data-kind={kind} d={path(kind)} />
+            for ((kind, owner), d) in paths {
+                <path class="tick" data-kind={kind} data-owner={owner.map(slot_attribute)} {d} />
             }
         </svg>
     }

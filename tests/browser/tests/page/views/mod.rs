@@ -4,4 +4,5 @@ pub mod motion;
 pub mod overview;
 pub mod presentation;
 pub mod projector;
+pub mod slides;
 pub mod spacetime;

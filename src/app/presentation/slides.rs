@@ -1,0 +1,321 @@
+//! The slides of one stop. Text that does not fit continues on another slide, which has the same step number and address.
+
+use super::cards;
+use super::layout::{LayoutCache, SlideLayout};
+use super::pages::{self, paginate};
+use crate::app::{AppState, Jump, LessonPage, Playback, Request, TaskStatus};
+use crate::lesson::markup::convert;
+use crate::lesson::prose::{Block, Inline};
+use crate::lesson::{self, Item, Question};
+use crate::scene::{Size, invitation};
+use crate::sim::MomentId;
+
+/// The font size of a slide without a stage, relative to the narration's, and its margins.
+const TEXT_SCALE: f32 = 1.4;
+const TEXT_MARGINS: Size = Size { width: 8.0, height: 2.0 };
+
+/// The screen, and the place among the current stop's slides.
+#[derive(Clone, Debug)]
+pub(in crate::app) struct Slides {
+    pub screen: Size,
+    index: usize,
+    pub(super) layout: LayoutCache,
+}
+
+impl Default for Slides {
+    fn default() -> Self {
+        Slides { screen: Size { width: 1280.0, height: 720.0 }, index: 0, layout: LayoutCache::default() }
+    }
+}
+
+/// What a slide shows besides its text.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Backdrop {
+    /// The stage or the diagram, with the text below.
+    #[default]
+    Picture,
+    /// The ballot table or log grid, as the evidence for a conclusion.
+    Grid,
+    Nothing,
+}
+
+/// The question or task on a slide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SlideCard {
+    /// The index of the question in its part, and the number of columns for its answers.
+    Question(usize, usize),
+    Task,
+    Prediction,
+}
+
+/// The content of a slide, from top to bottom.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Slide {
+    pub backdrop: Backdrop,
+    pub text: Vec<Block>,
+    /// The description of the last step, if it fits below the author's text.
+    pub step: String,
+    pub card: Option<SlideCard>,
+    pub feedback: Vec<Block>,
+}
+
+/// Identifies a stop and the state of its question or task.
+#[derive(PartialEq)]
+pub(in crate::app) struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool);
+
+/// Converts a lesson's blocks, without the pictures, which replace the stage.
+pub(super) fn blocks<'a>(blocks: impl IntoIterator<Item = &'a lesson::Block>) -> Vec<Block> {
+    blocks.into_iter().map(Block::from).filter(|block| !block.is_picture()).collect()
+}
+
+fn paragraph(text: &str) -> Block {
+    Block::Paragraph(vec![Inline::Text(text.to_owned())])
+}
+
+fn text_slides(text: Vec<Block>, area: Size, backdrop: Backdrop) -> Vec<Slide> {
+    paginate(text, area, 0.0).into_iter().map(|text| Slide { backdrop, text, ..Slide::default() }).collect()
+}
+
+/// Returns as many of a description's last sentences as fit. The first one only says what the picture shows.
+fn last_sentences(description: &str, width: f32, room: f32) -> &str {
+    let starts = [0].into_iter().chain(description.match_indices(". ").map(|(at, mark)| at + mark.len()));
+    let fits = |text: &&str| pages::height(&[paragraph(text)], width) <= room;
+    starts.map(|start| &description[start..]).find(fits).unwrap_or_default()
+}
+
+impl AppState {
+    /// Returns the slide to show.
+    #[cfg(feature = "ui")]
+    pub(crate) fn slide(&self) -> Slide {
+        let mut slides = self.slides();
+        slides.truncate(self.extension().slides.index + 1);
+        slides.pop().unwrap_or_default()
+    }
+
+    /// Returns the index of the slide that is shown, and the number of slides at this stop.
+    #[doc(hidden)]
+    pub fn slide_and_count(&self) -> (usize, usize) {
+        let count = if self.hall.is_on { self.slides().len().max(1) } else { 1 };
+        (self.extension().slides.index.min(count - 1), count)
+    }
+
+    /// Shows the stop's next or previous slide, if the request is a step and there is one. Returns whether it did.
+    pub(in crate::app) fn turn_slide(&mut self, request: &Request) -> bool {
+        let is_ahead = match request {
+            Request::Playback(Playback::Step) => true,
+            Request::Playback(Playback::Tick) if self.page.shown_lesson().is_some() => true,
+            Request::Jump(Jump::Back) => false,
+            _ => return false,
+        };
+        let (index, count) = self.slide_and_count();
+        let next = if is_ahead { Some(index + 1).filter(|&next| next < count) } else { index.checked_sub(1) };
+        let Some(next) = next.filter(|_| !self.hall.is_blank) else { return false };
+        self.extension_mut().slides.index = next;
+        if *request != Request::Playback(Playback::Tick) {
+            self.pause();
+        }
+        true
+    }
+
+    pub(in crate::app) fn slide_place(&self) -> SlidePlace {
+        let lesson = self.page.shown_lesson().map(|page| {
+            let is_revealed = self.current_question().is_some_and(|item| page.is_revealed(item));
+            (page.course.lesson.slug.clone(), page.stop, is_revealed)
+        });
+        SlidePlace(self.session().map(|session| session.history.cursor()), lesson, self.guess.is_some())
+    }
+
+    /// Starts at a new stop's first slide, or at its last one after a step back.
+    pub(in crate::app) fn follow_slides(&mut self, before: &SlidePlace, is_back: bool) {
+        if self.slide_place() != *before {
+            self.extension_mut().slides.index = if is_back { self.slide_and_count().1 - 1 } else { 0 };
+        }
+    }
+
+    fn slides(&self) -> Vec<Slide> {
+        let Some(mut layout) = self.slide_layout() else { return Vec::new() };
+        if self.guess.is_some() {
+            return vec![Slide { card: Some(SlideCard::Prediction), ..Slide::default() }];
+        }
+        // An embedding page expects every `next` to take a step, so a frame's text scrolls instead.
+        if !self.hall.is_on {
+            (layout.band.height, layout.body.height) = (f32::INFINITY, f32::INFINITY);
+        }
+        let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) else {
+            return self.step_slides(&layout);
+        };
+        let slides = match (self.current_question(), self.task()) {
+            (Some(item), _) => self.question_slides(page, item, &layout),
+            (None, Some(view)) => {
+                let height =
+                    page.part().items[view.item].task().map_or(0.0, |it| cards::task(it, layout.band.width));
+                let mut slides = self.card_slides(page, view.item, (SlideCard::Task, height), &layout);
+                if matches!(view.status, TaskStatus::Solved | TaskStatus::Shown) {
+                    slides.extend(self.conclusion_slides(page, view.item, &layout));
+                }
+                slides
+            }
+            (None, None) if page.has_only_text() => {
+                text_slides(blocks(page.story().0), layout.text_area(0.0), Backdrop::Nothing)
+            }
+            (None, None) => self.story_slides(page, &layout),
+        };
+        if self.hall.is_on { slides } else { vec![merged(slides)] }
+    }
+
+    fn step_slides(&self, layout: &SlideLayout) -> Vec<Slide> {
+        text_slides(vec![paragraph(&self.describe_step())], layout.band, Backdrop::Picture)
+    }
+
+    /// The author's text stays for as long as the description of a step has room beside it.
+    fn story_slides(&self, page: &LessonPage, layout: &SlideLayout) -> Vec<Slide> {
+        let (story, is_new) = page.story();
+        let text = blocks(story);
+        let step = self.fitting_step(page, layout, pages::height(&text, layout.band.width));
+        if !step.is_empty() && !text.is_empty() {
+            vec![Slide { text, step, ..Slide::default() }]
+        } else if text.is_empty() || (!is_new && page.has_stepped()) {
+            self.step_slides(layout)
+        } else {
+            text_slides(text, layout.band, Backdrop::Picture)
+        }
+    }
+
+    /// Returns the part of the last step's description that fits into the band beside content of this height.
+    fn fitting_step(&self, page: &LessonPage, layout: &SlideLayout, used: f32) -> String {
+        let description =
+            if page.has_stepped() || !page.is_on_path() { self.describe_step() } else { String::new() };
+        last_sentences(&description, layout.band.width, layout.band.height - used).to_owned()
+    }
+
+    /// Returns the slide with an open question or a task, after those with the text that leads up to it.
+    fn card_slides(
+        &self,
+        page: &LessonPage,
+        item: usize,
+        (card, height): (SlideCard, f32),
+        layout: &SlideLayout,
+    ) -> Vec<Slide> {
+        let is_over = card == SlideCard::Task && self.task().is_some_and(|task| task.status.is_reached());
+        let (story, is_new) = page.story();
+        let mut text = blocks(story);
+        if is_over {
+            text.truncate(text.len().saturating_sub(page.news_after(item).len()));
+        }
+        let (used, mut slides) = (pages::height(&text, layout.band.width) + height, Vec::new());
+        if used > layout.band.height {
+            let text = std::mem::take(&mut text);
+            if is_new && page.is_on_path() && !text.is_empty() {
+                slides = text_slides(text, layout.band, Backdrop::Picture);
+            }
+        }
+        // Once the question's steps have begun, they matter more than its introduction.
+        if !is_new && !page.is_news(item) {
+            text.clear();
+        }
+        let step = self.fitting_step(page, layout, pages::height(&text, layout.band.width) + height);
+        slides.push(Slide { text, step, card: Some(card), ..Slide::default() });
+        slides
+    }
+
+    fn question_slides(&self, page: &LessonPage, item: usize, layout: &SlideLayout) -> Vec<Slide> {
+        let Item::Ask(question) = &page.part().items[item] else { return Vec::new() };
+        let width = layout.band.width;
+        if !page.is_revealed(item) {
+            let (columns, height) = cards::open_question(question, width);
+            return self.card_slides(page, item, (SlideCard::Question(item, columns), height), layout);
+        }
+        let pages = paginate(
+            page.feedback_blocks(item, question),
+            layout.band,
+            cards::answered_question(question, width),
+        );
+        let mut slides: Vec<Slide> =
+            pages.into_iter().map(|feedback| Slide { feedback, ..Slide::default() }).collect();
+        slides[0].card = Some(SlideCard::Question(item, 1));
+        slides.extend(self.conclusion_slides(page, item, layout));
+        slides
+    }
+
+    /// Returns the slides with the text after a question or task. At the end of a part, the table takes the stage's place.
+    fn conclusion_slides(&self, page: &LessonPage, item: usize, layout: &SlideLayout) -> Vec<Slide> {
+        let text = page.news_after(item);
+        let ends_part =
+            page.course.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
+        let has_picture = page.readable()[item..].iter().any(|it| match it {
+            Item::Prose(block) => Block::from(block).is_picture(),
+            _ => matches!(it, Item::Figure(_)),
+        });
+        let area = layout.grid.map(|(_, format)| layout.text_area(format.enlarged().size.height));
+        match area.filter(|area| area.height >= 4.0 * pages::LINE) {
+            _ if text.is_empty() => Vec::new(),
+            Some(area) if ends_part && !has_picture && self.hall.is_on => {
+                text_slides(text, area, Backdrop::Grid)
+            }
+            _ => text_slides(text, layout.band, Backdrop::Picture),
+        }
+    }
+}
+
+/// Combines a stop's slides into one.
+fn merged(slides: Vec<Slide>) -> Slide {
+    let merge = |mut all: Slide, next: Slide| {
+        all.text.extend(next.text);
+        all.feedback.extend(next.feedback);
+        Slide { card: all.card.or(next.card), ..all }
+    };
+    slides.into_iter().reduce(merge).unwrap_or_default()
+}
+
+impl SlideLayout {
+    /// Returns the room for large text below something of this height, in em of that text.
+    fn text_area(&self, used: f32) -> Size {
+        Size {
+            width: (self.body.width - TEXT_MARGINS.width) / TEXT_SCALE,
+            height: (self.body.height - TEXT_MARGINS.height - used) / TEXT_SCALE,
+        }
+    }
+}
+
+impl LessonPage {
+    fn has_only_text(&self) -> bool {
+        let prose: Option<Vec<_>> = self.part().items.iter().map(super::prose).collect();
+        let story = self.story().0;
+        self.is_on_path()
+            && prose.is_some()
+            && !story.is_empty()
+            && blocks(story.iter().copied()).len() == story.len()
+    }
+
+    /// Returns the text after an item that this stop reveals.
+    fn news_after(&self, item: usize) -> Vec<Block> {
+        let later = self.readable().iter().enumerate().skip(item + 1);
+        blocks(later.filter(|(index, _)| self.is_news(*index)).filter_map(|(_, item)| super::prose(item)))
+    }
+
+    /// Returns the explanation, and then the wrong answer under discussion. The slide already shows the correct one.
+    fn feedback_blocks(&self, item: usize, question: &Question) -> Vec<Block> {
+        let feedback = self.feedback(item, question);
+        let bold =
+            |text: String| vec![Inline::Strong(vec![Inline::Text(text)]), Inline::Text(" ".to_owned())];
+        let is_right = self.answer(item).is_some() && self.answer(item) == self.right_answer(item);
+        let praise = if is_right { bold(feedback.solution) } else { Vec::new() };
+        let mistake = feedback.mistake.map(|introduction| {
+            let mut content = bold(introduction);
+            if let Some((_, consequence)) = self.consequence(item) {
+                content.extend(convert(&consequence.text));
+                if !consequence.address.is_empty() {
+                    let text = vec![Inline::Text(invitation(&self.course.lesson.setup, &consequence.change))];
+                    content.extend([
+                        Inline::Text(" ".to_owned()),
+                        Inline::Link { to: consequence.address.clone(), text },
+                    ]);
+                }
+            }
+            content
+        });
+        let explanation = [praise, convert(&question.explanation)].concat();
+        [explanation].into_iter().chain(mistake).map(Block::Paragraph).collect()
+    }
+}

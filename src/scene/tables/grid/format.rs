@@ -1,0 +1,115 @@
+//! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
+
+use super::{CellState, Grid, GridKind, GridWindow, grid};
+use crate::scene::stage::fit::abbreviated;
+use crate::scene::stage::measure::{count, em_width};
+use crate::scene::{Size, ValuePill, View};
+use crate::sim::{History, World};
+use crate::text::say;
+
+const SLOTS_MAX: usize = 4;
+const BALLOTS_MAX: usize = 10;
+/// A longer value is abbreviated, as on the cards.
+const VALUE_CHARS_MAX: usize = 9;
+/// The heights of the header and of a row with one or two lines, including the spacing.
+const HEADER: f32 = 1.6;
+const ROWS: [f32; 2] = [1.85, 2.9];
+/// The padding, border and spacing of a column, and the margins of the table.
+const PADDING: f32 = 1.0;
+const MARGINS: Size = Size { width: 1.0, height: 0.5 };
+const BOLD: f32 = 1.14;
+
+/// A way to set a table that holds all its rows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct GridFormat {
+    /// The number of slots or ballots.
+    pub length: usize,
+    /// The table's font size.
+    pub scale: f32,
+    /// Whether a log entry has its state or ballot below its value.
+    pub has_second_line: bool,
+    /// The widths of the first column and of the others, in em of the table's font.
+    pub columns: [f32; 2],
+    pub size: Size,
+}
+
+/// Returns the number of slots that a slide's log grid shows in this state.
+pub(crate) fn slots_used(world: &World) -> usize {
+    let Some(first) = world.setup().first_slot() else { return 0 };
+    let nodes = || world.setup().nodes();
+    let last = nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
+    let is_used =
+        last > first || nodes().any(|node| world.node(node).log_entry(world.setup(), node, first).is_some());
+    if is_used { ((last.saturating_sub(first) + 1) as usize).min(SLOTS_MAX) } else { 0 }
+}
+
+impl Grid {
+    /// Abbreviates the long values.
+    pub(crate) fn abbreviate(&mut self) {
+        for row in &mut self.rows {
+            let cells = row.cells.iter_mut().filter_map(|cell| cell.value.as_mut());
+            for value in cells.chain(&mut row.value).filter(|it| it.text.chars().count() > VALUE_CHARS_MAX) {
+                value.text = abbreviated(&value.text);
+            }
+        }
+    }
+}
+
+impl GridFormat {
+    /// Returns the formats for the table at a history's cursor, largest first. There are none if it is empty, unless it
+    /// `may_grow`.
+    pub fn all(history: &History, view: &View<'_>, may_grow: bool) -> Vec<Self> {
+        let is_log = GridKind::of(view.setup()) == Some(GridKind::Log);
+        let length = if is_log { slots_used(view.world).max(may_grow.into()) } else { BALLOTS_MAX };
+        let window = GridWindow { length: Some(length), is_tight: true, ..GridWindow::default() };
+        let table = grid(history, view, window).filter(|it| length > 0 && (may_grow || !it.rows.is_empty()));
+        let Some(mut table) = table else { return Vec::new() };
+        table.abbreviate();
+        let forms: &[(f32, bool)] =
+            if is_log { &[(1.0, true), (0.8, true), (0.8, false)] } else { &[(1.0, false), (0.8, false)] };
+        forms
+            .iter()
+            .map(|&(scale, has_second_line)| Self::new(&table, length, scale, has_second_line))
+            .collect()
+    }
+
+    fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool) -> Self {
+        let width = |text: &str| text.chars().map(em_width).sum::<f32>();
+        let value =
+            |value: &Option<ValuePill>| value.as_ref().map_or(0.0, |it| BOLD * width(&it.text) + PADDING);
+        let words: &[CellState] = match (table.kind, has_second_line) {
+            (GridKind::Ballots, _) => &[CellState::Promised, CellState::Closed],
+            (GridKind::Log, true) => &[CellState::Proposed, CellState::Accepted, CellState::Executed],
+            (GridKind::Log, false) => &[CellState::Gap],
+        };
+        let cells = table.rows.iter().flat_map(|row| &row.cells);
+        let lines =
+            cells.clone().filter(|it| has_second_line || it.value.is_none()).filter_map(|it| it.lines.last());
+        let column = (words.iter().map(|state| width(&state.label())))
+            .chain(lines.map(|line| width(line)))
+            .chain(cells.map(|cell| value(&cell.value)))
+            .chain(table.columns.iter().skip(1).map(|header| BOLD * width(header)))
+            .fold(0.0, f32::max);
+        let down = if table.kind == GridKind::Log { width(&say("card-down", &[])) + 0.3 } else { 0.0 };
+        let status = |index: usize| if index + 1 < table.rows.len() { down } else { 0.0 };
+        let names = table
+            .rows
+            .iter()
+            .enumerate()
+            .map(|(at, row)| BOLD * width(&row.name) + value(&row.value) + status(at));
+        let first = names.fold(BOLD * width(&table.columns[0]), f32::max);
+        let columns = [first, column].map(|width| width + PADDING);
+        let size = Size {
+            width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),
+            height: scale
+                * (HEADER + ROWS[usize::from(has_second_line)] * count(table.rows.len()) + MARGINS.height),
+        };
+        GridFormat { length, scale, has_second_line, columns, size }
+    }
+
+    /// Returns the format at the size of the slide's text.
+    pub fn enlarged(self) -> Self {
+        let size = Size { width: self.size.width / self.scale, height: self.size.height / self.scale };
+        GridFormat { scale: 1.0, size, ..self }
+    }
+}

@@ -1,0 +1,65 @@
+//! The words of a slide: the lesson's text, the last step, and the current question or task.
+
+use crate::app::{AppState, Slide, SlideCard};
+use crate::lesson::Item;
+use crate::lesson::prose::Block;
+use crate::text::Met;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::prose::block_element;
+use crate::ui::components::common::words::{flag, leaf, localized_attr};
+use crate::ui::components::lesson::narration::counters;
+use crate::ui::components::lesson::{quiz, task};
+use crate::ui::store::Dispatch;
+use yew::prelude::*;
+
+pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
+    let prose = |class, blocks: &[Block]| {
+        let content = blocks.iter().map(|block| block_element(block, &Met::all()));
+        html! { if !blocks.is_empty() { <div {class}>{ for content }</div> } }
+    };
+    let (index, count) = state.slide_and_count();
+    html! {
+        <div class="hall-band">
+            <div class="hall-words" tabindex="0">
+                { prose(classes!("hall-story"), &slide.text) }
+                if !slide.step.is_empty() { { leaf("p", "quiet", &slide.step) } }
+                { for slide.card.map(|it| card(dispatch, state, it)) }
+                { prose(classes!("hall-story", "explanation"), &slide.feedback) }
+            </div>
+            { counters(state) }
+            if index + 1 < count {
+                <span class="hall-more" role="img" aria-label={localized_attr("next-slide")}>{ icon("step") }</span>
+            }
+        </div>
+    }
+}
+
+/// Renders a task, or a question with a count of hands for each answer.
+fn card(dispatch: &Dispatch, state: &AppState, card: SlideCard) -> Html {
+    let met = Met::all();
+    let (content, item, counts, columns) = match (card, &state.guess, state.page.shown_lesson()) {
+        (SlideCard::Prediction, Some(guess), _) => {
+            (quiz::of_guess(dispatch, guess, &met), None, guess.hands.clone(), 1)
+        }
+        (SlideCard::Question(item, columns), _, Some(page))
+            if let Item::Ask(question) = &page.part().items[item] =>
+        {
+            let counts = (0..question.choices.len()).map(|choice| page.hands_for(item, choice)).collect();
+            (
+                quiz::without_feedback(dispatch, page, (item, question), state.option_order()),
+                Some(item),
+                counts,
+                columns,
+            )
+        }
+        _ => {
+            return html! { <div class="hall-question hall-task">{ for task::current(dispatch, state, &met) }</div> };
+        }
+    };
+    html! {
+        <div class="hall-question" style={format!("--answer-columns:{columns}")} data-counted={flag(counts.iter().any(|&count| count > 0))}>
+            { content }
+            { quiz::hands(dispatch, item, &counts) }
+        </div>
+    }
+}

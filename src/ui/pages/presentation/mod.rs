@@ -1,0 +1,99 @@
+//! Presentation mode: a title, a large picture, and a band with the narration and the current question.
+
+mod band;
+mod toolbar;
+
+use crate::app::{
+    AppState, Backdrop, Pointer, PresentationAction, Report, Request, Session, SlideLayout, ViewChange,
+};
+use crate::picture::decimal;
+use crate::scene;
+use crate::ui::components::common::prose;
+use crate::ui::components::common::words::{flag, leaf, localized_attr, nothing};
+use crate::ui::components::companion::Companion;
+use crate::ui::components::companion::grid::GridView;
+use crate::ui::components::lab::pane::LabPane;
+use crate::ui::components::lesson::figure;
+use crate::ui::components::stage::chips::{choice_chip, status_chips};
+use crate::ui::components::stage::network::Network;
+use crate::ui::components::stage::pointer::pointer_overlay;
+use crate::ui::hooks::deferred::RunProps;
+use crate::ui::hooks::focus::skip_links;
+use crate::ui::hooks::pointer::use_pointer_activity;
+use crate::ui::hooks::size::use_size;
+use crate::ui::store::{OpenRun, Store, send, use_dispatch};
+use yew::prelude::*;
+
+/// A run in presentation mode.
+#[component]
+pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
+    let dispatch = &use_dispatch();
+    use_pointer_activity();
+    let screen = use_size(|size| ViewChange::ResizeScreen(size).into());
+    let Some((report, layout)) = Report::of(state).zip(state.slide_layout()) else { return nothing() };
+    let (presentation, slide) = (state.hall, state.slide());
+    let style = format!("--band:{}em", decimal(layout.band.height, 2));
+    html! {
+        <>
+            <main class="hall" ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
+                data-pointer={pointer_key(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
+                { skip_links() }
+                { head(state, &report, slide.backdrop) }
+                if state.lab_stage().is_some() { <LabPane shown={state.clone()} /> }
+                { picture(state, deferred, &layout, slide.backdrop) }
+                { band::band(dispatch, state, &slide) }
+                { pointer_overlay(state) }
+            </main>
+            { toolbar::bar(dispatch, state, &report) }
+            if presentation.is_blank {
+                <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, Request::Presentation(PresentationAction::Blank))}></button>
+            }
+        </>
+    }
+}
+
+/// Renders the titles of the part and the lesson, with the chips beside them.
+fn head(state: &AppState, report: &Report, backdrop: Backdrop) -> Html {
+    let title = report.trail.last().cloned().unwrap_or_default();
+    let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
+    let safety = state
+        .view()
+        .filter(|_| backdrop != Backdrop::Nothing)
+        .map(|view| scene::safety(&view))
+        .unwrap_or_default();
+    let knowledge = state.session().and_then(Session::knowledge);
+    html! {
+        <header class="hall-head">
+            <div>{ leaf("h1", "", prose::title(&title)) }<p class="chips">{ choice_chip(&safety, knowledge.as_ref()) }</p></div>
+            <div>{ leaf("p", "quiet", above) }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
+        </header>
+    }
+}
+
+fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, backdrop: Backdrop) -> Html {
+    let presentation = state.hall;
+    let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
+    let grid = layout.grid.filter(|_| figure.is_none() && backdrop != Backdrop::Nothing);
+    let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));
+    let format = grid.map(|(_, format)| if backdrop == Backdrop::Grid { format.enlarged() } else { format });
+    html! {
+        <div class="middle" data-time={flag(presentation.has_diagram())} data-grid={place}>
+            if backdrop == Backdrop::Picture && presentation.has_stage() {
+                { figure.unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }
+            }
+            if let Some(run) = OpenRun::of(deferred).filter(|_| format.is_some()) {
+                <GridView {run} {format} />
+            } else if backdrop == Backdrop::Picture && presentation.has_diagram() {
+                <Companion state={deferred.clone()} />
+            }
+        </div>
+    }
+}
+
+fn pointer_key(pointer: Pointer) -> &'static str {
+    match pointer {
+        Pointer::Hand => "hand",
+        Pointer::Spotlight => "spotlight",
+        Pointer::Pen => "pen",
+    }
+}

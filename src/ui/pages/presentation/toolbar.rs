@@ -1,0 +1,101 @@
+//! The progress indicator and the presenter's toolbar.
+
+use crate::app::{
+    AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresentationState,
+    Quiz, Report, Request, is_enabled,
+};
+use crate::scene;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
+use crate::ui::platform::url;
+use crate::ui::store::{Dispatch, send};
+use yew::prelude::*;
+
+/// Renders the progress and the toolbar, which is visible only while the pointer moves or it has the focus.
+pub fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
+    let presentation = state.hall;
+    let toggle = |label: &str, name: &str, is_on: bool, change: LayoutChange| {
+        html! {
+            <button type="button" class="icon" aria-label={localized_attr(label)} title={localized_attr(label)} aria-pressed={flag(is_on)}
+                onclick={send(dispatch, change)}>{ icon(name) }</button>
+        }
+    };
+    let step = |label: &str, name: &str, action: Request| {
+        icon_button(localized_attr(label), icon(name), false, send(dispatch, action))
+    };
+    html! {
+        <footer>
+            <div class="hall-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
+                { progress(state, report) }
+                <div class="hall-tools">
+                    if is_enabled(state, "return") {
+                        { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
+                    }
+                    { step("command-back", "back", Jump::Back.into()) }
+                    { step("command-step", "step", Playback::Step.into()) }
+                    { toggle("command-step-size", "decide", state.layout().preferences.by_round, LayoutChange::ToggleStepSize) }
+                    if state.grid_kind().is_some() {
+                        { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
+                    }
+                    if state.view().is_some_and(|view| !scene::costs(&view).is_empty()) {
+                        { toggle("command-costs", "costs", state.layout().shows_costs, LayoutChange::ToggleCosts) }
+                    }
+                    { tools(dispatch, presentation, &report.address) }
+                </div>
+            </div>
+        </footer>
+    }
+}
+
+fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) -> Html {
+    let tool = |label: &str, name: &str, is_on: Option<bool>, action: PresentationAction| {
+        let label = localized_attr(label);
+        html! {
+            <button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={is_on.map(flag)}
+                onclick={send(dispatch, Request::Presentation(action))}>{ icon(name) }</button>
+        }
+    };
+    let at = |pointer: Pointer| Some(presentation.pointer == pointer);
+    html! {
+        <>
+            { tool("command-view", "view", None, PresentationAction::NextView) }
+            if presentation.is_on {
+                { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
+                { tool("command-speaker", "speaker", None, PresentationAction::Speaker) }
+                { tool("command-spotlight", "spotlight", at(Pointer::Spotlight), PresentationAction::Point(Pointer::Spotlight)) }
+                { tool("command-pen", "pen", at(Pointer::Pen), PresentationAction::Point(Pointer::Pen)) }
+                { tool("command-blank", "blank", Some(presentation.is_blank), PresentationAction::Blank) }
+                { tool("command-present", "close", None, PresentationAction::Present) }
+            } else {
+                <a class="icon button" target="_blank" rel="noopener" href={[&*url::address_without_hash(), address].concat()} aria-label={localized_attr("hall-open")}
+                    title={localized_attr("hall-open")}>{ icon("out") }</a>
+            }
+        </>
+    }
+}
+
+/// The maximum number of parts shown as dots. Longer lessons show numbers instead.
+const DOTS_MAX: usize = 16;
+
+/// Renders the progress through the lesson or run.
+fn progress(state: &AppState, report: &Report) -> Html {
+    let label = format!("{} / {}", report.at, report.last);
+    match &state.page {
+        Page::Lesson(page) if page.course.lesson.parts.len() <= DOTS_MAX => {
+            let at = page.at().part;
+            html! {
+                <p class="hall-dots" title={label.clone()}>
+                    <span class="visually-hidden">{ label }</span>
+                    for index in 0..page.course.lesson.parts.len() {
+                        <i data-state={match index.cmp(&at) {
+                            std::cmp::Ordering::Less => "done",
+                            std::cmp::Ordering::Equal => "now",
+                            std::cmp::Ordering::Greater => "next",
+                        }}></i>
+                    }
+                </p>
+            }
+        }
+        _ => leaf("p", "hall-place", label),
+    }
+}

@@ -1,0 +1,98 @@
+//! Presents the lessons on a small projector, and looks for text that is covered, cut off or small.
+
+use anyhow::{Context, Result, ensure};
+use paxoscope::lesson::index;
+use paxoscope_browser::Viewport;
+use serde_json::Value;
+
+use crate::support::{Visit, first_visit, sweep};
+
+const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
+/// The lessons whose nodes are too many or too full for cards with 20 px text.
+const CROWDED: [&str; 0] = [];
+
+/// The faults of one slide, each with the texts that have it.
+struct Faults(Value);
+
+impl Faults {
+    async fn of(page: &Visit) -> Result<Self> {
+        let function = include_str!("slide_faults.js").replacen("export ", "", 1);
+        page.evaluate(&format!("{function})(")).await.map(Faults)
+    }
+
+    fn has(&self, fault: &str) -> bool {
+        !self.0[fault].as_array().expect("a known fault").is_empty()
+    }
+}
+
+async fn present(page: &Visit, route: &str) -> Result<()> {
+    page.resize(PROJECTOR).await?;
+    page.prefer_reduced_motion().await?;
+    page.open(&page.server.url(&format!("/?present{route}"))).await?;
+    page.wait_for(".hall").await?;
+    page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await.map(drop)
+}
+
+async fn check_lessons(language: &str, offset: usize) -> Result<()> {
+    first_visit("#/", async |page| {
+        present(page, "#/lesson/duel").await?;
+        let (mut slides, mut small, mut faulty) = (0, Vec::new(), Vec::new());
+        for slug in sweep(index().map(|entry| entry.slug), offset) {
+            page.goto_route(&format!("#/lesson/{slug}/0?lang={language}")).await?;
+            let mut last = Value::Null;
+            loop {
+                let slide = page.evaluate("[location.hash, document.querySelector('.hall').innerText]").await?;
+                let address = slide[0].as_str().context("an address")?.to_owned();
+                if address.split(['/', '?']).nth(2) != Some(slug) || slide == last {
+                    break;
+                }
+                let faults = Faults::of(page).await?;
+                let is_small = faults.has("smallMain") && !CROWDED.contains(&slug);
+                if faults.has("covered") || faults.has("cut") || is_small {
+                    faulty.push(format!("{address}: {}", faults.0));
+                }
+                small.extend(faults.has("small").then_some(address));
+                (slides, last) = (slides + 1, slide);
+                page.key("PageDown").await?;
+            }
+        }
+        ensure!(slides > 500, "only {slides} slides");
+        ensure!(faulty.is_empty(), "{faulty:#?}");
+        ensure!(small.len() <= slides / 50, "of {slides} slides, these have text under 16 px: {small:?}");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn english_slides_read_from_the_back_row() -> Result<()> {
+    check_lessons("en", 0).await
+}
+
+#[tokio::test]
+async fn german_slides_read_from_the_back_row() -> Result<()> {
+    check_lessons("de", 2).await
+}
+
+#[tokio::test]
+async fn sweep_finds_each_planted_fault() -> Result<()> {
+    first_visit("#/", async |page| {
+        present(page, "#/lesson/duel/1").await?;
+        for (fault, selector, style) in [
+            ("covered", ".hall-head h1", "translate: 0 1.2em"),
+            ("covered", ".pill-label", "scale: 12"),
+            ("cut", ".hall-story", "height: 0.5em; overflow: hidden"),
+            ("small", ".hall-head h1", "font-size: 15px"),
+            ("smallMain", ".card", "font-size: 18px"),
+        ] {
+            ensure!(!Faults::of(page).await?.has(fault), "{fault} before the change");
+            let rules = format!("document.querySelector('{selector}').style.cssText");
+            let before = page.evaluate(&rules).await?;
+            page.evaluate(&format!("{rules} += '; {style}'")).await?;
+            ensure!(Faults::of(page).await?.has(fault), "{fault} with {style}");
+            page.evaluate(&format!("{rules} = {before}")).await?;
+        }
+        Ok(())
+    })
+    .await
+}
