@@ -211,7 +211,8 @@ fn translated_lessons_match_the_originals() {
 
 /// Returns a checksum of an English lesson's words. Scripts and line breaks do not count.
 fn checksum(slug: &str) -> String {
-    let source = files(&[&format!("static/lessons/{slug}.md"), &format!("static/starts/{slug}.md")], &[".md"]);
+    let source =
+        files(&[&format!("static/lessons/{slug}.md"), &format!("static/starts/{slug}.md")], &[".md"]);
     let mut is_script = false;
     let prose = source[0].text.lines().filter(|line| {
         is_script = if line.starts_with("```") { line.starts_with("```run") } else { is_script };

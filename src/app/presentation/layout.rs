@@ -7,7 +7,7 @@ use super::cards;
 use super::pages::{self, GAP, LINE};
 use crate::app::{AppState, Course, LessonPage, PresentationView};
 use crate::lesson::prose::Block;
-use crate::lesson::{Item, Part};
+use crate::lesson::{self, Item, Part};
 use crate::protocol::{NodeSet, Role};
 use crate::scene::{self, GridFormat, GridKind, Size, View, stage_room, unsafe_rules};
 use crate::sim::{History, MomentId, Step, World};
@@ -140,7 +140,7 @@ impl LessonPage {
     fn idle_nodes(&self) -> NodeSet {
         let (course, setup) = (&self.course, &self.course.lesson.setup);
         let (start, end) = (course.moment(self.first_stop(self.at().part)), self.part_end());
-        if start == end || self.part().items.iter().any(Item::is_graded) {
+        if start == end || self.part().items.iter().any(|item| item.task().is_some()) {
             return NodeSet::default();
         }
         let waiting = course.history.moment(start).world.in_flight().iter();
@@ -151,8 +151,15 @@ impl LessonPage {
             packets.flat_map(|it| [it.from, it.to]).chain(steps.filter_map(Step::place)).collect();
         let prose = self.part().items.iter().filter_map(super::prose);
         let intro = course.lesson.intro.iter().filter(|_| self.at().part == 0);
+        let questions = self.part().items.iter().flat_map(|item| match item {
+            Item::Ask(it) => {
+                it.choices.iter().map(|it| &it.text).chain([&it.text, &it.explanation]).collect()
+            }
+            _ => Vec::new(),
+        });
         let text =
-            intro.chain(prose).map(crate::lesson::Block::plain).collect::<String>() + &self.part().title;
+            intro.chain(prose).map(lesson::Block::plain).chain(questions.map(|it| lesson::Inline::plain(it)));
+        let text = text.collect::<String>() + &self.part().title;
         let is_idle = |&role: &Role| {
             let word = say(&format!("role-{}", role.key()), &[]).to_lowercase();
             !text.to_lowercase().contains(&word)
@@ -234,7 +241,7 @@ fn band_heights(page: &LessonPage, width: f32) -> (f32, f32) {
     for item in items {
         let card = match item {
             Item::Ask(question) => {
-                let why = Block::Paragraph(crate::lesson::markup::convert(&question.explanation));
+                let why = Block::Paragraph(lesson::markup::convert(&question.explanation));
                 wanted = wanted.max(cards::answered_question(question, width) + pages::height(&[why], width));
                 Some(cards::open_question(question, width).1)
             }

@@ -85,6 +85,7 @@ fn changes(setup: &Setup) -> Vec<(Change, bool)> {
 pub fn unsafe_rules(setup: &Setup) -> String {
     let describe = |change| match change {
         Change::Off(rule) => say("unsafe-off", &[("rule", rule.into())]),
+        Change::Set(setting, option) if option == "no" => say("unsafe-off", &[("rule", setting.into())]),
         Change::Set(setting, option) => {
             say("unsafe-set", &[("setting", setting.into()), ("option", option.into())])
         }
@@ -95,7 +96,8 @@ pub fn unsafe_rules(setup: &Setup) -> String {
         .filter(|(_, is_harmless)| !is_harmless)
         .map(|(change, _)| describe(change));
     let quorums = setup.quorums().filter(|quorums| !quorums.meet()).map(|_| say("unsafe-quorums", &[]));
-    bugs.chain(rules).chain(quorums).collect::<Vec<_>>().join(" ")
+    let reasons = bugs.chain(rules).chain(quorums).collect::<Vec<_>>().join("; ");
+    if reasons.is_empty() { reasons } else { say("unsafe-notice", &[("reasons", reasons.into())]) }
 }
 
 /// Names every rule in which a cluster differs from its protocol; empty if there is none.

@@ -114,7 +114,7 @@ impl Group {
     /// Returns a card's height plus the space below it.
     fn pitch(&self, style: Style) -> f32 {
         let acts = !matches!(self.role, Role::Acceptor | Role::Learner | Role::Participant | Role::Replica);
-        self.card(style).height + style.unit * if acts { BUTTON } else { 5.0 }
+        self.card(style).height + style.unit * if acts { BUTTON } else { 3.0 }
     }
 }
 

@@ -26,6 +26,8 @@ const NUDGES: [(f32, f32); 9] = [
     (0.4, -0.4),
     (-0.4, -0.4),
 ];
+/// The factor on the displacements of a dot that finds no room on its route.
+const FAR_NUDGE: f32 = 2.6;
 /// The forms of a label, from the fullest to the shortest.
 const FORMS: [Form; 4] = [Form::Full, Form::Stacked, Form::Short, Form::Kind];
 /// More equal messages than this always share a label.
@@ -162,7 +164,11 @@ impl<'a> Placer<'a> {
 
     /// Places a token as a dot, if there is room.
     pub fn place_dot(&mut self, draft: &Draft<'_>) -> Option<Token> {
-        let spot = self.best_spot(draft, None, &[]);
+        let mut spot = self.best_spot(draft, None, &[]);
+        // A slide has no list of the messages in flight, so a dot may leave a route that a label hides.
+        if self.is_projected && spot.covered > DOT_COVERS_MAX {
+            spot = self.best_nudged_spot(draft, None, &[], FAR_NUDGE);
+        }
         (spot.covered <= DOT_COVERS_MAX).then(|| self.token(draft, spot))
     }
 
@@ -182,6 +188,16 @@ impl<'a> Placer<'a> {
 
     /// Returns the first free spot on a token's route, or else the least covered one.
     fn best_spot(&self, draft: &Draft<'_>, form: Option<Form>, others: &[Option<Spot>]) -> Spot {
+        self.best_nudged_spot(draft, form, others, 1.0)
+    }
+
+    fn best_nudged_spot(
+        &self,
+        draft: &Draft<'_>,
+        form: Option<Form>,
+        others: &[Option<Spot>],
+        nudge: f32,
+    ) -> Spot {
         let size = form.map_or(dot_size(self.unit), |form| draft.labels.get(form).size(self.unit));
         let shares: Vec<f32> = match draft.stop {
             // A dot may also lie close to a card.
@@ -190,14 +206,15 @@ impl<'a> Placer<'a> {
             Stop::Short => STOPS.to_vec(),
             Stop::AtReceiver => (10..25_u8).rev().map(|step| f32::from(step) / 25.0).collect(),
         };
-        let reach = draft.route.bounds().inset(-size.width.max(size.height));
+        let reach = draft.route.bounds().inset(-nudge * size.width.max(size.height));
         let all =
             self.obstacles.iter().chain(&self.taken).chain(others.iter().flatten().map(|spot| &spot.rect));
         let near: Vec<&Rect> = all.filter(|other| reach.overlap(other) > 0.0).collect();
+        let margin = if self.is_projected && form.is_some() { 5.0 * self.unit } else { 2.0 };
         let spot = |share: f32, (right, down): (f32, f32)| {
             let Point { x, y } = draft.route.at(share);
-            let centre = Point { x: x + right * size.width, y: y + down * size.height };
-            let rect = Rect::around(centre, size.width + 2.0, size.height + 2.0);
+            let centre = Point { x: x + nudge * right * size.width, y: y + nudge * down * size.height };
+            let rect = Rect::around(centre, size.width + margin, size.height + 2.0);
             let covered: f32 = near.iter().map(|other| rect.overlap(other)).sum();
             Spot { form, share, rect, covered: covered / (rect.width * rect.height) }
         };

@@ -38,8 +38,13 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
     let mut style = format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len());
     if let Some(GridFormat { scale, columns: [first, other], size, .. }) = *format {
         grid.abbreviate();
-        let lengths =
-            [("scale", scale), ("first", first), ("column", other), ("height", size.height / scale)];
+        let lengths = [
+            ("scale", scale),
+            ("first", first),
+            ("column", other),
+            ("width", size.width / scale),
+            ("height", size.height / scale),
+        ];
         style.extend(lengths.map(|(name, length)| format!(";--{name}:{}", decimal(length, 2))));
     }
     let select = Callback::from(move |ballot| {

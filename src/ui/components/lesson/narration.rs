@@ -104,7 +104,8 @@ pub fn counters(state: &AppState) -> Html {
         .map(|view| scene::costs(&view))
         .unwrap_or_default();
     html! {
-        if !costs.is_empty() {
+        // A slide keeps room for the counters.
+        if !costs.is_empty() || (is_presented && is_usual && is_wanted) {
             <p class="counters">{ costs.join(" · ") }</p>
         }
     }

@@ -32,10 +32,8 @@ async fn language_switch_keeps_the_lesson_step() -> Result<()> {
         let before = page.list(cards).await?;
         select_language(page, "de").await?;
         page.wait_for_hash("#/lesson/duel/16?lang=de").await?;
-        page.wait_until(
-            "document.querySelector('.lesson')?.textContent.includes('A beginnt Phase 2')",
-        )
-        .await?;
+        page.wait_until("document.querySelector('.lesson')?.textContent.includes('A beginnt Phase 2')")
+            .await?;
         ensure!(page.list(cards).await? == before, "the run should not change");
         page.key("ArrowRight").await?;
         page.wait_for_hash("#/lesson/duel/17?lang=de").await?;

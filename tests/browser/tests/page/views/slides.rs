@@ -41,7 +41,8 @@ async fn check_lessons(language: &str, offset: usize) -> Result<()> {
             page.goto_route(&format!("#/lesson/{slug}/0?lang={language}")).await?;
             let mut last = Value::Null;
             loop {
-                let slide = page.evaluate("[location.hash, document.querySelector('.hall').innerText]").await?;
+                let slide =
+                    page.evaluate("[location.hash, document.querySelector('.hall').innerText]").await?;
                 let address = slide[0].as_str().context("an address")?.to_owned();
                 if address.split(['/', '?']).nth(2) != Some(slug) || slide == last {
                     break;
