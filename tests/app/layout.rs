@@ -16,9 +16,12 @@ fn lesson_picks_its_companion_view() {
     let mut state = opened("#/");
     for (slug, on_page, presented) in [
         ("specification", false, false),
-        ("multi-paxos", true, true),
+        ("all-to-all", true, true),
+        // The first part leaves its log empty.
+        ("multi-paxos", true, false),
         ("phase-two", true, true),
-        ("duel", true, false),
+        ("duel", true, true),
+        ("two-proposers", true, false),
         ("three-phase-commit", false, false),
     ] {
         state.apply(Action::Arrive(format!("#/lesson/{slug}/0")));

@@ -161,15 +161,15 @@ fn remote_steps_through_a_whole_lesson_and_back() {
     press(&mut state, "f");
     assert!(state.hall.is_on);
     let last = lesson(&state).course.last_stop();
-    let mut revealed = 0;
-    for at in 1..=last {
+    let (mut stops, mut revealed) = (vec![0], 0);
+    while stop(&state) < last {
         press(&mut state, "PageDown");
-        assert_eq!(stop(&state), at);
+        stops.push(stop(&state));
         if lesson(&state).is_to_be_told() {
             press(&mut state, "PageDown");
             assert_eq!(
-                (stop(&state), lesson(&state).is_told),
-                (at, true),
+                (Some(&stop(&state)), lesson(&state).is_told),
+                (stops.last(), true),
                 "the answer is revealed before moving on"
             );
             revealed += 1;
@@ -181,7 +181,8 @@ fn remote_steps_through_a_whole_lesson_and_back() {
     assert_eq!((stop(&state), slug(&state)), (0, "quorums".to_owned()));
     press(&mut state, "PageUp");
     assert_eq!((stop(&state), slug(&state)), (last, "duel".to_owned()), "one press too many can be reversed");
-    for at in (0..last).rev() {
+    stops.dedup();
+    for &at in stops.iter().rev().skip(1) {
         press(&mut state, "PageUp");
         assert_eq!(stop(&state), at);
     }

@@ -53,10 +53,11 @@ fn conclusion_follows_the_feedback_at_the_same_address() {
     assert_eq!(state.slide_and_count(), (0, 2), "the feedback");
     state.handle(Playback::Step);
     assert_eq!((state.slide_and_count(), state.address()), ((1, 2), address));
+    state.handle(Jump::Back);
+    assert_eq!(place(&state), ("duel".to_owned(), 47, 0));
+    state.handle(Playback::Step);
     state.handle(Playback::Step);
     assert_eq!(place(&state).1, 48);
-    state.handle(Jump::Back);
-    assert_eq!(place(&state), ("duel".to_owned(), 47, 1), "going back shows the last slide of a step");
 }
 
 #[test]

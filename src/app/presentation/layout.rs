@@ -22,7 +22,7 @@ const BAND_PADDING: Size = Size { width: 2.0, height: 0.8 };
 const ROUND_BAR: f32 = 2.0;
 const NOTICE: f32 = 1.4;
 /// The room for the description of a step.
-const STEP: f32 = 2.0 * LINE + GAP;
+pub(super) const STEP: f32 = 2.0 * LINE + GAP;
 /// The largest share of the screen that text takes from the picture before it continues on another slide.
 const BAND_SHARE_MAX: f32 = 0.3;
 
@@ -89,8 +89,7 @@ impl AppState {
     fn slide_font_size(&self) -> f32 {
         let screen = self.extension().slides.screen;
         let side = screen.width.min(screen.height);
-        let small = (0.0223 * side).clamp(12.0, 48.0);
-        if self.hall.is_on { small.max((0.028 * side).min(20.0)) } else { small }
+        if self.hall.is_on { (0.0278 * side).clamp(12.0, 60.0) } else { (0.0223 * side).clamp(12.0, 48.0) }
     }
 
     /// Returns the layout of the open run's slides.
@@ -114,7 +113,8 @@ impl AppState {
         };
         let mut cache = slides.layout.0.borrow_mut();
         if cache.as_ref().is_none_or(|(known, _)| *known != inputs) {
-            let layout = lesson.map_or_else(|| inputs.layout(history, None), |page| inputs.part_layout(page));
+            let layout =
+                lesson.map_or_else(|| inputs.layout(history, None, None), |page| inputs.part_layout(page));
             *cache = Some((inputs, layout));
         }
         cache.as_ref().map(|(_, layout)| layout.clone())
@@ -174,12 +174,19 @@ impl LessonPage {
 impl Inputs {
     fn part_layout(&self, page: &LessonPage) -> SlideLayout {
         let mut history = page.course.history.clone();
+        history.travel(page.course.moment(page.course.last_stop()));
+        let usual = self.layout(&history, None, None).grid;
         history.travel(page.part_end());
-        self.layout(&history, Some(page))
+        self.layout(&history, Some(page), usual)
     }
 
-    /// Lays out the slides that lead up to a history's cursor.
-    fn layout(&self, history: &History, lesson: Option<&LessonPage>) -> SlideLayout {
+    /// Lays out the slides that lead up to a history's cursor. The table keeps its `usual` place if it can, and a ballot table its size.
+    fn layout(
+        &self,
+        history: &History,
+        lesson: Option<&LessonPage>,
+        usual: Option<(GridPlace, GridFormat)>,
+    ) -> SlideLayout {
         let em = self.font_size;
         let body = Size { width: self.screen.width / em, height: self.screen.height / em - HEAD };
         let width = body.width - BAND_PADDING.width;
@@ -208,9 +215,14 @@ impl Inputs {
             let room =
                 stage_room(&stage_view, Size { width: stage.width * em, height: (stage.height - bars) * em });
             let has_both_lines = grid.is_none_or(|(_, format)| format.has_second_line);
+            let is_usual = grid.zip(usual).is_none_or(|((place, format), (usual_place, usual))| {
+                place == usual_place
+                    && (view.setup().first_slot().is_some() || format.scale.total_cmp(&usual.scale).is_eq())
+            });
             let score = [
                 fits.into(),
-                room.font_size.min(em),
+                room.font_size.min(em.min((0.8 * em).max(20.0))),
+                is_usual.into(),
                 band,
                 room.gap.min(60.0),
                 has_both_lines.into(),

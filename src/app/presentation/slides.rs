@@ -1,7 +1,7 @@
 //! The slides of one stop. Text that does not fit continues on another slide, which has the same step number and address.
 
 use super::cards;
-use super::layout::{LayoutCache, SlideLayout};
+use super::layout::{LayoutCache, STEP, SlideLayout};
 use super::pages::{self, paginate};
 use crate::app::{AppState, Jump, LessonPage, Playback, Request, TaskStatus};
 use crate::lesson::markup::convert;
@@ -186,7 +186,9 @@ impl AppState {
     fn fitting_step(&self, page: &LessonPage, layout: &SlideLayout, used: f32) -> String {
         let description =
             if page.has_stepped() || !page.is_on_path() { self.describe_step() } else { String::new() };
-        last_sentences(&description, layout.band.width, layout.band.height - used).to_owned()
+        let room = layout.band.height - used;
+        last_sentences(&description, layout.band.width, if used > 0.0 { room.min(STEP) } else { room })
+            .to_owned()
     }
 
     /// Returns the slide with an open question or a task, after those with the text that leads up to it.

@@ -27,6 +27,14 @@ pub fn sketch(diagram: &Diagram, metrics: Metrics) -> Drawing {
 /// The distance that lanes extend past the last step of a run.
 const LANE_OVERHANG: f32 = Metrics::RIGHT - 30.0;
 
+/// The extent of the text below a lane that says why its node refused a message.
+struct Reason {
+    lane: usize,
+    at: usize,
+    left: f32,
+    right: f32,
+}
+
 /// Builds the parts of a diagram.
 pub(super) struct Pen<'a> {
     diagram: &'a Diagram,
@@ -39,6 +47,8 @@ pub(super) struct Pen<'a> {
     lanes_until: f32,
     /// The right edge of the last label on each lane.
     label_ends: Vec<f32>,
+    /// The reasons that have room. A label gives way to them.
+    reasons: Vec<Reason>,
     /// The key of the next part.
     key: u64,
     /// The step at which the next parts became final.
@@ -63,6 +73,7 @@ impl<'a> Pen<'a> {
             parts: Vec::new(),
             lanes_until,
             label_ends,
+            reasons: Vec::new(),
             key: 0,
             rest: None,
             is_unknown: false,
@@ -73,6 +84,7 @@ impl<'a> Pen<'a> {
     pub(super) fn draw(&mut self) {
         let diagram = self.diagram;
         let is_choice = |happening: &&Happening| happening.is_choice;
+        self.place_reasons();
         self.bands();
         self.scale();
         self.lanes();
@@ -81,6 +93,17 @@ impl<'a> Pen<'a> {
         diagram.flights.iter().for_each(|flight| self.flight(flight));
         diagram.spans.iter().for_each(|span| self.value(span));
         diagram.happenings.iter().filter(|other| !is_choice(other)).for_each(|sign| self.sign(sign));
+    }
+
+    fn place_reasons(&mut self) {
+        let signs = self.diagram.happenings.iter().filter(|it| it.sign == Sign::Act);
+        for sign in signs.filter(|_| self.metrics.column >= LABEL_COLUMN_MIN) {
+            let Some(text) = &sign.leaves else { continue };
+            let (x, half) = (self.x(sign.at), self.metrics.width_of(text) / 2.0);
+            if self.reasons.iter().rfind(|it| it.lane == sign.lane).is_none_or(|it| it.right < x - half) {
+                self.reasons.push(Reason { lane: sign.lane, at: sign.at, left: x - half, right: x + half });
+            }
+        }
     }
 
     fn add(&mut self, shape: Shape, ink: Ink) -> &mut Part {
@@ -273,7 +296,10 @@ impl<'a> Pen<'a> {
         let ink = Ink::Sign(sign.sign);
         let mut title = sign.label.clone();
         match &sign.leaves {
-            Some(reason) if sign.sign == Sign::Act && self.metrics.column >= LABEL_COLUMN_MIN => {
+            Some(reason)
+                if sign.sign == Sign::Act
+                    && self.reasons.iter().any(|it| (it.lane, it.at) == (sign.lane, sign.at)) =>
+            {
                 self.text(
                     point(at.x, at.y + 6.0 + 11.0 * self.metrics.unit),
                     Anchor::Middle,

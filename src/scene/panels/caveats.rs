@@ -50,6 +50,27 @@ const HARMLESS: [(&str, &str); 22] = [
     ("wait", "yes"),
 ];
 
+/// Further options that are safe in these protocols, as long as no other rule changes.
+const HARMLESS_ALONE: [(&str, &str, &[&str]); 5] = [
+    (
+        "conflict",
+        "last",
+        &[
+            "retransmit",
+            "retrans-accept",
+            "leader-change",
+            "all-to-all-learn",
+            "await-commit",
+            "multi-paxos",
+            "paxos",
+        ],
+    ),
+    ("leaders", "named", &["retransmit", "retrans-accept", "leader-change"]),
+    ("learns", "no", &["retransmit"]),
+    ("takeover", "lead", &["wait-for-learn"]),
+    ("wait", "no", &["all-to-all-learn", "multi-paxos", "paxos"]),
+];
+
 /// A rule in which a cluster differs from its protocol.
 enum Change {
     /// The name of a rule that is switched off.
@@ -63,9 +84,17 @@ fn changes(setup: &Setup) -> Vec<(Change, bool)> {
     let Some(usual) = Setup::usual(setup.key()).map(|usual| usual.all_settings()) else { return Vec::new() };
     let errata = setup.errata();
     let is_erratum = |key: &str| errata.iter().any(|erratum| erratum.setting().0 == key);
+    let mut changed = setup.all_settings();
+    changed.retain(|it| !usual.contains(it) && !is_erratum(it.0));
+    let is_rule = |key: &str| !NOT_RULES.contains(&key) && !setup.cluster().options(key).is_empty();
+    let is_alone = changed.iter().filter(|it| is_rule(it.0)).count() == 1;
     let change = |(key, option): (&str, String)| {
-        let standard = setup.cluster().options(key).first().filter(|_| !NOT_RULES.contains(&key))?;
-        let is_harmless = HARMLESS.contains(&(key, &option));
+        let standard = setup.cluster().options(key).first().filter(|_| is_rule(key))?;
+        let is_harmless = HARMLESS.contains(&(key, &option))
+            || is_alone
+                && HARMLESS_ALONE
+                    .iter()
+                    .any(|it| (it.0, it.1) == (key, &option) && it.2.contains(&setup.key()));
         if let Some(rule) = rule_name(setup, key) {
             return (option != *standard).then_some((Change::Off(rule), is_harmless));
         }
@@ -73,12 +102,7 @@ fn changes(setup: &Setup) -> Vec<(Change, bool)> {
         let option = if has(&label) { say(&label, &[]) } else { option };
         Some((Change::Set(say(&format!("cluster-{key}"), &[]), option), is_harmless))
     };
-    setup
-        .all_settings()
-        .into_iter()
-        .filter(|it| !usual.contains(it) && !is_erratum(it.0))
-        .filter_map(change)
-        .collect()
+    changed.into_iter().filter_map(change).collect()
 }
 
 /// Tells a student which settings make a run unsafe; empty if none does.

@@ -1,5 +1,6 @@
 //! The routes of links and messages between placed cards.
 
+use super::NodeLayout;
 use super::arrange::{BUTTON, HEADER, Medium};
 use super::fit::LINE_HEIGHT;
 use super::measure::{count, text_width};
@@ -46,14 +47,18 @@ impl Frame {
 
     /// Returns the areas other than cards that tokens must avoid: the column titles and everything outside the stage.
     pub(crate) fn surroundings(&self) -> impl Iterator<Item = Rect> {
-        let title = |column: &Column| {
-            Rect::around(
-                Point { x: column.x, y: HEADER + 8.0 * self.unit },
-                text_width(&column.title) * self.unit,
-                14.0 * self.unit,
-            )
-        };
-        self.columns.iter().map(title).chain(edges(self.size))
+        self.columns.iter().map(|column| self.title(column)).chain(edges(self.size))
+    }
+
+    /// Returns the bounds of a column's title.
+    pub(super) fn title(&self, column: &Column) -> Rect {
+        let centre = Point { x: column.x, y: HEADER + 8.0 * self.unit };
+        Rect::around(centre, text_width(&column.title) * self.unit, 14.0 * self.unit)
+    }
+
+    /// Returns the bounds of a card's refusal tag, if it has one.
+    pub(super) fn tag(&self, node: &NodeLayout) -> Option<Rect> {
+        Some(node.refusal.as_ref()?.rect(node.rect, self.second_buttons.contains(node.card.node), self.unit))
     }
 
     /// Makes a card taller by up to `wanted` lines, using the free space below it and then above it. Returns the number of

@@ -201,6 +201,11 @@ impl StageLayout {
 /// Returns the columns. If cards are too narrow for field names, the acceptors' title lists those names instead.
 fn titled_columns(view: &View<'_>, frame: &Frame, cards: &[NodeLayout]) -> Vec<Column> {
     let mut columns = frame.columns.clone();
+    let tags: Vec<Rect> = cards.iter().filter_map(|card| frame.tag(card)).collect();
+    // A title gives way to a refusal tag.
+    columns.retain(|column| {
+        !frame.medium.is_projected() || tags.iter().all(|tag| tag.overlap(&frame.title(column)) <= 0.0)
+    });
     for column in &mut columns {
         let is_below = |placed: &&NodeLayout| (placed.rect.centre().x - column.x).abs() < 1.0;
         let Some(NodeLayout { card, .. }) =
@@ -215,6 +220,7 @@ fn titled_columns(view: &View<'_>, frame: &Frame, cards: &[NodeLayout]) -> Vec<C
             let names: Vec<&str> = variables.iter().map(|it| it.name.trim_start_matches("disk.")).collect();
             column.title = shortened(&names.join(", "), 24);
         }
+        column.x = column.x.min(frame.size.width - 0.55 * frame.title(column).width);
     }
     columns
 }

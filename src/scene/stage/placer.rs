@@ -94,9 +94,7 @@ impl<'a> Placer<'a> {
     pub fn new(view: &'a View<'a>, frame: &Frame, nodes: &[NodeLayout]) -> Self {
         // A token may touch a card's border.
         let cards = view.shown().map(|node| frame.with_buttons(node).inset(1.0));
-        let tags = nodes.iter().filter_map(|it| {
-            Some(it.refusal.as_ref()?.rect(it.rect, frame.second_buttons.contains(it.card.node), frame.unit))
-        });
+        let tags = nodes.iter().filter_map(|node| frame.tag(node));
         Placer {
             view,
             unit: frame.unit,

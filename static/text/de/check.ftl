@@ -150,6 +150,7 @@ coverage-no-rival = Achtung: In keinem Lauf übernahm ein zweiter Proposer.
 verdict-unreachable = Innerhalb dieser Grenzen nicht erreichbar
 verdict-no-deadlock = Kein Stillstand innerhalb dieser Grenzen gefunden
 preset-title = Standardprüfung
+preset-scope = Was durchsucht wird
 preset-run = Standardprüfung starten
 preset-replaces = Sie öffnet einen eigenen Cluster mit deinen Regeln. „Rückgängig“ führt zu deinem Lauf zurück.
 preset-cluster = Cluster: { $nodes }.

@@ -150,6 +150,7 @@ coverage-no-rival = Warning: no run had a second proposer take over.
 verdict-unreachable = Not reachable within these bounds
 verdict-no-deadlock = No deadlock found within these bounds
 preset-title = Standard check
+preset-scope = What it searches
 preset-run = Run the standard check
 preset-replaces = It opens its own cluster, with your rules. Undo returns to your run.
 preset-cluster = Cluster: { $nodes }.

@@ -1,6 +1,6 @@
 //! Draws messages as arrows between lanes, with end markers and labels.
 
-use super::{Pen, point};
+use super::{Pen, Reason, point};
 use crate::scene::Target;
 use crate::scene::diagram::{End, Flight};
 use crate::scene::drawing::{Anchor, Course, Ink, Shape, distance};
@@ -109,12 +109,14 @@ impl Pen<'_> {
         }
         let x = self.x(flight.sent) + 4.0;
         let width = self.metrics.width_of(&flight.label);
+        let is_below = flight.to < flight.from;
+        let covers = |it: &Reason| it.lane == flight.from && it.left < x + width && x < it.right;
         let end = &mut self.label_ends[flight.from];
-        if x < *end {
+        if x < *end || (is_below && self.reasons.iter().any(covers)) {
             return;
         }
         *end = x + width + 8.0;
-        let above = if flight.to < flight.from { 6.0 + 9.0 * self.metrics.unit } else { -8.0 };
+        let above = if is_below { 6.0 + 9.0 * self.metrics.unit } else { -8.0 };
         let at = point(x, self.y(flight.from) + above);
         self.text(at, Anchor::Start, &flight.label, Ink::Label);
     }

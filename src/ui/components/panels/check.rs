@@ -89,7 +89,10 @@ fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     html! {
         <div class="preset">
             <h3>{ localized("preset-title") }</h3>
-            <p>{ preset_words(&Preset::of(setup)) }</p>
+            <details>
+                <summary>{ localized("preset-scope") }</summary>
+                <p>{ preset_words(&Preset::of(setup)) }</p>
+            </details>
             <p class="quiet">{ localized("preset-replaces") }</p>
             <p class="actions">
                 if checker.is_searching() && checker.is_preset() {
