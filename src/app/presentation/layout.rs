@@ -224,6 +224,7 @@ impl Inputs {
                 room.font_size.min(em.min((0.8 * em).max(20.0))),
                 is_usual.into(),
                 band,
+                room.font_size.min(em),
                 room.gap.min(60.0),
                 has_both_lines.into(),
                 room.gap,
