@@ -46,6 +46,7 @@ pub struct Part {
 
 impl Part {
     /// The palette index that replaces the colour of the message's kind, if any.
+    #[cfg_attr(not(feature = "full"), expect(clippy::unused_self, reason = "parts have no owner"))]
     pub(crate) fn owner(&self) -> Option<usize> {
         #[cfg(feature = "full")]
         return self.owner;

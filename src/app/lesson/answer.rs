@@ -18,6 +18,7 @@ impl AppState {
         if page.is_undecided(item) && page.follows_script() {
             page.session.history.remember();
             page.step();
+            while self.hall.is_on && page.is_inside_group() && page.step() {}
             page.session.is_playing = page.is_undecided(item);
         }
     }

@@ -74,16 +74,10 @@ impl AppState {
     /// Whether a step passes over the current moment, because it takes a whole round or a presented lesson's group of
     /// steps. It stops for a lesson's text, questions and answers.
     pub(crate) fn is_inside_round(&self) -> bool {
-        let is_in_group = |page: &LessonPage| {
-            page.is_on_path()
-                && page.part().group_continues(page.stop - page.first_stop(page.at().part))
-                && !page.has_just_decided()
-                && page.task().is_none()
-        };
         self.guess.is_none()
             && !self.is_at_finding()
             && (self.layout().preferences.by_round && self.page.is_inside_round()
-                || self.hall.is_on && self.page.shown_lesson().is_some_and(is_in_group))
+                || self.hall.is_on && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group))
     }
 
     /// Describes the next step, if it is a round of several events.
@@ -99,6 +93,23 @@ impl AppState {
             "next-round",
             &[("round", round_with(&session.history, &session.view(), packet).label.into())],
         ))
+    }
+}
+
+impl LessonPage {
+    /// Whether a presentation passes over the current stop, because its `together` group goes on.
+    pub(in crate::app) fn is_inside_group(&self) -> bool {
+        self.is_on_path()
+            && self.part().group_continues(self.stop - self.first_stop(self.at().part))
+            && !self.has_just_decided()
+            && self.task().is_none()
+    }
+
+    /// Returns the number of events that a presentation takes with its next step.
+    pub(in crate::app) fn events_in_group(&self) -> usize {
+        let mut after = self.clone();
+        while after.step() && after.is_inside_group() {}
+        after.at().events.saturating_sub(self.at().events)
     }
 }
 

@@ -21,6 +21,8 @@ const BAND_PADDING: Size = Size { width: 2.0, height: 0.8 };
 /// The row of the round bar, and the row of the notice about unsafe rules.
 const ROUND_BAR: f32 = 2.0;
 const NOTICE: f32 = 1.4;
+/// The rows of the cost counters.
+const COSTS: f32 = 3.2;
 /// The room for the description of a step.
 pub(super) const STEP: f32 = 2.0 * LINE + GAP;
 /// The largest share of the screen that text takes from the picture before it continues on another slide.
@@ -198,13 +200,14 @@ impl Inputs {
         let view = View { hidden: self.hidden, ..View::of(history, self.terms) };
         let has_notice = !unsafe_rules(view.setup()).is_empty();
         let bars = ROUND_BAR * f32::from(has_round_bar) + NOTICE * f32::from(has_notice);
+        let has_costs = lesson.is_some_and(|page| page.course.lesson.beside.as_deref() == Some("costs"));
+        let below = BAND_PADDING.height + COSTS * f32::from(has_costs);
         let stage_view = View { hidden: NodeSet(self.hidden.0 | idle.0), ..view };
         let share = if self.view == PresentationView::Both { 0.6 } else { 1.0 };
 
         // The cards keep their font size before the text gets more lines, and then messages keep their room.
         let attempt = |grid: Option<(GridPlace, GridFormat)>, band: f32| {
-            let mut stage =
-                Size { width: share * body.width, height: body.height - band - BAND_PADDING.height };
+            let mut stage = Size { width: share * body.width, height: body.height - band - below };
             let fits =
                 grid.is_none_or(|(_, it)| it.size.width <= stage.width && it.size.height <= stage.height);
             match grid {

@@ -164,7 +164,8 @@ impl AppState {
                     return say("next-lesson", &[("title", lesson.title.into())]);
                 }
                 let Some(stop) = page.course.run.stops.get(page.stop + 1) else { return nothing() };
-                let events = stop.events - page.at().events;
+                let events =
+                    if self.hall.is_on { page.events_in_group() } else { stop.events - page.at().events };
                 if events == 0 {
                     return page.course.lesson.parts[stop.part].title.clone();
                 }

@@ -9,6 +9,7 @@ use crate::lesson::prose::{Block, Inline};
 use crate::lesson::{self, Item, Question};
 use crate::scene::{Size, invitation};
 use crate::sim::MomentId;
+use crate::text::say;
 
 /// The font size of a slide without a stage, relative to the narration's, and its margins.
 const TEXT_SCALE: f32 = 1.4;
@@ -78,9 +79,11 @@ fn text_slides(text: Vec<Block>, area: Size, backdrop: Backdrop) -> Vec<Slide> {
 }
 
 /// Returns as many of a description's last sentences as fit. The first one only says what the picture shows.
+/// They never start with a sentence that refers to an omitted one.
 fn last_sentences(description: &str, width: f32, room: f32) -> &str {
     let starts = [0].into_iter().chain(description.match_indices(". ").map(|(at, mark)| at + mark.len()));
-    let fits = |text: &&str| pages::height(&[paragraph(text)], width) <= room;
+    let likewise = say("step-likewise", &[("nodes", "".into())]);
+    let fits = |text: &&str| !text.starts_with(&likewise) && pages::height(&[paragraph(text)], width) <= room;
     starts.map(|start| &description[start..]).find(fits).unwrap_or_default()
 }
 
@@ -296,7 +299,8 @@ impl LessonPage {
         blocks(later.filter(|(index, _)| self.is_news(*index)).filter_map(|(_, item)| super::prose(item)))
     }
 
-    /// Returns the explanation, and then the wrong answer under discussion. The slide already shows the correct one.
+    /// Returns the explanation and the wrong answer under discussion, which comes first if it was given. The slide already
+    /// shows the correct one.
     fn feedback_blocks(&self, item: usize, question: &Question) -> Vec<Block> {
         let feedback = self.feedback(item, question);
         let bold =
@@ -318,6 +322,68 @@ impl LessonPage {
             content
         });
         let explanation = [praise, convert(&question.explanation)].concat();
-        [explanation].into_iter().chain(mistake).map(Block::Paragraph).collect()
+        let mut blocks: Vec<Block> = [explanation].into_iter().chain(mistake).map(Block::Paragraph).collect();
+        if self.answer(item).is_some() {
+            blocks.reverse();
+        }
+        blocks
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::{PresentationAction, Progress, Simulation};
+    use crate::lesson::index;
+
+    fn presented(address: &str) -> AppState {
+        let mut state = AppState::new(Progress::default());
+        state.apply(crate::app::Action::Arrive(address.to_owned()));
+        state.handle(Request::Presentation(PresentationAction::Present));
+        state
+    }
+
+    fn words<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> String {
+        blocks
+            .into_iter()
+            .flat_map(|it| lesson::Block::from(it).plain().replace(char::is_whitespace, "").into_bytes())
+            .map(char::from)
+            .collect()
+    }
+
+    #[test]
+    fn every_paragraph_of_a_lesson_is_on_a_slide() {
+        for slug in index().map(|entry| entry.slug) {
+            let mut state = presented(&format!("#/lesson/{slug}/0"));
+            let course = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").course);
+            let mut shown = String::new();
+            while state.page.lesson().is_some_and(|page| page.course.lesson.slug == slug) {
+                let before = (state.address(), state.slide_and_count(), state.slides());
+                shown += &words(&before.2[before.1.0].text);
+                state.handle(Playback::Step);
+                if (state.address(), state.slide_and_count(), state.slides()) == before {
+                    break;
+                }
+            }
+            let prose =
+                course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(super::super::prose);
+            for block in blocks(course.lesson.intro.iter().chain(prose)) {
+                assert!(shown.contains(&words([&block])), "{slug}: {block:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn shortened_description_does_not_refer_to_an_omitted_sentence() {
+        let description = "A promises ballot 1 and reports nothing. The same holds for B. P has a quorum.";
+        assert_eq!(last_sentences(description, 30.0, 1.6), "P has a quorum.");
+    }
+
+    #[test]
+    fn wrong_answer_is_named_first_and_plays_the_whole_group() {
+        let mut state = presented("#/lesson/duel/17");
+        state.handle(Simulation::Choose(3));
+        assert_eq!(state.step_group().map(|group| group.end() - group.start()), Some(3));
+        assert!(words(&state.slides()[0].feedback).starts_with("Notquite"));
     }
 }

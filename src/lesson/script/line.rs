@@ -43,6 +43,7 @@ pub enum Order {
 }
 
 impl Order {
+    #[cfg_attr(not(feature = "full"), expect(clippy::unused_self, reason = "there are no groups"))]
     pub(in crate::lesson) fn starts_group(&self) -> bool {
         #[cfg(feature = "full")]
         return *self == Order::Together;

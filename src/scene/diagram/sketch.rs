@@ -45,8 +45,8 @@ pub(super) struct Pen<'a> {
     pub(super) parts: Vec<Part>,
     /// The x coordinate at which lanes end.
     lanes_until: f32,
-    /// The right edge of the last label on each lane.
-    label_ends: Vec<f32>,
+    /// The right edge of the last label in each lane's two rows.
+    label_ends: Vec<[f32; 2]>,
     /// The reasons that have room. A label gives way to them.
     reasons: Vec<Reason>,
     /// The key of the next part.
@@ -63,7 +63,7 @@ pub(super) fn point(x: f32, y: f32) -> Point {
 
 impl<'a> Pen<'a> {
     pub(super) fn new(diagram: &'a Diagram, metrics: Metrics) -> Self {
-        let label_ends = vec![f32::MIN; diagram.lanes.len()];
+        let label_ends = vec![[f32::MIN; 2]; diagram.lanes.len()];
         let end = if diagram.to == diagram.length { LANE_OVERHANG } else { 0.0 };
         let lanes_until = metrics.x(diagram.to) + end;
         Pen {

@@ -4,6 +4,7 @@ use super::{Pen, Reason, point};
 use crate::scene::Target;
 use crate::scene::diagram::{End, Flight};
 use crate::scene::drawing::{Anchor, Course, Ink, Shape, distance};
+use crate::scene::stage::measure::count;
 use crate::scene::stage::place::Point;
 
 /// The arrow length, in pixels, for a message that is known to be sent but whose outcome is unknown.
@@ -111,12 +112,19 @@ impl Pen<'_> {
         let width = self.metrics.width_of(&flight.label);
         let is_below = flight.to < flight.from;
         let covers = |it: &Reason| it.lane == flight.from && it.left < x + width && x < it.right;
-        let end = &mut self.label_ends[flight.from];
-        if x < *end || (is_below && self.reasons.iter().any(covers)) {
+        // A slide's lanes are far enough apart for a second row above them.
+        let rows = if !is_below && self.metrics.pitch > 44.0 * self.metrics.unit { 2 } else { 1 };
+        let ends = &mut self.label_ends[flight.from];
+        let Some(row) = ends[..rows].iter().position(|&end| end <= x) else { return };
+        if is_below && self.reasons.iter().any(covers) {
             return;
         }
-        *end = x + width + 8.0;
-        let above = if is_below { 6.0 + 9.0 * self.metrics.unit } else { -8.0 };
+        ends[row] = x + width + 8.0;
+        let above = if is_below {
+            6.0 + 9.0 * self.metrics.unit
+        } else {
+            -8.0 - 12.0 * count(row) * self.metrics.unit
+        };
         let at = point(x, self.y(flight.from) + above);
         self.text(at, Anchor::Start, &flight.label, Ink::Label);
     }

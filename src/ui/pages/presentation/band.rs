@@ -1,6 +1,6 @@
 //! The words of a slide: the lesson's text, the last step, and the current question or task.
 
-use crate::app::{AppState, Slide, SlideCard};
+use crate::app::{AppState, Backdrop, Slide, SlideCard};
 use crate::lesson::Item;
 use crate::lesson::prose::Block;
 use crate::text::Met;
@@ -26,7 +26,7 @@ pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
                 { for slide.card.map(|it| card(dispatch, state, it)) }
                 { prose(classes!("hall-story", "explanation"), &slide.feedback) }
             </div>
-            { counters(state) }
+            if slide.backdrop == Backdrop::Picture { { counters(state) } }
             if index + 1 < count {
                 <span class="hall-more" role="img" aria-label={localized_attr("next-slide")}>{ icon("step") }</span>
             }

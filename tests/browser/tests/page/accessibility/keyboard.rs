@@ -227,7 +227,7 @@ async fn typing_in_a_text_field_triggers_no_shortcuts() -> Result<()> {
         let card = page.card("proposer A").await?;
         page.click_on_stage(&card).await?;
         page.fill("Ask it to propose", "crux d1").await?;
-        page.wait_for_status("Nothing has happened yet").await?;
+        page.wait_for_status("to send the first messages").await?;
         page.key("Enter").await?;
         page.wait_for_status("A is asked to propose crux d1").await
     })
@@ -256,9 +256,9 @@ async fn single_key_shortcuts_can_be_turned_off() -> Result<()> {
         page.click("checkbox", SINGLE_KEYS).await?;
         page.key("Escape").await?;
         page.client.refresh().await?;
-        page.wait_for_status("Nothing has happened yet").await?;
+        page.wait_for_status("to send the first messages").await?;
         page.keys(&["1", "n", "x", "c", "?", "l", "a", "o"]).await?;
-        page.wait_for_status("Nothing has happened yet").await?;
+        page.wait_for_status("to send the first messages").await?;
         ensure!(
             page.holds("!document.querySelector('dialog, .tables') && document.querySelector('.workbench')")
                 .await?
@@ -322,7 +322,7 @@ async fn pen_outlines_the_focused_element_on_enter() -> Result<()> {
         page.keys(&["v", "v", "v"]).await?;
         page.wait_until("document.querySelector('.pen') && !document.querySelector('.pen polyline')").await?;
         // Controls outside the picture work as usual: this one turns the pen off.
-        page.evaluate("document.querySelector('.hall-tools [aria-pressed=true]').focus()").await?;
+        page.evaluate("[...document.querySelectorAll('.hall-tools [aria-pressed=true]')].at(-1).focus()").await?;
         page.key("Enter").await?;
         page.wait_until("!document.querySelector('.pen')").await
     })

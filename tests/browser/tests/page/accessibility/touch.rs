@@ -153,7 +153,7 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         tap_in(page, "Lesson", "Explore from here").await?;
         names.extend(control_names(page).await?);
         page.goto_route("#/sandbox").await?;
-        page.wait_for_status("Nothing has happened yet").await?;
+        page.wait_for_status("to send the first messages").await?;
         let more = page.wait_for(".more").await?;
         tap(page, &more).await?;
         names.extend(control_names(page).await?);

@@ -14,7 +14,9 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
         press(page, ".duel > p > .solid").await?;
         wait_for_text(page, ".duel > p", "Ballot 3").await?;
         press(page, ".duel > p > .line").await?;
-        wait_for_text(page, ".duel > p", "gets foo chosen").await
+        wait_for_text(page, ".duel > p", "gets foo chosen").await?;
+        page.click("link", "Continue in the sandbox").await?;
+        wait_for_text(page, ".workbench", "foo is chosen").await
     })
     .await
 }

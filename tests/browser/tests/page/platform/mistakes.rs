@@ -76,7 +76,7 @@ async fn invalid_initial_url_opens_home_with_an_error() -> Result<()> {
             check_no_injection(page).await?;
         }
         page.click("link", "Sandbox").await?;
-        page.wait_for_status("Nothing has happened yet").await
+        page.wait_for_status("to send the first messages").await
     })
     .await
 }

@@ -29,7 +29,7 @@ async fn back_and_forward_restore_the_lesson_step() -> Result<()> {
         let status = page.status().await?;
         page.click("link", "Sandbox").await?;
         page.wait_until("location.hash.startsWith('#/sandbox')").await?;
-        page.wait_for_status("Nothing has happened yet").await?;
+        page.wait_for_status("to send the first messages").await?;
         page.client.back().await?;
         page.wait_for_hash("#/lesson/first-minute/2").await?;
         page.wait_for_status(&status).await?;

@@ -22,7 +22,7 @@ async fn cluster_change_starts_a_new_run_and_can_be_undone() -> Result<()> {
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         assert_eq!(page.focus().await?, "More acceptors");
-        page.wait_for_status("Nothing has happened yet").await?;
+        page.wait_for_status("to send the first messages").await?;
         assert_eq!(acceptors(page).await?, 5);
         page.shows("Network", "quorum 3 of 5").await?;
         page.wait_until("location.hash.includes('acceptors=5')").await?;
@@ -140,9 +140,9 @@ async fn disabled_rule_applies_immediately_and_appears_in_the_verdict() -> Resul
         page.evaluate("document.querySelectorAll('.cluster details').forEach(it => { it.open = true; })")
             .await?;
         page.click("switch", &switch).await?;
-        page.shows("Network", &format!("Switched off: {RULE}")).await?;
+        page.shows("Network", &format!("the rule “{RULE}” is switched off")).await?;
         page.key("Control+z").await?;
-        page.hides("Network", "Switched off").await?;
+        page.hides("Network", "switched off").await?;
         ensure!(
             page.by_role("switch", &switch).await?.is_selected().await?,
             "undo should re-enable the rule"

@@ -74,7 +74,7 @@ async fn remote_starts_full_screen_and_reveals_answers_before_stepping() -> Resu
             page.key(key).await?;
             ensure!(position(page).await? == at, "{key}: {}", position(page).await?);
             let shows_answer =
-                "document.querySelector('.hall-question .explanation')?.textContent.startsWith('The answer is “No: one acceptor is not a quorum”.')";
+                "document.querySelector('.hall-question [data-answer=right]')?.textContent.includes('No: one acceptor is not a quorum')";
             ensure!(page.holds(shows_answer).await? == is_revealed, "{key}, {at}");
         }
         page.key("Escape").await?;
@@ -350,7 +350,7 @@ async fn presentation_survives_a_reload() -> Result<()> {
         page.wait_for(".hall[data-view=both]").await?;
         page.key("PageDown").await?;
         page.client.switch_to_window(speaker).await?;
-        page.wait_until("document.getElementById('place')?.textContent === '3 / 63'").await?;
+        page.wait_until("document.getElementById('place')?.textContent === '4 / 63'").await?;
         page.client.close_window().await?;
         page.client.switch_to_window(main_window).await?;
         page.key("Escape").await?;
@@ -366,9 +366,9 @@ async fn toolbar_buttons_report_their_pressed_state() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
         page.key("f").await?;
         let pressed = "[...document.querySelectorAll('.hall-tools button')].map(button => button.ariaPressed ?? '-').join(' ')";
-        assert_eq!(page.eval_text(pressed).await?, "- - false false - - - false false false -");
+        assert_eq!(page.eval_text(pressed).await?, "- - false true - - - false false false -");
         page.keys(&["i", "b"]).await?;
-        assert_eq!(page.eval_text(pressed).await?, "- - false false - - - false true true -");
+        assert_eq!(page.eval_text(pressed).await?, "- - false true - - - false true true -");
         Ok(())
     })
     .await

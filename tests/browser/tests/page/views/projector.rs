@@ -32,7 +32,7 @@ async fn stage_keeps_its_size_through_questions() -> Result<()> {
         page.resize(PROJECTOR).await?;
         page.goto_route("#/lesson/course-adoption/17").await?;
         page.key("f").await?;
-        assert_eq!(stage_sizes(page, 6).await?.len(), 1, "in a presentation");
+        assert_eq!(stage_sizes(page, 5).await?.len(), 1, "in a presentation");
         Ok(())
     })
     .await
@@ -41,7 +41,7 @@ async fn stage_keeps_its_size_through_questions() -> Result<()> {
 #[tokio::test]
 async fn log_lesson_has_20_px_text_and_a_narrow_grid() -> Result<()> {
     const MEASURE: &str = "['.card', '.hall-story'].map(it => parseFloat(getComputedStyle(document.querySelector(it)).fontSize))
-        .concat(document.querySelector('.spacetime').clientWidth / innerWidth)";
+        .concat(document.querySelector('.grid').clientWidth / innerWidth)";
     first_visit("#/lesson/pmmc-store/3", async |page| {
         page.resize(PROJECTOR).await?;
         page.key("f").await?;

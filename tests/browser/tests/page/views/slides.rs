@@ -9,7 +9,7 @@ use crate::support::{Visit, first_visit, sweep};
 
 const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
 /// The lessons whose nodes are too many or too full for cards with 20 px text.
-const CROWDED: [&str; 0] = [];
+const CROWDED: [&str; 2] = ["course-reconfiguration", "quorums"];
 
 /// The faults of one slide, each with the texts that have it.
 struct Faults(Value);
@@ -36,13 +36,13 @@ async fn present(page: &Visit, route: &str) -> Result<()> {
 async fn check_lessons(language: &str, offset: usize) -> Result<()> {
     first_visit("#/", async |page| {
         present(page, "#/lesson/duel").await?;
-        let (mut slides, mut small, mut faulty) = (0, Vec::new(), Vec::new());
+        let (mut slides, mut small, mut problems) = (0, Vec::new(), Vec::new());
         for slug in sweep(index().map(|entry| entry.slug), offset) {
             page.goto_route(&format!("#/lesson/{slug}/0?lang={language}")).await?;
             let mut last = Value::Null;
             loop {
                 let slide =
-                    page.evaluate("[location.hash, document.querySelector('.hall').innerText]").await?;
+                    page.evaluate("[location.hash, document.querySelector('.hall')?.innerText]").await?;
                 let address = slide[0].as_str().context("an address")?.to_owned();
                 if address.split(['/', '?']).nth(2) != Some(slug) || slide == last {
                     break;
@@ -50,7 +50,7 @@ async fn check_lessons(language: &str, offset: usize) -> Result<()> {
                 let faults = Faults::of(page).await?;
                 let is_small = faults.has("smallMain") && !CROWDED.contains(&slug);
                 if faults.has("covered") || faults.has("cut") || is_small {
-                    faulty.push(format!("{address}: {}", faults.0));
+                    problems.push(format!("{address}: {}", faults.0));
                 }
                 small.extend(faults.has("small").then_some(address));
                 (slides, last) = (slides + 1, slide);
@@ -58,7 +58,7 @@ async fn check_lessons(language: &str, offset: usize) -> Result<()> {
             }
         }
         ensure!(slides > 500, "only {slides} slides");
-        ensure!(faulty.is_empty(), "{faulty:#?}");
+        ensure!(problems.is_empty(), "{problems:#?}");
         ensure!(small.len() <= slides / 50, "of {slides} slides, these have text under 16 px: {small:?}");
         Ok(())
     })
