@@ -266,7 +266,8 @@ impl AppState {
 /// Combines a stop's slides into one.
 fn merged(slides: Vec<Slide>) -> Slide {
     let merge = |mut all: Slide, next: Slide| {
-        all.text.extend(next.text);
+        let text = if all.card.is_some() { &mut all.feedback } else { &mut all.text };
+        text.extend(next.text);
         all.feedback.extend(next.feedback);
         Slide { card: all.card.or(next.card), ..all }
     };
@@ -308,7 +309,13 @@ impl LessonPage {
         let is_right = self.answer(item).is_some() && self.answer(item) == self.right_answer(item);
         let praise = if is_right { bold(feedback.solution) } else { Vec::new() };
         let mistake = feedback.mistake.map(|introduction| {
-            let mut content = bold(introduction);
+            // A page can end only in plain text, and the first one may have room for just the verdict.
+            let (verdict, rest) =
+                introduction.split_at(introduction.find(". ").unwrap_or(introduction.len()));
+            let mut content = vec![
+                Inline::Strong(vec![Inline::Text(verdict.to_owned())]),
+                Inline::Text(format!("{rest} ")),
+            ];
             if let Some((_, consequence)) = self.consequence(item) {
                 content.extend(convert(&consequence.text));
                 if !consequence.address.is_empty() {
@@ -377,6 +384,14 @@ mod tests {
     fn shortened_description_does_not_refer_to_an_omitted_sentence() {
         let description = "A promises ballot 1 and reports nothing. The same holds for B. P has a quorum.";
         assert_eq!(last_sentences(description, 30.0, 1.6), "P has a quorum.");
+    }
+
+    #[test]
+    fn frame_shows_a_conclusion_after_the_feedback() {
+        let mut state = presented("#/lesson/duel/47");
+        state.handle(Playback::Step);
+        let slide = merged(state.slides());
+        assert!(slide.text.is_empty() && words(slide.feedback.last()).starts_with("Thisislivelock"));
     }
 
     #[test]

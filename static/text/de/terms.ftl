@@ -71,7 +71,7 @@ state-commit = COMMIT
 state-abort = ABORT
 
 # Was in einem Feld für ein Ballot steht, bevor es eines gab.
-number-none = keine
+number-none = keins
     .javed = 0
     .krishnamurthy = 0
 
