@@ -1,9 +1,11 @@
 //! Tests every protocol's stage at desktop, presentation, half-width presentation and phone sizes.
 
-use crate::common::stage::last;
+use crate::common::lessons::played;
+use crate::common::stage::{DUEL, LAPTOP, last};
 use paxoscope::protocol::Setup;
-use paxoscope::scene::Size;
+use paxoscope::scene::{Medium, Size, StageLayout, StepGroup, View};
 use paxoscope::sim::History;
+use paxoscope::text::Terms;
 use std::rc::Rc;
 
 const SIZES: [(f32, f32); 4] = [(808.0, 432.0), (1920.0, 700.0), (960.0, 800.0), (390.0, 388.0)];
@@ -26,4 +28,21 @@ fn cards_fit_the_stage_without_overlapping() {
             }
         }
     }
+}
+
+/// Returns the labels on the stage, and the number of dots.
+fn labels_and_dots(stage: &StageLayout) -> (Vec<String>, usize) {
+    let (dots, labelled): (Vec<_>, Vec<_>) = stage.tokens.iter().partition(|token| token.is_dot);
+    (labelled.iter().map(|token| token.label.text()).collect(), dots.len())
+}
+
+#[test]
+fn equal_messages_share_a_label_on_a_slide_and_when_there_are_many() {
+    let three = played(DUEL, "A prepares 1");
+    assert_eq!(labels_and_dots(&last(&three, LAPTOP)), (vec!["prepare 1".to_owned(); 3], 0));
+    let view = View::of(&three, Terms::Standard);
+    let slide = StageLayout::new(&view, &StepGroup::last(&three), LAPTOP, Medium::Slide);
+    assert_eq!(labels_and_dots(&slide), (vec!["prepare 1 ×3".to_owned()], 2));
+    let five = played(&DUEL.replace("X Y Z", "V W X Y Z"), "A prepares 1");
+    assert_eq!(labels_and_dots(&last(&five, LAPTOP)), (vec!["prepare 1 ×5".to_owned()], 4));
 }

@@ -350,12 +350,10 @@ mod tests {
         state
     }
 
+    /// Returns the letters and digits of some blocks, which do not depend on where a page ends.
     fn words<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> String {
-        blocks
-            .into_iter()
-            .flat_map(|it| lesson::Block::from(it).plain().replace(char::is_whitespace, "").into_bytes())
-            .map(char::from)
-            .collect()
+        let text: String = blocks.into_iter().map(|it| lesson::Block::from(it).plain()).collect();
+        text.chars().filter(|c| c.is_alphanumeric()).collect()
     }
 
     #[test]

@@ -20,8 +20,10 @@ pub(super) const BOLD: f32 = 1.12;
 pub(crate) fn fitted(mut card: Card, frame: &Frame, nothing: &str) -> Card {
     let room = frame.rects[card.node.index()].width / frame.unit - PADDING_X;
     let is_flat = frame.is_flat && card.role == Role::Acceptor;
+    let no_ballot = crate::text::say("number-none", &[]);
     for line in &mut card.lines {
-        if line.text == nothing && line.value.is_none() && (is_flat || line_width(line) > room) {
+        let is_empty = line.text == nothing || line.text == no_ballot;
+        if is_empty && line.value.is_none() && (is_flat || line_width(line) > room) {
             shorten_empty(line, if is_flat { 0.0 } else { room });
             continue;
         }

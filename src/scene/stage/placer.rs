@@ -84,6 +84,8 @@ pub(super) struct Placer<'a> {
     view: &'a View<'a>,
     unit: f32,
     is_projected: bool,
+    /// Whether even a few equal messages share a label.
+    pub always_shares: bool,
     /// The cards and their tags, the column titles and the surroundings of the stage.
     obstacles: Vec<Rect>,
     /// The tokens placed so far.
@@ -99,6 +101,7 @@ impl<'a> Placer<'a> {
             view,
             unit: frame.unit,
             is_projected: frame.medium.is_projected(),
+            always_shares: frame.medium.is_projected(),
             obstacles: cards.chain(tags).chain(frame.surroundings()).collect(),
             taken: Vec::new(),
         }
@@ -114,7 +117,7 @@ impl<'a> Placer<'a> {
                 None => groups.push(vec![draft]),
             }
         }
-        if !is_terse && !self.is_projected && groups.iter().all(|group| group.len() <= SEPARATE_LABELS_MAX) {
+        if !is_terse && !self.always_shares && groups.iter().all(|group| group.len() <= SEPARATE_LABELS_MAX) {
             let spots: Option<Vec<Spot>> = self.place_each(drafts, &[Form::Full]).into_iter().collect();
             if let Some(spots) = spots {
                 return drafts.iter().zip(spots).map(|(draft, spot)| self.token(draft, spot)).collect();

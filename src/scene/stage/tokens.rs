@@ -15,6 +15,8 @@ use crate::sim::{Event, MsgId, Notice, Packet};
 const TOKENS_MAX: usize = 60;
 /// The number of messages beyond which even the shortest labels cannot make room for all.
 const TERSE_MAX: usize = 24;
+/// On a narrower stage, separate labels for one exchange leave no room for the next.
+const PHONE_WIDTH: f32 = 500.0;
 /// The maximum number of copies of one message to draw.
 const COPIES_MAX: usize = 2;
 
@@ -113,6 +115,7 @@ pub(super) fn tokens(
         in_flight(view, &exchanges).into_iter().map(|it| draft((it, state(it), Stop::Midway))).collect();
 
     let mut placer = Placer::new(view, frame, nodes);
+    placer.always_shares |= frame.size.width < PHONE_WIDTH && exchanges.len() > 1;
     // An arrived token disappears before the others matter, so it takes no room from them.
     let mut tokens = placer.clone().place_finished(&arrived);
     tokens.extend(placer.place_finished(&lost));
