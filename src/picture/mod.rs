@@ -23,8 +23,8 @@ pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
 use crate::scene::{
-    Anchor, Drawing, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size, StageLayout, StepGroup,
-    Stretch, View, diagram, figure, grid, safety,
+    Anchor, Drawing, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape, Size, StageLayout,
+    StepGroup, Stretch, View, diagram, figure, grid, safety,
 };
 use crate::sim::History;
 use crate::text::{Arg, Terms, say};
@@ -94,6 +94,7 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         history.seek(end);
         diagram(&history, terms, lanes, stretch)
     };
+    let mut owners = Owners::default();
     let drawing = match (wanted.motif, wanted.form) {
         (Motif::Stage(at), Form::Mermaid) => {
             let seen = whole(Stretch { from: 0, to: at });
@@ -111,9 +112,13 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
                 &view,
             )
         }
-        (Motif::Diagram(stretch), _) => figure(&whole(stretch)),
+        (Motif::Diagram(stretch), _) => {
+            let diagram = whole(stretch);
+            owners = Owners::new(subject.history, &diagram);
+            figure(&diagram)
+        }
     };
-    render(&drawing, wanted, &title(subject, wanted.motif))
+    render(&drawing, &owners, wanted, &title(subject, wanted.motif))
 }
 
 /// Renders the log grid or ballot table after `at` steps, with up to 12 slots or ballots. Returns `None` if the
@@ -127,16 +132,16 @@ pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) ->
     let whole = (4..12).filter_map(of_length).find(|grid| grid.earlier.or(grid.later).is_none());
     let grid = whole.or_else(|| of_length(12)).filter(|_| form != Form::Mermaid)?;
     let title = format!("{}: {}", grid.kind.title(), subject.title);
-    Some(render(&grid.sketch(), Wanted { motif: Motif::Stage(at), form, theme }, &title))
+    Some(render(&grid.sketch(), &Owners::default(), Wanted { motif: Motif::Stage(at), form, theme }, &title))
 }
 
-fn render(drawing: &Drawing, wanted: Wanted, title: &str) -> String {
+fn render(drawing: &Drawing, owners: &Owners, wanted: Wanted, title: &str) -> String {
     let palette = Palette::new(wanted.theme);
     match wanted.form {
-        Form::Svg => svg(drawing, palette, title),
-        Form::Drawn => svg(drawing, palette, title).replacen(FONTS, "", 1),
-        Form::Tikz | Form::Mermaid => tikz(drawing, palette, Fit::Inline),
-        Form::TikzDocument => tikz(drawing, palette, Fit::Document),
+        Form::Svg => svg::svg_with_owners(drawing, owners, palette, title),
+        Form::Drawn => svg::svg_with_owners(drawing, owners, palette, title).replacen(FONTS, "", 1),
+        Form::Tikz | Form::Mermaid => tikz::tikz_with_owners(drawing, owners, palette, Fit::Inline),
+        Form::TikzDocument => tikz::tikz_with_owners(drawing, owners, palette, Fit::Document),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The style of each `Ink`, shared by SVG and TikZ.
 
 use super::Palette;
-use crate::scene::{Course, Ink, Part, Sign};
+use crate::scene::{Course, Ink, Owners, Part, Sign};
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -94,9 +94,9 @@ fn code(fill: &'static str, size: f32) -> Paint {
 }
 
 /// Returns the style of a part.
-pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
+pub(super) fn paint(part: &Part, owners: &Owners, palette: Palette) -> Paint {
     let paint = ink_paint(part.ink, palette);
-    let Some(colour) = part.owner().map(owner) else { return paint };
+    let Some(colour) = owners.of(part).map(owner) else { return paint };
     Paint { fill: paint.fill.and(Some(colour)), stroke: paint.stroke.and(Some(colour)), ..paint }
 }
 

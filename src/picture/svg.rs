@@ -3,16 +3,20 @@
 use super::Palette;
 use super::number::number;
 use super::paint::{Face, Paint, paint};
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
+use crate::scene::{Anchor, Drawing, Ink, Owners, Part, Point, Rect, Shape};
 
 /// The embedded fonts as CSS (`static/fonts/`). Missing glyphs fall back to the page's fonts.
 pub const FONTS: &str = include_str!(concat!(env!("OUT_DIR"), "/fonts.css"));
 
 /// Writes a drawing as a standalone SVG file.
 pub fn svg(drawing: &Drawing, palette: Palette, title: &str) -> String {
+    svg_with_owners(drawing, &Owners::default(), palette, title)
+}
+
+pub(super) fn svg_with_owners(drawing: &Drawing, owners: &Owners, palette: Palette, title: &str) -> String {
     let (width, height) = (number(drawing.size.width), number(drawing.size.height));
     let (prose, code) = palette.fonts();
-    let mut pen = Pen { palette, unit: drawing.unit, text: String::new() };
+    let mut pen = Pen { owners, palette, unit: drawing.unit, text: String::new() };
     pen.line(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\">"
@@ -79,20 +83,21 @@ fn rect(Rect { x, y, width, height }: Rect) -> String {
     format!("x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\"")
 }
 
-struct Pen {
+struct Pen<'a> {
+    owners: &'a Owners,
     palette: Palette,
     unit: f32,
     text: String,
 }
 
-impl Pen {
+impl Pen<'_> {
     fn line(&mut self, line: &str) {
         self.text.push_str(line);
         self.text.push('\n');
     }
 
     fn part(&mut self, part: &Part) {
-        let paint = paint(part, self.palette);
+        let paint = paint(part, self.owners, self.palette);
         let style = self.style(part, &paint);
         let name = match &part.shape {
             Shape::Line(..) => "line",

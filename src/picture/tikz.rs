@@ -5,7 +5,7 @@ use super::paint::{Face, Paint, paint};
 use super::svg::{corners, is_outside};
 use super::{Palette, Theme, latex};
 use crate::protocol::Set;
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
+use crate::scene::{Anchor, Drawing, Ink, Owners, Part, Point, Rect, Shape};
 
 /// Whether the TikZ output is a fragment or a complete document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,8 +25,13 @@ const MARGIN: f32 = 6.0;
 
 /// Writes a drawing as a `tikzpicture` that fills a Beamer frame. Use `\resizebox` to change its size.
 pub fn tikz(drawing: &Drawing, palette: Palette, fit: Fit) -> String {
+    tikz_with_owners(drawing, &Owners::default(), palette, fit)
+}
+
+pub(super) fn tikz_with_owners(drawing: &Drawing, owners: &Owners, palette: Palette, fit: Fit) -> String {
     let scale = (FRAME.0 / drawing.size.width).min(FRAME.1 / drawing.size.height);
-    let mut pen = Pen { palette, scale, unit: drawing.unit, text: String::new(), colours: Set::default() };
+    let mut pen =
+        Pen { owners, palette, scale, unit: drawing.unit, text: String::new(), colours: Set::default() };
     pen.background(drawing);
     if let Some(window) = drawing.window {
         pen.line("\\begin{scope}");
@@ -66,7 +71,8 @@ fn document(picture: &str, drawing: &Drawing, scale: f32) -> String {
     )
 }
 
-struct Pen {
+struct Pen<'a> {
+    owners: &'a Owners,
     palette: Palette,
     scale: f32,
     unit: f32,
@@ -74,7 +80,7 @@ struct Pen {
     colours: Set<&'static str>,
 }
 
-impl Pen {
+impl Pen<'_> {
     fn line(&mut self, line: &str) {
         self.text.push_str(line);
         self.text.push('\n');
@@ -132,7 +138,7 @@ impl Pen {
     }
 
     fn part(&mut self, part: &Part) {
-        let paint = paint(part, self.palette);
+        let paint = paint(part, self.owners, self.palette);
         if let Shape::Text(at, anchor, text) = &part.shape {
             self.label(part, *at, *anchor, text, &paint);
             return;

@@ -21,7 +21,6 @@ pub struct Drawing {
 
 /// One shape of a drawing, with its meaning.
 #[derive(Clone, Debug, PartialEq)]
-#[cfg_attr(feature = "full", non_exhaustive)]
 pub struct Part {
     /// The part's geometry.
     pub shape: Shape,
@@ -39,21 +38,9 @@ pub struct Part {
     pub can_act: bool,
     /// The tooltip. Empty if another part carries it.
     pub title: String,
-    /// For a part of a message's arrow, the palette index of its owner.
-    #[cfg(feature = "full")]
-    pub(crate) owner: Option<usize>,
 }
 
 impl Part {
-    /// The palette index that replaces the colour of the message's kind, if any.
-    #[cfg_attr(not(feature = "full"), expect(clippy::unused_self, reason = "parts have no owner"))]
-    pub(crate) fn owner(&self) -> Option<usize> {
-        #[cfg(feature = "full")]
-        return self.owner;
-        #[cfg(not(feature = "full"))]
-        None
-    }
-
     /// Creates a part with no title or target.
     pub fn new(shape: Shape, ink: Ink) -> Self {
         Part {
@@ -65,8 +52,6 @@ impl Part {
             target: None,
             can_act: false,
             title: String::new(),
-            #[cfg(feature = "full")]
-            owner: None,
         }
     }
 }

@@ -21,6 +21,7 @@ pub use controls::rounds::{Round, has_routine_steps, rounds};
 #[doc(hidden)]
 pub use controls::timeline::arrival_owner;
 pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
+pub(crate) use diagram::Owners;
 pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,
     diagram, figure, paired, pieces, sketch,

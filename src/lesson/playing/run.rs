@@ -188,8 +188,7 @@ impl Player<'_> {
         match &line.order {
             Order::Expect(expectation) => self.check(expectation),
             Order::Answer => {}
-            #[cfg(feature = "full")]
-            Order::Together => {}
+            Order::Do(_) if line.order.starts_group() => {}
             Order::Do(commands) => {
                 for command in commands {
                     self.apply_command(line.place, command)?;

@@ -33,6 +33,9 @@ pub enum Command {
     /// Wipes a node's disk. A running node crashes first and restarts afterwards.
     #[cfg(feature = "full")]
     Wipe(NodeId),
+    /// Has no events, and starts a group of steps that a presentation takes with one press.
+    #[cfg(feature = "full")]
+    Together,
 }
 
 /// A kind of local step that applies to one of a node's requests.
@@ -141,6 +144,8 @@ impl Command {
                 nodes.sort_unstable();
                 nodes.into_iter().map(|node| Event::Fire(node, *timer)).collect()
             }
+            #[cfg(feature = "full")]
+            Command::Together => return Ok(Vec::new()),
             Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
             Command::Given(_) => return Err(say("lesson-given-late", &[])),
             Command::Multicast(command, to) => {
@@ -176,6 +181,8 @@ impl Command {
             Command::Reboot(node) => Ok(Event::Restart(*node)),
             #[cfg(feature = "full")]
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
+            #[cfg(feature = "full")]
+            Command::Together => unreachable!("this command has no event"),
             Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
                 unreachable!("these commands resolve to several events")
             }

@@ -29,7 +29,6 @@ impl Line {
 
 /// The instruction on one line of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Order {
     /// Runs commands in sequence, one for each node that the line lists.
     Do(Vec<Command>),
@@ -37,23 +36,21 @@ pub enum Order {
     Expect(Expectation),
     /// Decides the most recent question at this point.
     Answer,
-    /// Starts a group of steps that a presentation takes with one press. It ends at the next such line, or with the block.
-    #[cfg(feature = "full")]
-    Together,
 }
 
 impl Order {
     #[cfg_attr(not(feature = "full"), expect(clippy::unused_self, reason = "there are no groups"))]
     pub(in crate::lesson) fn starts_group(&self) -> bool {
         #[cfg(feature = "full")]
-        return *self == Order::Together;
+        return matches!(self, Order::Do(commands) if commands[..] == [Command::Together]);
         #[cfg(not(feature = "full"))]
         false
     }
 
     /// Whether the reader steps through this line.
     pub(in crate::lesson) fn is_step(&self) -> bool {
-        matches!(self, Order::Do(commands) if !matches!(commands[..], [Command::Given(_)]))
+        !self.starts_group()
+            && matches!(self, Order::Do(commands) if !matches!(commands[..], [Command::Given(_)]))
     }
 }
 
@@ -90,7 +87,7 @@ fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonErr
         }
         _ if text.is("answer") => Order::Answer,
         #[cfg(feature = "full")]
-        _ if text.is("together") => Order::Together,
+        _ if text.is("together") => Order::Do(vec![Command::Together]),
         _ => Order::Do(syntax::commands(notation, text)?),
     };
     Ok(Line { place: text.place, order })

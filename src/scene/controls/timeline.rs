@@ -73,25 +73,11 @@ fn fork(history: &History, terms: Terms, at: usize) -> Fork {
 
 /// A step on the scrubber.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "full", non_exhaustive)]
 pub struct Tick {
     /// The position, from 1 to the timeline's length.
     pub at: usize,
     /// The kind of step: a message kind's key, `act`, `fault` or `chosen`.
     pub kind: &'static str,
-    #[cfg(feature = "full")]
-    owner: Option<usize>,
-}
-
-impl Tick {
-    /// The palette index of the delivered message's owner, if any.
-    #[doc(hidden)]
-    pub fn owner(&self) -> Option<usize> {
-        #[cfg(feature = "full")]
-        return self.owner;
-        #[cfg(not(feature = "full"))]
-        None
-    }
 }
 
 /// Returns the palette index of the owner of the message that led to a moment, unless it was lost or decisive.
@@ -114,12 +100,7 @@ pub fn timeline(history: &History, terms: Terms) -> Timeline {
     let tick = |at: usize| {
         let mark = history.glance(line[at]).mark;
         let is_kept = (at - 1).is_multiple_of(stride) || matches!(mark, Mark::Chosen | Mark::Fault);
-        is_kept.then(|| Tick {
-            at,
-            kind: mark.key(),
-            #[cfg(feature = "full")]
-            owner: arrival_owner(history, line[at]),
-        })
+        is_kept.then_some(Tick { at, kind: mark.key() })
     };
     let ticks = (1..=length).filter_map(tick).collect();
     let forks = history.forks().take(TICKS_MAX).map(|(at, _)| fork(history, terms, at)).collect();

@@ -9,7 +9,6 @@ use std::rc::Rc;
 
 /// A message's arrow in the space–time diagram.
 #[derive(Clone, Debug, PartialEq)]
-#[cfg_attr(feature = "full", non_exhaustive)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent, and each is drawn differently")]
 pub struct Flight {
     /// The message's ID.
@@ -36,9 +35,6 @@ pub struct Flight {
     pub is_copy: bool,
     /// Whether an earlier message from the same step has the same label, so that this one needs none.
     pub repeats: bool,
-    /// The palette index of the message's owner, as on the stage.
-    #[cfg(feature = "full")]
-    pub(crate) owner: Option<usize>,
 }
 
 /// The outcome of a message.
@@ -131,8 +127,6 @@ impl Scope<'_> {
             is_held,
             is_copy: packet.copy_of.is_some(),
             repeats: false,
-            #[cfg(feature = "full")]
-            owner: crate::scene::hue(notation.setup, packet),
         })
     }
 }

@@ -6,6 +6,7 @@ use super::pieces::STEPS;
 use super::{Band, Diagram, Happening, Metrics, Span, SpanKind};
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{Point, Rect};
+use crate::sim::MsgId;
 
 /// The minimum step width at which labels are drawn.
 const LABEL_COLUMN_MIN: f32 = 13.0;
@@ -55,6 +56,12 @@ pub(super) struct Pen<'a> {
     rest: Option<usize>,
     /// Whether the next parts are unknown to the node whose point of view is shown.
     is_unknown: bool,
+}
+
+/// Returns the message whose arrow a part belongs to. `Pen::begin` has put its ID into the part's key.
+pub(super) fn message_of(part: &Part) -> Option<MsgId> {
+    let id = u32::try_from((part.key >> 8) & u64::from(u32::MAX)).ok()?;
+    matches!(part.ink, Ink::Flight(..) | Ink::Head(_)).then_some(MsgId(id))
 }
 
 pub(super) fn point(x: f32, y: f32) -> Point {

@@ -71,7 +71,7 @@ fn steps(dispatch: &Dispatch, page: &LessonPage, part: usize) -> Html {
         #[expect(clippy::cast_precision_loss, reason = "at most 17 lanes")]
         let size = Size { width: WIDTH, height: 50.0 + 34.0 * diagram.lanes.len() as f32 };
         let metrics = Metrics::fitting(column, size, diagram.lanes.len());
-        framed(dispatch, metrics, &diagram, "", None)
+        framed(dispatch, metrics, (&diagram, &scene::Owners::new(&run, &diagram)), "", None)
     };
     html! {
         <>

@@ -18,8 +18,6 @@ impl Pen<'_> {
             end => end.at(),
         };
         self.begin(16, flight.id.0 as usize, rest);
-        #[cfg(feature = "full")]
-        let first_part = self.parts.len();
         // Only the receiver, or a node that got its reply, knows that a message arrived. No node knows that one is in
         // flight.
         let has_arrived = matches!(flight.end, End::Arrived(at) if !flight.is_pending && self.knows_step(at));
@@ -49,12 +47,6 @@ impl Pen<'_> {
             // All stubs have the same length, so that they do not reveal the outcome.
             let end = from.towards(tip, (STUB / distance(from, tip).max(1.0)).min(1.0));
             self.add(Shape::Line(from, end), Ink::Flight(flight.kind, Course::Done));
-        }
-        #[cfg(feature = "full")]
-        for part in
-            self.parts[first_part..].iter_mut().filter(|it| matches!(it.ink, Ink::Flight(..) | Ink::Head(_)))
-        {
-            part.owner = flight.owner;
         }
         self.label(flight);
     }

@@ -2,7 +2,7 @@
 
 use crate::app::ViewChange;
 use crate::picture::number as px;
-use crate::scene::{Anchor, Illustration, Ink, Marks, Part, Piece, Point, Shape, Target};
+use crate::scene::{Anchor, Illustration, Ink, Marks, Owners, Part, Piece, Point, Shape, Target};
 use crate::ui::hooks::keys::target_of;
 use crate::ui::store::{Dispatch, slot_attribute, target_attribute};
 use std::rc::Rc;
@@ -11,9 +11,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Renders a drawing in pieces, skipping those that have not changed. Messages in flight can be selected.
-pub fn drawing(dispatch: &Dispatch, pieces: &[Rc<Piece>], marks: Marks) -> Html {
+pub fn drawing(dispatch: &Dispatch, pieces: &[Rc<Piece>], owners: &Owners, marks: Marks) -> Html {
     let piece = |piece: &Rc<Piece>| {
-        html! { <PieceView key={piece.key} piece={Rc::clone(piece)} marks={marks_within(piece, marks)} /> }
+        let owners: Vec<_> = piece.parts.iter().map(|part| owners.of(part)).collect();
+        html! { <PieceView key={piece.key} {owners} piece={Rc::clone(piece)} marks={marks_within(piece, marks)} /> }
     };
     let (by_click, by_key) = (dispatch.clone(), dispatch.clone());
     let onclick = Callback::from(move |event: MouseEvent| {
@@ -36,14 +37,14 @@ pub fn illustration(figure: &Illustration) -> Html {
     let size = figure.drawing.size;
     html! {
         <svg class="figure" viewBox={["0", "0", &px(size.width), &px(size.height)].join(" ")} role="img" aria-label={figure.spoken.clone()}>
-            { for figure.drawing.parts.iter().map(|part| part_html(part, Marks::default())) }
+            { for figure.drawing.parts.iter().map(|part| part_html(part, None, Marks::default())) }
         </svg>
     }
 }
 
 /// Renders a copy of a drawing's label above the element that covers it.
 pub fn label_above(part: &Part) -> Html {
-    html! { <svg class="above" aria-hidden="true" key={part.key}>{ part_html(part, Marks::default()) }</svg> }
+    html! { <svg class="above" aria-hidden="true" key={part.key}>{ part_html(part, None, Marks::default()) }</svg> }
 }
 
 /// Selects the in-flight message that an event targets. Returns whether there is one.
@@ -110,9 +111,9 @@ fn style_of(ink: Ink) -> Style {
 }
 
 /// Renders a part as one styled element. A part with a target becomes a group with a title and a larger hit area.
-fn part_html(part: &Part, marks: Marks) -> Html {
+fn part_html(part: &Part, owner: Option<usize>, marks: Marks) -> Html {
     let mut style = style_of(part.ink);
-    style.owner = part.owner().map(slot_attribute).or(style.owner);
+    style.owner = owner.map(slot_attribute).or(style.owner);
     let unknown = part.is_unknown.then_some("true");
     let key = part.key;
     let Some(target) = part.target else {
@@ -207,10 +208,12 @@ fn outline(shape: &Shape) -> String {
 #[derive(PartialEq, Properties)]
 pub struct PieceProps {
     pub piece: Rc<Piece>,
+    /// The owner of each part.
+    pub owners: Vec<Option<usize>>,
     pub marks: Marks,
 }
 
 #[component]
-fn PieceView(PieceProps { piece, marks }: &PieceProps) -> Html {
-    html! { <g>{ for piece.parts.iter().map(|part| part_html(part, *marks)) }</g> }
+fn PieceView(PieceProps { piece, owners, marks }: &PieceProps) -> Html {
+    html! { <g>{ for piece.parts.iter().zip(owners).map(|(part, &owner)| part_html(part, owner, *marks)) }</g> }
 }

@@ -73,12 +73,13 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
             diagram.knowledge = session.knowledge();
             let metrics = Metrics::fitting(time.column(), time.size, diagram.lanes.len());
             let drawing = scene::sketch(&diagram, metrics);
+            let owners = scene::Owners::new(history, &diagram);
             let (size, pieces) = (drawing.size, in_pieces(drawing));
             let (now, length, first) = (diagram.now, diagram.length, time.first);
             let is_still = now == 0 || history.has_come_back();
             let selected = session.selection.filter(|_| time.has_menu);
             let offers = selected.map(|target| scene::offers(&session.view(), target)).unwrap_or_default();
-            html! { <Timeline lanes={diagram.lanes} {size} {pieces} {metrics} {now} {length} {first} {is_still} {marks} {offers} /> }
+            html! { <Timeline lanes={diagram.lanes} {size} {pieces} {owners} {metrics} {now} {length} {first} {is_still} {marks} {offers} /> }
         }
         TimeTab::Log => {
             let stretch = TimeView::log_stretch(history.position()).until(until);

@@ -72,7 +72,7 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
             if let Some(pair) = &pair {
                 <div class="pair-diagrams">
                     for (diagram, title) in pair.diagrams.iter().zip(&pair.titles) {
-                        { framed(dispatch, compact_metrics(time, diagram), diagram, title, None) }
+                        { framed(dispatch, compact_metrics(time, diagram), (diagram, &scene::Owners::default()), title, None) }
                     }
                 </div>
             }

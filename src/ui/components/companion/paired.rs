@@ -3,7 +3,7 @@
 use super::timeline::{in_pieces, shifted};
 use crate::app::{Session, TimeView};
 use crate::picture::{decimal, number as px};
-use crate::scene::{self, Diagram, Marks, Metrics, Size};
+use crate::scene::{self, Diagram, Marks, Metrics, Owners, Size};
 use crate::sim::MomentId;
 use crate::ui::components::common::drawing::drawing;
 use crate::ui::components::common::words::localized_attr;
@@ -14,10 +14,13 @@ use yew::prelude::*;
 pub fn pair(dispatch: &Dispatch, session: &Session, time: &TimeView, a: MomentId, b: MomentId) -> Html {
     let paired = scene::paired(&session.history, session.terms, &session.lanes, (a, b));
     let parts_at = paired.parts_at;
-    let one = |(diagram, title): (Diagram, String)| {
-        framed(dispatch, compact_metrics(time, &diagram), &diagram, &title, Some(parts_at))
+    let one = |((diagram, title), moment): ((Diagram, String), MomentId)| {
+        let mut run = session.history.clone();
+        run.travel(moment);
+        let owners = Owners::new(&run, &diagram);
+        framed(dispatch, compact_metrics(time, &diagram), (&diagram, &owners), &title, Some(parts_at))
     };
-    html! { <div class="pair-diagrams">{ for paired.diagrams.into_iter().map(one) }</div> }
+    html! { <div class="pair-diagrams">{ for paired.diagrams.into_iter().zip([a, b]).map(one) }</div> }
 }
 
 /// Returns the metrics with the smallest height, so that two diagrams fit on screen together.
@@ -30,7 +33,7 @@ pub fn compact_metrics(time: &TimeView, diagram: &Diagram) -> Metrics {
 pub fn framed(
     dispatch: &Dispatch,
     metrics: Metrics,
-    diagram: &Diagram,
+    (diagram, owners): (&Diagram, &Owners),
     title: &str,
     parts_at: Option<usize>,
 ) -> Html {
@@ -53,7 +56,7 @@ pub fn framed(
                 </ul>
                 <div class="paired-plot" style={format!("width:{}px;height:{}px", px(to - from), px(size.height))}>
                     <div style={shifted(metrics.left - from)}>
-                        { drawing(dispatch, &in_pieces(sketch), Marks::default()) }
+                        { drawing(dispatch, &in_pieces(sketch), owners, Marks::default()) }
                     </div>
                     { for parts_at.map(|step| html! { <div class="differs" style={shifted(metrics.left - from + metrics.x(step))}></div> }) }
                 </div>

@@ -4,7 +4,9 @@
 
 use crate::app::{Playback, Request, TimeChange, ViewChange};
 use crate::picture::{decimal, number as px};
-use crate::scene::{self, Drawing, Ink, Lane, Marks, Metrics, Offer, Piece, Point, Shape, Size, Target};
+use crate::scene::{
+    self, Drawing, Ink, Lane, Marks, Metrics, Offer, Owners, Piece, Point, Shape, Size, Target,
+};
 use crate::text::say;
 use crate::ui::components::common::drawing::{drawing, label_above};
 use crate::ui::components::common::offers::menu;
@@ -25,6 +27,7 @@ pub struct TimelineProps {
     pub lanes: Vec<Lane>,
     pub size: Size,
     pub pieces: Vec<Rc<Piece>>,
+    pub owners: Owners,
     pub metrics: Metrics,
     pub now: usize,
     pub length: usize,
@@ -103,7 +106,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     }
                 </ul>
                 <div class="time-plot" data-still={props.is_still.then_some("true")} onclick={travel}>
-                    { drawing(&dispatch, &props.pieces, props.marks) }
+                    { drawing(&dispatch, &props.pieces, &props.owners, props.marks) }
                     <div class="veil" style={veil}></div>
                     { above_veil(props, edge) }
                     <div class="now" style={now}></div>

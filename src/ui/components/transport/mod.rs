@@ -17,21 +17,26 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Builds the scrubber's timeline: the stops of a lesson while on its path, and otherwise the steps of the run.
-fn timeline(state: &AppState, session: &Session) -> Timeline {
-    let timeline = scene::timeline(&session.history, session.terms);
-    match &state.page {
+/// Builds the scrubber's timeline: the stops of a lesson while on its path, and otherwise the steps of the run. Also
+/// returns the owner of each tick.
+fn timeline(state: &AppState, session: &Session) -> (Timeline, Vec<Option<usize>>) {
+    let (history, timeline) = (&session.history, scene::timeline(&session.history, session.terms));
+    let owners =
+        timeline.ticks.iter().map(|tick| scene::arrival_owner(history, history.line()[tick.at])).collect();
+    let timeline = match &state.page {
         Page::Lesson(page) if page.follows_script() => {
             timeline.rescaled(page.stop, page.course.last_stop(), |events| page.stop_after(events))
         }
         _ => timeline,
-    }
+    };
+    (timeline, owners)
 }
 
 #[derive(PartialEq, Properties)]
 #[expect(clippy::struct_excessive_bools, reason = "each belongs to a different button")]
 pub struct TransportProps {
     timeline: Timeline,
+    owners: Vec<Option<usize>>,
     setup: Rc<Setup>,
     terms: Terms,
     is_playing: bool,
@@ -46,8 +51,10 @@ pub struct TransportProps {
 impl TransportProps {
     pub fn of(state: &AppState) -> Option<Self> {
         let session = state.session()?;
+        let (timeline, owners) = timeline(state, session);
         Some(TransportProps {
-            timeline: timeline(state, session),
+            timeline,
+            owners,
             setup: Rc::clone(session.history.world().setup()),
             terms: session.terms,
             is_playing: session.is_playing,
@@ -71,7 +78,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
                 { buttons(dispatch, props) }
                 <input type="checkbox" class="more" aria-label={localized_attr("transport-more")} title={localized_attr("transport-more")} />
-                { scrubber(dispatch, &props.timeline) }
+                { scrubber(dispatch, &props.timeline, &props.owners) }
                 <div class="next">
                     { icon_button(localized_attr("command-undo"), "↶".into(), !props.can_undo, send(dispatch, Playback::Undo)) }
                     { icon_button(localized_attr("command-redo"), "↷".into(), !props.can_redo, send(dispatch, Playback::Redo)) }
@@ -116,7 +123,7 @@ fn speed_label(speed: i8) -> String {
 }
 
 /// Renders the scrubber: a slider for pointer and keyboard, with the steps and branches drawn behind it.
-fn scrubber(dispatch: &Dispatch, timeline: &Timeline) -> Html {
+fn scrubber(dispatch: &Dispatch, timeline: &Timeline, owners: &[Option<usize>]) -> Html {
     let (forks, dispatch) = (dispatch.clone(), dispatch.clone());
     let oninput = Callback::from(move |event: InputEvent| {
         let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
@@ -129,7 +136,7 @@ fn scrubber(dispatch: &Dispatch, timeline: &Timeline) -> Html {
     html! {
         <div class="scrubber">
             <i class="done" aria-hidden="true" style={format!("transform:scaleX({})", decimal(share(at, last), 3))}></i>
-            <Track length={timeline.length} ticks={timeline.ticks.clone()} />
+            <Track length={timeline.length} ticks={timeline.ticks.clone()} owners={owners.to_vec()} />
             <input type="range" min="0" max={last.to_string()} value={at.to_string()} {oninput}
                 aria-label={localized_attr("scrubber-label")} aria-valuetext={say("scrubber-place", &args)} />
             for fork in &timeline.forks {
@@ -165,15 +172,16 @@ const SCALES: usize = 500;
 pub struct TrackProps {
     pub length: usize,
     pub ticks: Vec<Tick>,
+    pub owners: Vec<Option<usize>>,
 }
 
 /// The ticks behind the slider. Each kind and colour is one path, because hundreds of elements would cost more than the rest of a
 /// step. Ticks are positioned by step and the picture is scaled, so that a new step leaves earlier ticks unchanged.
 #[component]
-fn Track(TrackProps { length, ticks }: &TrackProps) -> Html {
+fn Track(TrackProps { length, ticks, owners }: &TrackProps) -> Html {
     let mut paths: BTreeMap<_, String> = BTreeMap::new();
-    for tick in ticks {
-        paths.entry((tick.kind, tick.owner())).or_default().extend(["M", &tick.at.to_string(), " 16v12"]);
+    for (tick, &owner) in ticks.iter().zip(owners) {
+        paths.entry((tick.kind, owner)).or_default().extend(["M", &tick.at.to_string(), " 16v12"]);
     }
     let width = length.max(&1).next_multiple_of(length / SCALES + 1);
     html! {
