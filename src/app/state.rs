@@ -390,7 +390,7 @@ impl AppState {
             }
             Route::Start { slug } => Ok(Page::Sandbox(Sandbox::from_scenario(self.open_scenario(slug)?))),
             Route::Sandbox(setup) => {
-                let session = Session::new(Rc::new(setup.clone()), Terms::usual(setup));
+                let session = Session::new(Rc::new(setup.clone()), Terms::Standard);
                 Ok(Page::Sandbox(Sandbox::new(session, None)))
             }
             Route::Run(run) => {

@@ -88,7 +88,7 @@ impl Experiment {
     pub fn all() -> impl Iterator<Item = &'static Experiment> {
         let of =
             |key: &'static str| Experiments::of(key).list.iter().filter(move |it| it.construction == key);
-        Setup::KEYS.into_iter().flat_map(of)
+        Setup::keys().flat_map(of)
     }
 
     /// The catalogue key of the name.

@@ -64,6 +64,12 @@ pub trait Cluster {
     fn rules(&self) -> Vec<(&'static str, String)> {
         Vec::new()
     }
+    /// The settings that [`Cluster::settings`] leaves out while they have their default, so that released formats do not
+    /// change.
+    #[doc(hidden)]
+    fn optional_settings(&self) -> Vec<(&'static str, String)> {
+        Vec::new()
+    }
     /// Changes a setting without validating the resulting cluster.
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError>;
     /// The allowed values of an enumerated setting; empty for other settings.

@@ -1,9 +1,10 @@
 //! The macro behind the registry.
 
 /// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`. A line
-/// that ends in `if "full"` exists only with that feature.
+/// that ends in `if "full"` exists only with that feature. `+ Variant(Type)` adds a second kind of message, for a
+/// protocol whose released message type cannot grow; it needs `full` too.
 macro_rules! protocols {
-    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)?,)*) => {
+    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)? $(+ $extra:ident($message:ty))?,)*) => {
         /// A cluster: a protocol with its nodes and options.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "full", non_exhaustive)]
@@ -17,7 +18,8 @@ macro_rules! protocols {
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         #[cfg_attr(feature = "full", non_exhaustive)]
-        pub enum Message { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Message),)* }
+        pub enum Message { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Message),)*
+            $($(#[doc(hidden)] #[cfg(feature = "full")] $extra($message),)?)* }
 
         /// A rule that a handler applied.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -29,10 +31,11 @@ macro_rules! protocols {
             conversions!(Message::$variant($module::Message));
             $(#[cfg(feature = $feature)])?
             conversions!(Rule::$variant($module::Rule));
+            $(#[cfg(feature = "full")] conversions!(Message::$extra($message));)?
         )*
 
         impl Setup {
-            /// The default cluster for one of [`Setup::KEYS`].
+            /// The default cluster for one of [`Setup::keys`].
             pub fn usual(key: &str) -> Option<Setup> {
                 $(
                     $(#[cfg(feature = $feature)])?
@@ -63,7 +66,10 @@ macro_rules! protocols {
 
         impl Message {
             pub(super) fn inner(&self) -> &dyn ProtocolMessage {
-                match self { $($(#[cfg(feature = $feature)])? Message::$variant(message) => message,)* }
+                match self {
+                    $($(#[cfg(feature = $feature)])? Message::$variant(message) => message,)*
+                    $($(#[cfg(feature = "full")] Message::$extra(message) => message,)?)*
+                }
             }
         }
 

@@ -80,6 +80,14 @@ impl Node {
         }
     }
 
+    /// The slot of the node's last executed command.
+    pub(crate) fn last_executed_slot(&self) -> u32 {
+        match self {
+            Node::Pmmc(pmmc::Node::Replica(replica)) => replica.slot_out.saturating_sub(1),
+            _ => self.server().map_or(0, |it| it.done).max(self.executed().map_or(0, Sequence::len)),
+        }
+    }
+
     /// Whether the node has finished with a slot and may have discarded it.
     pub(crate) fn has_passed(&self, slot: u32) -> bool {
         match self {

@@ -14,6 +14,16 @@ pub trait ProtocolMessage {
     fn implied_slot(&self) -> Option<u32> {
         None
     }
+    /// The leader's commit index, if the message carries it.
+    #[doc(hidden)]
+    fn commit_index(&self) -> Option<u32> {
+        None
+    }
+    /// The slots whose chosen commands the message asks for, if it lists them.
+    #[doc(hidden)]
+    fn wanted_slots(&self) -> &[u32] {
+        &[]
+    }
 }
 
 /// The payload of a message.
@@ -100,6 +110,20 @@ impl Message {
     /// The log slot that the message concerns, even if the deck's notation omits it.
     pub(crate) fn slot(&self) -> Option<u32> {
         self.index().or_else(|| self.inner().implied_slot())
+    }
+
+    pub(crate) fn commit_index(&self) -> Option<u32> {
+        self.inner().commit_index()
+    }
+
+    /// The slots for which a promise reports a vote.
+    pub(crate) fn reported_slots(&self) -> impl Iterator<Item = u32> {
+        let reports = if let Content::Reports(_, reports) = self.content() { reports } else { Vec::new() };
+        reports.into_iter().map(|(slot, ..)| slot)
+    }
+
+    pub(crate) fn wanted_slots(&self) -> &[u32] {
+        self.inner().wanted_slots()
     }
 
     /// The request that the message refers to, if any.

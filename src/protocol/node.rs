@@ -172,6 +172,10 @@ impl Node {
         input: Input<'_>,
         rules: &mut Vec<(NodeId, Rule)>,
     ) -> Effects {
+        #[cfg(feature = "full")]
+        if let (Node::Ladder(node), Some(config)) = (&mut *self, setup.textbook()) {
+            return effects(me, node.handle_textbook(Context { config, me }, input), rules);
+        }
         with_context!(self, setup, me, |node, context| drive(node, context, input, rules))
     }
 }
@@ -201,7 +205,15 @@ where
         Input::Crash => node.on_crash(context),
         Input::Start => node.on_start(context, &mut out),
     }
-    rules.extend(out.rules.into_iter().map(|rule| (context.me, rule.into())));
+    effects(context.me, out, rules)
+}
+
+fn effects(
+    me: NodeId,
+    out: Out<impl Into<Message>, impl Into<Rule>>,
+    rules: &mut Vec<(NodeId, Rule)>,
+) -> Effects {
+    rules.extend(out.rules.into_iter().map(|rule| (me, rule.into())));
     Effects {
         sends: out.sends.into_iter().map(|(to, message)| (to, message.into())).collect(),
         timers: out.timers,

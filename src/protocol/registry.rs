@@ -19,7 +19,7 @@ protocols! {
     /// A replicated bank account.
     Bank: bank::Replica,
     /// The ladder of protocols from a single server to Multi-Paxos.
-    Ladder: ladder::Node,
+    Ladder: ladder::Node + Textbook(ladder::textbook::Message),
     /// Paxos Made Moderately Complex.
     Pmmc: pmmc::Node,
     /// Single-decree Paxos with handlers that a student has written.
@@ -28,6 +28,11 @@ protocols! {
 
 impl Setup {
     /// The names of the built-in protocols and their variants, as lessons and links write them.
+    pub fn keys() -> impl Iterator<Item = &'static str> + Clone {
+        Setup::KEYS.into_iter().chain(cfg!(feature = "full").then_some(ladder::textbook::KEY))
+    }
+
+    /// The first thirty of [`Setup::keys`].
     pub const KEYS: [&'static str; 30] = [
         "synod",
         "attempt-1",

@@ -1,6 +1,6 @@
 //! Protocol-independent queries on a cluster configuration.
 
-use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, script, synod};
+use super::{Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, ladder, script, synod};
 use unicode_normalization::UnicodeNormalization;
 
 impl Setup {
@@ -29,6 +29,14 @@ impl Setup {
         return Some(Setup::Script(config));
         #[cfg(not(feature = "full"))]
         None
+    }
+
+    /// The configuration, if this is textbook Multi-Paxos.
+    pub(crate) fn textbook(&self) -> Option<&ladder::Config> {
+        match self {
+            Setup::Ladder(config) if config.is_textbook() => Some(config),
+            _ => None,
+        }
     }
 
     /// This protocol's key.
@@ -76,6 +84,7 @@ impl Setup {
     pub(crate) fn all_settings(&self) -> Vec<(&'static str, String)> {
         let (mut settings, rules) = (self.cluster().settings(), self.cluster().rules());
         settings.retain(|(key, _)| rules.iter().all(|(rule, _)| rule != key));
+        settings.extend(self.cluster().optional_settings());
         settings.extend(rules);
         settings
     }

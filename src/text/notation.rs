@@ -43,6 +43,7 @@ impl Terms {
     /// the standard one.
     pub fn usual(setup: &Setup) -> Self {
         match setup {
+            Setup::Ladder(config) if config.is_textbook() => Terms::Standard,
             Setup::Ladder(_) => Terms::Meling,
             Setup::Pmmc(_) => Terms::Krishnamurthy,
             Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Bank(_) => {
@@ -51,6 +52,12 @@ impl Terms {
             #[cfg(feature = "full")]
             Setup::Script(_) => Terms::Standard,
         }
+    }
+
+    /// The terms of the deck that a protocol comes from, if they differ from the standard ones.
+    pub(crate) fn of_deck(setup: &Setup) -> Option<Self> {
+        let terms = if setup.textbook().is_some() { Terms::Meling } else { Terms::usual(setup) };
+        (terms != Terms::Standard).then_some(terms)
     }
 
     /// The terms with this name in a lesson's front matter.
@@ -191,7 +198,21 @@ impl Notation<'_> {
 
     /// Formats a message's payload, without its kind: `(8,A) foo`.
     pub fn content(&self, message: &Message) -> String {
+        match message.commit_index() {
+            Some(commit) => format!("{}, {commit}", self.payload(message)),
+            None => self.payload(message),
+        }
+    }
+
+    /// Formats a message's payload, without its commit index.
+    fn payload(&self, message: &Message) -> String {
         match message.content() {
+            Content::Sequence(..) if let Some((request, result)) = self.reply(message) => {
+                result.map_or_else(|| request.to_string(), |result| format!("{request}, {result}"))
+            }
+            Content::Slot(_) if !message.wanted_slots().is_empty() => {
+                super::places::slot_list(message.wanted_slots())
+            }
             Content::Nothing => String::new(),
             Content::Number(ballot) => self.ballot(ballot),
             Content::Report(ballot, None) => {
@@ -262,6 +283,9 @@ impl Notation<'_> {
             (_, Content::Order(_, value, _)) => value.to_string(),
             (Some(ballot), _) => self.ballot(ballot),
             (None, Content::Nothing) => self.terms.kind(message.kind()),
+            (None, Content::Sequence(state, server)) if self.setup.textbook().is_none() => {
+                self.executed(state, Some(server))
+            }
             (None, _) => self.content(message),
         }
     }
@@ -301,7 +325,7 @@ impl Notation<'_> {
             FieldValue::Number(number) => number.to_string(),
             FieldValue::Money(dollars) => format!("${dollars}"),
             FieldValue::Flag(flag) => self.terms.say(if *flag { "value-yes" } else { "value-no" }, &[]),
-            FieldValue::Sequence(state) => self.state(state, None),
+            FieldValue::Sequence(state) => self.executed(state, None),
             FieldValue::Seen(seen) if seen.is_empty() => none(),
             FieldValue::Seen(seen) => self.states(seen),
             FieldValue::Values(values) => super::states::requests(values),
@@ -345,7 +369,7 @@ impl Notation<'_> {
             Fact::Count(count) => Arg::Number(*count),
             Fact::Node(node) => Arg::Text(self.node(*node)),
             Fact::State(state) => Arg::Text(state_word(*state)),
-            Fact::Told((state, server)) => Arg::Text(self.state(state, Some(*server))),
+            Fact::Told((state, server)) => Arg::Text(self.executed(state, Some(*server))),
         }
     }
 }

@@ -2,13 +2,35 @@
 
 use super::notation::{Notation, Terms};
 use super::say;
-use crate::protocol::{Content, Message};
+use crate::protocol::{Content, Message, Value};
 
 impl Notation<'_> {
     /// Formats a slot: "slot 2".
     pub(crate) fn slot(&self, slot: u32) -> String {
         let key = if self.setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
         say(key, &[("slot", slot.to_string().into())])
+    }
+
+    /// Formats some slots: "slot 2" or "slots 1, 3".
+    pub(crate) fn slots_named(&self, slots: &[u32]) -> String {
+        match slots {
+            [only] => self.slot(*only),
+            _ => say("token-slots", &[("slots", slot_list(slots).into())]),
+        }
+    }
+
+    /// Returns the request that a reply of textbook Multi-Paxos answers, and its result if it is an operation.
+    pub(crate) fn reply<'a>(&self, message: &'a Message) -> Option<(&'a Value, Option<Value>)> {
+        let (Some(config), Content::Sequence(state, _)) = (self.setup.textbook(), message.content()) else {
+            return None;
+        };
+        Some((state.latest_first().next()?, config.has_operations().then(|| config.result(state))))
+    }
+
+    /// Formats a message's commit index, once it covers a slot.
+    pub(crate) fn commit_index(message: &Message) -> Option<String> {
+        let commit = message.commit_index().filter(|&commit| commit > 0)?;
+        Some(say("token-commit-index", &[("slot", commit.to_string().into())]))
     }
 
     /// Returns a message's ballot and slot, as far as it has them: "ballot 1" and "slot 2".
@@ -20,14 +42,31 @@ impl Notation<'_> {
     /// Formats a message for a reader. Unless the deck has a notation for logs, a log message names its ballot and slot:
     /// `accept x (ballot 1, slot 2)`. Scripts and traces use [`Notation::message`], which never changes.
     pub(crate) fn describe(&self, message: &Message) -> String {
-        let (kind, places) = (self.terms.kind(message.kind()), self.places(message).join(", "));
+        let places: Vec<String> =
+            self.places(message).into_iter().chain(Self::commit_index(message)).collect();
+        let (kind, places) = (self.terms.kind(message.kind()), places.join(", "));
         match message.content() {
+            Content::Sequence(..) if self.terms != Terms::Meling => {
+                format!("{kind} {}", self.short_content(message))
+            }
             _ if places.is_empty() || matches!(self.terms, Terms::Meling | Terms::Krishnamurthy) => {
                 self.message(message)
             }
             Content::Order(_, value, _) => format!("{kind} {value} ({places})"),
             Content::Answered(..) => format!("{kind} ({places})"),
+            Content::Number(_) if message.commit_index().is_some() => format!("{kind} ({places})"),
+            Content::Slot(_) if !message.wanted_slots().is_empty() => {
+                format!("{kind} ({})", self.slots_named(message.wanted_slots()))
+            }
             _ => self.message(message),
         }
+    }
+}
+
+/// Formats ascending slots: `1, 3`, or `1–4` if there are more than two and none is left out.
+pub(super) fn slot_list(slots: &[u32]) -> String {
+    match slots {
+        [first, _, .., last] if (last - first) as usize + 1 == slots.len() => format!("{first}–{last}"),
+        _ => slots.iter().map(u32::to_string).collect::<Vec<_>>().join(", "),
     }
 }

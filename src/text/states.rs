@@ -1,12 +1,23 @@
-//! Formats a ladder server's state in the deck's notation: σ with the executed requests.
+//! Formats a ladder server's state: the executed requests, as a list or as the deck's σ.
 
-use super::notation::{Notation, node_label};
+use super::notation::{Notation, Terms, node_label};
 use crate::protocol::{Ballot, LearnEntry, NodeId, Sequence, SlotEntry, Value};
 
 /// The maximum number of values shown for a state. A longer state shows only its last values.
 const SHOWN_MAX: usize = 9;
 
 impl Notation<'_> {
+    /// Formats a server's state for a reader: `[m2, m1]`, or [`Notation::state`] in Meling's terms.
+    pub(crate) fn executed(&self, state: &Sequence, server: Option<NodeId>) -> String {
+        if self.terms == Terms::Meling {
+            return self.state(state, server);
+        }
+        let more = (state.len() as usize > SHOWN_MAX).then(|| "…".to_owned());
+        let latest: Vec<String> =
+            state.latest_first().take(SHOWN_MAX).map(Value::to_string).chain(more).collect();
+        super::pvalues::list(latest.into_iter().rev())
+    }
+
     /// Formats a server's state: σ²¹₂ means that S2 has executed m2 and then m1. Multi-digit request numbers are
     /// separated by dots, and other values are written in full.
     pub fn state(&self, state: &Sequence, server: Option<NodeId>) -> String {
@@ -28,7 +39,7 @@ impl Notation<'_> {
 
     /// Formats states, each with the server that sent it.
     pub(super) fn states(&self, seen: &[(Sequence, NodeId)]) -> String {
-        seen.iter().map(|(state, server)| self.state(state, Some(*server))).collect::<Vec<_>>().join(" ")
+        seen.iter().map(|(state, server)| self.executed(state, Some(*server))).collect::<Vec<_>>().join(" ")
     }
 
     /// Formats log entries by slot: `{1:(4,m1), 2:m2}`.

@@ -29,7 +29,7 @@ pub(super) struct Problem {
 
 impl Problem {
     pub fn of(options: &ExploreProtocol) -> Result<Self> {
-        let is_protocol = Setup::KEYS.contains(&options.protocol.as_str());
+        let is_protocol = Setup::keys().any(|key| key == options.protocol);
         let (start, terms) = if is_protocol {
             let setup = with_settings(&format!("protocol={}", options.protocol), options)?;
             let terms = Terms::usual(&setup);
@@ -116,7 +116,7 @@ fn load(options: &ExploreProtocol) -> Result<(History, Terms)> {
         let kind = if source.contains(['.', '/']) { "no such file" } else { "unknown protocol" };
         bail!(
             "{kind} `{source}`; give a run file, a lesson file, a link or one of: {}",
-            Setup::KEYS.join(", ")
+            Setup::keys().collect::<Vec<_>>().join(", ")
         );
     }
     ensure!(!options.preset, "`--preset` has its own cluster, so it needs a protocol and not a run");

@@ -89,7 +89,8 @@ impl AppState {
             sandbox.session.is_playing = false;
             let previous = Some(Rc::new(sandbox.clone()));
             let player = sandbox.session.player.clone();
-            let terms = Terms::usual(&setup);
+            let uses_deck = sandbox.session.terms != Terms::Standard;
+            let terms = Terms::of_deck(&setup).filter(|_| uses_deck).unwrap_or_default();
             let session = Session { player, ..Session::new(Rc::new(setup), terms) };
             *sandbox = Sandbox { previous, ..Sandbox::new(session, None) };
         }

@@ -107,6 +107,12 @@ impl AppState {
         match change {
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
+            LayoutChange::ToggleTerms if matches!(self.page, Page::Sandbox(_)) => {
+                self.with_session(|session| {
+                    let deck = Terms::of_deck(session.history.world().setup());
+                    session.terms = deck.filter(|_| session.terms == Terms::Standard).unwrap_or_default();
+                })
+            }
             LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
             LayoutChange::ToggleAutomaticSteps => layout.preferences.automatic_steps ^= true,
             LayoutChange::ToggleCosts => layout.shows_costs ^= true,

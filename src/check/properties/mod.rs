@@ -67,6 +67,9 @@ pub enum Property {
     /// No node has stopped with an error in a student's code. Evaluated on the current state only.
     #[cfg(feature = "full")]
     CodeRuns,
+    /// No server has executed a request twice. Evaluated on the current state only.
+    #[cfg(feature = "full")]
+    ExecutedOnce,
 }
 
 /// Returns the properties that a cluster must satisfy, under the names that its lecture deck uses.
@@ -122,13 +125,15 @@ impl Property {
             | Property::Linearizable => properties(setup).contains(&self),
             #[cfg(feature = "full")]
             Property::CodeRuns => setup.script().is_some(),
+            #[cfg(feature = "full")]
+            Property::ExecutedOnce => properties(setup).contains(&self),
         }
     }
 
     /// Whether a violation lasts for the rest of the run. The other properties describe only the current state.
     pub(crate) fn is_permanent(self) -> bool {
         #[cfg(feature = "full")]
-        if self == Property::CodeRuns {
+        if matches!(self, Property::CodeRuns | Property::ExecutedOnce) {
             return false;
         }
         !matches!(self, Property::Durability | Property::NonBlocking | Property::OneLeader)
@@ -198,6 +203,9 @@ pub enum Verdict {
     /// The run is too large to decide. The property neither holds nor is violated.
     #[cfg(feature = "full")]
     Unchecked,
+    /// This server has executed this request twice.
+    #[cfg(feature = "full")]
+    ExecutedTwice(NodeId, Value),
 }
 
 impl Verdict {
@@ -249,6 +257,8 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         Property::CodeRuns => {
             super::lab::first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node))
         }
+        #[cfg(feature = "full")]
+        Property::ExecutedOnce => super::protocols::ladder::textbook::executed_once(world),
     }
 }
 

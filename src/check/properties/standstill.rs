@@ -19,13 +19,17 @@ pub enum Lack {
 pub fn lack(world: &World) -> Option<(Lack, u32)> {
     let setup = world.setup();
     let quorums = setup.quorums()?;
-    let need = match checks(setup).needed_quorum {
+    let needed = checks(setup).needed_quorum;
+    let need = match needed {
         NeededQuorum::None => return None,
         NeededQuorum::Phase2 => quorums.accept,
         NeededQuorum::Phase2OnceElected if !world.leaders().is_empty() => quorums.accept,
-        NeededQuorum::Phase2OnceElected | NeededQuorum::BothPhases => quorums.promise.max(quorums.accept),
+        NeededQuorum::Phase2OnceElected | NeededQuorum::BothPhases | NeededQuorum::Among(_) => {
+            quorums.promise.max(quorums.accept)
+        }
     };
-    let up: NodeSet = quorums.voters.iter().filter(|&node| !world.is_down(node)).collect();
+    let voters = if let NeededQuorum::Among(members) = needed { members(world) } else { quorums.voters };
+    let up: NodeSet = voters.iter().filter(|&node| !world.is_down(node)).collect();
     if up.len() < need {
         return Some((Lack::Voters(up.len()), need));
     }
@@ -34,7 +38,8 @@ pub fn lack(world: &World) -> Option<(Lack, u32)> {
             |&node: &NodeId| node == proposer || !world.cuts().contains(&Link::new(proposer, node));
         up.iter().filter(is_reached).collect::<NodeSet>().len()
     };
-    match setup.proposers().filter(|&node| !world.is_down(node)).map(reach).max() {
+    let may_lead = |node| !matches!(needed, NeededQuorum::Among(_)) || voters.contains(node);
+    match setup.proposers().filter(|&node| !world.is_down(node) && may_lead(node)).map(reach).max() {
         None => Some((Lack::Proposers, need)),
         Some(best) => (best < need).then_some((Lack::Links(best), need)),
     }

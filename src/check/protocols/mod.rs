@@ -20,11 +20,12 @@ use super::search::canonical::Contention;
 use super::search::coverage::Milestone;
 use super::search::partial_order::Obsolescence;
 use super::search::stuck::Backlog;
-use crate::protocol::{Node, Setup};
+use crate::protocol::{Node, NodeSet, Setup};
 use crate::sim::World;
 
 /// The checker's configuration for one cluster. There are no defaults, so every protocol sets every field.
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
+#[derive(Clone, Copy)]
 pub(crate) struct Checks<'a> {
     /// The properties that the page shows and a search checks by default.
     pub properties: &'static [Property],
@@ -49,6 +50,7 @@ pub(crate) struct Checks<'a> {
 }
 
 /// The quorum that must be reachable for a new proposal to be chosen.
+#[derive(Clone, Copy)]
 pub(crate) enum NeededQuorum {
     /// The cluster has no fixed quorum.
     None,
@@ -56,9 +58,16 @@ pub(crate) enum NeededQuorum {
     /// A proposer can start phase 2 without a quorum of running acceptors.
     Phase2,
     Phase2OnceElected,
+    /// Both phases need a quorum among the current members, which this function returns.
+    #[cfg_attr(
+        not(feature = "full"),
+        expect(dead_code, reason = "only textbook Multi-Paxos changes its members")
+    )]
+    Among(fn(&World) -> NodeSet),
 }
 
 /// The reason why a livelock search does not apply.
+#[derive(Clone, Copy)]
 pub(crate) enum NoLivelock {
     FixedOrder,
     OneCoordinator,

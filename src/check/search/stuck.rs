@@ -27,6 +27,11 @@ pub(crate) trait Backlog {
     /// well.
     fn completed(&self, node: &Node) -> u32;
 
+    /// Whether a rule of the protocol shows that no work can complete, although ballots can rise forever.
+    fn is_blocked(&self, _world: &World) -> bool {
+        false
+    }
+
     /// Whether a second copy of a message can achieve more than the first.
     fn counts_copies(&self) -> bool {
         false
@@ -91,6 +96,9 @@ impl StuckCheck {
         let world = interner.world(code);
         if !checks(world.setup()).backlog.is_outstanding(&world) {
             return Ok(false);
+        }
+        if checks(world.setup()).backlog.is_blocked(&world) {
+            return Ok(true);
         }
         let copies_max = if checks(world.setup()).backlog.counts_copies() { world.setup().size() } else { 1 };
         let mut continuation =

@@ -102,8 +102,13 @@ impl<'a> Entries<'a> {
     }
 
     /// Parses a value that must be one of `options`. The first option is the default.
-    fn choose<T, const N: usize>(&self, key: &str, options: [(&str, T); N]) -> Result<T, LessonError> {
-        let allowed = options.each_ref().map(|(word, _)| *word).join(", ");
+    fn choose<T>(
+        &self,
+        key: &str,
+        options: impl IntoIterator<Item = (&'static str, T)>,
+    ) -> Result<T, LessonError> {
+        let options: Vec<_> = options.into_iter().collect();
+        let allowed = options.iter().map(|(word, _)| *word).collect::<Vec<_>>().join(", ");
         let mut options = options.into_iter();
         let Some(value) = self.get(key) else {
             return Ok(options.next().expect("there is at least one option").1);
@@ -128,7 +133,7 @@ impl<'a> Entries<'a> {
 
     /// Returns the protocol's default cluster, or `None` for `synod`, whose nodes are listed by role.
     fn protocol(&self) -> Result<Option<Setup>, LessonError> {
-        let key = self.choose("protocol", Setup::KEYS.map(|key| (key, key)))?;
+        let key = self.choose("protocol", Setup::keys().map(|key| (key, key)))?;
         Ok(Setup::usual(key).filter(|setup| setup.apart().is_none()))
     }
 

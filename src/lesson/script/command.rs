@@ -194,8 +194,11 @@ impl Command {
             }
             Command::Act(node, about, value) => {
                 let value_of = |act| world.node(*node).act_value(world.setup(), *node, act);
-                let acts: Vec<Act> =
-                    world.acts(*node).into_iter().filter(|act| about.matches_act(*act)).collect();
+                // A leader of textbook Multi-Paxos also "proposes" the commands that it adopts.
+                let adopts = *about == About::Propose && world.setup().textbook().is_some();
+                let is_meant =
+                    |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
+                let acts: Vec<Act> = world.acts(*node).into_iter().filter(is_meant).collect();
                 match acts.iter().find(|act| value_of(**act).as_ref() == Some(value)) {
                     Some(act) => Ok(Event::Act(*node, *act)),
                     None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),

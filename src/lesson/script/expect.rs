@@ -16,7 +16,7 @@ use super::{synonyms, syntax};
 use crate::check::{Property, judge, properties};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
-use crate::protocol::{Field, FieldKey, NodeId, NodeSet, Proposal, Set, Setup};
+use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup};
 use crate::sim::{Step, World};
 use crate::text::{Notation, Terms, in_english, say};
 
@@ -229,10 +229,12 @@ impl Evidence<'_> {
     /// Returns the position of the first mismatched field, and the actual values of all mismatched fields.
     fn fields(&self, node: NodeId, expectations: &[FieldWish]) -> Option<(Place, String)> {
         let fields = self.world.fields(node);
-        // Standard terms also allow ballots written round.server.
+        // Standard terms also allow ballots written round.server, and all terms allow a state written with σ.
         let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
         let has_value = |field: &Field, text: &str| {
-            [self.notation.terms].into_iter().chain(dotted).any(|terms| {
+            let sigma =
+                matches!(field.value, FieldValue::Sequence(_) | FieldValue::Seen(_)).then_some(Terms::Meling);
+            [self.notation.terms].into_iter().chain(dotted).chain(sigma).any(|terms| {
                 let found =
                     normalized(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)));
                 found == normalized(text) || (means_none(&found) && means_none(text))
@@ -327,7 +329,7 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
         "rule" => rule(notation, rest)?,
         "leaders" => leaders(notation, rest)?,
         "cannot:" => Wish::Refused(syntax::commands(notation, rest)?),
-        name => match Property::ALL.into_iter().find(|property| property.key() == name) {
+        name => match Property::named(name) {
             Some(property) => verdict(property, rest)?,
             None => node_state(notation, text)?,
         },

@@ -161,7 +161,8 @@ impl Predicate {
                 Ordering::Equal
             }
             (value, Operand::Text(text)) => {
-                let notation = Notation { setup: world.setup(), terms: self.terms };
+                let terms = if text.starts_with('σ') { Terms::Meling } else { self.terms };
+                let notation = Notation { setup: world.setup(), terms };
                 if normalized(&in_english(|| notation.value(value))) == *text {
                     Ordering::Equal
                 } else {

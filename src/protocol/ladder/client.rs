@@ -54,14 +54,18 @@ impl Client {
         let fact = (state.clone(), from);
         out.rule(if is_known { Rule::SeeAgain { state: fact } } else { Rule::See { state: fact } });
         out.observe(crate::protocol::Observation::Saw(state.clone()));
-        if self.seen.len() == SHOWN_MAX {
-            self.seen.remove(0);
-        }
-        self.seen.push((state.clone(), from));
+        self.remember(state, from);
         if self.waits_for.as_ref().is_some_and(|value| state.contains(value)) {
             self.waits_for = None;
             out.cancel_timer(Timer::Retry);
         }
+    }
+
+    pub(super) fn remember(&mut self, state: &Sequence, from: NodeId) {
+        if self.seen.len() == SHOWN_MAX {
+            self.seen.remove(0);
+        }
+        self.seen.push((state.clone(), from));
     }
 
     /// Discards the pending request. The states already seen survive a crash.
@@ -69,14 +73,22 @@ impl Client {
         self.waits_for = None;
     }
 
-    pub(super) fn fields(&self) -> Vec<Field> {
+    pub(super) fn fields(&self, ctx: Context<'_>) -> Vec<Field> {
+        let result = |(state, _): &(Sequence, NodeId)| {
+            Some((state.latest_first().next()?.clone(), ctx.config.result(state)))
+        };
+        let (key, value) = if ctx.config.is_textbook() {
+            (FieldKey::Results, FieldValue::Pairs(self.seen.iter().filter_map(result).collect()))
+        } else {
+            (FieldKey::Seen, FieldValue::Seen(self.seen.clone()))
+        };
         vec![
             Field {
                 key: FieldKey::WaitsFor,
                 value: FieldValue::Value(self.waits_for.clone()),
                 stable: false,
             },
-            Field { key: FieldKey::Seen, value: FieldValue::Seen(self.seen.clone()), stable: true },
+            Field { key, value, stable: true },
         ]
     }
 }

@@ -1,6 +1,6 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
-use super::{Config, Executes, Gaps, Leaders, Rung, Takeover};
+use super::{Config, Executes, Gaps, Leaders, Rung, Takeover, textbook};
 use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, SettingError, Value,
@@ -45,14 +45,19 @@ const OPTIONS: [(&str, &[&str]); 13] = [
 ];
 
 impl Config {
-    /// Returns the default cluster, if `key` names a rung.
+    /// Returns the default cluster, if `key` names a rung or textbook Multi-Paxos.
     pub fn usual(key: &str) -> Option<Self> {
-        Rung::named(key).map(Config::of_rung)
+        Rung::named(key).map(Config::of_rung).or_else(|| Config::usual_textbook(key))
     }
 
     pub(crate) fn set_clients(&mut self, count: u8) {
         self.clients = count;
         self.firsts = self.client_ids().map(|client| self.request(client, 0)).collect();
+    }
+
+    /// The enumerated settings that this protocol has. Textbook Multi-Paxos fixes all but the initial leader.
+    fn enumerated(&self) -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
+        OPTIONS.into_iter().filter(|(key, _)| !self.is_textbook() || *key == "begins")
     }
 
     /// Returns the index of a setting's current value among its options.
@@ -108,6 +113,7 @@ impl Config {
             (self.promise_carries && self.leaders == Leaders::Alike, "promises"),
             (self.executes != Executes::OnAccept && !self.has_learns, "execute"),
             (self.is_single_decree && !slots, "instances"),
+            (self.fills_gaps && !self.has_quorums(), "no-ops"),
         ]
         .into_iter()
         .find_map(|(is_wrong, key)| is_wrong.then_some(key))
@@ -116,7 +122,7 @@ impl Config {
 
 impl Cluster for Config {
     fn key(&self) -> &'static str {
-        self.rung.key()
+        if self.is_textbook() { textbook::KEY } else { self.rung.key() }
     }
 
     fn size(&self) -> usize {
@@ -154,6 +160,8 @@ impl Cluster for Config {
             (self.has_leader, MessageKind::Accept),
             (self.has_learns, MessageKind::Accepted),
             (self.executes == Executes::OnCommit, MessageKind::Commit),
+            (self.is_textbook(), MessageKind::Heartbeat),
+            (self.is_textbook(), MessageKind::Inquire),
             (true, MessageKind::Request),
             (true, MessageKind::Reply),
         ];
@@ -169,12 +177,17 @@ impl Cluster for Config {
     }
 
     fn quorums(&self) -> Option<Quorums> {
-        self.has_quorums().then(|| Quorums::majority(self.server_ids().collect()))
+        let (promise, accept) = (self.promise_quorum(), self.accept_quorum());
+        self.has_quorums().then(|| Quorums { promise, accept, voters: self.first_members() })
     }
 
-    /// Returns `false`, because the deck describes execution instead of choice.
+    fn is_filler(&self, command: &Value) -> bool {
+        self.is_no_op(command)
+    }
+
+    /// The deck describes execution instead of choice.
     fn speaks_of_choices(&self) -> bool {
-        false
+        self.is_textbook()
     }
 
     fn elects(&self) -> bool {
@@ -189,7 +202,11 @@ impl Cluster for Config {
         match self.unmet_prerequisite() {
             _ if self.servers == 0 => Err(ConfigError::Members(0)),
             Some(key) => Err(ConfigError::Switches(key)),
-            None => Ok(Vec::new()),
+            None => {
+                self.validate_textbook()?;
+                let may_miss = self.quorums().is_some_and(|quorums| !quorums.meet());
+                Ok(may_miss.then_some(ConfigWarning::QuorumsDoNotMeet).into_iter().collect())
+            }
         }
     }
 
@@ -201,12 +218,20 @@ impl Cluster for Config {
         ];
         let setting =
             |(key, options): (&'static str, &[&str])| (key, options[self.selected_index(key)].to_owned());
-        settings.extend(OPTIONS.into_iter().map(setting));
-        settings.extend(self.rules().into_iter().filter(|_| self.overwrites_executed));
+        settings.extend(self.enumerated().map(setting));
+        if self.is_textbook() {
+            settings.extend(self.textbook_settings());
+        } else {
+            settings.extend(self.fills_gaps.then(|| ("no-ops", "yes".to_owned())));
+            settings.extend(self.rules().into_iter().filter(|_| self.overwrites_executed));
+        }
         settings
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
+        if self.is_textbook() {
+            return self.textbook_rules();
+        }
         let matters = self.executes != Executes::OnAccept || self.overwrites_executed;
         let executed = EXECUTED[usize::from(self.overwrites_executed)];
         matters.then(|| ("executed", executed.to_owned())).into_iter().collect()
@@ -218,11 +243,14 @@ impl Cluster for Config {
             "servers" => self.servers = u8::try_from(count(9)?).expect("at most 9"),
             "clients" => self.clients = u8::try_from(count(6)?).expect("at most 6"),
             "requests" => self.requests = count(REQUESTS_MAX)?,
-            "executed" => self.overwrites_executed = option(&EXECUTED, value)? == 1,
+            "executed" if !self.is_textbook() => self.overwrites_executed = option(&EXECUTED, value)? == 1,
+            "no-ops" if !self.is_textbook() => self.fills_gaps = option(&NO_YES, value)? == 1,
             _ => {
-                let (key, options) =
-                    OPTIONS.into_iter().find(|(other, _)| *other == key).ok_or(SettingError::Unknown)?;
-                self.choose(key, option(options, value)?);
+                let enumerated = self.enumerated().find(|(other, _)| *other == key);
+                match enumerated {
+                    Some((key, options)) => self.choose(key, option(options, value)?),
+                    None => self.set_textbook(key, value)?,
+                }
             }
         }
         // Client ids follow server ids and determine the request names, so recompute those.
@@ -230,8 +258,16 @@ impl Cluster for Config {
         Ok(())
     }
 
+    fn optional_settings(&self) -> Vec<(&'static str, String)> {
+        let is_offered = self.promise_carries && !self.fills_gaps && !self.is_textbook();
+        is_offered.then(|| ("no-ops", "no".to_owned())).into_iter().collect()
+    }
+
     fn options(&self, key: &str) -> &'static [&'static str] {
-        let mut all = OPTIONS.into_iter().chain([("executed", &EXECUTED[..])]);
+        if self.is_textbook() && key != "begins" {
+            return Config::textbook_options(key);
+        }
+        let mut all = OPTIONS.into_iter().chain([("executed", &EXECUTED[..]), ("no-ops", &NO_YES[..])]);
         all.find(|(other, _)| *other == key).map_or(&[], |(_, options)| options)
     }
 }

@@ -1,8 +1,8 @@
 //! The leader of Multi-Paxos. It runs phase 1 once for all slots, proposes the reported commands again, and then needs
 //! only phase 2 for each new command.
 
-use super::{Accepted, Context, Message, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal, Slots};
+use super::{Accepted, Context, Message, NO_OP, Out, Request, Rule, Server};
+use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal, Slots, Value};
 
 impl Server {
     /// Phase 1a: promises one of this server's own rounds, and asks the others to do the same.
@@ -11,7 +11,7 @@ impl Server {
         self.promises.insert(ctx.me);
         (self.reports, self.reported_done) = (self.accepted.clone(), self.done);
         out.rule(Rule::TakeOver { round });
-        out.broadcast(ctx.config.others(ctx.me), &Message::Prepare(round));
+        out.broadcast(self.peers(ctx), &Message::Prepare(round));
     }
 
     /// Collects a promise, keeping the reported vote with the highest round for each slot.
@@ -36,33 +36,42 @@ impl Server {
         }
         self.reported_done = self.reported_done.min(*executed);
         self.count_promise(ctx, from, out);
-        if self.has_majority(ctx) {
-            self.lead(out);
+        if self.has_quorum(ctx) {
+            self.lead(ctx, out);
         }
     }
 
     /// Whether this server is collecting promises for a round.
     pub(super) fn is_preparing(&self, round: Ballot) -> bool {
-        round == self.round && !self.leads() && !self.promises.is_empty()
+        round == self.round && self.is_candidate()
+    }
+
+    /// Whether this server has started phase 1 and lacks a quorum of promises.
+    pub(crate) fn is_candidate(&self) -> bool {
+        !self.leads() && !self.promises.is_empty()
     }
 
     pub(super) fn count_promise(&mut self, ctx: Context<'_>, from: NodeId, out: &mut Out) {
         self.promises.insert(from);
-        out.rule(Rule::CountPromise { from, have: self.promises.len(), need: ctx.config.majority() });
+        out.rule(Rule::CountPromise { from, have: self.promises.len(), need: ctx.config.promise_quorum() });
     }
 
-    pub(super) fn has_majority(&self, ctx: Context<'_>) -> bool {
-        self.promises.len() >= ctx.config.majority()
+    pub(super) fn has_quorum(&self, ctx: Context<'_>) -> bool {
+        self.promises.len() >= ctx.config.promise_quorum()
     }
 
     /// Ends phase 1. A reported command may have been chosen, so it must be proposed again, unless the whole majority
-    /// has executed it (slide 76).
-    pub(super) fn lead(&mut self, out: &mut Out) {
+    /// has executed it (slide 76). If followers can ask for chosen commands, it is enough that this server has.
+    ///
+    /// Nothing is chosen in a slot without a report, so a no-op can fill it and unblock the later ones.
+    pub(super) fn lead(&mut self, ctx: Context<'_>, out: &mut Out) {
         self.duty = NodeState::Leader;
         out.rule(Rule::Lead { round: self.round });
         let reports = std::mem::take(&mut self.reports);
-        let open = reports.iter().filter(|(slot, _)| *slot > self.reported_done);
-        self.resend = open.map(|(slot, vote)| (slot, vote.request.clone())).collect();
+        let settled = if ctx.config.is_textbook() { self.done } else { self.reported_done };
+        let no_op = || ctx.config.fills_gaps.then(|| Request { value: Value::new(NO_OP), client: None });
+        let command = |slot| Some((slot, reports.get(slot).map(|vote| vote.request.clone()).or_else(no_op)?));
+        self.resend = (settled + 1..=reports.highest()).filter_map(command).collect();
         if !self.resend.is_empty() {
             out.rule(self.must_resend());
         }
@@ -98,7 +107,12 @@ impl Server {
     /// Phase 2a for a reported command.
     pub(super) fn propose_again(&mut self, ctx: Context<'_>, slot: u32, request: Request, out: &mut Out) {
         self.resend.remove(&slot);
-        out.rule(Rule::ResendReported { value: request.value.clone(), slot });
+        let value = request.value.clone();
+        out.rule(if ctx.config.is_no_op(&value) {
+            Rule::fill_gap(slot)
+        } else {
+            Rule::ResendReported { value, slot }
+        });
         self.send_accepts(ctx, slot, request, out);
     }
 
@@ -112,7 +126,7 @@ impl Server {
     /// Sends a proposal to the other servers, and votes for it.
     fn send_accepts(&mut self, ctx: Context<'_>, slot: u32, request: Request, out: &mut Out) {
         let round = self.round;
-        out.broadcast(ctx.config.others(ctx.me), &Message::Accept(round, request.clone(), slot));
+        out.broadcast(self.peers(ctx), &Message::Accept(round, request.clone(), slot));
         self.await_learns(slot);
         self.count_own_vote(ctx, slot, &request);
         ctx.config.observe(

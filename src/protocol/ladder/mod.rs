@@ -18,6 +18,7 @@
 //! | File | Contents |
 //! |---|---|
 //! | `variants/` | the handlers of the other rungs, where they differ |
+//! | `textbook/` | what textbook Multi-Paxos adds: the commit index, catching up and reconfiguration |
 //! | `rungs.rs` | the change that each rung makes |
 //! | `server.rs` | server state and dispatch |
 //! | `votes.rs` | the log on stable storage |
@@ -36,6 +37,9 @@ mod retransmission;
 mod rule;
 mod rungs;
 mod server;
+#[doc(hidden)]
+#[cfg_attr(not(feature = "full"), allow(dead_code, reason = "the handlers need the feature"))]
+pub mod textbook;
 mod variants;
 mod votes;
 
@@ -45,11 +49,16 @@ pub use rule::Rule;
 pub use rungs::Rung;
 pub use server::{Accepted, Learned, Server};
 
-use super::{Act, Ballot, Field, NodeId, NodeSet, Observation, Proposal, Sequence, Timer, Value};
+use super::{Act, Ballot, Field, NodeId, NodeSet, Observation, Proposal, Sequence, Timer, Value, store};
 
 /// The context of a ladder node.
 pub type Context<'a> = super::Context<'a, Config>;
 type Out = super::Out<Message, Rule>;
+
+/// The command with which a new leader fills a gap.
+pub(crate) const NO_OP: &str = "no-op";
+/// The highest ballot that a server can be told to prepare.
+const ROUND_MAX: u32 = 1_000_000;
 
 /// The cluster configuration for a rung of the ladder.
 #[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
@@ -94,6 +103,10 @@ pub struct Config {
     firsts: Vec<Value>,
     /// Deliberate bug: an executed slot can be overwritten with another command.
     overwrites_executed: bool,
+    /// Whether a new leader proposes no-ops for the empty slots below the highest reported one.
+    fills_gaps: bool,
+    /// The options of textbook Multi-Paxos; `None` on the deck's rungs.
+    textbook: Option<textbook::Options>,
 }
 
 /// A follower's handling of out-of-order accepts.
@@ -163,9 +176,30 @@ impl Config {
         u32::from(self.servers) / 2 + 1
     }
 
+    pub(crate) fn promise_quorum(&self) -> u32 {
+        self.textbook().promise_quorum.unwrap_or_else(|| self.majority_of_members())
+    }
+
+    pub(crate) fn accept_quorum(&self) -> u32 {
+        self.textbook().accept_quorum.unwrap_or_else(|| self.majority_of_members())
+    }
+
+    fn majority_of_members(&self) -> u32 {
+        u32::from(self.servers.saturating_sub(self.new_servers())) / 2 + 1
+    }
+
     /// Whether the protocol uses quorums: a server leads only after a majority has promised.
     fn has_quorums(&self) -> bool {
         self.takeover == Takeover::Prepare
+    }
+
+    /// Whether this command fills a gap and has no effect.
+    fn is_no_op(&self, command: &Value) -> bool {
+        (self.fills_gaps || self.is_textbook()) && command.as_str() == NO_OP
+    }
+
+    pub(crate) fn fills_gaps(&self) -> bool {
+        self.fills_gaps
     }
 
     /// Reports to the ledger, on rungs where the checker verifies the chosen values.
@@ -206,14 +240,14 @@ impl Config {
 
     /// Returns a round's ballot, including its owner. With three servers, S1 owns 1, 4, 7, S2 owns 2, 5, 8, and S3 owns
     /// 3, 6, 9.
-    fn round(&self, round: u32) -> Ballot {
+    pub(crate) fn round(&self, round: u32) -> Ballot {
         let owner = round.checked_sub(1).map_or(0, |before| before % u32::from(self.servers));
         Ballot { round, proposer: NodeId(u8::try_from(owner).expect("at most 9 servers")) }
     }
 
     /// Returns the ballot with which a server takes over from `above`: its lowest higher round, or its name unless that
     /// is outranked.
-    fn next_round(&self, me: NodeId, above: Ballot) -> Option<Ballot> {
+    pub(crate) fn next_round(&self, me: NodeId, above: Ballot) -> Option<Ballot> {
         match self.leaders {
             Leaders::Alike => None,
             Leaders::Named => Some(self.round(u32::from(me.0) + 1)).filter(|own| *own >= above),
@@ -225,10 +259,14 @@ impl Config {
     }
 
     /// Returns a client's next request after `sent` earlier ones. With two clients, C1 sends m1, m3, m5, and C2 sends
-    /// m2, m4, m6.
+    /// m2, m4, m6. Commands that denote operations are named A, B, C instead.
     fn request(&self, client: NodeId, sent: u32) -> Value {
         let number = u32::from(client.0 - self.servers) + 1 + sent * u32::from(self.clients);
-        Value::new(&format!("m{number}"))
+        if self.has_operations() {
+            store::command_name(number - 1)
+        } else {
+            Value::new(&format!("m{number}"))
+        }
     }
 }
 
@@ -277,6 +315,19 @@ impl super::Actor for Node {
         match self {
             Node::Server(server) => server.acts(ctx),
             Node::Client(client) => client.acts(ctx),
+        }
+    }
+
+    /// In textbook Multi-Paxos, a member can also be told to prepare any of its own higher ballots.
+    fn allows(&self, ctx: Context<'_>, act: Act) -> bool {
+        match (self, act) {
+            (Node::Server(server), Act::Prepare { round }) => {
+                ctx.config.is_textbook()
+                    && (server.round.round + 1..=ROUND_MAX).contains(&round)
+                    && ctx.config.round(round).proposer == ctx.me
+                    && server.members(ctx).contains(ctx.me)
+            }
+            _ => self.acts(ctx).contains(&act),
         }
     }
 
@@ -340,7 +391,7 @@ impl super::Actor for Node {
     fn fields(&self, ctx: Context<'_>) -> Vec<Field> {
         match self {
             Node::Server(server) => server.fields(ctx),
-            Node::Client(client) => client.fields(),
+            Node::Client(client) => client.fields(ctx),
         }
     }
 

@@ -9,9 +9,11 @@ pub(super) type ExecutionRule = fn(Value, (Sequence, NodeId)) -> Rule;
 
 impl Server {
     /// Receives a client's request. One that has already been executed is answered again.
-    pub(super) fn on_request(&mut self, request: Request, out: &mut Out) {
+    pub(super) fn on_request(&mut self, ctx: Context<'_>, request: Request, out: &mut Out) {
         let value = request.value.clone();
-        if let Some(state) = self.executed.through(&value) {
+        if let Some(state) =
+            self.executed.through(&value).filter(|_| !ctx.config.textbook().executes_duplicates)
+        {
             out.rule(Rule::KnowExecuted { value });
             if request.client.is_some() && !self.owed.iter().any(|(owed, _)| *owed == request) {
                 self.owed.push((request, state));
@@ -41,12 +43,15 @@ impl Server {
         let value = request.value.clone();
         ctx.config.observe(Observation::LearnedIn(self.done, value.clone()), out);
         self.pending.retain(|other| other.value != value);
-        if self.executed.contains(&value) {
+        if ctx.config.is_no_op(&value) {
+            return out.rule(Rule::skip_no_op(self.done));
+        }
+        if self.executed.contains(&value) && !ctx.config.textbook().executes_duplicates {
             return out.rule(Rule::SkipExecuted { value });
         }
         self.executed = self.executed.then(value.clone());
         out.rule(rule(value, (self.executed.clone(), ctx.me)));
-        if request.client.is_some() {
+        if request.client.is_some() && (self.leads() || !ctx.config.is_textbook()) {
             self.owed.push((request, self.executed.clone()));
         }
     }
@@ -58,7 +63,7 @@ impl Server {
         }
         let (request, state) = self.owed.remove(index);
         if let Some(client) = request.client {
-            out.rule(Rule::Reply { to: client, state: (state.clone(), ctx.me) });
+            out.rule(Rule::reply(ctx, client, &state));
             out.send(client, Message::Reply(state, ctx.me));
         }
     }

@@ -1,5 +1,6 @@
 //! The rules of the ladder, which handlers report to explain each step.
 
+use super::Context;
 use crate::protocol::{Ballot, NodeId, Sequence, Value};
 
 rules! {
@@ -95,17 +96,100 @@ rules! {
     ResendReported { value: Value(Value), slot: Count(u32) } = "resend-reported";
     /// The deliberate bug: a server replaces the command of an executed slot.
     OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed" if "full";
+    /// A new leader fills a gap with a no-op.
+    FillGap { slot: Count(u32) } = "fill-gap" if "full";
+    /// A server passes a slot that holds a no-op.
+    SkipNoOp { slot: Count(u32) } = "pass-no-op" if "full";
+    /// The leader has a quorum of votes for its proposal.
+    KnowChosen { value: Value(Value), slot: Count(u32), commit: Count(u32) } = "leader-knows-chosen" if "full";
+    /// The leader sends its commit index.
+    SendHeartbeat { commit: Count(u32) } = "send-commit-index" if "full";
+    /// A server receives a heartbeat from the current leader.
+    FollowLeader { leader: Node(NodeId), round: Ballot(Ballot) } = "follow-leader" if "full";
+    /// A server ignores a heartbeat from an old leader.
+    IgnoreHeartbeat { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-old-heartbeat" if "full";
+    /// A follower marks its vote in the leader's ballot as chosen.
+    MarkChosen { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-chosen" if "full";
+    /// The deliberate bug: a follower marks its vote in another ballot as chosen.
+    MarkUnchecked { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-unchecked" if "full";
+    /// A follower asks for a chosen slot in which its vote has another ballot.
+    DoubtVote { value: Value(Value), slot: Count(u32), round: Ballot(Ballot), leader: Node(NodeId) } = "doubt-vote" if "full";
+    /// A follower asks for a chosen slot in which it has no vote.
+    AskForSlot { slot: Count(u32), leader: Node(NodeId) } = "ask-for-slot" if "full";
+    /// A server outside the configuration asks every server for a slot.
+    AskEveryone { slot: Count(u32) } = "ask-everyone" if "full";
+    /// A server answers with a chosen command.
+    SendChosen { value: Value(Value), slot: Count(u32), to: Node(NodeId) } = "send-chosen" if "full";
+    /// A server does not know the command that it is asked for.
+    CannotAnswer { slot: Count(u32), to: Node(NodeId) } = "cannot-answer" if "full";
+    /// A server learns a chosen command that it has asked for.
+    LearnSlot { value: Value(Value), slot: Count(u32) } = "learn-slot" if "full";
+    /// A server ignores a message about a slot whose command it knows.
+    KnowSlot { slot: Count(u32) } = "know-slot" if "full";
+    /// A server executes the chosen command of its next slot.
+    ExecuteChosen { value: Value(Value) } = "execute-chosen" if "full";
+    /// A server learns where the new configuration starts.
+    ScheduleMembers { slot: Count(u32) } = "schedule-members" if "full";
+    /// A server has executed the last slot of the old configuration.
+    ChangeMembers { slot: Count(u32) } = "change-members" if "full";
+    /// The old configuration's leader steps down.
+    StepDown {} = "leave-leadership" if "full";
+    /// The deliberate bug: an old server switches itself off.
+    Retire {} = "retire-early" if "full";
+    /// A retired server ignores a message.
+    IgnoreRetired {} = "ignore-retired" if "full";
+    /// The deliberate bug: a server answers a read from its own state.
+    ReadOwnState { value: Value(Value), result: Value(Value) } = "read-own-state" if "full";
+    /// A client sends a request to the server that it takes for the leader.
+    SendRequest { value: Value(Value), to: Node(NodeId) } = "send-request" if "full";
+    /// A client sends its request again, to every server.
+    RetryRequest { value: Value(Value) } = "retry-request" if "full";
+    /// A server sends a request's result.
+    SendResult { value: Value(Value), to: Node(NodeId) } = "send-result" if "full";
+    /// A client receives the result of its request.
+    TakeReply { value: Value(Value), result: Value(Value), from: Node(NodeId) } = "take-reply" if "full";
+    /// A client ignores a reply to a request that is no longer pending.
+    IgnoreReply { from: Node(NodeId) } = "ignore-reply" if "full";
 }
 
+#[cfg(feature = "full")]
 impl Rule {
-    #[cfg(feature = "full")]
     pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
         Rule::OverwriteExecuted { value, slot, holds }
     }
 
-    /// The closest released rule.
-    #[cfg(not(feature = "full"))]
+    pub(super) fn fill_gap(slot: u32) -> Self {
+        Rule::FillGap { slot }
+    }
+
+    pub(super) fn skip_no_op(slot: u32) -> Self {
+        Rule::SkipNoOp { slot }
+    }
+
+    pub(super) fn reply(ctx: Context<'_>, to: NodeId, state: &Sequence) -> Self {
+        match state.latest_first().next().filter(|_| ctx.config.is_textbook()) {
+            Some(value) => Rule::SendResult { value: value.clone(), to },
+            None => Rule::Reply { to, state: (state.clone(), ctx.me) },
+        }
+    }
+}
+
+/// The closest released rules.
+#[cfg(not(feature = "full"))]
+impl Rule {
     pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
         Rule::ReplaceOrder { value, slot, holds }
+    }
+
+    pub(super) fn fill_gap(slot: u32) -> Self {
+        Rule::OrderNumbered { value: Value::new(super::NO_OP), slot }
+    }
+
+    pub(super) fn skip_no_op(_: u32) -> Self {
+        Rule::SkipExecuted { value: Value::new(super::NO_OP) }
+    }
+
+    pub(super) fn reply(ctx: Context<'_>, to: NodeId, state: &Sequence) -> Self {
+        Rule::Reply { to, state: (state.clone(), ctx.me) }
     }
 }

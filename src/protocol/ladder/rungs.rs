@@ -139,6 +139,8 @@ impl Config {
             is_single_decree: false,
             firsts: Vec::new(),
             overwrites_executed: false,
+            fills_gaps: false,
+            textbook: None,
         };
         for (_, step) in Rung::ALL.into_iter().take(rung as usize + 1) {
             step.climb(&mut config);

@@ -93,7 +93,8 @@ impl Server {
 
     pub(super) fn acts(&self, ctx: Context<'_>) -> Vec<Act> {
         let indices = |count: usize| 0..u32::try_from(count).unwrap_or(u32::MAX);
-        let resends = indices(self.resend.len().min(1)).map(|place| Act::Resend { place });
+        let is_due = self.resend.keys().next().is_some_and(|&slot| self.may_propose(ctx, slot));
+        let resends = indices(is_due.into()).map(|place| Act::Resend { place });
         let proposals = indices(leader::proposable(self, ctx).len()).map(|place| Act::Propose { place });
         let executions = indices(replica::executable(self, ctx).len()).map(|place| Act::Execute { place });
         let commit = commit::due(self, ctx).map(|_| Act::SendCommit);
@@ -198,6 +199,16 @@ impl Server {
         learner::learned_entry(self, ctx, slot)
     }
 
+    /// Whether this server has executed a slot, or holds a commit for it.
+    pub(crate) fn knows_chosen(&self, slot: u32) -> bool {
+        slot <= self.done || self.commits.get(slot).is_some()
+    }
+
+    /// The highest slot up to which this server [knows](Server::knows_chosen) every chosen command.
+    pub(crate) fn commit_index(&self) -> u32 {
+        self.commits.free_from(self.done + 1) - 1
+    }
+
     /// Discards all state that is not on stable storage.
     pub(super) fn on_crash(&mut self) {
         let kept = Server {
@@ -222,7 +233,9 @@ impl Server {
             fields.push(volatile(FieldKey::State, FieldValue::State(self.duty)));
         }
         if config.leaders != Leaders::Alike {
-            fields.push(stable(FieldKey::Round, FieldValue::Ballot(Some(self.round))));
+            let round =
+                Some(self.round).filter(|round| *round != Ballot::UNNUMBERED || !config.is_textbook());
+            fields.push(stable(FieldKey::Round, FieldValue::Ballot(round)));
         }
         fields.push(stable(FieldKey::Sigma, FieldValue::Sequence(self.executed.clone())));
         let requests = |requests: &[Request]| {
@@ -242,8 +255,8 @@ impl Server {
             fields.push(volatile(FieldKey::Commits, FieldValue::Slots(shown(&self.commits))));
         }
         if config.takeover == Takeover::Prepare {
-            let of = u32::from(config.servers);
-            let count = Count { have: self.promises.len(), need: config.majority(), of };
+            let of = config.first_members().len();
+            let count = Count { have: self.promises.len(), need: config.promise_quorum(), of };
             fields.push(volatile(FieldKey::Promises, FieldValue::Count(count)));
         }
         if config.promise_carries {
@@ -254,6 +267,9 @@ impl Server {
             };
             let entries = self.resends(ctx).take(SHOWN_MAX).map(entry).collect();
             fields.push(volatile(FieldKey::Resend, FieldValue::Slots(entries)));
+        }
+        if config.new_servers() > 0 {
+            fields.push(stable(FieldKey::Configuration, FieldValue::Nodes(Some(self.members(ctx)))));
         }
         fields
     }

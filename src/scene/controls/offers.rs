@@ -1,10 +1,11 @@
 //! The actions available on a message, node or link. Menus, the inspector and shortcuts share this list.
 
 use super::timers::timer_label;
-use crate::protocol::{Act, Link, NodeId, Phase, Role, Timer};
+use crate::protocol::ladder::textbook::RECONFIGURE;
+use crate::protocol::{Act, Link, NodeId, Phase, Role, Timer, Value};
 use crate::scene::View;
 use crate::scene::stage::fit::abbreviated;
-use crate::sim::{Event, MsgId};
+use crate::sim::{Event, MsgId, World};
 use crate::text::say;
 
 /// A selectable element of the stage.
@@ -149,6 +150,7 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let world = view.world;
     let acts = world.offered_acts(node).chain(world.optional_acts(node));
     let mut offers: Vec<Offer> = acts.map(|act| act_offer(view, node, act)).collect();
+    offers.extend(reconfiguration(view, node));
     let timers = world.timers().iter().filter(|pending| pending.node == node);
     offers.extend(timers.map(|pending| timer_offer(view, node, pending.timer)));
     offers.push(if world.is_down(node) {
@@ -208,11 +210,29 @@ fn card_timer(view: &View<'_>, node: NodeId) -> Option<Timer> {
     let is_useful = |timer: &Timer| match timer {
         // A proposer's retry only prepares again.
         Timer::Retry => !world.acts(node).iter().any(|act| matches!(act, Act::Prepare { .. })),
-        Timer::Detector => !world.node(node).leads(),
+        Timer::Detector => !world.node(node).leads() && !awaits_promises(world, node),
         Timer::Timeout | Timer::Heartbeat | Timer::Retransmit => true,
     };
     let timers = world.timers().iter().filter(|it| it.node == node && !view.is_secret).map(|it| it.timer);
-    timers.filter(is_useful).min_by_key(|&timer| timer == Timer::Detector)
+    timers.filter(is_useful).min_by_key(|&timer| {
+        (timer == Timer::Detector, timer == Timer::Heartbeat && world.node(node).server().is_some())
+    })
+}
+
+/// Whether a server is a candidate whose prepares or promises are still on their way.
+fn awaits_promises(world: &World, node: NodeId) -> bool {
+    let candidate = world.node(node).server().filter(|server| server.is_candidate());
+    let mut arriving = world.in_flight().iter().filter(|packet| !world.is_down(packet.to));
+    candidate.is_some_and(|server| arriving.any(|packet| packet.message.ballot() == Some(server.round)))
+}
+
+/// Returns the request for the reconfiguration, if this server leads and has not had it.
+fn reconfiguration(view: &View<'_>, node: NodeId) -> Option<Offer> {
+    let (config, server) = (view.setup().textbook()?, view.world.node(node).server()?);
+    let command = Value::new(RECONFIGURE);
+    let is_known = server.executed.contains(&command) || server.pending.iter().any(|it| it.value == command);
+    (config.new_servers() > 0 && view.world.node(node).leads() && !is_known)
+        .then(|| offer(Verb::Act, "offer-reconfigure", Event::Request(node, command)))
 }
 
 fn timer_offer(view: &View<'_>, node: NodeId, timer: Timer) -> Offer {

@@ -1,5 +1,6 @@
 //! Names a timer's button after what firing the timer would do.
 
+use crate::protocol::ladder::Server;
 use crate::protocol::{FieldKey, FieldValue, MessageKind, NodeId, NodeState, Outcome, Timer};
 use crate::scene::View;
 use crate::sim::Event;
@@ -27,12 +28,16 @@ pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String
             .iter()
             .any(|it| it.key == FieldKey::State && it.value == FieldValue::State(NodeState::Alone))
     };
+    let is_candidate = view.world.node(node).server().is_some_and(Server::is_candidate);
     let key = match timer {
-        Timer::Retry if let Some(ballot) = prepared => {
+        Timer::Retry | Timer::Detector
+            if let Some(ballot) = prepared.filter(|_| timer == Timer::Retry || is_candidate) =>
+        {
             return say("fire-retry", &[("n", view.notation().ballot(ballot).into())]);
         }
         Timer::Retry | Timer::Retransmit => "fire-resend",
         Timer::Detector if is_alone() => "fire-go-alone",
+        Timer::Detector if sent(MessageKind::Inquire).is_some() => "fire-inquire",
         Timer::Detector => "fire-take-over",
         Timer::Heartbeat
             if prepared.is_some() || after.node(node).leads() && !view.world.node(node).leads() =>

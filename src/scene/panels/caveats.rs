@@ -25,7 +25,7 @@ const NOT_RULES: [&str; 14] = [
 ];
 
 /// The options that never break safety, whatever protocol they depart from. `tests/check/matrix.rs` checks them.
-const HARMLESS: [(&str, &str); 22] = [
+const HARMLESS: [(&str, &str); 23] = [
     ("accept", "at-least"),
     ("accepting", "keeps-highest"),
     ("execute", "commit"),
@@ -37,6 +37,7 @@ const HARMLESS: [(&str, &str); 22] = [
     ("keep-requests", "yes"),
     ("leaders", "rounds"),
     ("learns", "yes"),
+    ("no-ops", "yes"),
     ("one-at-a-time", "no"),
     ("one-at-a-time", "yes"),
     ("order", "leader"),

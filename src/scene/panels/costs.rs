@@ -4,7 +4,7 @@ use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::text::{say, tenths};
 
-/// Describes a run's costs so far in sentences. Empty until a request has been served, or if the protocol shows no
+/// Describes the costs of the finished requests in sentences. Empty until a request has been served, or if the protocol shows no
 /// costs.
 pub fn costs(view: &View<'_>) -> Vec<String> {
     let served = view.world.served();
@@ -12,10 +12,10 @@ pub fn costs(view: &View<'_>) -> Vec<String> {
     if served == 0 {
         return Vec::new();
     }
-    let costs = view.world.costs();
+    let (costs, steps) = view.world.finished_costs();
     let ratio = |key: &str, count: u32, of: u32| say(key, &[("ratio", ratio_of(count, of).into())]);
     let mut lines = vec![say(served_key, &[("count", served.into())])];
-    lines.push(ratio("costs-throughput", served.saturating_mul(100), view.world.steps()));
+    lines.push(ratio("costs-throughput", served.saturating_mul(100), steps));
     if costs.messages > 0 {
         lines.push(ratio("costs-messages", costs.messages, served));
     }

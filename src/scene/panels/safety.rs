@@ -192,6 +192,11 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
                 ],
             )
         }
+        #[cfg(feature = "full")]
+        Verdict::ExecutedTwice(node, request) => say(
+            "broken-executed-once",
+            &[("node", notation.node(*node).into()), ("value", request.as_str().into())],
+        ),
         Verdict::TwoChosen(a, b) => {
             let args = [("a", Arg::from(notation.proposal(a))), ("b", notation.proposal(b).into())];
             say(&format!("broken-{}", property.key()), &args)
@@ -300,9 +305,9 @@ fn no_prefix_text(
 ) -> String {
     let args = [
         ("a", Arg::from(notation.node(a.1))),
-        ("first", notation.state(&a.0, None).into()),
+        ("first", notation.executed(&a.0, None).into()),
         ("b", notation.node(b.1).into()),
-        ("other", notation.state(&b.0, None).into()),
+        ("other", notation.executed(&b.0, None).into()),
         ("same", if a.1 == b.1 { "yes" } else { "no" }.into()),
     ];
     say(&format!("broken-{}", property.key()), &args)

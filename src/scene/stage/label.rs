@@ -6,7 +6,7 @@ use super::fit::{BOLD, VALUE_PADDING, abbreviated};
 use super::measure::{count, text_width};
 use crate::protocol::{Ballot, Content, Message, MessageKind, Value};
 use crate::scene::{View, value_slot};
-use crate::text::say;
+use crate::text::{Notation, say};
 
 /// The height of a label's row and the paddings around all rows, at unit 1. They match `messages.css`.
 pub(super) const ROW_HEIGHT: f32 = 16.0;
@@ -15,6 +15,8 @@ const PADDING_Y: f32 = 6.0;
 pub(super) const GAP: f32 = 4.0;
 /// The maximum length of a value, in characters.
 const VALUE_CHARS_MAX: usize = 12;
+/// The maximum number of rows for a promise's votes.
+const VOTE_ROWS_MAX: usize = 3;
 
 /// The text on a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -139,31 +141,44 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         let (head, places) = (row(&[&kind], value), notation.places(message));
         let stacked = places.iter().map(|place| row(&[place], None));
         let inline = (!places.is_empty()).then(|| row(&[&places.join(" · ")], None));
+        let commit = Notation::commit_index(message).map(|commit| row(&[&commit], None));
         let under = |rows: Vec<LabelRow>| [vec![head.clone()], rows].concat();
-        [under(inline.into_iter().collect()), under(stacked.collect()), under(Vec::new())]
+        let full = inline.into_iter().chain(commit.clone()).collect();
+        [
+            under(full),
+            under(stacked.chain(commit.clone()).collect()),
+            under(commit.filter(|_| value.is_none()).into_iter().collect()),
+        ]
+    };
+    let with_result = |command, result: Option<&Value>| {
+        let head = row(&[&kind], Some(command));
+        let whole: Vec<_> = [head.clone()]
+            .into_iter()
+            .chain(result.map(|it| row(&[&shortened(it.as_str())], None)))
+            .collect();
+        [whole.clone(), whole, vec![head]]
     };
     let [full, stacked, short] = match message.content() {
+        Content::Number(_) if message.commit_index().is_some() => in_log(None),
         Content::Number(_) | Content::Report(_, None) => simple(&ballot, None),
         Content::Proposal(proposal) => simple(&ballot, Some(&proposal.value)),
         Content::Found(Some(value)) | Content::Command(value) => simple("", Some(value)),
-        Content::Result(command, result) => {
-            let head = row(&[&kind], Some(command));
-            let whole = vec![head.clone(), row(&[&shortened(result.as_str())], None)];
-            [whole.clone(), whole, vec![head]]
+        Content::Result(command, result) => with_result(command, Some(result)),
+        Content::Sequence(..) if let Some((command, result)) = notation.reply(message) => {
+            with_result(command, result.as_ref())
         }
+        Content::Sequence(..) => simple(&notation.short_content(message), None),
         Content::Report(_, Some(vote)) => with_vote("", vote.ballot, &vote.value),
         Content::Reports(_, votes) => match votes[..] {
             [] => simple(&ballot, None),
             [(slot, cast_in, value)] => with_vote(&notation.slot(slot), cast_in, value),
-            _ => {
-                let count = u32::try_from(votes.len()).unwrap_or(u32::MAX);
-                let head = row(&[&kind, &ballot], None);
-                let whole = vec![head.clone(), row(&[&say("token-votes", &[("count", count.into())])], None)];
-                [whole.clone(), whole, vec![head]]
-            }
+            _ => with_votes(view, &row(&[&kind, &ballot], None), &votes),
         },
         Content::Order(_, value, _) | Content::Entry(_, value) => in_log(Some(value)),
         Content::Answered(..) => in_log(None),
+        Content::Slot(_) if !message.wanted_slots().is_empty() => {
+            simple(&notation.slots_named(message.wanted_slots()), None)
+        }
         Content::Slot(slot) => {
             let key = if message.kind() == MessageKind::Inquire { "token-from" } else { "token-below" };
             simple(&say(key, &[("slot", slot.to_string().into())]), None)
@@ -172,10 +187,30 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         | Content::Refusal(..)
         | Content::Found(None)
         | Content::Answer(_)
-        | Content::State(_)
-        | Content::Sequence(..) => simple(&notation.content(message), None),
+        | Content::State(_) => simple(&notation.content(message), None),
     };
     Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows, messages: 1 }))
+}
+
+/// Returns the forms of a promise that reports several votes: a row for each of the last ones, or only their slots.
+fn with_votes(view: &View<'_>, head: &LabelRow, votes: &[(u32, Ballot, &Value)]) -> [Vec<LabelRow>; 3] {
+    let (notation, plain) = (view.notation(), |text| LabelRow { text, value: None });
+    let hidden = if votes.len() > VOTE_ROWS_MAX { votes.len() + 1 - VOTE_ROWS_MAX } else { 0 };
+    let more = (hidden > 0).then(|| plain(say("token-more-slots", &[("count", hidden.to_string().into())])));
+    let rows = |words: &dyn Fn(u32, String) -> String| {
+        let vote = |&(slot, ballot, value): &(u32, Ballot, &Value)| LabelRow {
+            text: words(slot, notation.ballot(ballot)),
+            value: Some(pill(view, value)),
+        };
+        [head.clone()].into_iter().chain(votes[hidden..].iter().map(vote)).chain(more.clone()).collect()
+    };
+    let (verb, slots): (_, Vec<u32>) = (say("token-voted", &[]), votes.iter().map(|vote| vote.0).collect());
+    let summary = Some(notation.slots_named(&slots)).filter(|it| it.chars().count() <= 2 * VALUE_CHARS_MAX);
+    [
+        rows(&|slot, ballot| format!("{} · {verb} {ballot}", notation.slot(slot))),
+        rows(&|slot, ballot| format!("{} · {ballot}", notation.slot(slot))),
+        [head.clone()].into_iter().chain(summary.map(plain)).collect(),
+    ]
 }
 
 fn pill(view: &View<'_>, value: &Value) -> ValuePill {

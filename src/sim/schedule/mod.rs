@@ -9,7 +9,7 @@ pub(super) mod routine;
 pub(super) mod turn;
 
 use super::{Event, RandomSchedule, World};
-use crate::protocol::{Link, NodeId, Timer};
+use crate::protocol::{Context, Link, NodeId, Timer};
 
 /// A strategy for choosing the next event.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,8 +49,8 @@ fn in_order(world: &World) -> Option<Event> {
         .or_else(|| first_timer(world))
 }
 
-/// Returns the first timeout. Fault-free schedulers fire timers only when nothing else can happen, and fire a failure
-/// detector only if its suspicion is correct.
+/// Returns the first timeout. Fault-free schedulers fire timers only when nothing else can happen, a failure detector
+/// only if its suspicion is correct, and a Multi-Paxos leader's heartbeat only if it has news.
 fn first_timer(world: &World) -> Option<Event> {
     let is_accurate = |node: NodeId| {
         let is_cut = |other: NodeId| world.cuts().contains(&Link::new(node, other));
@@ -61,8 +61,27 @@ fn first_timer(world: &World) -> Option<Event> {
         let leaders = world.leaders().iter().filter(is_current).collect();
         world.node(node).suspects(world.setup(), node, up.collect(), leaders)
     };
-    let mut due = world.timers().iter().filter(|due| due.timer != Timer::Detector || is_accurate(due.node));
+    let mut due = world.timers().iter().filter(|due| match due.timer {
+        Timer::Detector => is_accurate(due.node),
+        Timer::Heartbeat => has_news(world, due.node) != Some(false),
+        Timer::Retry | Timer::Timeout | Timer::Retransmit => true,
+    });
     due.next().map(|pending| Event::Fire(pending.node, pending.timer))
+}
+
+/// Whether a Multi-Paxos leader's heartbeat would tell a server about its ballot or a chosen slot. Returns `None` for
+/// other nodes.
+fn has_news(world: &World, leader: NodeId) -> Option<bool> {
+    let (config, server) = (world.setup().textbook()?, world.node(leader).server()?);
+    let is_reached = |&it: &NodeId| !world.is_down(it) && !world.cuts().contains(&Link::new(leader, it));
+    let is_behind = |id: NodeId| {
+        let other = world.node(id).server().filter(|it| !it.has_retired(Context { config, me: id }));
+        other.is_some_and(|it| (it.round, it.commit_index()) < (server.round, server.commit_index()))
+    };
+    Some(
+        world.node(leader).leads()
+            && server.audience(Context { config, me: leader }).filter(is_reached).any(is_behind),
+    )
 }
 
 fn synchronous(world: &World) -> Option<Event> {

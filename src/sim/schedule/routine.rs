@@ -1,8 +1,8 @@
 //! The events that follow a user's action without a decision of theirs. They are ordinary events, so a run that includes
 //! them is stored and shared like any other.
 
-use super::{first_timer, spontaneous};
-use crate::protocol::{Act, FieldKey, FieldValue, Role};
+use super::{first_timer, has_news, spontaneous};
+use crate::protocol::{Act, FieldKey, FieldValue, Role, Timer};
 use crate::sim::{Event, World};
 
 /// The maximum number of events that one gesture applies.
@@ -45,7 +45,7 @@ fn next_routine(world: &World) -> Option<Event> {
     })
 }
 
-/// Returns the oldest delivery, or else a local step that continues the work in progress.
+/// Returns the oldest delivery, or else a local step or a heartbeat that continues the work in progress.
 fn next_due(world: &World) -> Option<Event> {
     let continues =
         |act| matches!(act, Act::SendAccept | Act::SendSuccess | Act::SendCommit | Act::SendAbort);
@@ -54,6 +54,10 @@ fn next_due(world: &World) -> Option<Event> {
         .map(|packet| Event::Deliver(packet.id))
         .or_else(|| next_routine(world))
         .or_else(|| first_act(world, continues))
+        .or_else(|| {
+            let leader = world.leaders().iter().find(|&leader| has_news(world, leader) == Some(true))?;
+            Some(Event::Fire(leader, Timer::Heartbeat))
+        })
 }
 
 fn first_act(world: &World, is_wanted: impl Fn(Act) -> bool) -> Option<Event> {

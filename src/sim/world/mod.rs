@@ -12,6 +12,7 @@ mod parts;
 
 pub use parts::Parts;
 
+use super::analysis::costs::CostBook;
 use super::schedule::turn::Turn;
 use super::step::{Notice, Step};
 use super::{Costs, Divergence, Event, Ledger, MsgId, NotEnabled};
@@ -35,7 +36,7 @@ pub struct World {
     steps: u32,
     messages_sent: u32,
     turn: Turn,
-    costs: Costs,
+    costs: CostBook,
     ledger: Rc<Ledger>,
     divergence: Divergence,
 }
@@ -84,7 +85,7 @@ impl World {
             steps: 0,
             messages_sent: 0,
             turn: Turn::default(),
-            costs: Costs::default(),
+            costs: CostBook::default(),
             ledger: Rc::default(),
             divergence: Divergence::default(),
         };
@@ -206,7 +207,12 @@ impl World {
 
     /// The costs of the run so far.
     pub fn costs(&self) -> Costs {
-        self.costs
+        self.costs.total
+    }
+
+    /// The costs of the requests that have been executed, and the number of steps until the last of them was.
+    pub(crate) fn finished_costs(&self) -> (Costs, u32) {
+        self.costs.finished()
     }
 
     /// Returns the highest number of requests that any node has executed.
@@ -379,7 +385,8 @@ impl World {
     }
 
     fn apply_effects(&mut self, node: NodeId, effects: Effects, step: &mut Step) {
-        self.costs.add(&self.setup, node, &effects);
+        let slot = step.consumed.as_ref().and_then(|packet| packet.message.slot());
+        self.costs.record(&self.setup, (node, &self.nodes[node.index()]), slot, &effects, self.steps);
         step.sent.reserve(effects.sends.len());
         for (to, message) in effects.sends {
             self.send(node, to, message, step);

@@ -2,7 +2,7 @@
 
 use super::{Packet, PendingTimer, World};
 use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
-use crate::sim::analysis::costs::Costs;
+use crate::sim::analysis::costs::CostBook;
 use crate::sim::schedule::turn::Turn;
 use crate::sim::{Divergence, Event, Ledger, MsgId, Step};
 use std::rc::Rc;
@@ -31,7 +31,7 @@ impl World {
     pub fn of_parts(setup: Rc<Setup>, parts: Parts) -> Self {
         let Parts { nodes, down, in_flight, timers, cuts, ledger, steps } = parts;
         let messages_sent = in_flight.last().map_or(0, |last| last.id.0 + 1);
-        let (turn, costs) = (Turn::default(), Costs::default());
+        let (turn, costs) = (Turn::default(), CostBook::default());
         let wiped = NodeSet::default();
         World {
             setup,

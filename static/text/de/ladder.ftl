@@ -27,7 +27,7 @@ protocol-leader-change = Promises, die Akzeptiertes melden
 protocol-five-servers = Fünf Server
 protocol-all-to-all-learn = Learn von allen an alle
 protocol-await-commit = Auf Commit warten
-protocol-multi-paxos = Multi-Paxos
+protocol-multi-paxos = Multi-Paxos, Slot für Slot
 protocol-paxos = Paxos, eine Instanz
 
 ladder-all = Alle Sprossen der Leiter
@@ -40,14 +40,22 @@ property-executed-is-chosen = Nur Gewähltes wird ausgeführt
 ladder-title = Die Leiter: von einem Server zu Multi-Paxos
 
 # Was ein Server behält: Die Leiter sagt es von jeder Sprosse, vor jedem Lauf.
-field-round = rnd
-field-sigma = σ
+field-round = versprochen
+    .meling = rnd
+field-sigma = ausgeführt
+    .meling = σ
 field-pending = offen
 field-queue = Schlange
-field-slots = acc
-field-learns = lrn
-field-commits = cmt
-field-resend = noch zu schicken
+field-slots = akzeptiert
+    .meling = acc
+field-learns = gehört
+    .meling = lrn
+field-commits = weiß
+    .meling = cmt
+field-resend = zu übernehmen
+    .meling = noch zu schicken
 field-waits-for = wartet auf
 field-seen = sieht
 field-state = Zustand
+property-executed-once = Jede Anfrage wird einmal ausgeführt
+protocol-textbook-multi-paxos = Multi-Paxos

@@ -241,3 +241,4 @@ lesson-task-solved = Das Ziel gilt schon zu Beginn der Aufgabe
 lesson-task-unsolved = Die Lösung der Aufgabe erreicht ihr Ziel nicht: { $why }
 lesson-task-forbidden = Die Lösung der Aufgabe macht einen verbotenen Zug
 lesson-task-fails = Die Lösung der Aufgabe erfüllt diese „fail:“-Bedingung
+lesson-bad-messages = Erwartet wird „messages = N“

@@ -26,7 +26,7 @@ protocol-leader-change = Promises report accepted values
 protocol-five-servers = Five servers
 protocol-all-to-all-learn = All-to-all learn
 protocol-await-commit = Await commit
-protocol-multi-paxos = Multi-Paxos
+protocol-multi-paxos = Multi-Paxos, one slot at a time
 protocol-paxos = Paxos, one instance
 
 ladder-all = All rungs of the ladder
@@ -39,14 +39,22 @@ property-executed-is-chosen = Only chosen requests are executed
 ladder-title = The ladder: from one server to Multi-Paxos
 
 # Server fields. The ladder page lists them for every rung without loading a run.
-field-round = rnd
-field-sigma = σ
+field-round = promised
+    .meling = rnd
+field-sigma = executed
+    .meling = σ
 field-pending = pending
 field-queue = queue
-field-slots = acc
-field-learns = lrn
-field-commits = cmt
-field-resend = must resend
+field-slots = accepted
+    .meling = acc
+field-learns = heard
+    .meling = lrn
+field-commits = learned
+    .meling = cmt
+field-resend = to recover
+    .meling = must resend
 field-waits-for = waits for
 field-seen = sees
 field-state = state
+property-executed-once = Each request is executed once
+protocol-textbook-multi-paxos = Multi-Paxos

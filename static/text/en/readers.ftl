@@ -240,3 +240,4 @@ lesson-task-solved = The goal already holds when the task begins
 lesson-task-unsolved = The task's solution does not reach its goal: { $why }
 lesson-task-forbidden = The task's solution makes a forbidden move
 lesson-task-fails = The task's solution meets this "fail:" condition
+lesson-bad-messages = Expected "messages = N"

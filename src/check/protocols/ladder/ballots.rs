@@ -13,6 +13,7 @@ impl Config {
             && self.keeps_slots()
             && self.takeover == Takeover::Prepare
             && self.leaders == Leaders::Rounds
+            && self.new_servers() == 0
     }
 }
 
@@ -37,7 +38,9 @@ impl BallotDriver for Config {
         // Each timeout takes the server's next round, until it is the highest.
         for _ in 0..=highest.map_or(0, |ballot| ballot.round) {
             run.world.discard_messages();
-            run.apply(Event::Fire(*proposer, Timer::Detector))?;
+            // A leader of textbook Multi-Paxos has no failure detector.
+            let prepare = run.world.optional_acts(*proposer).first().map(|&act| Event::Act(*proposer, act));
+            run.apply(prepare.unwrap_or(Event::Fire(*proposer, Timer::Detector)))?;
             if run.world.node(*proposer).promised() > highest {
                 return Some(());
             }

@@ -26,7 +26,11 @@ impl Contention for Config {
         let message = |(packet, message): (&Packet, &Message)| {
             hash_of(&(packet.from, packet.to, canonical.ladder_message(message), voters(world, message)))
         };
-        hash_of(&(nodes, sum(&mut messages(world).map(message)), world.cuts()))
+        let additions = sum(&mut textbook_messages(world).map(|Packet { from, to, message, .. }| {
+            let subject = (message.request(), message.slot(), message.commit_index(), message.wanted_slots());
+            hash_of(&(from, to, message.ballot().map(|ballot| canonical.ballot(ballot)), subject))
+        }));
+        hash_of(&(nodes, sum(&mut messages(world).map(message)), additions, world.cuts()))
     }
 
     fn independent_event(&self, world: &World) -> Option<Event> {
@@ -43,7 +47,12 @@ impl Contention for Config {
         };
         let mut messages = messages(world).filter(|(packet, _)| !world.is_down(packet.to));
         let free = messages.find(|(packet, message)| is_free(packet, message));
-        let free = free.map(|(packet, _)| Event::Deliver(packet.id));
+        let is_outranked = |it: &&Packet| {
+            !world.is_down(it.to)
+                && it.message.ballot().is_some_and(|ballot| Some(ballot) < world.node(it.to).promised())
+        };
+        let free = free.map(|(packet, _)| packet).or_else(|| textbook_messages(world).find(is_outranked));
+        let free = free.map(|packet| Event::Deliver(packet.id));
         let ask = |client: NodeId| Some(Event::Act(client, *world.acts(client).first()?));
         free.or_else(|| self.client_ids().find_map(ask))
     }
@@ -76,6 +85,15 @@ fn messages(world: &World) -> impl Iterator<Item = (&Packet, &Message)> {
         protocol::Message::Ladder(message) => Some((&**packet, message)),
         _ => None,
     })
+}
+
+/// Returns the messages in flight that only textbook Multi-Paxos has.
+fn textbook_messages(world: &World) -> impl Iterator<Item = &Packet> {
+    world
+        .in_flight()
+        .iter()
+        .map(|packet| &**packet)
+        .filter(|it| !matches!(it.message, protocol::Message::Ladder(_)))
 }
 
 /// Returns the servers that have ever accepted this message's proposal.
@@ -124,6 +142,7 @@ fn canonical(world: &World, config: &Config) -> CanonicalBallots {
             entries(accepted, &mut visit);
         }
     }
+    textbook_messages(world).filter_map(|packet| packet.message.ballot()).for_each(visit);
     CanonicalBallots::new(low, 0, floors.into_iter().min().unwrap_or(0), u32::MAX, config.servers.into())
 }
 

@@ -1,17 +1,19 @@
 //! Checker support for the ladder to Multi-Paxos.
 
+mod backlog;
 mod ballots;
 pub(crate) mod canonical;
 pub(crate) mod experiments;
 mod obsolescence;
+#[cfg(feature = "full")]
+pub(crate) mod textbook;
 mod workload;
 
-use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock, running};
-use crate::check::search::stuck::has_laggard;
+use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
 use crate::check::{Bounds, Goal, Preset, Property};
-use crate::protocol::ladder::{self, Config, Rung, Takeover};
-use crate::protocol::{Cluster, Node, NodeId, Sequence, Setup, Timer};
-use crate::sim::{Event, World};
+use crate::protocol::ladder::{Config, Rung, Takeover};
+use crate::protocol::{Cluster, NodeId, Setup, Timer};
+use crate::sim::Event;
 
 /// The ladder's properties. The first needs clients. The last four apply once promises report accepted values; on lower
 /// rungs a new leader cannot know those values.
@@ -32,7 +34,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
     } else {
         2
     };
-    Checks {
+    let checks = Checks {
         properties: &PROPERTIES[first..end],
         records_promises: false,
         has_leader: true,
@@ -48,11 +50,20 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         ballots: if config.has_rising_ballots() { Some(config) } else { None },
         backlog: config,
         experiments: &experiments::EXPERIMENTS,
+    };
+    #[cfg(feature = "full")]
+    if config.is_textbook() {
+        return textbook::checks(config, &checks);
     }
+    checks
 }
 
 impl HasPreset for Config {
     fn preset(&self) -> Preset {
+        #[cfg(feature = "full")]
+        if self.is_textbook() {
+            return textbook::preset(self);
+        }
         let cluster = |servers: u8, clients: u8| {
             let mut config = self.clone();
             (config.servers, config.requests) = (servers, 1);
@@ -102,29 +113,6 @@ impl HasPreset for Config {
             Rung::LeaderChange | Rung::MultiPaxos | Rung::Paxos => {
                 cluster(3, 0).requesting(competing).within(takeover)
             }
-        }
-    }
-}
-
-impl Backlog for Config {
-    fn is_outstanding(&self, world: &World) -> bool {
-        let executed = || world.setup().nodes().filter_map(|id| world.node(id).executed());
-        // A single instance serves one request, and no other is expected to be executed.
-        let is_full = self.is_single_decree && world.served() > 0;
-        let has_work = |node: &Node| match node {
-            Node::Ladder(ladder::Node::Server(server)) => !is_full && !server.pending.is_empty(),
-            Node::Ladder(ladder::Node::Client(client)) => {
-                client.waits_for.as_ref().is_some_and(|it| !is_full || executed().any(|all| all.contains(it)))
-            }
-            _ => false,
-        };
-        has_laggard(world) || running(world).any(has_work)
-    }
-
-    fn completed(&self, node: &Node) -> u32 {
-        match node {
-            Node::Ladder(ladder::Node::Client(client)) => client.waits_for.is_none().into(),
-            _ => node.executed().map_or(0, Sequence::len),
         }
     }
 }

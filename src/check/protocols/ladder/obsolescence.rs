@@ -8,6 +8,9 @@ use crate::sim::{Packet, World};
 
 impl Obsolescence for Config {
     fn is_obsolete(&self, packet: &Packet, receiver: &protocol::Node, _: &World, _: &Bounds) -> bool {
+        if packet.message.commit_index().is_some() {
+            return packet.message.ballot() < receiver.promised();
+        }
         let (protocol::Message::Ladder(message), protocol::Node::Ladder(Node::Server(server))) =
             (&packet.message, receiver)
         else {

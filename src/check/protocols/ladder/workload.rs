@@ -2,14 +2,18 @@
 
 use crate::check::Invariant;
 use crate::check::random::workload::{VALUES, Workload};
+use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::ladder::{Config, Executes, Rung, Takeover};
-use crate::protocol::{MessageKind, NodeId, NodeSet, Sequence, Setup};
+use crate::protocol::{Cluster, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup};
 use crate::sim::{Packet, Step, World};
 use std::rc::Rc;
 
 impl Config {
-    /// The number of servers, if the rung is designed for one. The rung `five-servers` shows what goes wrong with more.
+    /// The number of servers, if the rung or its quorums are designed for one. The rung `five-servers` shows what goes wrong with more.
     pub(super) fn fixed_size(&self) -> Option<u8> {
+        if self.quorums().is_some_and(|it| it != Quorums::majority(it.voters)) {
+            return Some(self.servers);
+        }
         let trusts_accepts = self.rung < Rung::FiveServers
             && self.executes == Executes::OnAccept
             && self.takeover != Takeover::Never;
@@ -19,6 +23,10 @@ impl Config {
 
 impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {
+        #[cfg(feature = "full")]
+        if self.is_textbook() {
+            return super::textbook::larger_clusters(self);
+        }
         let cluster = |(servers, clients): (u8, u8)| {
             let mut config = self.clone();
             (config.servers, config.requests) = (servers, if clients > 0 { 2 } else { self.requests });
@@ -32,7 +40,7 @@ impl Workload for Config {
     }
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
-        VALUES.into()
+        VALUES.into_iter().chain((self.new_servers() > 0).then_some(RECONFIGURE)).collect()
     }
 
     /// Only a server whose ballot is its name can prepare a ballot in which it has already proposed.
@@ -44,7 +52,7 @@ impl Workload for Config {
         }
         let is_promised = |it: &&Rc<Packet>| (it.to, it.message.kind()) == (node, MessageKind::Promise);
         let arriving: NodeSet = world.in_flight().iter().filter(is_promised).map(|it| it.from).collect();
-        (server.promises.0 | arriving.0).count_ones().min(self.majority()).into()
+        (server.promises.0 | arriving.0).count_ones().min(self.promise_quorum()).into()
     }
 
     /// Checks that the log still holds the commands that the server has executed.
@@ -54,7 +62,7 @@ impl Workload for Config {
         let executed = Sequence::values(&server.executed);
         let mut distinct = Vec::with_capacity(executed.len());
         for command in logged {
-            if !distinct.contains(&command) {
+            if !distinct.contains(&command) && !self.is_filler(command) {
                 distinct.push(command);
             }
         }

@@ -4,7 +4,6 @@
 //! and Lowe searches all orders. Both are exact, so a violation is permanent: later calls begin after it.
 
 use crate::check::Verdict;
-use crate::protocol::pmmc::Config;
 use crate::protocol::store::{Operation, Store};
 use crate::protocol::{Sequence, Setup, Value};
 use crate::sim::{Call, World};
@@ -23,16 +22,16 @@ const CALL_COST: u64 = 100;
 
 /// Checks the client calls made so far.
 pub(crate) fn judge(world: &World) -> Verdict {
-    let Setup::Pmmc(config) = &**world.setup() else { return Verdict::Holds };
+    let setup = &**world.setup();
     let calls: Vec<&Call> = world.ledger().calls.iter().collect();
     let executed = world.setup().nodes().filter_map(|node| world.node(node).executed());
     let longest = executed.max_by_key(|executed| executed.len());
-    if longest.is_some_and(|longest| explains(config, longest, &calls)) {
+    if longest.is_some_and(|longest| explains(setup, longest, &calls)) {
         return Verdict::Holds;
     }
-    let result = is_linearizable(config, &calls);
+    let result = is_linearizable(setup, &calls);
     // A search that gave up on the whole history may still refute a prefix.
-    match (result != Some(true)).then(|| first_violation(config, &calls)).flatten() {
+    match (result != Some(true)).then(|| first_violation(setup, &calls)).flatten() {
         Some(call) => Verdict::NoOrder(call),
         #[cfg(feature = "full")]
         None if result.is_none() => Verdict::Unchecked,
@@ -41,7 +40,7 @@ pub(crate) fn judge(world: &World) -> Verdict {
 }
 
 /// Returns the index of the first call whose response makes the history non-linearizable.
-fn first_violation(config: &Config, calls: &[&Call]) -> Option<usize> {
+fn first_violation(setup: &Setup, calls: &[&Call]) -> Option<usize> {
     let mut answered: Vec<(usize, u32)> =
         calls.iter().enumerate().filter_map(|(index, call)| Some((index, call.answer.as_ref()?.1))).collect();
     answered.sort_by_key(|(_, at)| *at);
@@ -53,14 +52,13 @@ fn first_violation(config: &Config, calls: &[&Call]) -> Option<usize> {
         };
         calls.iter().filter(known).map(answer).collect::<Vec<Call>>()
     };
-    let verdict =
-        |(_, step): &(usize, u32)| is_linearizable(config, &until(*step).iter().collect::<Vec<_>>());
+    let verdict = |(_, step): &(usize, u32)| is_linearizable(setup, &until(*step).iter().collect::<Vec<_>>());
     let first = answered.get(answered.partition_point(|it| verdict(it) == Some(true)))?;
     (verdict(first) == Some(false)).then_some(first.0)
 }
 
 /// Whether the execution order is a linearization. Equal commands are matched with their calls in order of invocation.
-fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
+fn explains(setup: &Setup, executed: &Sequence, calls: &[&Call]) -> bool {
     let mut unmatched: BTreeMap<&Value, VecDeque<&Call>> = BTreeMap::new();
     for call in calls {
         unmatched.entry(&call.command).or_default().push_back(call);
@@ -68,7 +66,7 @@ fn explains(config: &Config, executed: &Sequence, calls: &[&Call]) -> bool {
     let (mut store, mut latest_invocation) = (Store::default(), 0);
     let is_in_order = executed.values().into_iter().all(|command| {
         let Some(call) = unmatched.get_mut(command).and_then(VecDeque::pop_front) else { return false };
-        let result = Effect::of(config, command).apply(&mut store);
+        let result = Effect::of(setup, command).apply(&mut store);
         // No call may return before a call ordered ahead of it is invoked, even one that never returns.
         latest_invocation = latest_invocation.max(call.asked);
         call.answer.as_ref().is_none_or(|(answer, step)| *answer == result && *step >= latest_invocation)
@@ -84,9 +82,14 @@ enum Effect {
 }
 
 impl Effect {
-    fn of(config: &Config, command: &Value) -> Self {
-        let operation = config.operation(command);
-        if config.refuses(&operation) { Effect::Refused } else { Effect::Applied(operation) }
+    fn of(setup: &Setup, command: &Value) -> Self {
+        match setup {
+            Setup::Pmmc(config) if config.refuses(&config.operation(command)) => Effect::Refused,
+            Setup::Pmmc(config) => Effect::Applied(config.operation(command)),
+            _ => {
+                Effect::Applied(setup.textbook().map_or(Operation::Plain, |config| config.operation(command)))
+            }
+        }
     }
 
     fn apply(&self, store: &mut Store) -> Value {
@@ -130,13 +133,13 @@ impl Specification for Application {
 
 /// Whether a linearization exists. A pending call may take effect at any time or never, so it is completed at the end
 /// with an unconstrained result. Returns `None` if the search gives up.
-fn is_linearizable(config: &Config, calls: &[&Call]) -> Option<bool> {
+fn is_linearizable(setup: &Setup, calls: &[&Call]) -> Option<bool> {
     if calls.is_empty() {
         return Some(true);
     }
     let tries_left = Rc::new(Cell::new(WORK_MAX / (CALL_COST + calls.len() as u64)));
     let outcome_of = |call: &Call| CallOutcome {
-        effect: Effect::of(config, &call.command),
+        effect: Effect::of(setup, &call.command),
         result: call.answer.as_ref().map(|(result, _)| result.clone()),
         tries_left: Rc::clone(&tries_left),
     };

@@ -1,4 +1,4 @@
-//! Expectations about one slot, one ballot, or the continuations of a run.
+//! Expectations about one slot, one ballot, the messages sent or the continuations of a run.
 
 use super::{Evidence, Expectation, Wish, continuation};
 use crate::check::choosable;
@@ -21,11 +21,17 @@ pub enum Claim {
     Closed(Number, bool),
     /// Some continuation of the run (`true`), or none (`false`), makes all these expectations hold at once.
     Possible(Vec<Expectation>, bool),
+    /// This many messages have been sent so far, not counting those to and from clients.
+    Messages(u32),
 }
 
 /// Parses the text after `expect`. Returns `None` if it does not start like a claim.
 pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Option<Result<Claim, LessonError>> {
     let (first, rest) = text.word();
+    if let Some((_, count)) = text.split_once("=").filter(|(name, _)| name.is("messages")) {
+        let count = count.text.trim_start_matches('=').trim().parse();
+        return Some(count.map(Claim::Messages).map_err(|_| text.error("lesson-bad-messages", &[])));
+    }
     Some(match first.text.trim_end_matches(':').to_lowercase().as_str() {
         "chosen" => chosen_in(notation, rest.strip_prefix("in ").unwrap_or(rest).strip_prefix("slot")?),
         "ballot" => closed(notation, rest),
@@ -100,6 +106,10 @@ impl Claim {
                 let list = values.iter().copied().collect::<Vec<_>>().join(", ");
                 let list = if list.is_empty() { "none" } else { &list };
                 (!is_match).then(|| format!("chosen slot {slot} = {list}"))
+            }
+            Claim::Messages(expected) => {
+                let sent = world.costs().messages;
+                (sent != *expected).then(|| format!("messages = {sent}"))
             }
             Claim::Closed(ballot, is_closed) => {
                 let voters = possible_voters(world, *ballot);

@@ -18,14 +18,16 @@ pub fn on_suspicion(server: &mut Server, ctx: Context<'_>, out: &mut Out) {
             out.rule(Rule::StartLeading {});
         }
         Takeover::Prepare => match ctx.config.next_round(ctx.me, server.round) {
-            Some(round) => {
-                server.prepare(ctx, round, out);
-                lead_if_promised(server, ctx, out);
-            }
+            Some(round) => take_over(server, ctx, round, out),
             None => out.rule(Rule::Outranked { promised: server.round }),
         },
     }
     out.set_timer(Timer::Detector);
+}
+
+pub fn take_over(server: &mut Server, ctx: Context<'_>, round: Ballot, out: &mut Out) {
+    server.prepare(ctx, round, out);
+    lead_if_promised(server, ctx, out);
 }
 
 pub fn on_promise(
@@ -47,12 +49,12 @@ pub fn on_promise(
 }
 
 fn lead_if_promised(server: &mut Server, ctx: Context<'_>, out: &mut Out) {
-    if server.has_majority(ctx) {
+    if server.has_quorum(ctx) {
         if !ctx.config.promise_carries {
             // With empty promises, a leader ignores its own votes too.
             server.reports = Slots::default();
         }
-        server.lead(out);
+        server.lead(ctx, out);
     }
 }
 
@@ -62,7 +64,8 @@ pub fn proposable(server: &Server, ctx: Context<'_>) -> Vec<Request> {
         Vec::new()
     } else if config.stops_and_waits {
         server.proposable()
-    } else if server.leads() && server.resend.is_empty() {
+    } else if server.leads() && server.resend.is_empty() && server.may_propose(ctx, server.first_free_slot())
+    {
         server.unordered().into_iter().filter(|request| !server.queue.contains(request)).collect()
     } else {
         Vec::new()

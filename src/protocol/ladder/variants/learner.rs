@@ -22,7 +22,7 @@ pub fn on_learn(
     }
     server.count_vote(slot, round, request, from);
     let have = server.voters(slot, round).len() + 1;
-    out.rule(Rule::NoteLearn { value, from, have, need: ctx.config.majority() });
+    out.rule(Rule::NoteLearn { value, from, have, need: ctx.config.accept_quorum() });
 }
 
 /// The proposal that learns or a commit show to be chosen for a slot.
@@ -43,8 +43,8 @@ pub(super) fn next_chosen(server: &Server, ctx: Context<'_>) -> Option<Accepted>
 }
 
 /// Whether the other servers' learns complete a majority with this server's vote.
-pub(super) fn is_confirmed(server: &Server, ctx: Context<'_>, slot: u32, vote: &Accepted) -> bool {
-    server.other_votes(ctx, slot, vote.round) + 1 >= ctx.config.majority()
+pub fn is_confirmed(server: &Server, ctx: Context<'_>, slot: u32, vote: &Accepted) -> bool {
+    server.other_votes(ctx, slot, vote.round) + 1 >= ctx.config.accept_quorum()
 }
 
 pub fn learned_entry(server: &Server, ctx: Context<'_>, slot: u32) -> Option<Accepted> {
@@ -54,14 +54,15 @@ pub fn learned_entry(server: &Server, ctx: Context<'_>, slot: u32) -> Option<Acc
 }
 
 impl Server {
-    /// Returns the number of votes that the server knows of for its next slot, if it is waiting for a majority there.
-    pub(crate) fn next_tally(&self, ctx: Context<'_>) -> Option<u32> {
-        let slot = self.done + 1;
+    /// Returns the server's next slot and the number of votes that it knows of there, if it is waiting for a quorum.
+    pub(crate) fn next_tally(&self, ctx: Context<'_>) -> Option<(u32, u32)> {
+        let slot = 1 + if ctx.config.is_textbook() { self.commit_index() } else { self.done };
         if ctx.config.learns_from_all() {
-            return self.learns.get(slot)?.iter().max_by_key(|tally| tally.round).map(|tally| tally.by.len());
+            return Some((slot, self.learns.get(slot)?.iter().max_by_key(|tally| tally.round)?.by.len()));
         }
         // The leader's own vote is implicit.
         let own = self.accepted.get(slot).filter(|vote| ctx.config.waits_for_learn && vote.by == ctx.me)?;
-        Some(self.other_votes(ctx, slot, own.round) + 1)
+        let is_counting = !ctx.config.is_textbook() || self.leads() && own.round == self.round;
+        is_counting.then(|| (slot, self.other_votes(ctx, slot, own.round) + 1))
     }
 }

@@ -8,7 +8,7 @@ use crate::protocol::ladder::{Accepted, Context, Executes, Out, Request, Rule, S
 pub fn on_request(server: &mut Server, ctx: Context<'_>, request: Request, out: &mut Out) {
     if ctx.config.has_leader || server.executed.contains(&request.value) || server.pending.contains(&request)
     {
-        return server.on_request(request, out);
+        return server.on_request(ctx, request, out);
     }
     out.rule(Rule::HearRequestAlone { value: request.value.clone() });
     server.pending.push(request);
@@ -23,6 +23,8 @@ pub fn executable(server: &Server, ctx: Context<'_>) -> Vec<Request> {
     let vote = server.accepted.get(server.done + 1);
     let next = if executes_as_multi_paxos(server, ctx) {
         server.executable(ctx).map(|chosen| chosen.request)
+    } else if ctx.config.is_textbook() {
+        server.commits.get(server.done + 1).map(|chosen| chosen.request.clone())
     } else if !ctx.config.has_leader {
         server.pending.first().cloned()
     } else if server.duty == NodeState::Alone {

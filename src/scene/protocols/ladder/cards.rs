@@ -1,6 +1,6 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
-use crate::protocol::ladder::{Config, Takeover};
+use crate::protocol::ladder::{Config, Server, Takeover};
 use crate::protocol::{Context, FieldKey, FieldValue, NodeState, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::{say, state_word};
@@ -14,10 +14,18 @@ pub(super) fn counts_votes(config: &Config) -> bool {
 }
 
 impl CardBuilder<'_> {
+    fn server(&self) -> Option<(&Server, Context<'_, Config>)> {
+        let Setup::Ladder(config) = self.view.setup() else { return None };
+        Some((self.view.world.node(self.node).server()?, Context { config, me: self.node }))
+    }
+
     /// Returns a server's role, or an empty string for a follower.
     pub(crate) fn role_headline(&self) -> String {
-        match self.field(FieldKey::State) {
-            Some(FieldValue::State(state)) if *state != NodeState::Follower => state_word(*state),
+        match self.server() {
+            Some((server, _)) if server.is_candidate() => say("card-candidate", &[]),
+            Some((server, _)) if server.duty != NodeState::Follower => state_word(server.duty),
+            Some((server, ctx)) if server.has_retired(ctx) => say("card-retired", &[]),
+            Some((server, ctx)) if !server.members(ctx).contains(self.node) => say("card-outside", &[]),
             _ => String::new(),
         }
     }
@@ -31,27 +39,38 @@ impl CardBuilder<'_> {
             _ => None,
         };
         let first = self.labelled(FieldKey::Round, "card-round").or_else(state);
-        [first, self.pending_line(), self.promises_line().or_else(|| self.learns_line())]
-            .into_iter()
-            .flatten()
-            .collect()
+        let mut lines = vec![first, self.pending_line(), self.promises_line().or_else(|| self.learns_line())];
+        if lines.iter().any(Option::is_none) {
+            lines.insert(1, self.commit_line());
+        }
+        lines.into_iter().flatten().collect()
+    }
+
+    /// Returns the commit index, unless an open question may ask for it.
+    fn commit_line(&self) -> Option<Line> {
+        let (server, _) =
+            self.server().filter(|(_, ctx)| ctx.config.is_textbook() && !self.view.is_secret)?;
+        let before =
+            self.view.before.and_then(|world| world.node(self.node).server()).map(Server::commit_index);
+        Some(Line {
+            text: server.commit_index().to_string(),
+            is_changed: before.is_some_and(|before| before != server.commit_index()),
+            ..self.line(FieldKey::Commits, self.label("card-commit-index"))
+        })
     }
 
     /// Returns the count of promises, up to and including the step that completes the quorum.
     fn promises_line(&self) -> Option<Line> {
-        let dots =
-            self.dots(FieldKey::Promises).filter(|dots| dots.have > 0 && !self.role_headline().is_empty())?;
+        let dots = self.dots(FieldKey::Promises).filter(|dots| dots.have > 0)?;
         self.labelled(FieldKey::Promises, "card-promises")
             .filter(|line| dots.have < dots.need || line.is_changed)
     }
 
     /// Returns the count of votes for the server's next slot.
     fn learns_line(&self) -> Option<Line> {
-        let Setup::Ladder(config) = self.view.setup() else { return None };
-        let context = Context { config, me: self.node };
-        let server = self.view.world.node(self.node).server().filter(|_| counts_votes(config))?;
-        let (slot, have) = (server.done + 1, server.next_tally(context)?);
-        let dots = Dots { have, need: config.majority(), of: u32::from(config.servers) };
+        let (server, ctx) = self.server().filter(|(_, ctx)| counts_votes(ctx.config))?;
+        let (slot, have) = server.next_tally(ctx)?;
+        let dots = Dots { have, need: ctx.config.accept_quorum(), of: ctx.config.first_members().len() };
         let label = format!("{}:", self.view.notation().slot(slot));
         Some(Line { dots: Some(dots), ..self.line(FieldKey::Learns, label) })
     }
@@ -84,11 +103,14 @@ impl CardBuilder<'_> {
             }
         }
         if let Some(FieldValue::Pairs(results)) = self.field(FieldKey::Results)
-            && let Some((_, result)) = results.last()
+            && let Some((command, result)) = results.last()
         {
-            lines.push(Line {
-                text: result.to_string(),
-                ..self.line(FieldKey::Results, self.label("card-result"))
+            let line = |label| self.line(FieldKey::Results, self.label(label));
+            lines.push(match self.view.setup().textbook() {
+                Some(config) if !config.has_operations() => {
+                    Line { value: Some(self.pill(command)), ..line("card-answered") }
+                }
+                _ => Line { text: result.to_string(), ..line("card-result") },
             });
         }
         lines

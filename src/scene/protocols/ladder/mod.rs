@@ -43,7 +43,8 @@ impl Depiction for Config {
     }
 
     fn pseudocode(&self) -> Pseudocode {
-        Pseudocode::of(self.key())
+        let appendix = (self.new_servers() > 0).then_some("textbook-reconfiguration");
+        Pseudocode { appendix, ..Pseudocode::of(self.key()) }
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
@@ -54,6 +55,10 @@ impl Depiction for Config {
             Rule::KnowOrder { .. } | Rule::KnowRequest { .. } => Some(Refusal::Duplicate),
             Rule::RefuseOrder { .. } => Some(Refusal::Taken),
             Rule::DiscardOrder { .. } => Some(Refusal::OutOfOrder),
+            #[cfg(feature = "full")]
+            Rule::IgnoreHeartbeat { .. } => Some(Refusal::Outranked),
+            #[cfg(feature = "full")]
+            Rule::KnowSlot { .. } | Rule::IgnoreReply { .. } => Some(Refusal::Late),
             _ => None,
         }
     }

@@ -30,7 +30,8 @@ const REFUSED_MAX: usize = 12;
 /// Returns the cluster for the rung above or below, with the same number of clients and requests.
 pub fn neighbour_setup(setup: &Setup, is_above: bool) -> Option<Rc<Setup>> {
     let Setup::Ladder(config) = setup else { return None };
-    let rung = if is_above { config.rung.above() } else { config.rung.below() };
+    let rung =
+        if is_above { config.rung.above() } else { config.rung.below() }.filter(|_| !config.is_textbook());
     rung.map(|rung| Rc::new(Setup::Ladder(config.on_rung(rung))))
 }
 

@@ -66,6 +66,7 @@ impl Table<'_> {
             cell
         };
         GridRow {
+            is_counted: None,
             name,
             status: if is_chosen { CellState::Chosen.label() } else { String::new() },
             value: record.value.as_ref().map(|value| pill(view, value)),

@@ -1,6 +1,7 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
 use super::{CellState, Grid, GridKind, GridWindow, grid};
+use crate::protocol::Setup;
 use crate::scene::stage::fit::abbreviated;
 use crate::scene::stage::measure::{count, em_width};
 use crate::scene::{Size, ValuePill, View};
@@ -67,14 +68,18 @@ impl GridFormat {
         table.abbreviate();
         let forms: &[(f32, bool)] =
             if is_log { &[(1.0, true), (0.8, true), (0.8, false)] } else { &[(1.0, false), (0.8, false)] };
+        // The format must also hold the leader changes that led to this state.
+        let has_takeover = matches!(view.setup(), Setup::Ladder(it) if it.promise_carries)
+            && view.world.costs().prepares > 0;
         forms
             .iter()
-            .map(|&(scale, has_second_line)| Self::new(&table, length, scale, has_second_line))
+            .map(|&(scale, has_second_line)| Self::new(&table, length, scale, has_second_line, has_takeover))
             .collect()
     }
 
-    fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool) -> Self {
+    fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool, has_takeover: bool) -> Self {
         let width = |text: &str| text.chars().map(em_width).sum::<f32>();
+        let takeover = |key| if has_takeover { width(&say(key, &[])) } else { 0.0 };
         let value =
             |value: &Option<ValuePill>| value.as_ref().map_or(0.0, |it| BOLD * width(&it.text) + PADDING);
         let words: &[CellState] = match (table.kind, has_second_line) {
@@ -87,6 +92,7 @@ impl GridFormat {
             cells.clone().filter(|it| has_second_line || it.value.is_none()).filter_map(|it| it.lines.last());
         let column = (words.iter().map(|state| width(&state.label())))
             .chain(lines.map(|line| width(line)))
+            .chain(["takeover-no-vote", "takeover-no-report"].map(takeover))
             .chain(cells.map(|cell| value(&cell.value)))
             .chain(table.columns.iter().skip(1).map(|header| BOLD * width(header)))
             .fold(0.0, f32::max);
@@ -97,7 +103,7 @@ impl GridFormat {
             .iter()
             .enumerate()
             .map(|(at, row)| BOLD * width(&row.name) + value(&row.value) + status(at));
-        let first = names.fold(BOLD * width(&table.columns[0]), f32::max);
+        let first = names.fold(BOLD * width(&table.columns[0]).max(takeover("takeover-plan")), f32::max);
         let columns = [first, column].map(|width| width + PADDING);
         let size = Size {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),

@@ -6,6 +6,7 @@ pub(crate) mod format;
 mod records;
 mod sketch;
 mod slots;
+mod takeover;
 
 use crate::protocol::{Numbering, Setup, Value};
 use crate::scene::{Dots, ValuePill, View, value_slot};
@@ -83,6 +84,8 @@ pub struct GridRow {
     pub ballot: Option<usize>,
     /// The cells, from left to right.
     pub cells: Vec<GridCell>,
+    /// During a leader change, whether the candidate has counted this server's promise.
+    pub(crate) is_counted: Option<bool>,
 }
 
 /// A table cell. Its text conveys everything that its colour does.

@@ -1,5 +1,6 @@
 //! The log grid: a row per node, a column per slot, and a final row of chosen values.
 
+use super::takeover::Takeover;
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, NodeId, Role, Value};
@@ -20,7 +21,9 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     let spare = usize::from(!window.is_tight);
     let end =
         nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 1 + spare).max().unwrap_or(0);
-    let first = window.first.or(active_slot(view)).unwrap_or(end).min(end.saturating_sub(length)).max(start);
+    let takeover = Takeover::at(history);
+    let focus = takeover.as_ref().map(|it| it.first_open as usize).or_else(|| active_slot(view));
+    let first = window.first.or(focus).unwrap_or(end).min(end.saturating_sub(length)).max(start);
     let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();
     let cells = Cells { history, view };
     let row = |&node: &NodeId| GridRow {
@@ -30,7 +33,17 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
         ..GridRow::default()
     };
     let mut rows: Vec<GridRow> = nodes.iter().map(row).collect();
-    if setup.quorums().is_some() && !view.is_secret {
+    let mut plan = None;
+    if let Some(takeover) = &takeover {
+        for (row, &node) in rows.iter_mut().zip(&nodes) {
+            takeover.annotate(&cells, node, &slots, row);
+        }
+        plan = takeover.plan_row(&cells, &slots).filter(|_| !view.is_secret);
+    }
+    // A slide has no room for both rows.
+    let shows_chosen = plan.is_none() || !window.is_tight;
+    rows.extend(plan);
+    if setup.quorums().is_some() && !view.is_secret && shows_chosen {
         let cells = slots.iter().map(|&slot| cells.outcome(slot).unwrap_or_default()).collect();
         rows.push(GridRow { name: CellState::Chosen.label(), cells, ..GridRow::default() });
     }
@@ -40,7 +53,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
         kind: GridKind::Log,
         columns: [say("grid-node", &[])].into_iter().chain(headers).collect(),
         rows,
-        notes: Vec::new(),
+        notes: takeover.filter(|_| !view.is_secret).map(|it| it.notes(view)).unwrap_or_default(),
         earlier: (first > start).then(|| first.saturating_sub(length)),
         later: (first + length < end).then_some(first + length),
     })
@@ -61,9 +74,9 @@ fn entry(world: &World, node: NodeId, slot: u32) -> Option<Entry> {
     world.node(node).log_entry(world.setup(), node, slot)
 }
 
-struct Cells<'a> {
+pub(super) struct Cells<'a> {
     history: &'a History,
-    view: &'a View<'a>,
+    pub view: &'a View<'a>,
 }
 
 impl Cells<'_> {
@@ -166,14 +179,14 @@ impl Cells<'_> {
         depiction(self.view.setup()).style().entries == Some(style)
     }
 
-    fn ballot(&self, ballot: Ballot) -> Option<String> {
+    pub fn ballot(&self, ballot: Ballot) -> Option<String> {
         let key = if self.has_style(LogStyle::Rounds) { "grid-in-round" } else { "grid-in-ballot" };
         let is_numbered = ballot != Ballot::UNNUMBERED || self.has_style(LogStyle::Ballots);
         is_numbered
             .then(|| self.view.terms.say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
     }
 
-    fn pill(&self, command: &Value) -> ValuePill {
+    pub fn pill(&self, command: &Value) -> ValuePill {
         let pill = super::pill(self.view, command);
         // The bank keeps no list of its commands.
         let requested = || {

@@ -93,7 +93,7 @@ fn table(grid: &scene::Grid, selected: Option<usize>, select: &Callback<usize>) 
             </thead>
             <tbody>
                 for row in &grid.rows {
-                    <tr data-owner={row.owner.map(slot_attribute)}>
+                    <tr data-owner={row.owner.map(slot_attribute)} data-counted={row.is_counted.map(flag)}>
                         <th scope="row">{ row_header(row, selected, select) }</th>
                         for cell in &row.cells { <Cell cell={cell.clone()} /> }
                     </tr>

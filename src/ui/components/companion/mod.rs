@@ -116,7 +116,7 @@ pub fn reveal_step(tab: TimeTab) {
 fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
     let setup = session.history.world().setup();
     let has = |tab: TimeTab| match tab {
-        TimeTab::Ladder => matches!(**setup, Setup::Ladder(_)),
+        TimeTab::Ladder => matches!(**setup, Setup::Ladder(_)) && setup.textbook().is_none(),
         TimeTab::Spec => matches!(**setup, Setup::Synod(_)),
         TimeTab::Rules => setup.script().is_none(),
         _ => true,

@@ -2,8 +2,8 @@
 
 use crate::app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of};
 use crate::check::{QuorumPair, quorum_pairs};
-use crate::protocol::Setup;
 use crate::protocol::synod::{Config, Setting, SettingKind};
+use crate::protocol::{Setup, ladder};
 use crate::text::{Arg, say};
 use crate::ui::components::common::words::{flag, leaf, localized};
 use crate::ui::platform::dom;
@@ -49,7 +49,7 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
     html! {
         <form class="cluster" {onsubmit}>
             <h3>{ localized("cluster-title") }</h3>
-            if props.setup.script().is_none() { { choice("protocol", shown.protocol(), &Setup::KEYS, choose) } }
+            if props.setup.script().is_none() { { choice("protocol", shown.protocol(), &protocols(), choose) } }
             { match &shown {
                 Draft::Apart(apart) => apart_fields(&draft, apart),
                 Draft::Words(settings) => key_value_fields(&draft, settings),
@@ -65,6 +65,13 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
             <p class="actions"><button type="button" class="line" onclick={restart} disabled={built.is_err()}>{ localized("cluster-apply") }</button></p>
         </form>
     }
+}
+
+/// Returns the protocols in menu order, which starts with the two of the course.
+fn protocols() -> Vec<&'static str> {
+    let mut keys: Vec<_> = Setup::keys().collect();
+    keys.sort_by_key(|key| ![Setup::KEYS[0], ladder::textbook::KEY].contains(key));
+    keys
 }
 
 fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {

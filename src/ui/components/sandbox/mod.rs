@@ -6,10 +6,10 @@ pub mod schedule;
 use super::common::prose;
 use super::common::words::{button, lang_attr, leaf, localized, localized_attr, nothing};
 use super::panels::check::check_panel;
-use crate::app::{AppState, Course, Navigation, Page, Playback, Sandbox};
+use crate::app::{AppState, Course, LayoutChange, Navigation, Page, Playback, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;
-use crate::text::{Met, say};
+use crate::text::{Met, Terms, say};
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
 use cluster::ClusterForm;
 use schedule::ScheduleForm;
@@ -49,6 +49,7 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
 /// Renders the checker, the scheduler and the cluster settings.
 fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
     let setup = sandbox.session.history.world().setup();
+    let uses_deck = sandbox.session.terms != Terms::Standard;
     html! {
         <>
             { leaf("p", "quiet", localized("sandbox-lead")) }
@@ -59,6 +60,12 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
             }
             { check_panel(dispatch, state, setup) }
             <ScheduleForm player={sandbox.session.player.clone()} />
+            if Terms::of_deck(setup).is_some() || uses_deck {
+                <label class="rule">
+                    <input type="checkbox" role="switch" checked={uses_deck} onchange={send(dispatch, LayoutChange::ToggleTerms)} />
+                    <span>{ localized("sandbox-deck-terms") }</span>
+                </label>
+            }
             <ClusterForm setup={Rc::clone(setup)} />
         </>
     }

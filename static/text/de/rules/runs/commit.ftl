@@ -114,9 +114,9 @@ help-kind-can-commit = bittet um eine Stimme (Drei-Phasen-Commit; beim Zwei-Phas
 help-kind-vote = sagt ja oder nein
 help-kind-pre-commit = sagt, dass alle mit Ja gestimmt haben (Drei-Phasen-Commit)
 help-kind-ack = bestätigt ein pre-commit
-help-kind-commit = verkündet die Entscheidung für Commit
+help-kind-commit = meldet einen gewählten Befehl oder die Entscheidung für Commit
 help-kind-abort = verkündet die Entscheidung für Abbruch
-help-kind-inquire = fragt nach der Entscheidung
+help-kind-inquire = fragt nach einem gewählten Befehl oder nach der Entscheidung
 help-kind-state = meldet den Zustand des Absenders
 
 cluster-coordinator = Koordinator

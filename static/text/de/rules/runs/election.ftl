@@ -32,7 +32,7 @@ leaders = { $count ->
 broken-one-leader = { $nodes } führen zugleich
 check-no-livelock-election = Nach einem Livelock wird hier nicht gesucht: Die Wahl hängt von Uhren ab, und die Suche lässt keine Uhr laufen. Zwei Leader verhalten sich wie zwei Proposer; suche ihren Livelock also in Single-Decree Paxos.
 
-help-kind-heartbeat = sagt, dass der Absender lebt
+help-kind-heartbeat = zeigt, dass der Absender lebt, und trägt in Multi-Paxos den Commit-Index des Leaders
 
 cluster-drives = Der Leader treibt an
 option-drives-nothing = nichts

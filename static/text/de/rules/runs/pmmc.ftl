@@ -158,7 +158,7 @@ help-kind-propose = der Befehl eines Replikats für einen Slot, an die Leader
 help-kind-collect = ein Leader meldet, welche Slots jedes Replikat ausgeführt hat
 
 cluster-configurations = Konfigurationen
-cluster-window = WINDOW: Slots über die ausgeführten hinaus
+cluster-window = Fenster α (Slots über die ausgeführten hinaus)
 cluster-operations = Operationen, getrennt durch „;“
 cluster-application = Auf Replikaten läuft
 cluster-office = Ein Leader tritt an

@@ -115,9 +115,9 @@ help-kind-can-commit = asks for a vote (three-phase commit; in two-phase commit:
 help-kind-vote = says yes or no
 help-kind-pre-commit = announces that everybody has voted yes (three-phase commit)
 help-kind-ack = acknowledges a pre-commit
-help-kind-commit = announces the decision to commit
+help-kind-commit = announces a chosen command, or the decision to commit
 help-kind-abort = announces the decision to abort
-help-kind-inquire = asks for the decision
+help-kind-inquire = asks for a chosen command, or for the decision
 help-kind-state = reports the sender’s state
 
 # The settings.

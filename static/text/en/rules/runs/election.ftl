@@ -33,7 +33,7 @@ broken-one-leader = { $nodes } lead at once
 check-no-livelock-election = The livelock search does not apply here: the election depends on clocks, which the search does not advance. Two leaders act as two proposers, so look for their livelock in single-decree Paxos.
 
 # Message descriptions in the help dialog.
-help-kind-heartbeat = says that its sender is alive
+help-kind-heartbeat = says that its sender is alive, and carries a Multi-Paxos leader’s commit index
 
 # The settings.
 cluster-drives = The leader drives

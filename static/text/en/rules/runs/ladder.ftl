@@ -8,7 +8,8 @@ rule-see-state = { $node } sees { $state }
 source-see-state = Meling, slide 4: the reply is the state after the request
 rule-see-state-again = { $node } sees { $state } again and ignores the duplicate reply
 source-see-state-again = Meling, slide 7: “Clients can detect and suppress identical replies”
-rule-hear-request = { $node } receives { $value }; the leader decides when it is executed
+rule-hear-request = { $node } holds { $value } until a leader gives it a slot
+    .meling = { $node } receives { $value }; the leader decides when it is executed
 source-hear-request = Meling, slide 10: a leader orders requests
 rule-hear-request-alone = { $node } receives { $value }
 source-hear-request-alone = Meling, slide 4: a server executes requests as they arrive
@@ -34,13 +35,15 @@ rule-reply-state = { $node } replies to { $to } with its state, { $state }
 source-reply-state = Meling, slide 4: the reply is the state after the request
 rule-order = { $node } decides that { $value } is next, and tells the others
 source-order = Meling, slide 10: SendAccept
-rule-order-numbered = { $node } assigns { $value } to slot { $slot } and tells the others
+rule-order-numbered = { $node } proposes { $value } for slot { $slot }, and votes for it
+    .meling = { $node } assigns { $value } to slot { $slot } and tells the others
 source-order-numbered = Meling, slide 13: accepts carry sequence numbers
 rule-follow-order = { $node } queues { $value }: it executes requests in the order their accepts arrive
 source-follow-order = Meling, slide 10: followers use the leader’s order
 rule-accept-order = { $node } accepts { $value } for slot { $slot }
 source-accept-order = Meling, slide 14: the next request in sequence is accepted
-rule-buffer-order = { $node } buffers { $value } for slot { $slot }: an earlier slot is still missing
+rule-buffer-order = { $node } accepts { $value } for slot { $slot }, although an earlier slot is still empty
+    .meling = { $node } buffers { $value } for slot { $slot }: an earlier slot is still missing
 source-buffer-order = Meling, slide 16, answer 1: buffer
 rule-discard-order = { $node } discards { $value }: it is for slot { $slot }, but slot { $expected } is next
 source-discard-order = Meling, slide 14: discard out-of-order messages
@@ -86,14 +89,19 @@ rule-count-round-promise = { $node } receives a promise from { $from } and now h
 source-count-round-promise = Meling, slide 55: promises from a majority, including the new leader
 rule-lead-round = { $node } becomes leader with ballot { $round }
 source-lead-round = Meling, slide 55: explicit leader change
-rule-must-resend = Before ordering anything new, it must resend what the promises reported: { $count ->
+rule-must-resend = Before any new command, it must run phase 2 for { $count ->
+    [one] one open slot
+   *[other] { $count } open slots
+    }
+    .meling = Before ordering anything new, it must resend what the promises reported: { $count ->
     [one] one request
    *[other] { $count } requests
-}
+    }
 source-must-resend = Meling, slide 76: the new leader resends accepts
 rule-late-round-promise = { $node } no longer needs { $from }’s promise
 source-late-round-promise = Meling, slide 55: a majority is enough
-rule-resend-reported = { $node } resends { $value } for slot { $slot } in its own ballot
+rule-resend-reported = { $node } adopts { $value } for slot { $slot } and proposes it in its own ballot
+    .meling = { $node } resends { $value } for slot { $slot } in its own ballot
 source-resend-reported = Meling, slide 76: the new leader resends accepts in its own ballot (round)
 state-follower = follower
 state-leader = Leader
@@ -106,15 +114,17 @@ card-waits-for = sent
 message-plain = { $kind } { $content }
     .meling = ⟨{ $content }⟩
 event-ask = { $node } sends { $value }
-event-propose = { $node } orders { $value }
-    .krishnamurthy = { $node } proposes { $value }
-event-resend = { $node } resends { $value } in its ballot
+event-propose = { $node } proposes { $value }
+    .meling = { $node } orders { $value }
+event-resend = { $node } proposes { $value } in its own ballot
+    .meling = { $node } resends { $value } in its ballot
 event-execute = { $node } executes { $value }
 event-reply = { $node } replies to { $value }
 offer-ask = Send { $value }
-offer-propose = Order { $value }
-    .krishnamurthy = Propose { $value }
-offer-resend = Resend { $value }
+offer-propose = Propose { $value }
+    .meling = Order { $value }
+offer-resend = Propose { $value }
+    .meling = Resend { $value }
 offer-execute = Execute { $value }
 offer-reply = Reply to { $value }
 broken-clients-agree = { $same ->
@@ -136,15 +146,15 @@ check-no-livelock-ladder = The livelock search does not apply to this rung: lead
 verdict-loop-detectors = In this loop, failure detectors suspect servers that have not failed, which the model allows.
 
 # Message descriptions in the help dialog.
-help-kind-request = a client’s request, to every server
-help-kind-reply = a server’s state, to the client that asked
+help-kind-request = a client’s request
+help-kind-reply = a server’s reply to the client that asked
 
 # The settings.
 cluster-clients = Clients
 cluster-requests = Requests per client
 cluster-begins = Initial leader
 cluster-sequence-numbers = Sequence numbers
-cluster-gaps = Gaps after a leader change
+cluster-gaps = Gaps in a log
 cluster-learns = Learns and retransmission
 cluster-one-at-a-time = One accept at a time
 cluster-wait = The leader waits for learns
@@ -159,9 +169,9 @@ option-begins-nobody = nobody
 option-begins-first = the first server
 option-sequence-numbers-no = no
 option-sequence-numbers-yes = yes
-option-gaps-ignored = executed as it arrives
-option-gaps-discarded = discarded
-option-gaps-buffered = buffered
+option-gaps-ignored = ignored: accepts run as they arrive
+option-gaps-discarded = avoided: an early accept is discarded
+option-gaps-buffered = allowed: an early accept is buffered
 option-learns-no = no
 option-learns-yes = yes
 option-one-at-a-time-no = no

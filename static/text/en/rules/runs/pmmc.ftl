@@ -160,7 +160,7 @@ help-kind-collect = a leader announces which slots every replica has executed
 
 # The settings.
 cluster-configurations = Configurations
-cluster-window = WINDOW: slots beyond those executed
+cluster-window = Window α (slots beyond those executed)
 cluster-operations = Operations, separated by “;”
 cluster-application = Replicas run
 cluster-office = A leader runs for office

@@ -1,0 +1,112 @@
+//! The properties, standard check and experiments of textbook Multi-Paxos.
+
+use crate::check::experiments::Experiments;
+use crate::check::protocols::{Checks, NeededQuorum};
+use crate::check::{Bounds, Goal, Preset, Property, Verdict};
+use crate::protocol::ladder::Config;
+use crate::protocol::ladder::textbook::RECONFIGURE;
+use crate::protocol::{Cluster, Context, NodeId, NodeSet, Set, Setup, Timer};
+use crate::sim::{Event, World};
+
+/// The last one needs operations.
+const PROPERTIES: [Property; 8] = [
+    Property::SlotAgreement,
+    Property::ServersAgree,
+    Property::ExecutedIsChosen,
+    Property::ExecutedOnce,
+    Property::OneValue,
+    Property::SafeProposals,
+    Property::Validity,
+    Property::Linearizable,
+];
+
+pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
+    Checks {
+        properties: &PROPERTIES[..PROPERTIES.len() - usize::from(!config.has_operations())],
+        needed_quorum: NeededQuorum::Among(current_members),
+        experiments: &Experiments::NONE,
+        ..*of_rung
+    }
+}
+
+/// The members of the first slot that no running server has executed, except those that have retired.
+fn current_members(world: &World) -> NodeSet {
+    let Some(config) = world.setup().textbook() else { return NodeSet::default() };
+    let furthest = config.active_servers(world).max_by_key(|(_, server)| server.done);
+    let members = furthest.map_or(config.first_members(), |(me, it)| it.members(Context { config, me }));
+    members.intersection(config.active_servers(world).map(|(id, _)| id).collect())
+}
+
+pub(crate) fn executed_once(world: &World) -> Verdict {
+    let repeated = |node: NodeId| {
+        let mut seen = Set::default();
+        let request = world.node(node).executed()?.latest_first().find(|&it| !seen.insert(it))?;
+        Some(Verdict::ExecutedTwice(node, request.clone()))
+    };
+    world.setup().nodes().find_map(repeated).unwrap_or(Verdict::Holds)
+}
+
+impl Config {
+    /// Returns the cluster with these settings changed.
+    pub(super) fn with(&self, settings: &[(&str, &str)]) -> Config {
+        let mut config = self.clone();
+        for (key, value) in settings {
+            config.set(key, value).expect("the setting is valid");
+        }
+        config
+    }
+
+    fn is_set(&self, key: &str, value: &str) -> bool {
+        self.rules().iter().any(|it| (it.0, it.1.as_str()) == (key, value))
+    }
+
+    /// Whether the quorums are majorities, so that the rules mean the same with more or fewer servers.
+    pub(super) fn can_resize(&self) -> bool {
+        self.settings().iter().all(|(key, value)| !key.ends_with("-quorum") || value.is_empty())
+    }
+}
+
+/// Returns a cluster and bounds that exercise the rule that is switched off, or else a leader change with two commands.
+pub(super) fn preset(config: &Config) -> Preset {
+    let cluster = |size: [&str; 2], settings: &[(&str, &str)]| {
+        let size = [("servers", size[0]), ("new-servers", size[1])];
+        let sized = config.with(if config.can_resize() { &size } else { &[] });
+        Preset::new(Setup::Ladder(sized.with(&[("clients", "0"), ("requests", "1")]).with(settings)))
+    };
+    let timers = |timers| Bounds { timers, ..Bounds::default() };
+    let (small, led) = (["3", "0"], ("begins", "first"));
+    if config.is_set("duplicates", "executed") {
+        cluster(small, &[led, ("clients", "1")]).within(timers(1))
+    } else if config.is_set("reads", "local") {
+        let settings = [led, ("clients", "2"), ("operations", "Put k new; Get k")];
+        cluster(small, &settings).within(timers(1))
+    } else if config.is_set("no-ops", "no") {
+        let mut preset =
+            cluster(small, &[led]).requesting(&[(0, "x"), (0, "y"), (1, "y")]).seeking(Goal::Stuck);
+        let propose = Event::Act(NodeId(0), crate::protocol::Act::Propose { place: 0 });
+        preset.opening.extend([propose.clone(), propose, Event::Crash(NodeId(0))]);
+        preset.within(Bounds { drops: 2, ..timers(0) })
+    } else if config.is_set("retire", "early") {
+        let preset = cluster(["5", "2"], &[led, ("window", "1")]).requesting(&[(0, RECONFIGURE)]);
+        preset.within(Bounds { drops: 1, ..timers(0) }).seeking(Goal::Stuck)
+    } else {
+        let mut preset = cluster(small, &[]).requesting(&[(0, "x"), (1, "y")]).within(timers(2));
+        preset.opening.extend((!config.begins_led).then_some(Event::Fire(NodeId(0), Timer::Detector)));
+        preset
+    }
+}
+
+/// Returns the clusters of the random search: five servers with and without clients, and five that change members.
+pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
+    let operations = if config.is_set("reads", "local") { "Put k new; Get k; Put k newer" } else { "" };
+    let operations = [("operations", operations)];
+    let base = config.with(if config.has_operations() { &[] } else { &operations });
+    let cluster = |(clients, new_servers): (&str, &str)| {
+        let size = [("servers", "5"), ("new-servers", new_servers)];
+        let sized = base.with(if config.can_resize() { &size } else { &[] });
+        Setup::Ladder(sized.with(&[("clients", clients), ("requests", "2")]))
+    };
+    let mut clusters = [("0", "0"), ("2", "0"), ("0", "2")].map(cluster).to_vec();
+    clusters.truncate(if config.can_resize() { 3 } else { 2 });
+    clusters
+}

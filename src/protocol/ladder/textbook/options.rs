@@ -1,0 +1,214 @@
+//! The settings of textbook Multi-Paxos, including its deliberate bugs.
+
+use super::KEY;
+use crate::protocol::ladder::{Config, Executes, Rung};
+use crate::protocol::settings::option;
+use crate::protocol::store::{self, Application, Operation, Store};
+use crate::protocol::{ConfigError, Sequence, SettingError, Value, is_plain};
+
+const WINDOW_MAX: u32 = 99;
+const OPERATIONS_LENGTH_MAX: usize = 300;
+
+#[expect(clippy::struct_excessive_bools, reason = "the bugs are independent")]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(in crate::protocol::ladder) struct Options {
+    /// The quorum sizes, if they are not majorities.
+    pub promise_quorum: Option<u32>,
+    pub accept_quorum: Option<u32>,
+    pub new_servers: u8,
+    /// α. It applies only if there are new servers.
+    pub window: u32,
+    /// The operations that the clients' commands take in turn, separated by semicolons.
+    operations: String,
+    /// Bug: a follower marks every vote below the commit index as chosen, whatever its ballot.
+    pub trusts_any_vote: bool,
+    /// Bug: a request that is retried or chosen twice is executed again.
+    pub executes_duplicates: bool,
+    /// Bug: a server answers reads from its own state.
+    reads_locally: bool,
+    /// Bug: an old server stops once it has executed the last slot of its configuration.
+    pub retires_early: bool,
+}
+
+static DEFAULTS: Options = Options {
+    promise_quorum: None,
+    accept_quorum: None,
+    new_servers: 0,
+    window: 2,
+    operations: String::new(),
+    trusts_any_vote: false,
+    executes_duplicates: false,
+    reads_locally: false,
+    retires_early: false,
+};
+
+/// A rule that can be switched off.
+#[derive(Clone, Copy, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+enum Switch {
+    Reports,
+    NoOps,
+    Commit,
+    Duplicates,
+    Reads,
+    Retire,
+}
+
+impl Switch {
+    /// The correct option, and the bug.
+    fn options(self) -> &'static [&'static str] {
+        match self {
+            Switch::Reports => &["votes", "none"],
+            Switch::NoOps => &["yes", "no"],
+            Switch::Commit => &["own-ballot", "any-ballot"],
+            Switch::Duplicates => &["skipped", "executed"],
+            Switch::Reads => &["log", "local"],
+            Switch::Retire => &["by-hand", "early"],
+        }
+    }
+}
+
+impl Config {
+    /// Returns the default cluster of textbook Multi-Paxos, if `key` names it.
+    pub(in crate::protocol::ladder) fn usual_textbook(key: &str) -> Option<Config> {
+        (cfg!(feature = "full") && key == KEY).then(|| Config {
+            requests: 2,
+            executes: Executes::OnCommit,
+            stops_and_waits: false,
+            fills_gaps: true,
+            textbook: Some(DEFAULTS.clone()),
+            ..Config::of_rung(Rung::MultiPaxos)
+        })
+    }
+
+    /// Whether this is textbook Multi-Paxos, and not one of the deck's rungs.
+    pub(crate) fn is_textbook(&self) -> bool {
+        self.textbook.is_some()
+    }
+
+    /// The options. The defaults describe the deck's rungs too.
+    pub(in crate::protocol::ladder) fn textbook(&self) -> &Options {
+        self.textbook.as_ref().unwrap_or(&DEFAULTS)
+    }
+
+    /// Whether commands denote operations on a key–value store.
+    pub(crate) fn has_operations(&self) -> bool {
+        !self.textbook().operations.is_empty()
+    }
+
+    pub(crate) fn operation(&self, command: &Value) -> Operation {
+        store::operation(Application::Nothing, &self.textbook().operations, command)
+    }
+
+    /// The result of a state's last command.
+    pub(crate) fn result(&self, state: &Sequence) -> Value {
+        let (mut store, ok) = (Store::default(), Value::new("ok"));
+        let commands = if self.has_operations() { state.values() } else { Vec::new() };
+        commands.into_iter().fold(ok, |_, command| store.apply(&self.operation(command)))
+    }
+
+    pub(super) fn is_local_read(&self, command: &Value) -> bool {
+        self.textbook().reads_locally
+            && self.has_operations()
+            && matches!(self.operation(command), Operation::Get(_))
+    }
+
+    /// Returns a command's name with its operation, if it has one: `A = Put k v`.
+    pub(super) fn in_full(&self, command: &Value) -> Value {
+        let operation = store::written(Application::Nothing, &self.textbook().operations, command);
+        operation.map_or_else(|| command.clone(), |operation| Value::new(&format!("{command} = {operation}")))
+    }
+
+    fn is_off(&self, switch: Switch) -> bool {
+        match switch {
+            Switch::Reports => !self.promise_carries,
+            Switch::NoOps => !self.fills_gaps,
+            Switch::Commit => self.textbook().trusts_any_vote,
+            Switch::Duplicates => self.textbook().executes_duplicates,
+            Switch::Reads => self.textbook().reads_locally,
+            Switch::Retire => self.textbook().retires_early,
+        }
+    }
+
+    pub(in crate::protocol::ladder) fn textbook_rules(&self) -> Vec<(&'static str, String)> {
+        let rule = |&it: &Switch| (it.into(), it.options()[usize::from(self.is_off(it))].to_owned());
+        <Switch as strum::VariantArray>::VARIANTS.iter().map(rule).collect()
+    }
+
+    pub(in crate::protocol::ladder) fn textbook_options(key: &str) -> &'static [&'static str] {
+        key.parse().map_or(&[], Switch::options)
+    }
+
+    /// Returns the settings that the deck's rungs lack, and the rules that are switched off.
+    pub(in crate::protocol::ladder) fn textbook_settings(&self) -> Vec<(&'static str, String)> {
+        let options = self.textbook();
+        let size = |quorum: Option<u32>| quorum.map(|it| it.to_string()).unwrap_or_default();
+        let mut settings = vec![
+            ("promise-quorum", size(options.promise_quorum)),
+            ("accept-quorum", size(options.accept_quorum)),
+            ("new-servers", options.new_servers.to_string()),
+            ("window", options.window.to_string()),
+            ("operations", options.operations.clone()),
+        ];
+        settings.extend(
+            self.textbook_rules().into_iter().filter(|(key, it)| it != Self::textbook_options(key)[0]),
+        );
+        settings
+    }
+
+    pub(in crate::protocol::ladder) fn set_textbook(
+        &mut self,
+        key: &str,
+        value: &str,
+    ) -> Result<(), SettingError> {
+        let options = self.textbook.as_mut().ok_or(SettingError::Unknown)?;
+        let number =
+            |max: u32| value.parse().ok().filter(|it| (1..=max).contains(it)).ok_or(SettingError::Bad);
+        let quorum = || if ["", "majority"].contains(&value) { Ok(None) } else { number(9).map(Some) };
+        match key {
+            "promise-quorum" => options.promise_quorum = quorum()?,
+            "accept-quorum" => options.accept_quorum = quorum()?,
+            "new-servers" => {
+                options.new_servers = value.parse().ok().filter(|it| *it <= 4).ok_or(SettingError::Bad)?
+            }
+            "window" => options.window = number(WINDOW_MAX)?,
+            "operations" if value.is_empty() || are_operations(value) => {
+                value.clone_into(&mut options.operations)
+            }
+            "operations" => return Err(SettingError::Bad),
+            _ => {
+                let switch: Switch = key.parse().map_err(|_| SettingError::Unknown)?;
+                let is_off = option(switch.options(), value)? == 1;
+                match switch {
+                    Switch::Reports => self.promise_carries = !is_off,
+                    Switch::NoOps => self.fills_gaps = !is_off,
+                    Switch::Commit => options.trusts_any_vote = is_off,
+                    Switch::Duplicates => options.executes_duplicates = is_off,
+                    Switch::Reads => options.reads_locally = is_off,
+                    Switch::Retire => options.retires_early = is_off,
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(in crate::protocol::ladder) fn validate_textbook(&self) -> Result<(), ConfigError> {
+        let members = self.first_members().len();
+        // Every server belongs to at least one configuration.
+        if members < self.new_servers().into() {
+            return Err(ConfigError::Switches("new-servers"));
+        }
+        match [self.promise_quorum(), self.accept_quorum()].into_iter().find(|&size| size > members) {
+            Some(size) => Err(ConfigError::Quorum(size)),
+            None => Ok(()),
+        }
+    }
+}
+
+fn are_operations(text: &str) -> bool {
+    let is_known = |it: &str| {
+        is_plain(it.trim())
+            && !matches!(Operation::parse(it.trim()), Operation::Plain | Operation::Reconfigure(_))
+    };
+    text.len() <= OPERATIONS_LENGTH_MAX && text.split(';').all(is_known)
+}

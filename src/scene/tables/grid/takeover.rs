@@ -1,0 +1,162 @@
+//! A leader change in the log grid: what each promise reported, which report wins each slot, and where a no-op goes.
+
+use super::slots::Cells;
+use super::{CellState, Emphasis, GridCell, GridRow};
+use crate::protocol::ladder::{NO_OP, Server};
+use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Setup, Value};
+use crate::scene::View;
+use crate::sim::{History, World};
+use crate::text::say;
+
+/// The number of steps searched for the start of a ballot.
+const STEPS_MAX: usize = 500;
+
+/// The latest ballot, from its prepare until another server votes in it.
+pub(super) struct Takeover {
+    ballot: Ballot,
+    /// The votes in each counted promise, including the candidate's own.
+    reports: Map<NodeId, Map<u32, Proposal>>,
+    /// The slots that need phase 2, with their commands; `None` until a quorum has promised.
+    plan: Option<Map<u32, Value>>,
+    /// The first slot that the candidate has not executed.
+    pub first_open: u32,
+}
+
+fn server(world: &World, node: NodeId) -> Option<&Server> {
+    world.node(node).server()
+}
+
+impl Takeover {
+    /// Returns the leader change in progress at the history's cursor, if any vote has been reported in an open slot.
+    pub fn at(history: &History) -> Option<Takeover> {
+        let now = history.world();
+        let Setup::Ladder(config) = &**now.setup() else { return None };
+        let ballot = config.server_ids().filter_map(|id| now.node(id).promised()).max()?;
+        let (me, line) = (ballot.proposer, &history.line()[..=history.position()]);
+        let is_running =
+            |world: &World| server(world, me).is_some_and(|it| it.round == ballot && !it.promises.is_empty());
+        let moments = line.iter().rev().take(STEPS_MAX).map(|&id| history.moment(id));
+        let mut moments: Vec<_> = moments.take_while(|moment| is_running(&moment.world)).collect();
+        if !config.promise_carries || moments.len() == STEPS_MAX {
+            return None;
+        }
+        let start = &moments.pop()?.world;
+        let candidate = server(start, me)?;
+        let own =
+            candidate.accepted.iter().filter_map(|(slot, _)| Some((slot, start.node(me).accepted_in(slot)?)));
+        let mut takeover = Takeover {
+            ballot,
+            reports: [(me, own.collect())].into_iter().collect(),
+            plan: None,
+            first_open: candidate.done + 1,
+        };
+        for moment in moments.into_iter().rev() {
+            let step = moment.step.as_deref()?;
+            let Some(packet) = step.consumed.as_ref().filter(|_| !step.rules.is_empty()) else { continue };
+            match packet.message.content() {
+                Content::Reports(promised, votes) if promised == ballot && takeover.plan.is_none() => {
+                    let vote = |(slot, ballot, value): (u32, Ballot, &Value)| {
+                        (slot, Proposal { ballot, value: value.clone() })
+                    };
+                    takeover.reports.insert(packet.from, votes.into_iter().map(vote).collect());
+                    let resend = &server(&moment.world, me)?.resend;
+                    let plan =
+                        || resend.iter().map(|(&slot, request)| (slot, request.value.clone())).collect();
+                    takeover.plan = moment.world.node(me).leads().then(plan);
+                }
+                Content::Order(accepted, ..)
+                    if accepted == ballot && packet.message.kind() == MessageKind::Accept =>
+                {
+                    return None;
+                }
+                _ => {}
+            }
+        }
+        let is_over = takeover.plan.as_ref().map_or(now.node(me).leads(), Map::is_empty);
+        let has_votes = config.server_ids().any(|id| now.node(id).last_slot() >= takeover.first_open);
+        (!is_over && has_votes).then_some(takeover)
+    }
+
+    /// The first of the reports with the highest ballot in a slot that needs phase 2.
+    fn winner(&self, slot: u32) -> Option<NodeId> {
+        self.plan.as_ref()?.get(&slot)?;
+        let votes = self.reports.iter().filter_map(|(node, votes)| Some((*node, votes.get(&slot)?.ballot)));
+        votes.reduce(|best, next| if next.1 > best.1 { next } else { best }).map(|(node, _)| node)
+    }
+
+    /// Turns a server's row into its report, or marks it as not heard.
+    pub fn annotate(&self, cells: &Cells<'_>, node: NodeId, slots: &[u32], row: &mut GridRow) {
+        let report = self.reports.get(&node);
+        row.is_counted = Some(report.is_some());
+        if row.status.is_empty() {
+            row.status = say(if report.is_some() { "takeover-promised" } else { "takeover-unheard" }, &[]);
+        }
+        let Some(votes) = report else { return };
+        for (cell, &slot) in row.cells.iter_mut().zip(slots).filter(|(_, slot)| **slot >= self.first_open) {
+            let wins = !cells.view.is_secret && self.winner(slot) == Some(node);
+            let word = say(if wins { "takeover-highest" } else { "takeover-reported" }, &[]);
+            *cell = match votes.get(&slot) {
+                Some(vote) => GridCell {
+                    state: CellState::Accepted,
+                    value: Some(cells.pill(&vote.value)),
+                    lines: [word].into_iter().chain(cells.ballot(vote.ballot)).collect(),
+                    emphasis: wins.then_some(Emphasis::Evidence),
+                    ..GridCell::default()
+                },
+                None => GridCell { lines: vec![say("takeover-no-vote", &[])], ..GridCell::default() },
+            };
+        }
+    }
+
+    /// Returns the row of the new leader's proposals, once it has its quorum.
+    pub fn plan_row(&self, cells: &Cells<'_>, slots: &[u32]) -> Option<GridRow> {
+        let (plan, notation) = (self.plan.as_ref()?, cells.view.notation());
+        let last = plan.keys().last().copied()?;
+        let cell = |&slot: &u32| {
+            let (state, line) = match (plan.get(&slot), self.winner(slot)) {
+                (_, Some(node)) => {
+                    (CellState::Proposed, say("takeover-from", &[("node", notation.node(node).into())]))
+                }
+                (Some(_), None) => (CellState::Proposed, say("takeover-no-report", &[])),
+                _ if slot < self.first_open => return GridCell::default(),
+                _ if slot < last => (CellState::Gap, say("takeover-no-report", &[])),
+                _ => (CellState::Empty, say("takeover-free", &[])),
+            };
+            GridCell {
+                state,
+                value: plan.get(&slot).map(|it| cells.pill(it)),
+                lines: vec![line],
+                ..GridCell::default()
+            }
+        };
+        Some(GridRow {
+            name: say("takeover-plan", &[]),
+            cells: slots.iter().map(cell).collect(),
+            ..GridRow::default()
+        })
+    }
+
+    pub fn notes(&self, view: &View<'_>) -> Vec<String> {
+        let notation = view.notation();
+        let node = || ("node", notation.node(self.ballot.proposer).into());
+        let Some(plan) = &self.plan else {
+            let have = self.reports.keys().copied().collect::<crate::protocol::NodeSet>().len();
+            let need = view.setup().quorums().map_or(0, |quorums| quorums.promise);
+            let args = [
+                node(),
+                ("have", have.into()),
+                ("need", need.into()),
+                ("ballot", notation.ballot(self.ballot).into()),
+            ];
+            return vec![say("takeover-waiting", &args)];
+        };
+        let fills =
+            plan.iter().any(|(&slot, command)| command.as_str() == NO_OP && self.winner(slot).is_none());
+        let leaves = plan
+            .keys()
+            .last()
+            .is_some_and(|&last| (self.first_open..last).any(|slot| plan.get(&slot).is_none()));
+        let gaps = [(fills, "takeover-fills"), (leaves, "takeover-leaves")].into_iter().filter(|it| it.0);
+        [say("takeover-rule", &[node()])].into_iter().chain(gaps.map(|(_, key)| say(key, &[]))).collect()
+    }
+}
