@@ -55,7 +55,7 @@ pub struct Check {
 
 #[derive(Args)]
 pub struct Reach {
-    /// One cell per acceptor, BALLOT:VALUE or -, as in "1:x - 3:y"
+    /// One cell per acceptor, BALLOT:VALUE or -, as in "1:x - 3:y"; or one log per acceptor, as in "1:x 1:y / 1:x - / - 2:z"
     #[arg(required = true, allow_hyphen_values = true)]
     pub cells: Vec<String>,
 }

@@ -8,6 +8,7 @@
 mod ballots;
 mod experiments;
 pub mod lab;
+pub(crate) mod logs;
 mod preset;
 mod properties;
 mod protocols;
@@ -20,6 +21,8 @@ mod standard;
 #[doc(hidden)]
 pub use ballots::{BallotCoverage, BallotSearch};
 pub use experiments::{Damage, Experiment, Trouble};
+#[doc(hidden)]
+pub use logs::{LogTable, log_problems};
 pub use preset::Preset;
 pub use properties::invariants::Invariant;
 pub use properties::quorums::{QuorumPair, quorum_pairs};
@@ -40,6 +43,7 @@ pub use protocols::synod::refinement::{
     Breach, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, natural,
 };
 pub(crate) use protocols::{NoLivelock, checks};
+pub(crate) use protocols::{ladder::witness as ladder_witness, pmmc::witness as pmmc_witness};
 pub use random::{Counterexample, RandomProgress, RandomSearch, Violation};
 pub(crate) use search::canonical::Contention;
 pub use search::coverage::Coverage;

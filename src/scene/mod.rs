@@ -7,6 +7,7 @@ mod drawing;
 mod illustration;
 pub mod lab;
 mod motion;
+mod log_reach;
 mod narration;
 mod panels;
 pub(crate) mod protocols;

@@ -49,6 +49,7 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         Event::Request(id, value) => {
             let key = match world.setup().role(*id) {
                 Role::Participant => "event-request-vote",
+                Role::Client => "event-ask",
                 _ => "event-request",
             };
             say(key, &[("node", node(*id)), ("value", value.as_str().into())])

@@ -12,6 +12,7 @@ mod specification;
 mod stability;
 mod stage;
 mod table;
+mod takeover;
 mod tokens;
 mod geometry;
 mod grid;

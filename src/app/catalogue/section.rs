@@ -30,6 +30,8 @@ pub enum Section {
     Practice(PracticeRole, u32),
     /// "Can this state happen?", with the cells of the table as typed.
     Reach(Vec<String>),
+    /// "Can these logs occur?", with each server's log as typed.
+    Logs(Vec<String>),
     /// A sheet of "Can this state happen?" problems, with its seed.
     Problems(u32),
 }
@@ -39,6 +41,10 @@ const CELLS_MAX: usize = 20;
 
 pub(in crate::app) fn segments(hash: &str) -> Vec<&str> {
     hash.split('?').next().unwrap_or_default().trim_matches(['#', '/']).split('/').collect()
+}
+
+fn table_segment(cells: &str) -> String {
+    escaped(cells).replace("%3A", ":").replace("%2C", ",").replace('.', "%2E")
 }
 
 impl Section {
@@ -63,6 +69,10 @@ impl Section {
                     .map(str::to_owned)
                     .collect(),
             ),
+            ["logs", ref rows @ ..] => {
+                let row = |row: &&str| Some(unescaped(row)?.replace(',', " "));
+                Section::Logs(rows.iter().take(CELLS_MAX).map(row).collect::<Option<_>>()?)
+            }
             ["problems"] => Section::Problems(1),
             ["problems", seed] => Section::Problems(seed.parse().ok()?),
             ["practice"] => Section::Practice(PracticeRole::Acceptor, 1),
@@ -84,10 +94,10 @@ impl Section {
             Section::Challenges => "#/challenges".to_owned(),
             Section::Experiments => "#/experiments".to_owned(),
             Section::Reach(cells) if cells.is_empty() => "#/reach".to_owned(),
-            Section::Reach(cells) => format!(
-                "#/reach/{}",
-                escaped(&cells.join(",")).replace("%3A", ":").replace("%2C", ",").replace('.', "%2E")
-            ),
+            Section::Reach(cells) => format!("#/reach/{}", table_segment(&cells.join(","))),
+            Section::Logs(rows) => rows.iter().fold("#/logs".to_owned(), |path, row| {
+                format!("{path}/{}", table_segment(&row.replace(' ', ",")))
+            }),
             Section::Problems(seed) => format!("#/problems/{seed}"),
             Section::Practice(role, seed) => format!("#/practice/{}/{seed}", role.key()),
         }
@@ -106,6 +116,7 @@ impl Section {
             Section::Challenges => "challenges-title",
             Section::Experiments => "experiments-title",
             Section::Reach(_) => "reach-title",
+            Section::Logs(_) => "logs-title",
             Section::Problems(_) => "problems-title",
             Section::Practice(..) => "practice-title",
         };

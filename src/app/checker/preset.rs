@@ -16,9 +16,11 @@ use std::rc::Rc;
 /// Describes a preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
 pub fn preset_words(preset: &Preset) -> String {
     let setup = &preset.setup;
-    let world = World::new(setup.clone().into());
-    let opening: Vec<_> =
-        preset.opening.iter().map(|event| event_words(&world, Terms::usual(setup), event)).collect();
+    let describe = |world: &mut World, event| {
+        let words = event_words(world, Terms::usual(setup), event);
+        world.apply(event).ok().map(|_| words)
+    };
+    let opening: Vec<_> = preset.opening.iter().scan(World::new(setup.clone().into()), describe).collect();
     let competes =
         preset.opening.is_empty() && setup.quorums().is_some() && checks(setup).milestone.is_some();
     let raised = Bounds::of_events().filter(|key| {

@@ -21,12 +21,12 @@ pub(crate) struct Listing {
     part: CoursePart,
     /// The estimated duration.
     minutes: u32,
-    /// The earlier lesson on this subject. A student who finished it has finished this one.
-    replaces: Option<&'static str>,
+    /// The earlier lessons on this subject. A student who finished one has finished this one.
+    replaces: &'static [&'static str],
 }
 
 const fn basics(slug: &'static str, minutes: u32) -> Listing {
-    Listing { slug, part: CoursePart::Basics, minutes, replaces: None }
+    Listing { slug, part: CoursePart::Basics, minutes, replaces: &[] }
 }
 
 const fn in_practice(slug: &'static str, minutes: u32) -> Listing {
@@ -34,17 +34,17 @@ const fn in_practice(slug: &'static str, minutes: u32) -> Listing {
 }
 
 impl Listing {
-    const fn replacing(self, slug: &'static str) -> Self {
-        Listing { replaces: Some(slug), ..self }
+    const fn replacing(self, replaces: &'static [&'static str]) -> Self {
+        Listing { replaces, ..self }
     }
 }
 
 /// The lessons. `static/lessons.txt` lists them in the same order.
 pub(crate) const PATH: &[Listing] = &[
     basics("course-problem", 6),
-    basics("course-one-server", 5).replacing("course-attempts"),
-    basics("course-split-vote", 5).replacing("course-attempts"),
-    basics("course-second-vote", 5).replacing("course-attempts"),
+    basics("course-one-server", 5).replacing(&["course-attempts"]),
+    basics("course-split-vote", 5).replacing(&["course-attempts"]),
+    basics("course-second-vote", 5).replacing(&["course-attempts"]),
     basics("course-quorums", 7),
     basics("course-phases", 8),
     basics("course-adoption", 8),
@@ -54,14 +54,16 @@ pub(crate) const PATH: &[Listing] = &[
     basics("course-reused-ballot", 6),
     basics("course-ballots", 6),
     basics("course-hidden-ballot", 8),
-    basics("course-duel", 7).replacing("course-livelock"),
-    basics("course-multi-paxos", 8),
-    basics("course-new-leader", 8).replacing("course-leader-change"),
-    basics("course-logs", 8),
-    in_practice("course-commit", 7),
-    in_practice("course-reconfiguration", 7),
-    in_practice("course-stale-read", 6),
-    in_practice("course-log-read", 5),
+    basics("course-duel", 7).replacing(&["course-livelock"]),
+    basics("course-log", 7).replacing(&["course-multi-paxos"]),
+    basics("course-takeover", 7).replacing(&["course-new-leader", "course-leader-change"]),
+    basics("course-gaps", 8).replacing(&["course-logs"]),
+    basics("course-possible-logs", 8).replacing(&["course-logs"]),
+    in_practice("course-commit-index", 8).replacing(&["course-commit"]),
+    in_practice("course-retries", 8).replacing(&["course-commit"]),
+    in_practice("course-new-servers", 8).replacing(&["course-reconfiguration"]),
+    in_practice("course-local-reads", 8).replacing(&["course-stale-read"]),
+    in_practice("course-ordered-reads", 7).replacing(&["course-log-read"]),
     in_practice("course-lost-disk", 7),
 ];
 
@@ -106,7 +108,8 @@ impl PathLesson {
 pub fn learning_path(progress: &Progress) -> Vec<PathLesson> {
     let lesson = |&Listing { slug, part, minutes, replaces }: &Listing| {
         let mut reached = progress.lessons.get(slug).copied().unwrap_or_default();
-        reached.is_done |= replaces.and_then(|old| progress.lessons.get(old)).is_some_and(|old| old.is_done);
+        reached.is_done |=
+            replaces.iter().filter_map(|&old| progress.lessons.get(old)).any(|old| old.is_done);
         let route =
             Route::Lesson { slug: slug.to_owned(), stop: if reached.is_done { 0 } else { reached.stop } };
         Some(PathLesson { entry: Entry::find(slug)?, part, minutes, reading: reading(reached), route })

@@ -111,7 +111,7 @@ impl AppState {
                 self.with_session(|session| {
                     let deck = Terms::of_deck(session.history.world().setup());
                     session.terms = deck.filter(|_| session.terms == Terms::Standard).unwrap_or_default();
-                })
+                });
             }
             LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
             LayoutChange::ToggleAutomaticSteps => layout.preferences.automatic_steps ^= true,

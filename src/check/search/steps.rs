@@ -280,7 +280,7 @@ mod tests {
         let no_faults = "proposals=2 timers=2 depth=5 memory=2000";
         let all_faults =
             "proposals=2 timers=1 crashes=1 restarts=1 drops=1 duplicates=1 partitions=1 depth=3 memory=2000";
-        for key in Setup::KEYS {
+        for key in Setup::keys() {
             let root = World::new(Rc::new(Setup::usual(key).expect("the protocol exists")));
             for bounds in [no_faults, all_faults] {
                 let bounds = Bounds::parse(bounds).expect("the bounds are valid");

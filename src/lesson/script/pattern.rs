@@ -75,7 +75,7 @@ impl Pattern {
         let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
         message.kind() == self.kind
             && self.number.is_none_or(|number| message.ballot().is_some_and(|ballot| number.matches(ballot)))
-            && (self.index.is_none() || self.index == message.index())
+            && (self.index.is_none() || self.index == message.slot())
             && (self.request.is_none() || self.request.as_ref() == value)
     }
 
@@ -326,8 +326,7 @@ mod tests {
 
     #[test]
     fn every_printed_message_parses_as_a_pattern() {
-        let usual =
-            Setup::KEYS.into_iter().filter_map(Setup::usual).map(|setup| (Rc::new(setup), Terms::Standard));
+        let usual = Setup::keys().filter_map(Setup::usual).map(|setup| (Rc::new(setup), Terms::Standard));
         let mut failures = Vec::new();
         for (seed, (setup, terms)) in
             (0..).zip(usual.chain(library().iter().map(|it| (Rc::clone(&it.setup), it.terms))))

@@ -137,19 +137,7 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         };
         [whole, vec![head, vote], vec![row(&[&kind], None), row(&[&ballot, "·", &voted], Some(value))]]
     };
-    let in_log = |value| {
-        let (head, places) = (row(&[&kind], value), notation.places(message));
-        let stacked = places.iter().map(|place| row(&[place], None));
-        let inline = (!places.is_empty()).then(|| row(&[&places.join(" · ")], None));
-        let commit = Notation::commit_index(message).map(|commit| row(&[&commit], None));
-        let under = |rows: Vec<LabelRow>| [vec![head.clone()], rows].concat();
-        let full = inline.into_iter().chain(commit.clone()).collect();
-        [
-            under(full),
-            under(stacked.chain(commit.clone()).collect()),
-            under(commit.filter(|_| value.is_none()).into_iter().collect()),
-        ]
-    };
+    let in_log = |value| with_places(view, message, &row(&[&kind], value));
     let with_result = |command, result: Option<&Value>| {
         let head = row(&[&kind], Some(command));
         let whole: Vec<_> = [head.clone()]
@@ -190,6 +178,18 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         | Content::State(_) => simple(&notation.content(message), None),
     };
     Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows, messages: 1 }))
+}
+
+/// Returns the forms of a log message, which names its ballot, slot and commit index below its kind.
+fn with_places(view: &View<'_>, message: &Message, head: &LabelRow) -> [Vec<LabelRow>; 3] {
+    let (places, commit) = (view.notation().places(message), Notation::commit_index(message));
+    let under = |places: Vec<String>, commit: Option<String>| {
+        let rows = places.into_iter().chain(commit).filter(|it| !it.is_empty());
+        [head.clone()].into_iter().chain(rows.map(|text| LabelRow { text, value: None })).collect()
+    };
+    // A heartbeat has nothing else to say.
+    let essential = commit.clone().filter(|_| head.value.is_none());
+    [under(vec![places.join(" · ")], commit.clone()), under(places, commit), under(Vec::new(), essential)]
 }
 
 /// Returns the forms of a promise that reports several votes: a row for each of the last ones, or only their slots.

@@ -1,7 +1,7 @@
 //! The course's final test. Once it is handed in, each problem shows its worked answer.
 
 use super::learn::{revisit, score_text};
-use super::problems::vote_table;
+use super::problems::{log_table, vote_table};
 use crate::app::{CourseAction, ExamProblem, Score, Scores, Section, exam};
 use crate::text::{say, spoken};
 use crate::ui::components::common::icons::icon;
@@ -26,6 +26,9 @@ pub fn ExamPage(&ExamProps { seed, ref scores, course }: &ExamProps) -> Html {
     let dispatch = &use_dispatch();
     let problems = use_memo((seed, spoken()), |_| exam(seed));
     let sitting = scores.sitting(seed).cloned().unwrap_or_default();
+    // A test that was handed in before a problem was added keeps its length.
+    let problems =
+        &problems[..sitting.score.map_or(problems.len(), |score| problems.len().min(score.total as usize))];
     let was_open = use_memo((), |()| sitting.score.is_none());
     use_effect_with(sitting.score.is_some() && *was_open, |&is_just_marked| {
         if is_just_marked {
@@ -105,6 +108,7 @@ fn problem(
             <fieldset disabled={is_marked}>
                 <legend>{ format!("{}. {}", index + 1, problem.question) }</legend>
                 { for problem.table.as_ref().map(vote_table) }
+                { for problem.logs.as_ref().map(log_table) }
                 for (answer, text) in problem.answers.iter().enumerate() {
                     <label data-answer={mark(answer).map(|(name, _)| name)}>
                         <input type="radio" name={format!("problem-{index}")} checked={given == Some(answer)}

@@ -1,7 +1,7 @@
 //! A printable sheet of "Can this state happen?" problems. The answer key prints on a page of its own if it is open.
 
 use crate::app::Section;
-use crate::check::{VoteTable, problem_sheet};
+use crate::check::{LogTable, VoteTable, log_problems, problem_sheet};
 use crate::scene::reach_view;
 use crate::text::{node_label, say};
 use crate::ui::components::common::words::{button, localized};
@@ -18,6 +18,8 @@ pub struct SheetProps {
 pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
     use_language();
     let tables = use_memo(seed, |&seed| problem_sheet(seed));
+    let logs = use_memo(seed, |&seed| log_problems(seed));
+    let rows = |table: &LogTable| table.cells().iter().map(|row| row.join(" ")).collect();
     html! {
         <div class="problems">
             <p class="lead">{ say("problems-lead", &[("seed", seed.to_string().into())]) }</p>
@@ -26,9 +28,14 @@ pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
                 <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ localized("problems-next") }</a>
             </p>
             <ol>{ for tables.iter().map(|table| html! { <li>{ vote_table(table) }</li> }) }</ol>
+            <p>{ localized("problems-logs") }</p>
+            <ol start={(tables.len() + 1).to_string()}>{ for logs.iter().map(|table| html! { <li>{ log_table(table) }</li> }) }</ol>
             <details>
                 <summary>{ localized("problems-key") }</summary>
-                <ol>{ for tables.iter().map(answer) }</ol>
+                <ol>
+                    { for tables.iter().map(|table| answer(&table.to_string(), &Section::Reach(cells(table)))) }
+                    { for logs.iter().map(|table| answer(&table.to_string(), &Section::Logs(rows(table)))) }
+                </ol>
             </details>
         </div>
     }
@@ -47,9 +54,24 @@ pub fn vote_table(table: &VoteTable) -> Html {
     }
 }
 
-fn answer(table: &VoteTable) -> Html {
-    let view = reach_view(&table.to_string()).expect("every table on a sheet is decidable");
-    let address = url::address_without_hash() + &Section::Reach(cells(table)).address();
+pub fn log_table(table: &LogTable) -> Html {
+    let rows = table.cells();
+    let slot = |slot: usize| say("grid-slot", &[("slot", slot.to_string().into())]);
+    html! {
+        <table class="plain-table">
+            <thead><tr><td></td>for number in 1..=rows[0].len() { <th scope="col">{ slot(number) }</th> }</tr></thead>
+            <tbody>
+                for (number, row) in (1..).zip(&rows) {
+                    <tr><th scope="row">{ node_label(&format!("S{number}")) }</th>for cell in row { <td>{ cell }</td> }</tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn answer(table: &str, page: &Section) -> Html {
+    let view = reach_view(table).expect("every table on a sheet is decidable");
+    let address = url::address_without_hash() + &page.address();
     html! {
         <li>
             <b>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }{ "." }</b>

@@ -1,12 +1,13 @@
-//! "Can this state happen?": a form for the acceptors' last votes, and the answer.
+//! "Can this state happen?" and "Can these logs occur?": a form for the acceptors' last votes, and the answer.
 
 use super::section::link;
 use crate::app::{Location, Navigation, Section};
+use crate::check::LogTable;
 use crate::protocol::synod::Config;
 use crate::scene::{ReachView, reach_view};
 use crate::share::{Run, write_link};
 use crate::text::{Terms, node_label, spoken};
-use crate::ui::components::common::words::localized;
+use crate::ui::components::common::words::{flag, localized};
 use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{use_dispatch, use_language};
 use std::rc::Rc;
@@ -15,20 +16,23 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ReachProps {
+    /// Each acceptor's vote, or its log.
     pub cells: Vec<String>,
+    #[prop_or_default]
+    pub has_logs: bool,
 }
 
 #[component]
-pub fn ReachPage(ReachProps { cells }: &ReachProps) -> Html {
+pub fn ReachPage(&ReachProps { ref cells, has_logs }: &ReachProps) -> Html {
     use_language();
-    let answer =
-        use_memo((cells.join(" "), spoken()), |(text, _)| (!text.is_empty()).then(|| reach_view(text)));
+    let text = cells.join(if has_logs { " / " } else { " " });
+    let answer = use_memo((text, spoken()), |(text, _)| (!text.is_empty()).then(|| reach_view(text)));
     let run = answer.as_ref().as_ref().and_then(|answer| answer.as_ref().ok()?.run.clone());
     html! {
         <div class="exercise">
             <div>
-                <p>{ localized("reach-lead") }</p>
-                <VoteForm cells={cells.clone()} />
+                <p>{ localized(if has_logs { "logs-lead" } else { "reach-lead" }) }</p>
+                <VoteForm cells={cells.clone()} {has_logs} />
                 <div class="feedback">
                     { match &*answer {
                         None => Html::default(),
@@ -36,7 +40,7 @@ pub fn ReachPage(ReachProps { cells }: &ReachProps) -> Html {
                         Some(Ok(view)) => verdict(view),
                     } }
                 </div>
-                <p class="actions">{ link(&Section::Problems(1)) }</p>
+                <p class="actions">{ link(&if has_logs { Section::Reach(Vec::new()) } else { Section::Logs(Vec::new()) }) }{ link(&Section::Problems(1)) }</p>
             </div>
             if let Some(run) = run { <Replay history={Rc::new(run)} from=0 rest_ms=100 has_details=true /> }
         </div>
@@ -50,6 +54,8 @@ fn verdict(view: &ReachView) -> Html {
             for sentence in &view.explanation { <p>{ sentence }</p> }
             if let Some(run) = &view.run {
                 <p><a class="button solid" href={write_link(&Run::of_line(run, Terms::Standard, None)).ok()}>{ localized("reach-continue") }</a></p>
+            }
+            if !view.quorums.is_empty() {
                 <table class="plain-table">
                     <thead><tr><th scope="col">{ localized("reach-quorum") }</th><th scope="col">{ localized("reach-must-send") }</th></tr></thead>
                     <tbody>for (quorum, value) in &view.quorums { <tr><th scope="row">{ quorum }</th><td>{ value }</td></tr> }</tbody>
@@ -60,11 +66,12 @@ fn verdict(view: &ReachView) -> Html {
 }
 
 #[component]
-fn VoteForm(ReachProps { cells }: &ReachProps) -> Html {
+fn VoteForm(&ReachProps { ref cells, has_logs }: &ReachProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let draft = use_state(|| {
-        if cells.is_empty() { ["1:x", "2:y", "3:x"].map(str::to_owned).to_vec() } else { cells.clone() }
+        let example = if has_logs { ["1:x 1:y -", "1:x 2:z 2:w", "- 2:z -"] } else { ["1:x", "2:y", "3:x"] };
+        if cells.is_empty() { example.map(str::to_owned).to_vec() } else { cells.clone() }
     });
     let field = |(index, cell): (usize, &String)| {
         let draft = draft.clone();
@@ -74,28 +81,32 @@ fn VoteForm(ReachProps { cells }: &ReachProps) -> Html {
             draft.set(cells);
         };
         html! {
-            <label>{ node_label(&format!("A{}", index + 1)) }
+            <label>{ node_label(&format!("{}{}", if has_logs { 'S' } else { 'A' }, index + 1)) }
                 <input type="text" value={cell.clone()} placeholder="-" autocomplete="off" autocapitalize="off" {oninput} />
             </label>
         }
     };
     let resize = |label, count: usize| {
         let (draft, mut cells) = (draft.clone(), draft.to_vec());
-        let disabled = count == 0 || count > Config::ACCEPTORS_MAX.max(cells.len());
+        let disabled = count <= usize::from(has_logs) || count > Config::ACCEPTORS_MAX.max(cells.len());
         cells.resize(count, String::new());
         html! { <button type="button" class="line small" {disabled} onclick={move |_| draft.set(cells.clone())}>{ localized(label) }</button> }
     };
-    let asked = Section::Reach(draft.iter().map(|typed| cell(typed)).collect());
+    let asked = if has_logs {
+        Section::Logs(draft.iter().map(|typed| LogTable::normalized_row(typed)).collect())
+    } else {
+        Section::Reach(draft.iter().map(|typed| cell(typed)).collect())
+    };
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         dispatch.dispatch(Navigation::Go(Location::Section(asked.clone())));
     };
     html! {
         <form {onsubmit}>
-            <div class="votes">{ for draft.iter().enumerate().map(field) }</div>
+            <div class="votes" data-logs={flag(has_logs)}>{ for draft.iter().enumerate().map(field) }</div>
             <p class="actions">
                 <button type="submit" class="solid">{ localized("reach-ask") }</button>
-                { resize("reach-more", draft.len() + 1) }{ resize("reach-fewer", draft.len() - 1) }
+                { resize(if has_logs { "logs-more" } else { "reach-more" }, draft.len() + 1) }{ resize("reach-fewer", draft.len() - 1) }
             </p>
         </form>
     }

@@ -36,6 +36,9 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Challenges => challenges::challenges(state),
         Section::Experiments => challenges::experiments(),
         Section::Reach(ref cells) => html! { <ReachPage key={section.address()} cells={cells.clone()} /> },
+        Section::Logs(ref rows) => {
+            html! { <ReachPage key={section.address()} cells={rows.clone()} has_logs=true /> }
+        }
         Section::Problems(seed) => html! { <ProblemSheet {seed} /> },
         Section::Practice(role, seed) => {
             html! { <PracticePage key={section.address()} {role} {seed} scores={state.scores().clone()} /> }

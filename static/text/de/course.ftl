@@ -108,3 +108,4 @@ test-read-new = Nur neu
     .solution = Das Schreiben endet, bevor das Lesen beginnt, also muss das Lesen es sehen. Ein Replikat, das aus einer veralteten Kopie antwortet, würde das verletzen.
 test-read-either = Alt oder neu
     .solution = Die Operationen überlappen sich zeitlich, also dürfen sie in beliebiger Reihenfolge wirken.
+test-logs = Die Tabelle zeigt die letzte Stimme jedes Servers in jedem Slot, als Ballot:Befehl. Eine Phase 1 gilt für alle Slots. Kann Multi-Paxos diese Logs erzeugen?

@@ -4,7 +4,7 @@
 # Formen, gebeugt, wie sie in Texten stehen, und die englischen, denn die meisten Lektionen gibt es nur auf Englisch. „Accepts“
 # fehlt: Auf Deutsch sind das Nachrichten, auf Englisch ist es eine Stimme.
 
-glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander safety liveness split-brain reconfiguration two-phase-commit three-phase-commit
+glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot no-op commit-index duel storage scout commander safety liveness split-brain reconfiguration two-phase-commit three-phase-commit
 
 term-number = Ballot
     .marshall = proposal number
@@ -142,6 +142,24 @@ term-slot = Slot
 meaning-slot = Eine Position im Log der Befehle. Jeder Slot wird von einer eigenen Paxos-Instanz entschieden.
 forms-slot = Slot, Slots, sequence number, sequence numbers
 
+term-no-op = No-op
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-no-op = Ein Befehl, der nichts tut. Ein neuer Leader schlägt ihn für einen Slot vor, für den kein Promise eine Stimme meldet, damit spätere Slots ausgeführt werden können.
+forms-no-op = No-op, No-ops
+
+term-commit-index = Commit-Index
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-commit-index = Der höchste Slot, bis zu dem ein Server jeden Befehl als gewählt kennt. Der Leader schickt seinen Commit-Index mit jedem Accept und Heartbeat.
+forms-commit-index = Commit-Index
+
 term-duel = Livelock
     .marshall = duelling proposers
     .javed = –
@@ -200,7 +218,7 @@ term-split-brain = Split Brain
     .helwer = –
     .krishnamurthy = –
     .meling = –
-meaning-split-brain = Beide Seiten einer Netzpartition entscheiden unabhängig voneinander, sodass ihre Zustände auseinanderlaufen. Mehrheitsquoren verhindern das, denn höchstens eine Seite hat eine Mehrheit.
+meaning-split-brain = Beide Seiten einer Netzpartition entscheiden unabhängig voneinander, sodass ihre Zustände auseinanderlaufen. Quoren verhindern das: Zwei Knoten können sich beide für den Leader halten, aber nur einer kann einen neuen Wert wählen lassen.
 forms-split-brain = split brain, split-brain
 
 term-reconfiguration = Rekonfiguration

@@ -197,7 +197,7 @@ lesson-foreign-ballot = Das Ballot „{ $text }“ gehört nicht { $node }
 lesson-ambiguous-link = „{ $text }“ kann mehrere Verbindungen bedeuten. Setz Leerzeichen um den Strich zwischen den beiden Namen
 lesson-value-none = ein gewählter Wert namens none. Ohne Anführungszeichen heißt none, dass nichts gewählt ist; schreib chosen = "none"
 lesson-given-late = „given“-Zeilen müssen zusammen vor dem ersten Schritt der Lektion stehen
-lesson-given-protocol = „given“ und „expect unreachable“ brauchen Paxos für einen Wert, mit Mehrheiten und allen Regeln
+lesson-given-protocol = „given“ und „expect unreachable“ brauchen Single-Decree-Paxos, Multi-Paxos oder PMMC, mit einer Konfiguration und allen Regeln
 lesson-bad-given = Ungültiger Zustand „{ $text }“: Erwartet wird „ACCEPTOR: accepted = (BALLOT, WERT)“ oder „ACCEPTOR: promised = BALLOT“
 lesson-given-twice = „{ $text }“ nennt ein Feld zum zweiten Mal
 lesson-given-pair = Das Ballot „{ $text }“ nennt keinen Proposer. Schreib (3,P) oder 3.1, oder setz „numbers: plain“
@@ -242,3 +242,10 @@ lesson-task-unsolved = Die Lösung der Aufgabe erreicht ihr Ziel nicht: { $why }
 lesson-task-forbidden = Die Lösung der Aufgabe macht einen verbotenen Zug
 lesson-task-fails = Die Lösung der Aufgabe erfüllt diese „fail:“-Bedingung
 lesson-bad-messages = Erwartet wird „messages = N“
+lesson-bad-log = Ungültiges Log „{ $text }“: Erwartet wird „KNOTEN: accepted = {"{"}SLOT:(BALLOT, WERT), …{"}"}“, eine Liste von Pvalues oder „KNOTEN: promised = BALLOT“
+lesson-given-slot-twice = „{ $text }“ ist eine zweite Stimme für seinen Slot
+lesson-given-leader = Das Ballot „{ $text }“ nennt keinen Leader. Schreibe es als (0,L1) oder 0.1
+lesson-impossible-slot = kein Lauf führt zu diesem Zustand, weil die Stimme von { $node } in Slot { $slot } unmöglich ist
+lesson-impossible-ballot = kein Lauf führt zu diesem Zustand, weil keine einzelne Phase 1 alle Stimmen von Ballot { $ballot } erlaubt
+lesson-impossible-own-vote = kein Lauf führt zu diesem Zustand, weil Ballot { $ballot } zu { $node } gehört, der in Slot { $slot } für seinen eigenen Vorschlag gestimmt hätte
+lesson-no-run-found = für diesen Cluster wurde kein Lauf gefunden, obwohl Paxos diese Stimmen erlaubt. Ein Server, der führt, stimmt in Slot-Reihenfolge für seine eigenen Vorschläge; in PMMC begrenzt das Fenster die Slots

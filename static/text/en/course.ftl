@@ -108,3 +108,4 @@ test-read-new = Only new
     .solution = The write ends before the read begins, so the read must see it. A replica that answered from a stale copy would violate this.
 test-read-either = Old or new
     .solution = The operations overlap in time, so they may take effect in either order.
+test-logs = The table shows each server’s last vote in every slot, as ballot:command. One phase 1 covers all slots. Can Multi-Paxos produce these logs?

@@ -6,7 +6,7 @@
 # `forms-…` lists the phrases to link in prose (“–” for none). A form must belong to only one term.
 # Search treats a term, its attributes and its forms as synonyms.
 
-glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot duel storage scout commander safety liveness split-brain reconfiguration two-phase-commit three-phase-commit
+glossary-terms = number value proposer leader acceptor learner server replica quorum prepare promise accept accepted refusal promised last-accepted chosen decided learned slot no-op commit-index duel storage scout commander safety liveness split-brain reconfiguration two-phase-commit three-phase-commit
 
 term-number = ballot
     .marshall = proposal number
@@ -144,6 +144,24 @@ term-slot = slot
 meaning-slot = A position in the log of commands. Each slot is decided by its own instance of Paxos.
 forms-slot = slot, slots, sequence number, sequence numbers
 
+term-no-op = no-op
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-no-op = A command that does nothing. A new leader proposes it for a slot in which no promise reports a vote, so that later slots can be executed.
+forms-no-op = no-op, no-ops
+
+term-commit-index = commit index
+    .marshall = –
+    .javed = –
+    .helwer = –
+    .krishnamurthy = –
+    .meling = –
+meaning-commit-index = The highest slot up to which a server knows every command to be chosen. The leader sends its commit index with each accept and heartbeat.
+forms-commit-index = commit index
+
 term-duel = livelock
     .marshall = duelling proposers
     .javed = –
@@ -202,7 +220,7 @@ term-split-brain = split brain
     .helwer = –
     .krishnamurthy = –
     .meling = –
-meaning-split-brain = Both sides of a network partition make decisions independently, so their states diverge. Majority quorums prevent this, because at most one side has a majority.
+meaning-split-brain = Both sides of a network partition make decisions independently, so their states diverge. Quorums prevent this: two nodes may both believe that they lead, but only one of them can get a new value chosen.
 forms-split-brain = split brain, split-brain
 
 term-reconfiguration = reconfiguration

@@ -4,3 +4,4 @@ mod leader_rules;
 mod progress;
 mod rules;
 mod safety;
+mod textbook;

@@ -1,11 +1,11 @@
-//! The course's final test: one generated problem for each of twelve skills.
+//! The course's final test: one generated problem for each of thirteen skills.
 //!
 //! Where a problem describes a run, the simulator plays that run and supplies the correct answer.
 
 mod multi_paxos;
 mod single_decree;
 
-use crate::check::VoteTable;
+use crate::check::{LogTable, VoteTable};
 use crate::lesson::{self, PracticeRole};
 use crate::sim::{History, SeededRng};
 
@@ -17,6 +17,9 @@ pub struct ExamProblem {
     pub question: String,
     /// The acceptors' votes, if the question refers to them.
     pub table: Option<VoteTable>,
+    /// The servers' logs, if the question refers to them.
+    #[doc(hidden)]
+    pub logs: Option<LogTable>,
     /// The answers.
     pub answers: Vec<String>,
     /// The index of the correct answer.
@@ -34,6 +37,7 @@ const ANSWERS_MAX: usize = 4;
 struct Draft {
     question: String,
     table: Option<VoteTable>,
+    logs: Option<LogTable>,
     correct: String,
     /// Wrong answers, most plausible first. They may repeat each other or the correct one.
     distractors: Vec<String>,
@@ -42,8 +46,8 @@ struct Draft {
 
 type Generator = fn(&mut SeededRng) -> Draft;
 
-/// The generators in the order of the course, each with its lesson.
-const GENERATORS: [(Generator, &str); 12] = [
+/// The generators, each with its lesson. Stored answers refer to a seed's problems by position, so new ones go last.
+const GENERATORS: [(Generator, &str); 13] = [
     (single_decree::crashes_tolerated, "course-quorums"),
     (|rng| single_decree::role(PracticeRole::Acceptor, rng), "course-phases"),
     (|rng| single_decree::role(PracticeRole::Proposer, rng), "course-adoption"),
@@ -52,17 +56,18 @@ const GENERATORS: [(Generator, &str); 12] = [
     (single_decree::outbid, "course-ballots"),
     (single_decree::possible_values, "course-hidden-ballot"),
     (single_decree::reachable, "course-hidden-ballot"),
-    (multi_paxos::execution, "course-multi-paxos"),
-    (multi_paxos::new_leader, "course-logs"),
-    (multi_paxos::reconfiguration, "course-reconfiguration"),
-    (multi_paxos::read, "course-stale-read"),
+    (multi_paxos::execution, "course-log"),
+    (multi_paxos::new_leader, "course-gaps"),
+    (multi_paxos::reconfiguration, "course-new-servers"),
+    (multi_paxos::read, "course-local-reads"),
+    (multi_paxos::possible_logs, "course-possible-logs"),
 ];
 
 /// Generates the test for a seed. The result is the same on every machine, and its structure in every language.
 pub fn exam(seed: u32) -> Vec<ExamProblem> {
     let mut rng = SeededRng::for_exercise(seed);
     let problem = |(generate, lesson): (Generator, &'static str)| {
-        let Draft { question, table, correct, distractors, solution } = generate(&mut rng);
+        let Draft { question, table, logs, correct, distractors, solution } = generate(&mut rng);
         let mut answers = vec![correct.clone()];
         for distractor in distractors {
             if answers.len() < ANSWERS_MAX && !answers.contains(&distractor) {
@@ -71,7 +76,7 @@ pub fn exam(seed: u32) -> Vec<ExamProblem> {
         }
         rng.shuffle(&mut answers);
         let correct = answers.iter().position(|answer| *answer == correct).unwrap_or_default();
-        ExamProblem { question, table, answers, correct, solution, lesson }
+        ExamProblem { question, table, logs, answers, correct, solution, lesson }
     };
     GENERATORS.into_iter().map(problem).collect()
 }

@@ -1,9 +1,11 @@
 //! Test problems about the replicated log.
 
 use super::{Draft, numbers_around, play};
+use crate::check::log_problems;
 use crate::protocol::pmmc::Command;
 use crate::protocol::store::command_name;
 use crate::protocol::{MessageKind, Node, NodeId, Sequence, pmmc};
+use crate::scene::reach_view;
 use crate::sim::SeededRng;
 use crate::text::say;
 
@@ -38,6 +40,7 @@ pub(super) fn execution(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-execution", &args),
         table: None,
+        logs: None,
         correct: slots(1..=executed),
         distractors: vec![slots(known), slots([]), slots(1..=gap)],
         solution: vec![say("test-execution.solution", &args)],
@@ -81,6 +84,7 @@ pub(super) fn new_leader(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-leader", &[("first", first.into()), ("second", second.into())]),
         table: None,
+        logs: None,
         correct: listed((1..=COUNT).filter_map(|slot| Some((slot, proposed(slot)?))).collect()),
         distractors: vec![
             filled(2),
@@ -116,6 +120,7 @@ pub(super) fn reconfiguration(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-reconfiguration", &args),
         table: None,
+        logs: None,
         correct: first.to_string(),
         distractors: numbers_around(first, rng),
         solution: vec![say("test-reconfiguration.solution", &args)],
@@ -141,8 +146,24 @@ pub(super) fn read(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-read", &args),
         table: None,
+        logs: None,
         correct: say(key, &[]),
         distractors: ["test-read-old", "test-read-new", "test-read-either"].map(|key| say(key, &[])).into(),
         solution: vec![say(&format!("{key}.solution"), &[])],
+    }
+}
+
+/// A table of logs from a random problem sheet.
+pub(super) fn possible_logs(rng: &mut SeededRng) -> Draft {
+    let table = log_problems(rng.up_to(u32::MAX)).swap_remove(0);
+    let view = reach_view(&table.to_string()).expect("every table on a sheet is decidable");
+    let [yes, no] = ["reach-yes", "reach-no"].map(|key| say(key, &[]));
+    Draft {
+        question: say("test-logs", &[]),
+        table: None,
+        logs: Some(table),
+        correct: if view.run.is_some() { yes.clone() } else { no.clone() },
+        distractors: vec![yes, no],
+        solution: view.explanation,
     }
 }

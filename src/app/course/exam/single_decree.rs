@@ -18,6 +18,7 @@ pub(super) fn crashes_tolerated(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-crashes", &args),
         table: None,
+        logs: None,
         correct: (count - quorum).to_string(),
         distractors: numbers_around(count - quorum, rng),
         solution: vec![say("test-crashes.solution", &args)],
@@ -31,6 +32,7 @@ pub(super) fn role(role: PracticeRole, rng: &mut SeededRng) -> Draft {
         distractors: exercise.answers.iter().map(|answer| answer.text.clone()).collect(),
         question: exercise.question,
         table: None,
+        logs: None,
         solution: vec![exercise.explanation, say(&format!("test-role-{}", role.key()), &[])],
     }
 }
@@ -61,6 +63,7 @@ pub(super) fn restart(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-restart", &args),
         table: None,
+        logs: None,
         correct,
         distractors: vec![report(voted), report(promised), bare, refuse],
         solution: vec![say(
@@ -90,6 +93,7 @@ pub(super) fn outbid(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-outbid", &args),
         table: None,
+        logs: None,
         correct: text(lowest),
         distractors: others.map(text).into(),
         solution: vec![say(
@@ -123,6 +127,7 @@ pub(super) fn possible_values(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-values", &[("own", OWN.into())]),
         table: Some(table),
+        logs: None,
         correct,
         distractors,
         solution,
@@ -136,6 +141,7 @@ pub(super) fn reachable(rng: &mut SeededRng) -> Draft {
     Draft {
         question: say("test-reachable", &[]),
         table: Some(table),
+        logs: None,
         correct: if view.run.is_some() { yes.clone() } else { no.clone() },
         distractors: vec![yes, no],
         solution: view.explanation,

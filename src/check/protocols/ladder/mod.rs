@@ -7,6 +7,7 @@ pub(crate) mod experiments;
 mod obsolescence;
 #[cfg(feature = "full")]
 pub(crate) mod textbook;
+pub(crate) mod witness;
 mod workload;
 
 use super::{Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};

@@ -17,6 +17,9 @@ impl Obsolescence for Config {
             return false;
         };
         match message {
+            Message::Learn(.., slot) | Message::Commit(.., slot) if self.is_textbook() => {
+                server.knows_chosen(*slot)
+            }
             // A server's round never decreases, and it ignores these from lower rounds.
             Message::Accept(round, ..) | Message::Prepare(round) | Message::Promise(round, _) => {
                 *round < server.round

@@ -66,7 +66,7 @@ impl Config {
     }
 }
 
-/// Returns a cluster and bounds that exercise the rule that is switched off, or else a leader change with two commands.
+/// Returns a cluster and bounds that exercise the rule that is switched off, or else a leader change with two slots in flight.
 pub(super) fn preset(config: &Config) -> Preset {
     let cluster = |size: [&str; 2], settings: &[(&str, &str)]| {
         let size = [("servers", size[0]), ("new-servers", size[1])];
@@ -90,8 +90,11 @@ pub(super) fn preset(config: &Config) -> Preset {
         let preset = cluster(["5", "2"], &[led, ("window", "1")]).requesting(&[(0, RECONFIGURE)]);
         preset.within(Bounds { drops: 1, ..timers(0) }).seeking(Goal::Stuck)
     } else {
-        let mut preset = cluster(small, &[]).requesting(&[(0, "x"), (1, "y")]).within(timers(2));
-        preset.opening.extend((!config.begins_led).then_some(Event::Fire(NodeId(0), Timer::Detector)));
+        // S1 can leave a gap, and S2's second accept can carry a commit index. A leader that adopts nothing needs z.
+        let requests = &[(0, "x"), (0, "y"), (1, "z")][..2 + usize::from(!config.promise_carries)];
+        let mut preset = cluster(small, &[]).requesting(requests);
+        let candidates = (u8::from(config.begins_led)..2).map(NodeId);
+        preset.opening.extend(candidates.map(|server| Event::Fire(server, Timer::Detector)));
         preset
     }
 }

@@ -172,7 +172,7 @@ mod tests {
 
     /// Returns whether the full search finds a linearization, and whether `order` is one.
     fn verdicts(calls: &[Call], order: &[&str]) -> (bool, bool) {
-        let config = Config::usual("pmmc").expect("the protocol exists");
+        let config = Setup::usual("pmmc").expect("the protocol exists");
         let calls: Vec<&Call> = calls.iter().collect();
         let executed: Sequence = order.iter().map(|command| Value::new(command)).collect();
         (is_linearizable(&config, &calls).expect("a verdict"), explains(&config, &executed, &calls))
@@ -231,7 +231,7 @@ mod tests {
     fn search_that_gives_up_has_no_verdict() {
         let writes = (0..40).map(|at| call(0, &format!("Put k{at} v"), at + 1, None));
         let calls: Vec<Call> = writes.chain([call(1, "Get k", 50, Some(("v", 51)))]).collect();
-        let config = Config::usual("pmmc").expect("the protocol exists");
+        let config = Setup::usual("pmmc").expect("the protocol exists");
         assert_eq!(is_linearizable(&config, &calls.iter().collect::<Vec<_>>()), None);
     }
 

@@ -6,6 +6,7 @@ pub(crate) mod canonical;
 pub(crate) mod experiments;
 pub(crate) mod linearizability;
 mod obsolescence;
+pub(crate) mod witness;
 mod workload;
 
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, running};

@@ -76,7 +76,7 @@ fn preset(key: &str) -> (Preset, World) {
 
 #[test]
 fn reduction_preserves_distances_for_every_preset() {
-    for key in Setup::KEYS {
+    for key in Setup::keys() {
         let (preset, root) = preset(key);
         assert_same_distances(key, &root, preset.bounds, 100_000);
     }
@@ -84,7 +84,7 @@ fn reduction_preserves_distances_for_every_preset() {
 
 #[test]
 fn reduction_preserves_distances_with_faults_and_mid_run() {
-    for (key, seed) in Setup::KEYS.into_iter().zip(0..) {
+    for (key, seed) in Setup::keys().zip(0..) {
         let (mut root, schedule) = (preset(key).1, Schedule::Random(RandomSchedule::calm(seed)));
         for _ in 0..2 {
             for faults in FAULTS {

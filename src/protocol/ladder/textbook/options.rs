@@ -169,11 +169,11 @@ impl Config {
             "promise-quorum" => options.promise_quorum = quorum()?,
             "accept-quorum" => options.accept_quorum = quorum()?,
             "new-servers" => {
-                options.new_servers = value.parse().ok().filter(|it| *it <= 4).ok_or(SettingError::Bad)?
+                options.new_servers = value.parse().ok().filter(|it| *it <= 4).ok_or(SettingError::Bad)?;
             }
             "window" => options.window = number(WINDOW_MAX)?,
             "operations" if value.is_empty() || are_operations(value) => {
-                value.clone_into(&mut options.operations)
+                value.clone_into(&mut options.operations);
             }
             "operations" => return Err(SettingError::Bad),
             _ => {

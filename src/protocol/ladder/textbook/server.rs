@@ -21,10 +21,10 @@ impl Server {
                 self.on_command(ctx, Request { value, client: None }, out);
             }
             Input::Message(from, protocol::Message::Ladder(message)) => {
-                self.on_rung_message(ctx, from, message, out)
+                self.on_rung_message(ctx, from, message, out);
             }
             Input::Message(from, protocol::Message::Textbook(message)) => {
-                self.on_own_message(ctx, from, message, out)
+                self.on_own_message(ctx, from, message, out);
             }
             Input::Message(..) => {}
         }
@@ -83,7 +83,7 @@ impl Server {
                 self.on_rung(out, |it, out| leader::on_promise(it, ctx, from, *ballot, report.as_ref(), out));
             }
             ladder::Message::Learn(_, _, slot) if self.knows_chosen(*slot) => {
-                out.rule(Rule::KnowSlot { slot: *slot })
+                out.rule(Rule::KnowSlot { slot: *slot });
             }
             ladder::Message::Learn(ballot, request, slot) => {
                 self.on_rung(out, |it, out| learner::on_learn(it, ctx, from, *slot, *ballot, request, out));
@@ -166,7 +166,7 @@ impl Server {
         let (members, was_scheduled) = (self.members(ctx), self.first_new_slot(ctx).is_some());
         self.decide(ctx, chosen.clone());
         self.on_rung(out, |it, out| {
-            it.apply(ctx, chosen.request, |value, _| Rule::ExecuteChosen { value }, out)
+            it.apply(ctx, chosen.request, |value, _| Rule::ExecuteChosen { value }, out);
         });
         if let Some(slot) = self.first_new_slot(ctx).filter(|_| !was_scheduled) {
             out.rule(Rule::ScheduleMembers { slot });

@@ -1,7 +1,9 @@
 //! Explains the answer to "Can this state happen?".
 
-use crate::check::{Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, reach};
+use crate::check::logs::LogTarget;
+use crate::check::{Impossibility, LastVote, LogTable, Obstacle, ReachError, Reachability, VoteTable, reach};
 use crate::protocol::{Map, NodeId, Proposal};
+use crate::scene::log_reach::log_view;
 use crate::sim::History;
 use crate::text::{Notation, Terms, node_label, say};
 
@@ -16,22 +18,15 @@ pub struct ReachView {
     pub quorums: Vec<(String, String)>,
 }
 
-/// Checks whether a vote table such as `1:x - 3:y` is reachable. The error is a message for the user.
+/// Checks whether a vote table such as `1:x - 3:y` is reachable, or a table of logs such as `1:x 1:y / 1:x - / - 2:z`. The
+/// error is a message for the user.
 pub fn reach_view(text: &str) -> Result<ReachView, String> {
-    let (table, renumbered) = VoteTable::parse(text).map_err(error_text)?;
-    let mut view = match reach(&table).map_err(error_text)? {
-        Reachability::Unreachable(obstacle) => {
-            ReachView { run: None, explanation: obstacle_text(&table, &obstacle), quorums: Vec::new() }
-        }
-        Reachability::Reachable(run) => {
-            let quorums = table.quorums().into_iter().map(|(members, highest)| {
-                let value =
-                    highest.map_or_else(|| say("reach-any-value", &[]), |vote| vote.value.to_string());
-                (members.into_iter().map(acceptor).collect::<Vec<_>>().join(", "), value)
-            });
-            ReachView { explanation: ballots(&table, &run), run: Some(*run), quorums: quorums.collect() }
-        }
+    let answer = if LogTable::is_meant(text) {
+        LogTable::parse(text).and_then(|(table, renumbered)| Ok((log_view(&table)?, renumbered)))
+    } else {
+        VoteTable::parse(text).and_then(|(table, renumbered)| Ok((vote_view(&table)?, renumbered)))
     };
+    let (mut view, renumbered) = answer.map_err(error_text)?;
     if !renumbered.is_empty() {
         let list: Vec<_> =
             renumbered.iter().map(|(written, ballot)| format!("{written} = {ballot}")).collect();
@@ -40,8 +35,34 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
     Ok(view)
 }
 
-fn acceptor(index: usize) -> String {
-    node_label(&format!("A{}", index + 1))
+fn vote_view(table: &VoteTable) -> Result<ReachView, ReachError> {
+    Ok(match reach(table)? {
+        Reachability::Unreachable(obstacle) => ReachView {
+            run: None,
+            explanation: obstacle_text(ACCEPTORS, table, &obstacle),
+            quorums: Vec::new(),
+        },
+        Reachability::Reachable(run) => {
+            let quorums = table.quorums().into_iter().map(|(members, highest)| {
+                let value =
+                    highest.map_or_else(|| say("reach-any-value", &[]), |vote| vote.value.to_string());
+                (members.into_iter().map(|it| ACCEPTORS.of(it)).collect::<Vec<_>>().join(", "), value)
+            });
+            ReachView { explanation: ballots(table, &run), run: Some(*run), quorums: quorums.collect() }
+        }
+    })
+}
+
+/// The letter that the names of a table's nodes start with.
+#[derive(Clone, Copy)]
+pub(crate) struct Names(pub char);
+
+const ACCEPTORS: Names = Names('A');
+
+impl Names {
+    pub fn of(self, index: usize) -> String {
+        node_label(&format!("{}{}", self.0, index + 1))
+    }
 }
 
 fn ballots(table: &VoteTable, run: &History) -> Vec<String> {
@@ -69,7 +90,7 @@ fn ballots(table: &VoteTable, run: &History) -> Vec<String> {
 
 /// Works through the promises of these acceptors for a new ballot.
 pub(crate) fn quorum_reports(table: &VoteTable, members: &[usize]) -> String {
-    reports(members.iter().map(|&index| (acceptor(index), table.votes()[index].clone())))
+    reports(members.iter().map(|&index| (ACCEPTORS.of(index), table.votes()[index].clone())))
 }
 
 /// Says what each member of a quorum reports, and which value a proposer must then send.
@@ -88,21 +109,21 @@ fn reports(members: impl Iterator<Item = (String, Option<LastVote>)>) -> String 
 
 /// Works through the majority that is most favourable to an impossible vote. A member reports the table's vote if that
 /// is lower. Otherwise the table does not show its vote at the time, and it is assumed to have none.
-fn best_quorum(table: &VoteTable, vote: &LastVote) -> String {
+fn best_quorum(names: Names, table: &VoteTable, vote: &LastVote) -> String {
     let earlier = |index: usize| table.votes()[index].clone().filter(|it| it.ballot < vote.ballot);
     let highest = |members: &[usize]| members.iter().filter_map(|&index| earlier(index)).max();
     let rank = |members: &Vec<usize>| highest(members).filter(|it| it.value != vote.value);
     let members =
         table.quorums().into_iter().map(|(members, _)| members).min_by_key(rank).unwrap_or_default();
-    let reports = reports(members.iter().map(|&index| (acceptor(index), earlier(index))));
+    let reports = reports(members.iter().map(|&index| (names.of(index), earlier(index))));
     let args = [("ballot", vote.ballot.to_string().into()), ("reports", reports.into())];
     say(if rank(&members).is_some() { "reach-best-quorum" } else { "reach-apparent-quorum" }, &args)
 }
 
-fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> Vec<String> {
+pub(crate) fn obstacle_text(names: Names, table: &VoteTable, obstacle: &Obstacle) -> Vec<String> {
     let vote = table.votes()[obstacle.acceptor].as_ref().expect("an obstacle is a vote");
     let cause = match &obstacle.cause {
-        Impossibility::SameBallot(other) => say("reach-same-ballot", &[("node", acceptor(*other).into())]),
+        Impossibility::SameBallot(other) => say("reach-same-ballot", &[("node", names.of(*other).into())]),
         Impossibility::AlreadyChosen(it) => say(
             "reach-already-chosen",
             &[("vote", it.to_string().into()), ("value", it.value.as_str().into())],
@@ -115,7 +136,7 @@ fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> Vec<String> {
     let verdict = say(
         "reach-impossible",
         &[
-            ("node", acceptor(obstacle.acceptor).into()),
+            ("node", names.of(obstacle.acceptor).into()),
             ("vote", vote.to_string().into()),
             ("cause", cause.into()),
         ],
@@ -124,7 +145,7 @@ fn obstacle_text(table: &VoteTable, obstacle: &Obstacle) -> Vec<String> {
         Impossibility::SameBallot(_) => {
             say("reach-one-quorum", &[("ballot", vote.ballot.to_string().into())])
         }
-        Impossibility::AlreadyChosen(_) | Impossibility::NoQuorum => best_quorum(table, vote),
+        Impossibility::AlreadyChosen(_) | Impossibility::NoQuorum => best_quorum(names, table, vote),
     };
     vec![verdict, example]
 }
@@ -137,6 +158,10 @@ fn error_text(error: ReachError) -> String {
         ReachError::Acceptors(count) => say("reach-bad-size", &[("count", count.to_string().into())]),
         ReachError::TrailingSeparator => say("reach-trailing", &[]),
         ReachError::MixedBallots => say("reach-mixed", &[]),
+        ReachError::LogTooLarge => say(
+            "reach-log-too-large",
+            &[("slots", LogTarget::SLOTS_MAX.to_string().into()), ("max", LogTarget::BALLOT_MAX.into())],
+        ),
         ReachError::TooHard => say("reach-too-hard", &[("max", VoteTable::STATES_MAX.into())]),
     }
 }

@@ -1,7 +1,7 @@
 //! "Can this state happen?": whether single-decree Paxos can leave the acceptors with given last votes.
 
 mod problems;
-mod parse;
+pub(crate) mod parse;
 pub(crate) mod search;
 mod table;
 pub(crate) mod witness;
@@ -44,7 +44,7 @@ pub enum Impossibility {
 
 /// Decides whether a table is reachable. Quorums are majorities, and any ballot from 1 up may have been used.
 pub fn reach(table: &VoteTable) -> Result<Reachability, ReachError> {
-    let target = search::Target { votes: table.votes().to_vec(), promises: vec![None; table.votes().len()] };
+    let target = search::Target::with_majorities(table.votes().to_vec());
     Ok(match search::plan(&target)? {
         Ok(plan) => Reachability::Reachable(Box::new(witness::run_for_table(table, &target, &plan))),
         Err(obstacle) => Reachability::Unreachable(obstacle),

@@ -25,48 +25,57 @@ impl FromStr for VoteTable {
 }
 
 impl VoteTable {
-    /// Parses a table. Round.server ballots become their positions in the order of all ballots, and are also returned
-    /// as written, each with its position.
-    pub(crate) fn parse(text: &str) -> Result<(Self, Vec<(String, u32)>), ReachError> {
+    pub(crate) fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
         let cells = cells(text)?;
-        let invalid = |cell: &str| ReachError::Cell(cell.chars().take(40).collect());
-        let read = |cell: &String| {
-            let is_empty = NO_VOTE.contains(&cell.to_lowercase().as_str());
-            if is_empty { Ok(None) } else { vote(cell).map(Some).ok_or_else(|| invalid(cell)) }
-        };
-        let written: Vec<_> = cells.iter().map(read).collect::<Result<_, _>>()?;
-        if !(1..=Config::ACCEPTORS_MAX).contains(&written.len()) {
-            return Err(ReachError::Acceptors(written.len()));
-        }
-        // Every acceptor is also a server, and so is every owner of a ballot.
-        let highest = written.iter().flatten().filter_map(|it| it.server).max();
-        let servers = highest.map(|highest| highest.max(u32::try_from(written.len()).unwrap_or_default()));
-        let first_round = written.iter().flatten().map(|it| it.round).fold(1, u32::min);
-        let (mut votes, mut renumbered) = (Vec::new(), Vec::new());
-        for (cell, vote) in cells.iter().zip(written) {
-            let Some(Written { round, server, value }) = vote else {
-                votes.push(None);
-                continue;
-            };
-            let ballot = match (server, servers) {
-                (Some(server), Some(servers)) => (round - first_round) * servers + server,
-                (None, Some(_)) => return Err(ReachError::MixedBallots),
-                (_, None) => round,
-            };
-            if !(1..=VoteTable::BALLOT_MAX).contains(&ballot) {
-                return Err(invalid(cell));
-            }
-            renumbered.extend(server.map(|server| (format!("{round}.{server}"), ballot)));
-            votes.push(Some(LastVote { ballot, value }));
-        }
-        renumbered.sort_by_key(|(_, ballot)| *ballot);
-        renumbered.dedup();
-        Ok((VoteTable(votes), renumbered))
+        votes(&cells, cells.len()).map(|(votes, renumbered)| (VoteTable(votes), renumbered))
     }
 }
 
+/// The round.server ballots as written, each with its position in the order of all ballots.
+pub(crate) type Renumbering = Vec<(String, u32)>;
+
+/// Parses the cells of a table with this many acceptors. Round.server ballots become their positions.
+pub(crate) fn votes(
+    cells: &[String],
+    acceptors: usize,
+) -> Result<(Vec<Option<LastVote>>, Renumbering), ReachError> {
+    let invalid = |cell: &str| ReachError::Cell(cell.chars().take(40).collect());
+    let read = |cell: &String| {
+        let is_empty = NO_VOTE.contains(&cell.to_lowercase().as_str());
+        if is_empty { Ok(None) } else { vote(cell).map(Some).ok_or_else(|| invalid(cell)) }
+    };
+    let written: Vec<_> = cells.iter().map(read).collect::<Result<_, _>>()?;
+    if !(1..=Config::ACCEPTORS_MAX).contains(&acceptors) {
+        return Err(ReachError::Acceptors(acceptors));
+    }
+    // Every acceptor is also a server, and so is every owner of a ballot.
+    let highest = written.iter().flatten().filter_map(|it| it.server).max();
+    let servers = highest.map(|highest| highest.max(u32::try_from(acceptors).unwrap_or_default()));
+    let first_round = written.iter().flatten().map(|it| it.round).fold(1, u32::min);
+    let (mut votes, mut renumbered) = (Vec::new(), Vec::new());
+    for (cell, vote) in cells.iter().zip(written) {
+        let Some(Written { round, server, value }) = vote else {
+            votes.push(None);
+            continue;
+        };
+        let ballot = match (server, servers) {
+            (Some(server), Some(servers)) => (round - first_round) * servers + server,
+            (None, Some(_)) => return Err(ReachError::MixedBallots),
+            (_, None) => round,
+        };
+        if !(1..=VoteTable::BALLOT_MAX).contains(&ballot) {
+            return Err(invalid(cell));
+        }
+        renumbered.extend(server.map(|server| (format!("{round}.{server}"), ballot)));
+        votes.push(Some(LastVote { ballot, value }));
+    }
+    renumbered.sort_by_key(|(_, ballot)| *ballot);
+    renumbered.dedup();
+    Ok((votes, renumbered))
+}
+
 /// Splits a table into cells. Spaces only separate, but two commas, semicolons, bars or tabs enclose an empty cell.
-fn cells(text: &str) -> Result<Vec<String>, ReachError> {
+pub(crate) fn cells(text: &str) -> Result<Vec<String>, ReachError> {
     let text = without_pairs(text.trim_matches([' ', '\n', '\r']));
     let text = text.split(':').map(|part| part.trim_matches(' ')).collect::<Vec<_>>().join(":");
     // A Markdown row has a bar at each end.

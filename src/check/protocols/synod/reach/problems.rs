@@ -45,7 +45,7 @@ fn random_table(acceptors: usize, rng: &mut SeededRng) -> VoteTable {
 fn kind(table: &VoteTable) -> Option<Kind> {
     let votes: Set<_> = table.0.iter().flatten().collect();
     let values: Set<_> = votes.iter().map(|vote| &vote.value).collect();
-    let kind = match plan(&Target { votes: table.0.clone(), promises: vec![None; table.0.len()] }).ok()? {
+    let kind = match plan(&Target::with_majorities(table.0.clone())).ok()? {
         Ok(plan) if plan.len() > votes.len() => Kind::NeedsHiddenBallot,
         Ok(_) => Kind::Direct,
         Err(obstacle) if obstacle.cause == Impossibility::NoQuorum => Kind::NoQuorum,

@@ -1,7 +1,7 @@
 //! The search over tables.
 //!
 //! An acceptor promises and votes in ascending ballot order, so every run can be reordered ballot by ballot. A ballot
-//! then maps one table to the next: a majority reports its votes, which fixes the value or leaves it free, and some
+//! then maps one table to the next: a quorum reports its votes, which fixes the value or leaves it free, and some
 //! acceptors vote. A ballot is *visible* if the target shows it, and *hidden* if all its votes are overwritten.
 //!
 //! Three observations keep the search small without losing a run:
@@ -10,7 +10,7 @@
 //!   report something lower. So hidden ballots carry only values that a later visible ballot needs.
 //! - The vote of a ballot that stays available longest can stand in for all the others. So a hidden ballot has one
 //!   voter. A visible one needs an extra voter only if the target limits what its own voters may promise.
-//! - Only the order of the votes matters, and a vote that is highest in no majority never becomes so. Of two tables
+//! - Only the order of the votes matters, and a vote that is highest in no quorum never becomes so. Of two tables
 //!   that are equal in this sense, the one that leaves more ballots unused is kept.
 
 use super::{Impossibility, LastVote, Obstacle, ReachError, VoteTable};
@@ -25,6 +25,8 @@ pub(crate) struct Target {
     pub votes: Votes,
     /// The promised ballots, where they are prescribed. 0 means no promise.
     pub promises: Vec<Option<u32>>,
+    pub promise_quorum: usize,
+    pub accept_quorum: usize,
 }
 
 /// One ballot of a run.
@@ -62,7 +64,7 @@ pub(crate) fn plan_within(
             let (number, is_visible) = (ballot.vote.ballot, ballot.vote == *next);
             let (done, mut votes) = (done + usize::from(is_visible), votes.clone());
             ballot.apply(&mut votes);
-            let lowest = seen.entry((done, canonical(&votes))).or_insert(u32::MAX);
+            let lowest = seen.entry((done, canonical(&votes, target.promise_quorum))).or_insert(u32::MAX);
             if number < *lowest {
                 *lowest = number;
                 let longer = (done, plan.iter().cloned().chain([ballot]).collect());
@@ -86,8 +88,14 @@ impl PlannedBallot {
 }
 
 impl Target {
-    fn majority(&self) -> usize {
-        self.votes.len() / 2 + 1
+    pub fn with_majorities(votes: Votes) -> Self {
+        let majority = votes.len() / 2 + 1;
+        Target { promises: vec![None; votes.len()], votes, promise_quorum: majority, accept_quorum: majority }
+    }
+
+    /// Whether this many votes choose a value, and meet every promise quorum.
+    fn is_decisive(&self, votes: usize) -> bool {
+        votes >= self.accept_quorum && votes + self.promise_quorum > self.votes.len()
     }
 
     fn holders(&self, vote: &LastVote) -> Vec<usize> {
@@ -107,9 +115,7 @@ impl Target {
             self.votes.iter().flatten().filter(|other| *other < vote && other.value != vote.value);
         others.find_map(|other| match self.holders(other) {
             holders if other.ballot == vote.ballot => Some(Impossibility::SameBallot(holders[0])),
-            holders => {
-                (holders.len() >= self.majority()).then(|| Impossibility::AlreadyChosen(other.clone()))
-            }
+            holders => self.is_decisive(holders.len()).then(|| Impossibility::AlreadyChosen(other.clone())),
         })
     }
 
@@ -156,12 +162,12 @@ impl Target {
         ballots
     }
 
-    /// Returns a majority whose promises allow the proposal: it reports nothing, or its highest report has that value.
+    /// Returns a quorum whose promises allow the proposal: it reports nothing, or its highest report has that value.
     fn quorum(&self, votes: &Votes, proposal: &LastVote) -> Option<Vec<usize>> {
         let mut ascending: Vec<_> =
             (0..votes.len()).filter(|&it| self.may_promise(it, proposal.ballot)).collect();
         ascending.sort_by_key(|&index| &votes[index]);
-        let (lower, higher) = ascending.split_at_checked(self.majority() - 1)?;
+        let (lower, higher) = ascending.split_at_checked(self.promise_quorum - 1)?;
         let highest = higher
             .iter()
             .find(|&&index| votes[index].as_ref().is_none_or(|it| it.value == proposal.value))?;
@@ -169,11 +175,11 @@ impl Target {
     }
 }
 
-/// Returns the rank and value of each vote that is highest in some majority.
-fn canonical(votes: &Votes) -> Vec<Option<(usize, Value)>> {
+/// Returns the rank and value of each vote that is highest in some quorum.
+fn canonical(votes: &Votes, quorum: usize) -> Vec<Option<(usize, Value)>> {
     let ranked = |vote: &Option<LastVote>| {
         let rank = votes.iter().filter(|other| *other <= vote).count();
-        vote.as_ref().filter(|_| rank > votes.len() / 2).map(|vote| (rank, vote.value.clone()))
+        vote.as_ref().filter(|_| rank >= quorum).map(|vote| (rank, vote.value.clone()))
     };
     votes.iter().map(ranked).collect()
 }
@@ -190,7 +196,12 @@ mod tests {
     type Cell = (u8, u8, u8);
 
     /// Returns every sorted table that the ballots can produce, with any promisers, quorum and voters.
-    fn all_reachable(count: usize, ballots: u8, values: u8, has_promises: bool) -> BTreeSet<Vec<Cell>> {
+    fn all_reachable(
+        [count, size]: [usize; 2],
+        ballots: u8,
+        values: u8,
+        has_promises: bool,
+    ) -> BTreeSet<Vec<Cell>> {
         let subsets: Vec<Vec<usize>> =
             (0..1 << count).map(|bits| (0..count).filter(|it| bits >> it & 1 == 1).collect()).collect();
         let mut tables = BTreeSet::from([vec![(0, 0, 0); count]]);
@@ -201,7 +212,7 @@ mod tests {
                     moves.insert((promisers, 0));
                     for quorum in subsets
                         .iter()
-                        .filter(|it| it.len() > count / 2 && it.iter().all(|a| promisers.contains(a)))
+                        .filter(|it| it.len() >= size && it.iter().all(|a| promisers.contains(a)))
                     {
                         let forced = quorum.iter().map(|&it| table[it]).max().unwrap().1;
                         moves.extend(
@@ -229,10 +240,17 @@ mod tests {
 
     #[test]
     fn search_agrees_with_unpruned_enumeration() {
-        for (count, ballots, values, has_promises) in
-            [(3, 7, 3, false), (4, 5, 3, false), (5, 6, 3, false), (3, 5, 2, true), (4, 4, 2, true)]
-        {
-            let reachable = all_reachable(count, ballots, values, has_promises);
+        let majorities = [
+            ([3, 2], 7, 3, false),
+            ([4, 3], 5, 3, false),
+            ([5, 3], 6, 3, false),
+            ([3, 2], 5, 2, true),
+            ([4, 3], 4, 2, true),
+        ];
+        let flexible =
+            [([4, 2], 5, 3, false), ([5, 4], 5, 2, false), ([3, 3], 4, 2, true), ([4, 2], 3, 2, true)];
+        for ([count, size], ballots, values, has_promises) in majorities.into_iter().chain(flexible) {
+            let reachable = all_reachable([count, size], ballots, values, has_promises);
             let votes = [(0, 0)]
                 .into_iter()
                 .chain((1..=ballots).flat_map(|ballot| (1..=values).map(move |it| (ballot, it))));
@@ -250,7 +268,11 @@ mod tests {
                     .map(|&it| [&table[..], &[it]].concat())
                     .collect::<Vec<_>>()
             };
-            let config = Config { numbering: Numbering::Plain, ..Config::apart(1, count, 0) };
+            let config = Config {
+                numbering: Numbering::Plain,
+                promise_quorum: size.try_into().ok(),
+                ..Config::apart(1, count, 0)
+            };
             for table in
                 (0..count).fold(vec![Vec::new()], |tables, _| tables.iter().flat_map(longer).collect())
             {
@@ -260,6 +282,8 @@ mod tests {
                 let target = Target {
                     votes: table.iter().map(vote).collect(),
                     promises: table.iter().map(|it| has_promises.then_some(it.2.into())).collect(),
+                    promise_quorum: size,
+                    accept_quorum: count / 2 + 1,
                 };
                 let found = plan(&target).unwrap();
                 assert_eq!(found.is_ok(), reachable.contains(&table), "{table:?}");

@@ -36,6 +36,9 @@ pub enum ReachError {
     /// The search exceeds [`VoteTable::STATES_MAX`].
     #[error("the table needs too large a search")]
     TooHard,
+    /// A table of logs has too many slots, or too high a ballot.
+    #[error("logs have at most 9 slots, and ballots up to 999")]
+    LogTooLarge,
 }
 
 impl VoteTable {
@@ -43,6 +46,10 @@ impl VoteTable {
     pub const BALLOT_MAX: u32 = 100_000;
     /// The most intermediate tables that a search may visit.
     pub const STATES_MAX: u32 = 100_000;
+
+    pub(crate) fn of(votes: Vec<Option<LastVote>>) -> Self {
+        VoteTable(votes)
+    }
 
     /// The votes, by acceptor.
     pub fn votes(&self) -> &[Option<LastVote>] {

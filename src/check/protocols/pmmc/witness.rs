@@ -1,0 +1,127 @@
+//! Plays a plan in which the acceptors of Paxos Made Moderately Complex end up with given logs.
+//!
+//! A leader proposes whatever it last heard of, and a replica fills slots in order. Both are therefore restarted when
+//! their earlier proposals are in the way.
+
+use crate::check::logs::LogTarget;
+use crate::check::logs::player::Player;
+use crate::check::logs::search::PlannedBallot;
+use crate::protocol::pmmc::{self, Config, Guard};
+use crate::protocol::store::Application;
+use crate::protocol::synod::Adoption;
+use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, NodeSet, Setup, Value};
+use crate::sim::{Event, History};
+
+const REPLICA: NodeId = NodeId(0);
+
+/// Returns the run for a table, with one leader whose rounds are the table's ballots.
+pub(crate) fn for_table(target: &LogTarget, plan: &[PlannedBallot]) -> History {
+    let mut config = Config::usual("pmmc").expect("the protocol exists");
+    (config.replicas, config.leaders, config.clients) = (1, 1, 0);
+    config.acceptors = u8::try_from(target.promises.len()).expect("at most 9 acceptors");
+    (config.application, config.keeps_latest, config.guard) = (Application::Nothing, true, Guard::AtLeast);
+    config.window = u32::try_from(LogTarget::SLOTS_MAX).expect("a small number");
+    // The palette follows the settings.
+    crate::protocol::Cluster::set(&mut config, "clients", "0").expect("the setting is valid");
+    let ballot = |round| Ballot { round, proposer: NodeId(1) };
+    witness(&config, target, plan, ballot).expect("the simulator confirms every plan")
+}
+
+/// Whether the votes follow the rules that the search over logs assumes.
+pub(crate) fn is_standard(config: &Config) -> bool {
+    let keeps = config.keeps;
+    config.guard != Guard::Any
+        && !config.adopts_every
+        && config.adoption == Adoption::Highest
+        && config.waits
+        && config.answers == pmmc::Answers::Matching
+        && config.configurations == 1
+        && !config.collects
+        && keeps.ballot_num
+        && keeps.accepted
+        && keeps.leader_ballot
+}
+
+/// Returns the run of a plan, if it ends in the target. `ballot` maps the plan's ballot numbers to the cluster's ballots.
+pub(crate) fn witness(
+    config: &Config,
+    target: &LogTarget,
+    plan: &[PlannedBallot],
+    ballot: impl Fn(u32) -> Ballot,
+) -> Option<History> {
+    let mut player = Player::new(Setup::Pmmc(config.clone()))?;
+    let mut has_fillers = false;
+    for (planned, promisers) in player.ballots(target, plan) {
+        let leader = ballot(planned.number).proposer;
+        prepare(&mut player, ballot(planned.number))?;
+        let votes =
+            || (config.first_slot..).zip(&planned.slots).filter_map(|(slot, it)| Some((slot, it.as_ref()?)));
+        for (slot, vote) in votes().filter(|(_, vote)| !vote.is_adopted) {
+            has_fillers |= submit(&mut player, slot, &vote.value)?;
+            player.settle(MessageKind::Propose, |it| it.to == leader && it.message.slot() == Some(slot))?;
+        }
+        let accepting =
+            |slot| votes().find(|it| Some(it.0) == slot).map(|(_, vote)| vote.voters).unwrap_or_default();
+        let [quorum, all_voters] =
+            [planned.quorum, votes().flat_map(|it| it.1.voters.iter()).collect()].map(|it| player.nodes(it));
+        player.settle(MessageKind::Prepare, |it| {
+            NodeSet(quorum.0 | all_voters.0 | promisers.0).contains(it.to)
+        })?;
+        player.settle(MessageKind::Promise, |it| quorum.contains(it.from))?;
+        let first = config.acceptor_ids(0).next()?;
+        player.settle(MessageKind::Accept, |it| {
+            accepting(it.message.slot()).contains(NodeId(it.to.0 - first.0))
+        })?;
+        player.drop_all()?;
+    }
+    if has_fillers {
+        restart(&mut player, REPLICA)?;
+    }
+    player.finish(target, ballot)
+}
+
+fn restart(player: &mut Player, node: NodeId) -> Option<()> {
+    player.act(&Event::Crash(node))?;
+    player.act(&Event::Restart(node))
+}
+
+/// Makes a leader start a ballot without any proposals. Each restart takes it to its next round.
+fn prepare(player: &mut Player, Ballot { round, proposer }: Ballot) -> Option<()> {
+    loop {
+        let next = |player: &Player| player.world().acts(proposer).first().copied();
+        if next(player).is_none() {
+            player.drop_all()?;
+            restart(player, proposer)?;
+        }
+        let act @ Act::Prepare { round: started } =
+            next(player).filter(|&it| it <= Act::Prepare { round })?
+        else {
+            return None;
+        };
+        player.act(&Event::Act(proposer, act))?;
+        if started == round {
+            return Some(());
+        }
+    }
+}
+
+/// Makes the replica propose a command for a slot. Returns whether it needed placeholders for earlier slots.
+fn submit(player: &mut Player, slot: u32, command: &Value) -> Option<bool> {
+    let next_slot = |player: &Player| match player.world().node(REPLICA) {
+        Node::Pmmc(pmmc::Node::Replica(replica)) => Some(replica.slot_in),
+        _ => None,
+    };
+    if next_slot(player)? > slot || player.world().node(REPLICA).would_repeat(player.world().setup(), command)
+    {
+        restart(player, REPLICA)?;
+    }
+    let first = next_slot(player)?;
+    for at in first..=slot {
+        let value = if at == slot { command.clone() } else { Value::new(&format!("c{at}")) };
+        player.act(&Event::Request(REPLICA, value))?;
+        if next_slot(player)? == at {
+            player.act(&Event::Act(REPLICA, Act::Propose { place: 0 }))?;
+        }
+    }
+    Some(first < slot)
+}

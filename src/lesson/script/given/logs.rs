@@ -1,0 +1,185 @@
+//! Given logs: their notation, and the run that leads to them.
+
+use super::{Failure, assignments, spend};
+use crate::check::logs::{LogObstacle, LogTarget};
+use crate::check::{LastVote, ladder_witness, pmmc_witness};
+use crate::lesson::LessonError;
+use crate::lesson::script::pattern::{self, Number};
+use crate::lesson::source::Span;
+use crate::protocol::{Ballot, FieldKey, NodeId, Setup, Value};
+use crate::sim::History;
+use crate::text::{Notation, say};
+
+/// The votes in every slot, and the promises.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Logs {
+    setup: Setup,
+    target: LogTarget,
+}
+
+pub(super) fn are_supported(setup: &Setup) -> bool {
+    match setup {
+        Setup::Ladder(config) => ladder_witness::is_standard(config),
+        Setup::Pmmc(config) => pmmc_witness::is_standard(config),
+        _ => false,
+    }
+}
+
+/// Parses lists such as `S1: accepted = {1:(1,x), 2:(2,y)}, promised = 2` and `a1: accepted = [<0.0, 1, A>]`.
+pub(super) fn parse<'a>(
+    notation: &Notation<'_>,
+    lists: impl IntoIterator<Item = Span<'a>>,
+) -> Result<Logs, LessonError> {
+    let setup = notation.setup;
+    let quorums = setup.quorums().expect("a supported protocol has quorums");
+    let is_complete = matches!(setup, Setup::Pmmc(config) if !config.keeps_latest);
+    let mut target = LogTarget { is_complete, ..LogTarget::new(quorums) };
+    for (index, key, value) in assignments(notation, lists, "lesson-bad-log")? {
+        let is_none = value.is("none") || value.is("-");
+        match key {
+            FieldKey::Round | FieldKey::Promised => {
+                target.promises[index] =
+                    Some(if is_none || value.is("0") { 0 } else { rank(notation, value)? });
+            }
+            FieldKey::Slots | FieldKey::Pvalues if is_none => {}
+            FieldKey::Slots | FieldKey::Pvalues => {
+                for entry in entries(value)? {
+                    let (slot, vote) = vote(notation, entry)?;
+                    let known = target.slots.get(slot).map_or(&[][..], |votes| &votes[index]);
+                    if known.iter().any(|it| !is_complete || it.ballot == vote.ballot) {
+                        return Err(entry.quoting_error("lesson-given-slot-twice"));
+                    }
+                    target.add(slot, index, vote);
+                }
+            }
+            _ => return Err(value.quoting_error("lesson-bad-log")),
+        }
+    }
+    Ok(Logs { setup: setup.clone(), target })
+}
+
+fn entries(log: Span<'_>) -> Result<Vec<Span<'_>>, LessonError> {
+    let within = |open, close| log.strip_prefix(open)?.strip_suffix(close).map(Span::trim);
+    let inner =
+        within("{", "}").or_else(|| within("[", "]")).ok_or_else(|| log.quoting_error("lesson-bad-log"))?;
+    if inner.text.starts_with('<') {
+        let pvalues = inner.text.split_inclusive('>').map(|it| it.trim_start_matches([',', ' ']));
+        return Ok(pvalues.map(|it| inner.part(it)).collect());
+    }
+    Ok(inner.split(',').into_iter().filter(|entry| !entry.text.is_empty()).collect())
+}
+
+/// Parses `SLOT:(BALLOT, VALUE)` or `<BALLOT, SLOT, VALUE>`. Returns the slot's index.
+fn vote(notation: &Notation<'_>, entry: Span<'_>) -> Result<(usize, LastVote), LessonError> {
+    let pvalue = || entry.strip_prefix("<")?.strip_suffix(">")?.split(',').try_into().ok();
+    let numbered = || {
+        let (slot, pair) = entry.split_once(":")?;
+        let [ballot, value] = pair.strip_prefix("(")?.strip_suffix(")")?.split(',').try_into().ok()?;
+        Some([ballot, slot, value])
+    };
+    let invalid = || entry.quoting_error("lesson-bad-log");
+    let [ballot, slot, value]: [Span<'_>; 3] = pvalue().or_else(numbered).ok_or_else(invalid)?;
+    let index = slot
+        .text
+        .parse::<u32>()
+        .ok()
+        .zip(notation.setup.first_slot())
+        .and_then(|(it, first)| it.checked_sub(first));
+    let index = index.ok_or_else(invalid)? as usize;
+    let value = Some(Value::new(value.text)).filter(Value::is_sound).ok_or_else(invalid)?;
+    if index >= LogTarget::SLOTS_MAX {
+        return Err(too_large(slot));
+    }
+    Ok((index, LastVote { ballot: rank(notation, ballot)?, value }))
+}
+
+fn too_large(text: Span<'_>) -> LessonError {
+    text.error(
+        "reach-log-too-large",
+        &[("slots", LogTarget::SLOTS_MAX.to_string().into()), ("max", LogTarget::BALLOT_MAX.into())],
+    )
+}
+
+/// Returns the position of a ballot among all ballots of the cluster, counted from 1.
+fn rank(notation: &Notation<'_>, text: Span<'_>) -> Result<u32, LessonError> {
+    let rank = match (notation.setup, pattern::leading_ballot(notation, text)?) {
+        (Setup::Pmmc(config), (Some(Number { round, proposer: Some(owner) }), rest))
+            if rest.text.is_empty() =>
+        {
+            let position = (1..).zip(config.leader_ids(0)).find(|(_, leader)| *leader == owner);
+            let (position, _) = position.ok_or_else(|| text.quoting_error("lesson-given-leader"))?;
+            round.saturating_mul(config.leaders.into()).saturating_add(position)
+        }
+        (Setup::Pmmc(_), _) => return Err(text.quoting_error("lesson-given-leader")),
+        _ => text.number()?,
+    };
+    if rank > LogTarget::BALLOT_MAX { Err(too_large(text)) } else { Ok(rank) }
+}
+
+impl Logs {
+    /// The inverse of [`rank`].
+    fn ballot(&self, rank: u32) -> Ballot {
+        let leaders: Vec<NodeId> = self.setup.proposers().collect();
+        let count = u32::try_from(leaders.len()).expect("at most 9 leaders");
+        let round = if matches!(self.setup, Setup::Pmmc(_)) { (rank - 1) / count } else { rank };
+        Ballot { round, proposer: leaders[((rank - 1) % count) as usize] }
+    }
+
+    pub(super) fn search(&self) -> Result<History, Failure> {
+        let mut general = self.target.clone();
+        // On the deck's rungs, a server stores a command that it has learned without promising its ballot.
+        if matches!(self.setup, Setup::Ladder(_)) && self.setup.textbook().is_none() {
+            general.promises.fill(None);
+        }
+        let plan =
+            spend(|budget| general.plan(budget))?.map_err(|it| Failure::Unreachable(self.explain(&it)))?;
+        let run = match &self.setup {
+            Setup::Pmmc(config) => {
+                pmmc_witness::witness(config, &self.target, &plan, |rank| self.ballot(rank))
+            }
+            Setup::Ladder(config) => {
+                self.check_own_votes()?;
+                spend(|budget| ladder_witness::witness(config, &self.target, budget))?
+                    .map(|witness| witness.run)
+            }
+            _ => None,
+        };
+        run.ok_or_else(|| Failure::Undecided(say("lesson-no-run-found", &[])))
+    }
+
+    /// Checks that each ballot's owner has voted for its own proposals.
+    fn check_own_votes(&self) -> Result<(), Failure> {
+        for (slot, votes) in (1_u32..).zip(&self.target.slots) {
+            for vote in votes.iter().flatten() {
+                let owner = self.ballot(vote.ballot).proposer;
+                if votes[owner.index()].last().is_none_or(|own| own.ballot < vote.ballot) {
+                    let args = [
+                        ("node", self.setup.name(owner).into()),
+                        ("ballot", vote.ballot.into()),
+                        ("slot", slot.into()),
+                    ];
+                    return Err(Failure::Unreachable(say("lesson-impossible-own-vote", &args)));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn explain(&self, obstacle: &LogObstacle) -> String {
+        match obstacle {
+            LogObstacle::Slot(slot, obstacle) => {
+                let node = self.setup.quorums().and_then(|it| it.voters.iter().nth(obstacle.acceptor));
+                let slot = *slot + self.setup.first_slot().unwrap_or_default() as usize;
+                let args = [
+                    ("node", node.map_or("", |it| self.setup.name(it)).into()),
+                    ("slot", slot.to_string().into()),
+                ];
+                say("lesson-impossible-slot", &args)
+            }
+            LogObstacle::Ballot(rank) => {
+                let notation = Notation { setup: &self.setup, terms: crate::text::Terms::Standard };
+                say("lesson-impossible-ballot", &[("ballot", notation.ballot(self.ballot(*rank)).into())])
+            }
+        }
+    }
+}

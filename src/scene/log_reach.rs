@@ -1,0 +1,73 @@
+//! Explains the answer to "Can these logs occur?".
+
+use super::protocols::synod::reach::{Names, ReachView, obstacle_text};
+use crate::check::logs::search::PlannedBallot;
+use crate::check::logs::{LogObstacle, Witness, reach_logs};
+use crate::check::{LogTable, ReachError, VoteTable};
+use crate::protocol::NodeSet;
+use crate::text::say;
+
+const SERVERS: Names = Names('S');
+
+pub(super) fn log_view(table: &LogTable) -> Result<ReachView, ReachError> {
+    let (run, explanation) = match reach_logs(table)? {
+        Ok(Witness { run, plan }) => {
+            let remark = run.world().setup().textbook().is_none().then(|| say("logs-separate-leader", &[]));
+            (Some(run), plan.iter().map(ballot_text).chain(remark).collect())
+        }
+        Err(LogObstacle::Slot(slot, obstacle)) => {
+            let votes = VoteTable::of(table.target().slot(slot).votes);
+            let heading = say("logs-impossible-slot", &[("slot", (slot + 1).to_string().into())]);
+            (None, [heading].into_iter().chain(obstacle_text(SERVERS, &votes, &obstacle)).collect())
+        }
+        Err(LogObstacle::Ballot(ballot)) => {
+            let verdict = say("logs-impossible-ballot", &[("ballot", ballot.to_string().into())]);
+            (None, [verdict].into_iter().chain(objections(table, ballot)).collect())
+        }
+    };
+    Ok(ReachView { run, explanation, quorums: Vec::new() })
+}
+
+fn names(servers: NodeSet) -> String {
+    servers.iter().map(|server| SERVERS.of(server.index())).collect::<Vec<_>>().join(", ")
+}
+
+fn ballot_text(ballot: &PlannedBallot) -> String {
+    let args = [("ballot", ballot.number.to_string().into()), ("nodes", names(ballot.quorum).into())];
+    let executed =
+        (ballot.executed > 0).then(|| say("logs-executed", &[("slot", ballot.executed.to_string().into())]));
+    let proposals = (1_u32..).zip(&ballot.slots).filter_map(|(slot, vote)| {
+        let vote = vote.as_ref()?;
+        let args = [
+            ("slot", slot.into()),
+            ("value", vote.value.as_str().into()),
+            ("nodes", names(vote.voters).into()),
+        ];
+        Some(say(if vote.is_adopted { "logs-adopted" } else { "logs-free" }, &args))
+    });
+    [say("logs-ballot", &args)].into_iter().chain(executed).chain(proposals).collect::<Vec<_>>().join(" ")
+}
+
+/// Names, for each majority, a slot in which its lower votes would force another command on this ballot. Returns nothing
+/// if that is not evident for every majority.
+fn objections(table: &LogTable, ballot: u32) -> Vec<String> {
+    const MAJORITIES_MAX: usize = 10;
+    let target = table.target();
+    let objection = |(members, _): (Vec<usize>, _)| {
+        let nodes = members.iter().map(|&index| SERVERS.of(index)).collect::<Vec<_>>().join(", ");
+        (1_u32..).zip(&target.slots).find_map(|(slot, votes)| {
+            let proposed = votes.iter().flatten().find(|vote| vote.ballot == ballot)?;
+            let highest =
+                members.iter().flat_map(|&index| &votes[index]).filter(|vote| vote.ballot < ballot).max()?;
+            let args = [
+                ("nodes", nodes.as_str().into()),
+                ("slot", slot.into()),
+                ("vote", highest.to_string().into()),
+            ];
+            (highest.value != proposed.value).then(|| say("logs-objection", &args))
+        })
+    };
+    let first = VoteTable::of(target.slot(0).votes);
+    let all: Option<Vec<String>> = first.quorums().into_iter().map(objection).collect();
+    all.filter(|all| all.len() <= MAJORITIES_MAX).unwrap_or_default()
+}

@@ -1,0 +1,90 @@
+//! The searches on textbook Multi-Paxos. Each finds the deliberate bugs, and nothing in the correct protocol.
+
+use crate::common::cases::{case, setup};
+use crate::common::seeds;
+use paxoscope::check::{Bounds, Goal, Outcome, Preset, Property, RandomSearch, Search, Violation};
+use paxoscope::lesson::{parse, run};
+use paxoscope::protocol::{NodeId, Value};
+use paxoscope::sim::{Event, RandomSchedule, World};
+use std::rc::Rc;
+
+fn cluster(settings: &str) -> paxoscope::protocol::Setup {
+    setup(&format!("textbook-multi-paxos&{settings}"))
+}
+
+#[test]
+fn standard_check_finds_each_bug_exhaustively() {
+    for (setting, goal) in [
+        ("commit=any-ballot", Goal::Breaks(Property::ExecutedIsChosen)),
+        ("duplicates=executed", Goal::Breaks(Property::ExecutedOnce)),
+        ("reads=local", Goal::Breaks(Property::Linearizable)),
+        ("no-ops=no", Goal::Stuck),
+        ("retire=early", Goal::Stuck),
+    ] {
+        let mut check = Preset::of(&cluster(setting)).check().expect("an opening");
+        while !check.advance(1_000) {}
+        assert!(
+            matches!(check.exhaustive().outcome(), Some(Outcome::Found(found, _)) if *found == goal),
+            "{setting}"
+        );
+    }
+}
+
+#[test]
+fn random_search_finds_the_bugs_on_five_servers() {
+    let search = |settings: &str, seed| {
+        let roots = RandomSearch::roots(&[cluster(&format!("servers=5&{settings}"))]);
+        RandomSearch::new(roots, &[], seed, 10_000).run().0.map(|found| found.violation)
+    };
+    for seed in seeds::of(1..4) {
+        for members in ["new-servers=0", "new-servers=2"] {
+            for bug in ["commit=any-ballot", "duplicates=executed", "reports=none"] {
+                assert!(
+                    matches!(search(&format!("{members}&{bug}"), seed), Some(Violation::Goal(_))),
+                    "{members} {bug} {seed}"
+                );
+            }
+            assert_eq!(search(members, seed), None, "{members} {seed}");
+        }
+    }
+}
+
+/// Returns whether a random run with faults ends in a stuck state, once every server is up again.
+fn ends_stuck(settings: &str, seed: u64) -> bool {
+    let mut world = World::new(Rc::new(cluster(&format!("servers=5&{settings}"))));
+    world.apply(&Event::Request(NodeId(0), Value::new("reconfig"))).unwrap();
+    let schedule = RandomSchedule { loss: 300, ..RandomSchedule::stormy(seed) };
+    for _ in 0..20 + seed * 5 {
+        let event = schedule.next(&world).expect("a timer is always set");
+        world.apply(&event).unwrap();
+    }
+    for node in world.down().iter() {
+        world.apply(&Event::Restart(node)).unwrap();
+    }
+    let bounds = Bounds { depth: 0, memory: 32, ..Bounds::default() };
+    match Search::new(world, bounds, vec![Goal::Stuck]).run().0 {
+        Outcome::Found(..) => true,
+        Outcome::Stopped(paxoscope::check::Limit::Memory) => panic!("{settings}, seed {seed}: undecided"),
+        _ => false,
+    }
+}
+
+#[test]
+fn five_servers_are_never_stuck_unless_they_retire_early() {
+    for settings in ["new-servers=0", "new-servers=2", "new-servers=2&window=1&clients=0"] {
+        assert_eq!(seeds::of(0..40).find(|&seed| ends_stuck(settings, seed)), None, "{settings}");
+    }
+    assert!((0..40).any(|seed| ends_stuck("new-servers=2&window=1&clients=0&retire=early", seed)));
+}
+
+#[test]
+fn gap_that_the_released_rung_leaves_is_stuck() {
+    let lesson = parse("gap", &case("verdicts/gap-never-filled.md")).unwrap();
+    let mut world = World::new(Rc::clone(&lesson.setup));
+    for event in run(&lesson).unwrap().events {
+        world.apply(&event).unwrap();
+    }
+    assert!(Goal::Stuck.is_reached(&world));
+    world.apply(&Event::Request(NodeId(2), Value::new("z"))).unwrap();
+    assert!(!Goal::Stuck.is_reached(&world), "a new command can fill the gap");
+}
