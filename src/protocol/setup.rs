@@ -39,6 +39,11 @@ impl Setup {
         }
     }
 
+    /// Whether this is a rung of the ladder whose promises report votes, or textbook Multi-Paxos.
+    pub(crate) fn has_reporting_servers(&self) -> bool {
+        matches!(self, Setup::Ladder(config) if config.promise_carries)
+    }
+
     /// This protocol's key.
     pub fn key(&self) -> &'static str {
         self.cluster().key()

@@ -84,6 +84,6 @@ fn handing_in_marks_the_test_and_freezes_its_answers() {
     state.handle(CourseAction::HandIn(1));
     state.handle(CourseAction::Select { seed: 1, problem: 0, answer: exam(1)[0].correct });
     state.handle(CourseAction::HandIn(1));
-    assert_eq!(state.scores().best_test().map(|score| (score.passed, score.total)), Some((10, 12)));
+    assert_eq!(state.scores().best_test().map(|score| (score.passed, score.total)), Some((11, 13)));
     assert_eq!(state.scores().next_test(), 2);
 }

@@ -59,7 +59,7 @@ fn total(state: &AppState) -> (u32, u32, u32) {
 fn correct_answers_finish_every_lesson_and_lead_to_the_test() {
     let state = take_course(Student::Diligent);
     let (passed, missed, all) = total(&state);
-    assert_eq!((finished(&state), passed, missed), (22, all, 0));
+    assert_eq!((finished(&state), passed, missed), (24, all, 0));
     assert_eq!(state.section(), Some(&Section::Test(1)));
 }
 
@@ -75,7 +75,7 @@ fn wrong_answers_finish_nothing_and_all_come_back() {
         assert!(state.review_left().is_some());
         act(&mut state, Student::Diligent);
     }
-    assert_eq!((finished(&state), total(&state)), (22, (all, 0, all)));
+    assert_eq!((finished(&state), total(&state)), (24, (all, 0, all)));
     assert_eq!(state.section(), Some(&Section::Learn));
 }
 

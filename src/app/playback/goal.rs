@@ -65,7 +65,8 @@ impl Goal {
     /// Returns the labelled goals for a cluster, except those that need typed input.
     pub fn choices(setup: &Setup, terms: Terms) -> Vec<(Goal, String)> {
         let mut goals = vec![(Goal::Decision, say("goal-decision", &[]))];
-        if chooses(setup) {
+        // The ladder's servers report no phase.
+        if chooses(setup) && setup.textbook().is_none() {
             goals.push((Goal::Phase, say("goal-phase", &[])));
         }
         goals.push((Goal::PropertyBreaks, say("goal-property", &[])));

@@ -72,10 +72,10 @@ impl LogTable {
 }
 
 /// Converts `{1:(1,x), 3:(2,y)}` to a cell for each slot.
-fn numbered_cells(log: &str) -> Result<Vec<String>, ReachError> {
-    let log = log.trim_start_matches(|c: char| c.is_whitespace() || "/,;".contains(c));
+fn numbered_cells(list: &str) -> Result<Vec<String>, ReachError> {
+    let list = list.trim_start_matches(|c: char| c.is_whitespace() || "/,;".contains(c));
     let invalid = |text: &str| ReachError::Cell(text.trim().chars().take(40).collect());
-    let entries = log.strip_prefix('{').and_then(|it| it.strip_suffix('}')).ok_or_else(|| invalid(log))?;
+    let entries = list.strip_prefix('{').and_then(|it| it.strip_suffix('}')).ok_or_else(|| invalid(list))?;
     let mut row = Vec::new();
     for entry in
         entries.split_inclusive(')').map(|it| it.trim().trim_start_matches(',')).filter(|it| !it.is_empty())

@@ -85,8 +85,8 @@ fn changes(setup: &Setup) -> Vec<(Change, bool)> {
     let Some(usual) = Setup::usual(setup.key()).map(|usual| usual.all_settings()) else { return Vec::new() };
     let errata = setup.errata();
     let is_erratum = |key: &str| errata.iter().any(|erratum| erratum.setting().0 == key);
-    let mut changed = setup.all_settings();
-    changed.retain(|it| !usual.contains(it) && !is_erratum(it.0));
+    let (mut changed, defaults) = (setup.all_settings(), setup.cluster().optional_settings());
+    changed.retain(|it| !usual.contains(it) && !defaults.contains(it) && !is_erratum(it.0));
     let is_rule = |key: &str| !NOT_RULES.contains(&key) && !setup.cluster().options(key).is_empty();
     let is_alone = changed.iter().filter(|it| is_rule(it.0)).count() == 1;
     let change = |(key, option): (&str, String)| {

@@ -58,10 +58,10 @@ pub(super) fn parse<'a>(
     Ok(Logs { setup: setup.clone(), target })
 }
 
-fn entries(log: Span<'_>) -> Result<Vec<Span<'_>>, LessonError> {
-    let within = |open, close| log.strip_prefix(open)?.strip_suffix(close).map(Span::trim);
+fn entries(list: Span<'_>) -> Result<Vec<Span<'_>>, LessonError> {
+    let within = |open, close| list.strip_prefix(open)?.strip_suffix(close).map(Span::trim);
     let inner =
-        within("{", "}").or_else(|| within("[", "]")).ok_or_else(|| log.quoting_error("lesson-bad-log"))?;
+        within("{", "}").or_else(|| within("[", "]")).ok_or_else(|| list.quoting_error("lesson-bad-log"))?;
     if inner.text.starts_with('<') {
         let pvalues = inner.text.split_inclusive('>').map(|it| it.trim_start_matches([',', ' ']));
         return Ok(pvalues.map(|it| inner.part(it)).collect());

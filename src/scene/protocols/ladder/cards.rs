@@ -1,9 +1,9 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
 use crate::protocol::ladder::{Config, Server, Takeover};
-use crate::protocol::{Context, FieldKey, FieldValue, NodeState, Setup};
+use crate::protocol::{Context, FieldKey, FieldValue, NodeId, NodeState, Sequence, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
-use crate::text::{say, state_word};
+use crate::text::{Terms, say, state_word};
 
 /// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;
@@ -33,8 +33,10 @@ impl CardBuilder<'_> {
     /// Returns a server's round (or its state, if there are no rounds), its pending requests, and the replies that it counts.
     pub(crate) fn ladder_lines(&self) -> Vec<Line> {
         let state = || match self.field(FieldKey::Sigma)? {
-            state @ FieldValue::Sequence(it) if it.len() <= COMMANDS_SHOWN => {
-                Some(self.plain_line(FieldKey::Sigma, String::new(), state))
+            FieldValue::Sequence(state) if state.len() <= COMMANDS_SHOWN => {
+                let is_named = self.view.terms == Terms::Meling;
+                let label = if is_named { String::new() } else { self.label("card-executed") };
+                Some(Line { text: self.state_text(state, None), ..self.line(FieldKey::Sigma, label) })
             }
             _ => None,
         };
@@ -44,6 +46,15 @@ impl CardBuilder<'_> {
             lines.insert(1, self.commit_line());
         }
         lines.into_iter().flatten().collect()
+    }
+
+    /// Formats a short state: as the deck's σ, or as its commands without brackets.
+    fn state_text(&self, state: &Sequence, server: Option<NodeId>) -> String {
+        match &state.values()[..] {
+            _ if self.view.terms == Terms::Meling => self.view.notation().state(state, server),
+            [] => "–".to_owned(),
+            commands => commands.iter().map(|it| it.as_str()).collect::<Vec<_>>().join(", "),
+        }
     }
 
     /// Returns the commit index, unless an open question may ask for it.
@@ -95,7 +106,7 @@ impl CardBuilder<'_> {
         if let Some(FieldValue::Seen(seen)) = self.field(FieldKey::Seen) {
             for observation in &seen[seen.len().saturating_sub(2 - lines.len())..] {
                 let text = if observation.0.len() <= COMMANDS_SHOWN {
-                    self.view.notation().value(&FieldValue::Seen(vec![observation.clone()]))
+                    self.state_text(&observation.0, Some(observation.1))
                 } else {
                     say("card-done", &[("count", observation.0.len().into())])
                 };

@@ -1,7 +1,6 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
 use super::{CellState, Grid, GridKind, GridWindow, grid};
-use crate::protocol::Setup;
 use crate::scene::stage::fit::abbreviated;
 use crate::scene::stage::measure::{count, em_width};
 use crate::scene::{Size, ValuePill, View};
@@ -69,8 +68,7 @@ impl GridFormat {
         let forms: &[(f32, bool)] =
             if is_log { &[(1.0, true), (0.8, true), (0.8, false)] } else { &[(1.0, false), (0.8, false)] };
         // The format must also hold the leader changes that led to this state.
-        let has_takeover = matches!(view.setup(), Setup::Ladder(it) if it.promise_carries)
-            && view.world.costs().prepares > 0;
+        let has_takeover = view.setup().has_reporting_servers() && view.world.costs().prepares > 0;
         forms
             .iter()
             .map(|&(scale, has_second_line)| Self::new(&table, length, scale, has_second_line, has_takeover))

@@ -3,7 +3,7 @@
 use super::slots::Cells;
 use super::{CellState, Emphasis, GridCell, GridRow};
 use crate::protocol::ladder::{NO_OP, Server};
-use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Setup, Value};
+use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Value};
 use crate::scene::View;
 use crate::sim::{History, World};
 use crate::text::say;
@@ -30,14 +30,14 @@ impl Takeover {
     /// Returns the leader change in progress at the history's cursor, if any vote has been reported in an open slot.
     pub fn at(history: &History) -> Option<Takeover> {
         let now = history.world();
-        let Setup::Ladder(config) = &**now.setup() else { return None };
-        let ballot = config.server_ids().filter_map(|id| now.node(id).promised()).max()?;
+        let setup = Some(now.setup()).filter(|setup| setup.has_reporting_servers())?;
+        let ballot = setup.nodes().filter_map(|id| now.node(id).promised()).max()?;
         let (me, line) = (ballot.proposer, &history.line()[..=history.position()]);
         let is_running =
             |world: &World| server(world, me).is_some_and(|it| it.round == ballot && !it.promises.is_empty());
         let moments = line.iter().rev().take(STEPS_MAX).map(|&id| history.moment(id));
         let mut moments: Vec<_> = moments.take_while(|moment| is_running(&moment.world)).collect();
-        if !config.promise_carries || moments.len() == STEPS_MAX {
+        if moments.len() == STEPS_MAX {
             return None;
         }
         let start = &moments.pop()?.world;
@@ -73,7 +73,7 @@ impl Takeover {
             }
         }
         let is_over = takeover.plan.as_ref().map_or(now.node(me).leads(), Map::is_empty);
-        let has_votes = config.server_ids().any(|id| now.node(id).last_slot() >= takeover.first_open);
+        let has_votes = setup.nodes().any(|id| now.node(id).last_slot() >= takeover.first_open);
         (!is_over && has_votes).then_some(takeover)
     }
 

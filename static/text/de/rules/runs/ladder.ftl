@@ -193,3 +193,4 @@ option-conflict-first = gilt das erste
 option-conflict-last = gilt das letzte
 option-instances-many = so viele wie nötig
 option-instances-one = einer
+card-executed = erledigt

@@ -194,3 +194,4 @@ option-conflict-first = the first wins
 option-conflict-last = the last wins
 option-instances-many = as many as needed
 option-instances-one = one
+card-executed = executed
