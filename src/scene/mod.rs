@@ -149,6 +149,11 @@ impl<'a> View<'a> {
 
 /// Returns a value's palette index. A value keeps its colour for the whole run.
 pub fn value_slot(world: &World, value: &Value) -> usize {
+    /// The last colour of the palette, which few runs need for a command.
+    const NO_OP: usize = 5;
+    if world.setup().cluster().is_filler(value) {
+        return NO_OP;
+    }
     let configured = world.setup().cluster().values();
     let mut values: Vec<&Value> = Vec::new();
     for known in configured.into_iter().chain(&world.ledger().proposed) {

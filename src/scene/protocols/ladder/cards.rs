@@ -41,11 +41,10 @@ impl CardBuilder<'_> {
             _ => None,
         };
         let first = self.labelled(FieldKey::Round, "card-round").or_else(state);
-        let mut lines = vec![first, self.pending_line(), self.promises_line().or_else(|| self.learns_line())];
-        if lines.iter().any(Option::is_none) {
-            lines.insert(1, self.commit_line());
-        }
-        lines.into_iter().flatten().collect()
+        let (count, commit) = (self.promises_line().or_else(|| self.learns_line()), self.commit_line());
+        // A card has three lines. Its buttons and the log grid show the pending requests too.
+        let pending = self.pending_line().filter(|_| count.is_none() || commit.is_none());
+        [first, commit, pending, count].into_iter().flatten().collect()
     }
 
     /// Formats a short state: as the deck's σ, or as its commands without brackets.

@@ -12,7 +12,7 @@ const SECTIONS: [(&str, &[&str]); 5] = [
     ("rulecard-acceptor", &["promise", "accept", "refuse"]),
     ("rulecard-learner", &["chosen"]),
     ("rulecard-storage", &["acceptor", "proposer"]),
-    ("rulecard-log", &["prepare", "repair", "execute"]),
+    ("rulecard-log", &["prepare", "repair", "execute", "commit"]),
 ];
 
 #[component]
