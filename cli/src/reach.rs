@@ -15,7 +15,8 @@ pub fn run(options: &Reach) -> Result<()> {
                 .iter()
                 .map(|(quorum, value)| format!("With promises from {quorum}, a new proposer sends {value}")),
         );
-        lines.extend(write_link(&Run::of_line(run, Terms::Standard, None)));
+        let link = write_link(&Run::of_line(run, Terms::Standard, None));
+        lines.push(link.unwrap_or_else(|_| "The run is too long for a link.".to_owned()));
     }
     lines.push(if view.run.is_some() { "reachable\n" } else { "unreachable\n" }.to_owned());
     crate::files::write("-".as_ref(), &lines.join("\n"))

@@ -4,7 +4,7 @@ use super::protocols::synod::reach::{Names, ReachView, obstacle_text};
 use crate::check::logs::search::PlannedBallot;
 use crate::check::logs::{LogObstacle, Witness, reach_logs};
 use crate::check::{LogTable, ReachError, VoteTable};
-use crate::protocol::NodeSet;
+use crate::protocol::{NodeId, NodeSet};
 use crate::text::say;
 
 const SERVERS: Names = Names('S');
@@ -12,8 +12,14 @@ const SERVERS: Names = Names('S');
 pub(super) fn log_view(table: &LogTable) -> Result<ReachView, ReachError> {
     let (run, explanation) = match reach_logs(table)? {
         Ok(Witness { run, plan }) => {
-            let remark = run.world().setup().textbook().is_none().then(|| say("logs-separate-leader", &[]));
-            (Some(run), plan.iter().map(ballot_text).chain(remark).collect())
+            let config = run.world().setup().textbook();
+            let ballots =
+                plan.iter().map(|it| ballot_text(it, config.map(|config| config.round(it.number).proposer)));
+            let skips_slots = plan.iter().any(|it| it.slots[it.executed..].iter().any(Option::is_none));
+            let remarks = [(skips_slots, "logs-rest"), (config.is_none(), "logs-separate-leader")];
+            let explanation =
+                ballots.chain(remarks.into_iter().filter(|it| it.0).map(|(_, key)| say(key, &[]))).collect();
+            (Some(run), explanation)
         }
         Err(LogObstacle::Slot(slot, obstacle)) => {
             let votes = VoteTable::of(table.target().slot(slot).votes);
@@ -32,8 +38,9 @@ fn names(servers: NodeSet) -> String {
     servers.iter().map(|server| SERVERS.of(server.index())).collect::<Vec<_>>().join(", ")
 }
 
-fn ballot_text(ballot: &PlannedBallot) -> String {
-    let args = [("ballot", ballot.number.to_string().into()), ("nodes", names(ballot.quorum).into())];
+fn ballot_text(ballot: &PlannedBallot, leader: Option<NodeId>) -> String {
+    let node = ("node", names(leader.into_iter().collect()).into());
+    let args = [node, ("ballot", ballot.number.to_string().into()), ("nodes", names(ballot.quorum).into())];
     let executed =
         (ballot.executed > 0).then(|| say("logs-executed", &[("slot", ballot.executed.to_string().into())]));
     let proposals = (1_u32..).zip(&ballot.slots).filter_map(|(slot, vote)| {
@@ -45,7 +52,12 @@ fn ballot_text(ballot: &PlannedBallot) -> String {
         ];
         Some(say(if vote.is_adopted { "logs-adopted" } else { "logs-free" }, &args))
     });
-    [say("logs-ballot", &args)].into_iter().chain(executed).chain(proposals).collect::<Vec<_>>().join(" ")
+    [say(if leader.is_some() { "logs-led-ballot" } else { "logs-ballot" }, &args)]
+        .into_iter()
+        .chain(executed)
+        .chain(proposals)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Names, for each majority, a slot in which its lower votes would force another command on this ballot. Returns nothing

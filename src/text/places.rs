@@ -2,7 +2,10 @@
 
 use super::notation::{Notation, Terms};
 use super::say;
-use crate::protocol::{Content, Message, Value};
+use crate::protocol::{Ballot, Content, Message, Value};
+
+/// A promise with more reports is described in its compact notation.
+const REPORTS_MAX: usize = 3;
 
 impl Notation<'_> {
     /// Formats a slot: "slot 2".
@@ -53,6 +56,21 @@ impl Notation<'_> {
                 self.message(message)
             }
             Content::Order(_, value, _) => format!("{kind} {value} ({places})"),
+            Content::Reports(ballot, votes) if (1..=REPORTS_MAX).contains(&votes.len()) => {
+                let vote = |(slot, voted, value): (u32, Ballot, &Value)| {
+                    let args = [
+                        ("slot", slot.to_string().into()),
+                        ("ballot", self.ballot(voted).into()),
+                        ("value", value.as_str().into()),
+                    ];
+                    say("report-in-slot", &args)
+                };
+                format!(
+                    "{kind} {} ({})",
+                    self.ballot(ballot),
+                    votes.into_iter().map(vote).collect::<Vec<_>>().join("; ")
+                )
+            }
             Content::Answered(..) => format!("{kind} ({places})"),
             Content::Number(_) if message.commit_index().is_some() => format!("{kind} ({places})"),
             Content::Slot(_) if !message.wanted_slots().is_empty() => {

@@ -52,9 +52,36 @@ fn notations_give_the_same_answer() {
         "{2:(1, y), 1:(1, x)}, {1:(1,x),2:(2,z)}; {2:(2,z)}",
         "(1,x) (1,y) / (1,x) (2,z) / ⊥ (2,z)",
         "1:x, 1:y / 1:x 2:z/ - 2:z",
+        "1:x 1:y/1:x 2:z/- 2:z",
+        "1:x 1:y\n1:x 2:z\n- 2:z\n",
+        "{1:(1,x), 2:(1,y)} / 1:x 2:z / {2:(2,z)}",
     ] {
         assert_eq!(explanation(table), explanation("1:x 1:y / 1:x 2:z / - 2:z"), "{table}");
     }
+}
+
+#[test]
+fn slash_inside_a_value_separates_nothing() {
+    assert_eq!(reach_view("1:a/b 1:a/b -").unwrap().quorums.len(), 3);
+}
+
+#[test]
+fn given_lets_a_replica_execute_to_open_its_window() {
+    let pvalues = "accepted = [<0.0, 1, A>, <0.0, 2, B>, <0.0, 3, C>]";
+    assert_given(&format!("{PMMC}\nwindow: 1"), &[&format!("a1: {pvalues}"), &format!("a2: {pvalues}")]);
+}
+
+#[test]
+fn given_finds_the_hidden_ballot_behind_two_no_ops() {
+    let all = "accepted = {1:(9,no-op), 2:(9,no-op), 3:(9,c)}";
+    let (second, third) = (
+        "S2: accepted = {1:(7,no-op), 2:(9,no-op), 3:(9,c)}",
+        "S3: accepted = {1:(9,no-op), 2:(7,no-op), 3:(9,c)}",
+    );
+    assert_given(
+        &format!("{TEXTBOOK}\nservers: 4"),
+        &[&format!("S1: {all}"), second, third, &format!("S4: {all}")],
+    );
 }
 
 #[test]
@@ -64,6 +91,7 @@ fn bad_tables_name_their_fault() {
         ("{1:(1,x), 1:(2,y)}", "1:(2,y)"),
         ("{1:(1,x)", "Invalid cell"),
         ("{10:(1,x)}", "at most 9 slots"),
+        ("1:x / - /", "ends with a separator"),
         ("1000:x / -", "up to 999"),
         ("- / - / - / - / - / - / - / - / - / -", "not 10"),
     ] {
@@ -163,9 +191,9 @@ fn given_explains_logs_that_it_cannot_reach() {
         (TEXTBOOK, "given S1: accepted = {1:(1,x), 1:(4,y)}", "second vote"),
         (TEXTBOOK, "given S1: accepted = (1, x)", "Invalid log"),
         (TEXTBOOK, "given S1: accepted = {0:(1,x)}", "Invalid log"),
-        (TEXTBOOK, "expect unreachable: S1: accepted = {2:(1,x)}", "no run of this cluster was found"),
+        (TEXTBOOK, "expect unreachable: S1: accepted = {2:(1,x)}", "no run in this cluster"),
         (PMMC, "given a1: accepted = [<1, 1, A>]", "names no leader"),
-        ("protocol: round-numbers", "given S1: acc = {}", "need single-decree Paxos, Multi-Paxos or PMMC"),
+        ("protocol: round-numbers", "given S1: acc = {}", "this value of \"promises\""),
     ] {
         let error = error(settings, lines);
         assert!(error.contains(message), "{lines}: {error}");

@@ -19,6 +19,7 @@ fn standard_check_finds_each_bug_exhaustively() {
         ("duplicates=executed", Goal::Breaks(Property::ExecutedOnce)),
         ("reads=local", Goal::Breaks(Property::Linearizable)),
         ("no-ops=no", Goal::Stuck),
+        ("no-ops=no&servers=5&promise-quorum=3", Goal::Stuck),
         ("retire=early", Goal::Stuck),
     ] {
         let mut check = Preset::of(&cluster(setting)).check().expect("an opening");
@@ -87,4 +88,17 @@ fn gap_that_the_released_rung_leaves_is_stuck() {
     assert!(Goal::Stuck.is_reached(&world));
     world.apply(&Event::Request(NodeId(2), Value::new("z"))).unwrap();
     assert!(!Goal::Stuck.is_reached(&world), "a new command can fill the gap");
+}
+
+#[test]
+fn livelock_is_a_duel_between_members() {
+    let root = World::new(Rc::new(cluster("servers=4&new-servers=1&clients=1")));
+    let bounds = Bounds { memory: 32, ..Bounds::default() };
+    let Outcome::Found(Goal::Livelock(Some(begin)), events) =
+        Search::new(root, bounds, vec![Goal::Livelock(None)]).run().0
+    else {
+        panic!("no livelock")
+    };
+    let mut timeouts = events[begin as usize..].iter().filter(|event| matches!(event, Event::Fire(..)));
+    assert!(timeouts.all(|event| event.node() != Some(NodeId(3))), "{events:?}");
 }

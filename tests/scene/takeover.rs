@@ -33,9 +33,9 @@ fn table(script: &str) -> Grid {
 fn grid_shows_the_reports_the_winners_and_the_no_op() {
     // The reports stay while the leader sends its accepts.
     for grid in [table(""), table("; S3 proposes w; S3 proposes no-op; S3 proposes z")] {
-        assert_eq!(row(&grid, "S₂"), ["w, highest, ballot 2", "no vote", "no vote", "no vote"]);
-        assert_eq!(row(&grid, "S₃"), ["no vote"; 4]);
-        assert_eq!(row(&grid, "S₄"), ["x, reported, ballot 1", "no vote", "z, highest, ballot 1", "no vote"]);
+        assert_eq!(row(&grid, "S₂"), ["w, highest, ballot 2", "nothing", "nothing", "nothing"]);
+        assert_eq!(row(&grid, "S₃"), ["nothing"; 4]);
+        assert_eq!(row(&grid, "S₄"), ["x, voted, ballot 1", "nothing", "z, highest, ballot 1", "nothing"]);
         assert_eq!(row(&grid, "proposes"), ["w, from S₂", "no-op, no report", "z, from S₄", "free"]);
         assert_eq!(grid.rows[0].status, "not heard");
         assert_eq!(grid.rows[1].cells[0].emphasis, Some(Emphasis::Evidence));
@@ -50,7 +50,7 @@ fn open_question_hides_the_winners() {
     let secret = View { is_secret: true, ..view(&history) };
     let grid = grid(&history, &secret, GridWindow::default()).expect("a grid");
     assert_eq!((grid.rows.len(), &grid.notes[..]), (5, &[][..]));
-    assert_eq!(row(&grid, "S₂")[0], "w, reported, ballot 2");
+    assert_eq!(row(&grid, "S₂")[0], "w, voted, ballot 2");
 }
 
 #[test]

@@ -15,18 +15,20 @@ pub struct LogTable(pub(super) Vec<Vec<Option<LastVote>>>);
 impl LogTable {
     /// Whether a text lists logs, and not one vote per acceptor.
     pub(crate) fn is_meant(text: &str) -> bool {
-        text.trim_start().starts_with('{') || text.split_whitespace().any(|word| word == "/")
+        has_braces(text) || rows(text).len() > 1
     }
 
-    /// Parses logs that are separated by slashes, or each written as in an expectation: `{1:(1,x), 3:(2,y)}`.
+    /// Parses logs that are separated by slashes or line breaks. Each has a cell per slot, or is written as in an
+    /// expectation: `{1:(1,x), 3:(2,y)}`.
     pub(crate) fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
-        let mut rows: Vec<Vec<String>> = if text.trim_start().starts_with('{') {
-            text.trim().split_inclusive('}').map(numbered_cells).collect::<Result<_, _>>()?
-        } else {
-            let text = format!("{text} ").replace("/ ", " / ").replace(" /", " / ");
-            let words: Vec<&str> = text.split_whitespace().collect();
-            words.split(|word| *word == "/").map(|row| cells(&row.join(" "))).collect::<Result<_, _>>()?
-        };
+        let mut rows = rows(text);
+        if rows.last().is_some_and(|row| row.trim().is_empty()) {
+            return Err(ReachError::TrailingSeparator);
+        }
+        if has_braces(text) {
+            rows = rows.iter().flat_map(|row| row.trim().split_inclusive('}')).collect();
+        }
+        let mut rows: Vec<Vec<String>> = rows.into_iter().map(row_cells).collect::<Result<_, _>>()?;
         let slots = rows.iter().map(Vec::len).fold(1, usize::max);
         if rows.len() > Config::ACCEPTORS_MAX {
             return Err(ReachError::Acceptors(rows.len()));
@@ -46,9 +48,7 @@ impl LogTable {
     /// Rewrites one log with a single space between its cells. Text that cannot be split into cells stays as it is.
     #[cfg(feature = "ui")]
     pub(crate) fn normalized_row(text: &str) -> String {
-        let cells =
-            if text.trim_start().starts_with('{') { numbered_cells(text.trim()) } else { cells(text) };
-        let Ok(mut cells) = cells else { return text.to_owned() };
+        let Ok(mut cells) = row_cells(text.trim()) else { return text.to_owned() };
         cells.resize(cells.len().max(1), String::new());
         cells.iter().map(|cell| if cell.is_empty() { "-" } else { cell }).collect::<Vec<_>>().join(" ")
     }
@@ -69,6 +69,37 @@ impl LogTable {
         }
         target
     }
+}
+
+fn has_braces(text: &str) -> bool {
+    text.trim_start_matches(|c: char| c.is_whitespace() || "-/".contains(c)).starts_with('{')
+}
+
+/// Splits a text at each slash that is not inside a value such as `a/b`. Without one, lines that all have the same
+/// number of several cells are logs.
+fn rows(text: &str) -> Vec<&str> {
+    let starts_cell = |rest: &str| {
+        let after_ballot = rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
+        !rest.starts_with(char::is_alphanumeric)
+            || after_ballot.len() < rest.len() && after_ballot.starts_with(':')
+    };
+    let (mut rows, mut start) = (Vec::new(), 0);
+    for (at, _) in
+        text.match_indices('/').filter(|&(at, _)| starts_cell(&text[at + 1..]) || text[..at].ends_with(' '))
+    {
+        rows.push(&text[start..at]);
+        start = at + 1;
+    }
+    rows.push(&text[start..]);
+    let lines: Vec<&str> = text.trim().lines().collect();
+    let width = |line: &&str| cells(line).map_or(0, |cells| cells.len());
+    let is_table =
+        lines.first().map(width).is_some_and(|first| first > 1 && lines.iter().all(|it| width(it) == first));
+    if rows.len() == 1 && is_table { lines } else { rows }
+}
+
+fn row_cells(row: &str) -> Result<Vec<String>, ReachError> {
+    if row.contains('{') { numbered_cells(row) } else { cells(row) }
 }
 
 /// Converts `{1:(1,x), 3:(2,y)}` to a cell for each slot.

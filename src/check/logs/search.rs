@@ -9,6 +9,7 @@ use crate::check::{LastVote, ReachError};
 use crate::protocol::ladder::NO_OP;
 use crate::protocol::{NodeId, NodeSet, Set, Value};
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The slot states that cost one unit of the budget.
@@ -87,6 +88,13 @@ struct Layer {
     slots: Vec<Origins>,
 }
 
+/// The kind of ballot to try after a layer. Hidden ones wait until every plan with fewer of them has failed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Next {
+    Visible,
+    Hidden,
+}
+
 struct Search<'a> {
     target: &'a LogTarget,
     leaders: Leaders,
@@ -110,8 +118,9 @@ pub(crate) fn find<T>(
     let (mut search, limit) = (Search::new(target, leaders), *budget);
     let empty = || Origins::from([(SlotState::default(), (SlotState::default(), None))]);
     let root = Layer { previous: None, slots: target.slots.iter().map(|_| empty()).collect() };
-    let (mut queue, mut seen, mut furthest) = (VecDeque::from([(0, Rc::new(root))]), BTreeMap::new(), 0);
-    while let Some((done, layer)) = queue.pop_front() {
+    let (mut seen, mut furthest) = (BTreeMap::new(), 0);
+    let mut queue = VecDeque::from([(0, Rc::new(root), Next::Visible)]);
+    while let Some((done, layer, kind)) = queue.pop_front() {
         let Some(&next) = visible.get(done) else {
             search.states += STATES_PER_PLAN;
             match confirm(&layer.plan()) {
@@ -122,7 +131,11 @@ pub(crate) fn find<T>(
         furthest = furthest.max(done);
         let unused = layer.previous.as_ref().map_or(1, |(_, choice)| choice.number + 1);
         let mut ahead = Vec::new();
-        for choice in search.choices(unused, next) {
+        let numbers = if kind == Next::Visible { next..next + 1 } else { unused..next };
+        if kind == Next::Visible && unused < next && !target.is_complete {
+            queue.push_back((done, Rc::clone(&layer), Next::Hidden));
+        }
+        for choice in search.choices(numbers) {
             let slots = search.advance(&layer, choice);
             *budget = limit.checked_sub(search.states / STATES_PER_UNIT).ok_or(ReachError::TooHard)?;
             let Some(slots) = slots else { continue };
@@ -132,8 +145,12 @@ pub(crate) fn find<T>(
             // The simulator may accept one of two last ballots with the same result.
             if choice.number < *lowest || done == visible.len() {
                 *lowest = choice.number;
-                let longer = (done, Rc::new(Layer { previous: Some((Rc::clone(&layer), choice)), slots }));
-                if choice.number == next { ahead.push(longer) } else { queue.push_back(longer) }
+                let longer = (
+                    done,
+                    Rc::new(Layer { previous: Some((Rc::clone(&layer), choice)), slots }),
+                    Next::Visible,
+                );
+                ahead.push(longer);
             }
         }
         ahead.into_iter().rev().for_each(|layer| queue.push_front(layer));
@@ -195,8 +212,8 @@ impl<'a> Search<'a> {
         NodeId(u8::try_from(index).expect("at most 9 servers"))
     }
 
-    /// Returns the ways to run the next visible ballot, and the hidden ones that could come before it.
-    fn choices(&self, unused: u32, next: u32) -> Vec<Choice> {
+    /// Returns the ways to run one of these ballots. Of those with the same owner, the lowest stands for all.
+    fn choices(&self, numbers: Range<u32>) -> Vec<Choice> {
         let slots = self.target.slots.len();
         let (owners, spans) = match self.leaders {
             Leaders::Separate => (1, vec![None]),
@@ -210,9 +227,8 @@ impl<'a> Search<'a> {
                 (self.target.promises.len(), spans.collect())
             }
         };
-        let hidden = (unused..next).take(if self.target.is_complete { 0 } else { owners });
         let mut choices = Vec::new();
-        for number in [next].into_iter().chain(hidden) {
+        for number in numbers.take(owners) {
             let is_quorum = |it: &NodeSet| {
                 it.len() as usize == self.target.promise_quorum
                     && (matches!(self.leaders, Leaders::Separate) || it.contains(self.owner(number)))
@@ -284,10 +300,13 @@ impl<'a> Search<'a> {
     fn proposals(&self, slot: usize, report: Option<u8>, choice: Choice) -> impl Iterator<Item = u8> {
         let listed = move || self.target.slots[slot].iter().flatten();
         let is_gap = choice.span.is_some_and(|span| slot + 1 < span.reported);
+        // A server holds one request for a no-op at most.
+        let may_request_no_op = choice.span.is_none_or(|span| slot + 1 == span.proposed);
         let is_allowed = move |&(index, value): &(u8, &Value)| {
             // A hidden vote matters only as the highest report of a later ballot, unless a server must cast it.
             let is_useful = || listed().any(|vote| vote.ballot >= choice.number && vote.value == *value);
-            report.map_or(!is_gap || value.as_str() == NO_OP, |reported| reported == index)
+            let is_free = if value.as_str() == NO_OP { is_gap || may_request_no_op } else { !is_gap };
+            report.map_or(is_free, |reported| reported == index)
                 && listed().all(|vote| vote.ballot != choice.number || vote.value == *value)
                 && (choice.span.is_some() || is_useful())
         };

@@ -16,6 +16,8 @@ use crate::protocol::{Act, MessageKind, Node};
 use crate::sim::{Event, SeededRng, World};
 
 const ATTEMPTS: u32 = 30;
+/// The further attempts, which may begin with a timeout although messages are in flight.
+const HASTY_ATTEMPTS: u32 = 300;
 const ATTEMPT_STEPS: u32 = 120;
 
 /// A protocol's notion of work.
@@ -103,21 +105,22 @@ impl StuckCheck {
         let copies_max = if checks(world.setup()).backlog.counts_copies() { world.setup().size() } else { 1 };
         let mut continuation =
             Continuation { interner, start: code, round_max: round_max(&world), copies_max };
-        if (0..ATTEMPTS).any(|attempt| self.attempt(&mut continuation, attempt == 0)) {
+        if (0..ATTEMPTS + HASTY_ATTEMPTS).any(|number| self.attempt(&mut continuation, number)) {
             return Ok(false);
         }
         Ok(!continuation.search(bytes_used)?)
     }
 
-    /// Follows one continuation, which fires a timer or starts a proposal only when no other step is enabled. Returns
-    /// whether it completes some work.
-    fn attempt(&mut self, continuation: &mut Continuation<'_>, is_in_order: bool) -> bool {
+    /// Follows one continuation, which fires a timer or starts a proposal only when no other step is enabled. The first
+    /// one delivers in order, and a hasty one may begin with any steps. Returns whether it completes some work.
+    fn attempt(&mut self, continuation: &mut Continuation<'_>, number: u32) -> bool {
+        let (is_in_order, hasty_steps) = (number == 0, if number < ATTEMPTS { 0 } else { 1 + number % 3 });
         let (mut code, mut next) = (continuation.start.clone(), EncodedState::default());
         let (mut visited, mut causes) = (Vec::new(), Vec::new());
-        for _ in 0..ATTEMPT_STEPS {
+        for step in 0..ATTEMPT_STEPS {
             visited.push(key(continuation.interner, &code));
             continuation.causes(&code, &mut causes);
-            if !causes.iter().all(|&cause| continuation.is_initiative(cause)) {
+            if step >= hasty_steps && !causes.iter().all(|&cause| continuation.is_initiative(cause)) {
                 causes.retain(|&cause| !continuation.is_initiative(cause));
             }
             let arrival = causes.iter().find(|cause| is_in_order && cause.kind() == Kind::Arrival);

@@ -1,8 +1,8 @@
 //! The leader of Multi-Paxos. It runs phase 1 once for all slots, proposes the reported commands again, and then needs
 //! only phase 2 for each new command.
 
-use super::{Accepted, Context, Message, NO_OP, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal, Slots, Value};
+use super::{Accepted, Context, Message, Out, Request, Rule, Server};
+use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal, Slots};
 
 impl Server {
     /// Phase 1a: promises one of this server's own rounds, and asks the others to do the same.
@@ -69,7 +69,7 @@ impl Server {
         out.rule(Rule::Lead { round: self.round });
         let reports = std::mem::take(&mut self.reports);
         let settled = if ctx.config.is_textbook() { self.done } else { self.reported_done };
-        let no_op = || ctx.config.fills_gaps.then(|| Request { value: Value::new(NO_OP), client: None });
+        let no_op = || ctx.config.fills_gaps.then(Request::no_op);
         let command = |slot| Some((slot, reports.get(slot).map(|vote| vote.request.clone()).or_else(no_op)?));
         self.resend = (settled + 1..=reports.highest()).filter_map(command).collect();
         if !self.resend.is_empty() {

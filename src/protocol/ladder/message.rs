@@ -12,6 +12,12 @@ pub struct Request {
     pub client: Option<NodeId>,
 }
 
+impl Request {
+    pub(super) fn no_op() -> Self {
+        Request { value: Value::new(super::NO_OP), client: None }
+    }
+}
+
 /// The messages of clients and servers. The round is [`Ballot::UNNUMBERED`] on rungs that do not distinguish leaders.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {

@@ -196,12 +196,15 @@ pub fn card_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
         timer == Some(Timer::Detector) && matches!(offer.event, Event::Act(_, Act::Prepare { .. }))
     };
     let action = next_action(view, node).filter(|offer| !is_covered(offer));
+    let action = action.or_else(|| reconfiguration(view, node).filter(|_| !view.is_secret));
     action.into_iter().chain(timer.map(|timer| timer_offer(view, node, timer))).collect()
 }
 
 /// Returns an upper bound on the number of [`card_offers`], without formatting them.
 pub(crate) fn button_count(view: &View<'_>, node: NodeId) -> usize {
-    let can_act = view.world.is_down(node) || !view.world.acts(node).is_empty();
+    let can_act = view.world.is_down(node)
+        || !view.world.acts(node).is_empty()
+        || reconfiguration(view, node).is_some();
     usize::from(can_act) + usize::from(card_timer(view, node).is_some())
 }
 

@@ -135,7 +135,9 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         } else {
             vec![head.clone(), row(&[slot, "·", &vote.text], Some(value))]
         };
-        [whole, vec![head, vote], vec![row(&[&kind], None), row(&[&ballot, "·", &voted], Some(value))]]
+        let place = (!slot.is_empty()).then(|| row(&[slot], None));
+        let stacked = [head].into_iter().chain(place).chain([vote]).collect();
+        [whole, stacked, vec![row(&[&kind], None), row(&[&ballot, "·", &voted], Some(value))]]
     };
     let in_log = |value| with_places(view, message, &row(&[&kind], value));
     let with_result = |command, result: Option<&Value>| {

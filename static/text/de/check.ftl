@@ -258,3 +258,4 @@ challenge-shown = Das ist eine kürzeste Lösung, mit { $steps } Schritten. Begi
 challenge-show = Lösung zeigen
 challenge-prove = Alle Abläufe durchsuchen
 challenge-next = Nächste Aufgabe
+cluster-why-reads = eine lokale Kopie kann veraltet sein

@@ -467,4 +467,4 @@ own-new-right = Die richtige Antwort
 own-new-wrong = Eine falsche Antwort
 own-new-consequence = Wozu die falsche Antwort führen würde.
 own-new-explanation = Warum die richtige Antwort richtig ist.
-sandbox-deck-terms = Notation des Foliensatzes verwenden
+sandbox-deck-terms = Notation der Originalfolien verwenden

@@ -89,3 +89,4 @@ badge-secret = Safety: erst antworten
 time-more = Mehr
 inspector-close = Inspektor schließen
 token-more-slots = +{ $count } weitere
+report-in-slot = Slot { $slot }: Stimme { $ballot } { $value }

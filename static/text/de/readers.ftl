@@ -197,7 +197,7 @@ lesson-foreign-ballot = Das Ballot „{ $text }“ gehört nicht { $node }
 lesson-ambiguous-link = „{ $text }“ kann mehrere Verbindungen bedeuten. Setz Leerzeichen um den Strich zwischen den beiden Namen
 lesson-value-none = ein gewählter Wert namens none. Ohne Anführungszeichen heißt none, dass nichts gewählt ist; schreib chosen = "none"
 lesson-given-late = „given“-Zeilen müssen zusammen vor dem ersten Schritt der Lektion stehen
-lesson-given-protocol = „given“ und „expect unreachable“ brauchen Single-Decree-Paxos, Multi-Paxos oder PMMC, mit einer Konfiguration und allen Regeln
+lesson-given-protocol = „given“ und „expect unreachable“ brauchen Single-Decree-Paxos mit allen Regeln, Multi-Paxos oder PMMC
 lesson-bad-given = Ungültiger Zustand „{ $text }“: Erwartet wird „ACCEPTOR: accepted = (BALLOT, WERT)“ oder „ACCEPTOR: promised = BALLOT“
 lesson-given-twice = „{ $text }“ nennt ein Feld zum zweiten Mal
 lesson-given-pair = Das Ballot „{ $text }“ nennt keinen Proposer. Schreib (3,P) oder 3.1, oder setz „numbers: plain“
@@ -248,4 +248,7 @@ lesson-given-leader = Das Ballot „{ $text }“ nennt keinen Leader. Schreibe e
 lesson-impossible-slot = kein Lauf führt zu diesem Zustand, weil die Stimme von { $node } in Slot { $slot } unmöglich ist
 lesson-impossible-ballot = kein Lauf führt zu diesem Zustand, weil keine einzelne Phase 1 alle Stimmen von Ballot { $ballot } erlaubt
 lesson-impossible-own-vote = kein Lauf führt zu diesem Zustand, weil Ballot { $ballot } zu { $node } gehört, der in Slot { $slot } für seinen eigenen Vorschlag gestimmt hätte
-lesson-no-run-found = für diesen Cluster wurde kein Lauf gefunden, obwohl Paxos diese Stimmen erlaubt. Ein Server, der führt, stimmt in Slot-Reihenfolge für seine eigenen Vorschläge; in PMMC begrenzt das Fenster die Slots
+lesson-no-run-found = kein Lauf in diesem Cluster, obwohl Paxos diese Stimmen erlaubt. Ein Server, der führt, verspricht sein eigenes Ballot, stimmt in Slot-Reihenfolge für seine Vorschläge und gibt einer Anfrage einen Slot. Ein Replikat bleibt in seinem Fenster
+lesson-given-setting = „given“ und „expect unreachable“ funktionieren nicht mit diesem Wert von „{ $key }“
+lesson-given-field = Ein vorgegebener Zustand kann nur „accepted“ und „promised“ setzen
+lesson-given-undecided = Die Lektion kann nicht in diesem Zustand beginnen: { $why }

@@ -260,3 +260,4 @@ challenge-shown = This is a shortest solution, with { $steps } steps. Start agai
 challenge-show = Show a solution
 challenge-prove = Search every schedule
 challenge-next = Next challenge
+cluster-why-reads = a local copy may be stale

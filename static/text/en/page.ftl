@@ -445,4 +445,4 @@ own-new-right = The correct answer
 own-new-wrong = A wrong answer
 own-new-consequence = What the wrong answer would lead to.
 own-new-explanation = Why the correct answer is correct.
-sandbox-deck-terms = Use the notation of the deck
+sandbox-deck-terms = Use the notation of the original slides

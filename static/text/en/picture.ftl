@@ -89,3 +89,4 @@ badge-secret = Safety: answer first
 time-more = More
 inspector-close = Close the inspector
 token-more-slots = +{ $count } more
+report-in-slot = slot { $slot }: voted { $ballot } { $value }

@@ -196,7 +196,7 @@ lesson-foreign-ballot = The ballot "{ $text }" belongs to another proposer than 
 lesson-ambiguous-link = "{ $text }" can mean more than one link. Put spaces around the dash between the two names
 lesson-value-none = a chosen value that is called none. Without quotes, none means that nothing is chosen; write chosen = "none"
 lesson-given-late = "given" lines must stand together, before the lesson's first step
-lesson-given-protocol = "given" and "expect unreachable" need single-decree Paxos, Multi-Paxos or PMMC, with one configuration and all rules on
+lesson-given-protocol = "given" and "expect unreachable" need single-decree Paxos with all rules on, Multi-Paxos or PMMC
 lesson-bad-given = Invalid state "{ $text }": expected "ACCEPTOR: accepted = (BALLOT, VALUE)" or "ACCEPTOR: promised = BALLOT"
 lesson-given-twice = "{ $text }" states a field for the second time
 lesson-given-pair = The ballot "{ $text }" names no proposer. Write it as (3,P) or 3.1, or set "numbers: plain"
@@ -247,4 +247,7 @@ lesson-given-leader = The ballot "{ $text }" names no leader. Write it as (0,L1)
 lesson-impossible-slot = no run leads to this state, because the vote of { $node } in slot { $slot } is impossible
 lesson-impossible-ballot = no run leads to this state, because no single phase 1 allows all the votes of ballot { $ballot }
 lesson-impossible-own-vote = no run leads to this state, because { $node } owns ballot { $ballot } and would have voted for its own proposal in slot { $slot }
-lesson-no-run-found = no run of this cluster was found, although Paxos allows these votes. A server that leads votes for its own proposals, in slot order; in PMMC, the window limits the slots
+lesson-no-run-found = no run in this cluster, although Paxos allows these votes. A server that leads promises its own ballot, votes for its proposals in slot order and gives a request one slot. A replica stays within its window
+lesson-given-setting = "given" and "expect unreachable" do not work with this value of "{ $key }"
+lesson-given-field = A given state can set only "accepted" and "promised"
+lesson-given-undecided = The lesson cannot start from this state: { $why }

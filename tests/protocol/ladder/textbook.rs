@@ -117,6 +117,16 @@ fn new_server_leads_only_after_it_has_fetched_the_old_slots() {
 }
 
 #[test]
+fn no_ops_fill_the_rest_of_the_window() {
+    played(
+        &FIVE.replace("window: 1", "window: 2"),
+        &format!(
+            "{CHANGE}; S1 proposes no-op; deliver every accept; deliver every accepted; S1 executes no-op; expect leaders = none"
+        ),
+    );
+}
+
+#[test]
 fn leader_stays_within_the_window() {
     played(FIVE, "S1 wants x; S1 wants y; S1 proposes x; expect cannot: S1 proposes y");
 }

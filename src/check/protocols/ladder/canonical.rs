@@ -4,7 +4,7 @@
 
 use crate::check::search::canonical::{CanonicalBallots, Contention, hash_of, sum};
 use crate::protocol::ladder::{Accepted, Config, Leaders, Learned, Message, Node, Request, Server};
-use crate::protocol::{self, Ballot, NodeId, NodeSet, NodeState, Role, Slots, Timer};
+use crate::protocol::{self, Ballot, Context, NodeId, NodeSet, NodeState, Role, Slots, Timer};
 use crate::sim::{Event, Packet, World};
 
 impl Contention for Config {
@@ -45,22 +45,26 @@ impl Contention for Config {
                 Message::Request(_) | Message::Learn(..) | Message::Commit(..) | Message::Reply(..) => true,
             }
         };
-        let mut messages = messages(world).filter(|(packet, _)| !world.is_down(packet.to));
-        let free = messages.find(|(packet, message)| is_free(packet, message));
         let is_outranked = |it: &&Packet| {
-            !world.is_down(it.to)
-                && it.message.ballot().is_some_and(|ballot| Some(ballot) < world.node(it.to).promised())
+            it.message.ballot().is_some_and(|ballot| Some(ballot) < world.node(it.to).promised())
         };
-        let free = free.map(|(packet, _)| packet).or_else(|| textbook_messages(world).find(is_outranked));
-        let free = free.map(|packet| Event::Deliver(packet.id));
+        let free =
+            messages(world).filter(|(packet, message)| is_free(packet, message)).map(|(packet, _)| packet);
+        let free =
+            free.chain(textbook_messages(world).filter(is_outranked)).filter(|it| !world.is_down(it.to));
+        // Merged states may hold their messages in another order, and must still make the same move.
+        let free =
+            free.min_by_key(|it| (it.to, it.from, &it.message)).map(|packet| Event::Deliver(packet.id));
         let ask = |client: NodeId| Some(Event::Act(client, *world.acts(client).first()?));
         free.or_else(|| self.client_ids().find_map(ask))
     }
 
     fn preparing_node(&self, world: &World, event: &Event) -> Option<NodeId> {
         match event {
-            // A leader has no reason to take over.
-            Event::Fire(node, Timer::Detector) if !world.node(*node).leads() => Some(*node),
+            // A leader has no reason to take over, and a server outside the configuration cannot.
+            &Event::Fire(me, Timer::Detector) if !world.node(me).leads() => {
+                world.node(me).server()?.members(Context { config: self, me }).contains(me).then_some(me)
+            }
             _ => None,
         }
     }

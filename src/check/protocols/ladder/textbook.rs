@@ -85,10 +85,17 @@ pub(super) fn preset(config: &Config) -> Preset {
             cluster(small, &[led]).requesting(&[(0, "x"), (0, "y"), (1, "y")]).seeking(Goal::Stuck);
         let propose = Event::Act(NodeId(0), crate::protocol::Act::Propose { place: 0 });
         preset.opening.extend([propose.clone(), propose, Event::Crash(NodeId(0))]);
-        preset.within(Bounds { drops: 2, ..timers(0) })
+        // Every accept for x must be lost, however many servers there are.
+        preset.within(Bounds { drops: 8, ..timers(0) })
     } else if config.is_set("retire", "early") {
         let preset = cluster(["5", "2"], &[led, ("window", "1")]).requesting(&[(0, RECONFIGURE)]);
         preset.within(Bounds { drops: 1, ..timers(0) }).seeking(Goal::Stuck)
+    } else if config.new_servers() > 0 {
+        // With more than four servers, a takeover in the new configuration would exhaust the memory.
+        let (size, takeovers) = if config.servers <= 4 { (["4", "1"], 1) } else { (["5", "2"], 0) };
+        cluster(size, &[led, ("window", "1")])
+            .requesting(&[(0, RECONFIGURE), (1, "x")])
+            .within(timers(takeovers))
     } else {
         // S1 can leave a gap, and S2's second accept can carry a commit index. A leader that adopts nothing needs z.
         let requests = &[(0, "x"), (0, "y"), (1, "z")][..2 + usize::from(!config.promise_carries)];

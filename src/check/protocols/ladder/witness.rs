@@ -32,14 +32,18 @@ pub(crate) fn witness(
     Ok(find(target, Leaders::Servers(rules), budget, confirm)?.ok())
 }
 
-/// Whether the votes follow the rules that the search over logs assumes.
-pub(crate) fn is_standard(config: &Config) -> bool {
-    let is_correct = |(key, value): &(&str, String)| *key == "no-ops" || config.options(key)[0] == value;
-    config.has_rising_ballots()
-        && config.promise_carries
-        && !config.is_single_decree
-        && config.quorums().is_some_and(|quorums| quorums.meet())
-        && config.rules().iter().all(is_correct)
+/// Returns the key of a setting that the search over logs does not support.
+pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
+    let is_bug = |(key, value): &(&str, String)| *key != "no-ops" && config.options(key)[0] != value;
+    let settings = [
+        ("new-servers", config.new_servers() > 0),
+        ("takeover", config.quorums().is_none()),
+        ("leaders", !config.has_rising_ballots()),
+        ("promises", !config.promise_carries),
+        ("promise-quorum", config.quorums().is_some_and(|quorums| !quorums.meet())),
+    ];
+    let bug = config.rules().into_iter().find(is_bug).map(|(key, _)| key);
+    bug.or(settings.into_iter().find_map(|(key, is_unsupported)| is_unsupported.then_some(key)))
 }
 
 fn play(config: &Config, target: &LogTarget, plan: &[PlannedBallot]) -> Option<History> {

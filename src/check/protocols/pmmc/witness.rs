@@ -10,7 +10,7 @@ use crate::protocol::pmmc::{self, Config, Guard};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
 use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, NodeSet, Setup, Value};
-use crate::sim::{Event, History};
+use crate::sim::{Event, History, Packet};
 
 const REPLICA: NodeId = NodeId(0);
 
@@ -27,19 +27,23 @@ pub(crate) fn for_table(target: &LogTarget, plan: &[PlannedBallot]) -> History {
     witness(&config, target, plan, ballot).expect("the simulator confirms every plan")
 }
 
-/// Whether the votes follow the rules that the search over logs assumes.
-pub(crate) fn is_standard(config: &Config) -> bool {
-    let keeps = config.keeps;
-    config.guard != Guard::Any
-        && !config.adopts_every
-        && config.adoption == Adoption::Highest
-        && config.waits
-        && config.answers == pmmc::Answers::Matching
-        && config.configurations == 1
-        && !config.collects
-        && keeps.ballot_num
-        && keeps.accepted
-        && keeps.leader_ballot
+/// Returns the key of a setting that the search over logs or its runs do not support.
+pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
+    let settings = [
+        ("accept", config.guard == Guard::Any),
+        ("ballots", config.adopts_every),
+        ("adoption", config.adoption != Adoption::Highest),
+        ("waits", !config.waits),
+        ("answers", config.answers != pmmc::Answers::Matching),
+        ("office", config.office != pmmc::ElectionPolicy::ByHand),
+        ("phase-1", config.elects_per_slot),
+        ("configurations", config.configurations > 1),
+        ("collect", config.collects),
+        ("keep-ballot-num", !config.keeps.ballot_num),
+        ("keep-accepted", !config.keeps.accepted),
+        ("keep-leader-ballot", !config.keeps.leader_ballot),
+    ];
+    settings.into_iter().find_map(|(key, is_unsupported)| is_unsupported.then_some(key))
 }
 
 /// Returns the run of a plan, if it ends in the target. `ballot` maps the plan's ballot numbers to the cluster's ballots.
@@ -56,9 +60,12 @@ pub(crate) fn witness(
         prepare(&mut player, ballot(planned.number))?;
         let votes =
             || (config.first_slot..).zip(&planned.slots).filter_map(|(slot, it)| Some((slot, it.as_ref()?)));
-        for (slot, vote) in votes().filter(|(_, vote)| !vote.is_adopted) {
-            has_fillers |= submit(&mut player, slot, &vote.value)?;
-            player.settle(MessageKind::Propose, |it| it.to == leader && it.message.slot() == Some(slot))?;
+        // A command that the leader holds before phase 1 ends takes the place of a no-op. The others wait for the window.
+        let window_end = replica(&player)?.slot_out + config.window;
+        let (early, late): (Vec<_>, _) =
+            votes().filter(|it| !it.1.is_adopted).partition(|it| it.0 < window_end);
+        for (slot, vote) in early {
+            has_fillers |= submit(&mut player, leader, slot, &vote.value)?;
         }
         let accepting =
             |slot| votes().find(|it| Some(it.0) == slot).map(|(_, vote)| vote.voters).unwrap_or_default();
@@ -69,9 +76,14 @@ pub(crate) fn witness(
         })?;
         player.settle(MessageKind::Promise, |it| quorum.contains(it.from))?;
         let first = config.acceptor_ids(0).next()?;
-        player.settle(MessageKind::Accept, |it| {
-            accepting(it.message.slot()).contains(NodeId(it.to.0 - first.0))
-        })?;
+        let arrives = |it: &Packet| accepting(it.message.slot()).contains(NodeId(it.to.0 - first.0));
+        player.settle(MessageKind::Accept, arrives)?;
+        for (slot, vote) in late {
+            player.settle(MessageKind::Accepted, |_| true)?;
+            player.settle(MessageKind::Success, |it| it.to == REPLICA)?;
+            has_fillers |= submit(&mut player, leader, slot, &vote.value)?;
+            player.settle(MessageKind::Accept, arrives)?;
+        }
         player.drop_all()?;
     }
     if has_fillers {
@@ -105,12 +117,17 @@ fn prepare(player: &mut Player, Ballot { round, proposer }: Ballot) -> Option<()
     }
 }
 
-/// Makes the replica propose a command for a slot. Returns whether it needed placeholders for earlier slots.
-fn submit(player: &mut Player, slot: u32, command: &Value) -> Option<bool> {
-    let next_slot = |player: &Player| match player.world().node(REPLICA) {
-        Node::Pmmc(pmmc::Node::Replica(replica)) => Some(replica.slot_in),
-        _ => None,
-    };
+fn replica(player: &Player) -> Option<&pmmc::Replica> {
+    if let Node::Pmmc(pmmc::Node::Replica(replica)) = player.world().node(REPLICA) {
+        Some(replica)
+    } else {
+        None
+    }
+}
+
+/// Makes the replica propose a command for a slot to a leader. Returns whether it needed placeholders for earlier slots.
+fn submit(player: &mut Player, leader: NodeId, slot: u32, command: &Value) -> Option<bool> {
+    let next_slot = |player: &Player| replica(player).map(|it| it.slot_in.max(it.slot_out));
     if next_slot(player)? > slot || player.world().node(REPLICA).would_repeat(player.world().setup(), command)
     {
         restart(player, REPLICA)?;
@@ -123,5 +140,6 @@ fn submit(player: &mut Player, slot: u32, command: &Value) -> Option<bool> {
             player.act(&Event::Act(REPLICA, Act::Propose { place: 0 }))?;
         }
     }
+    player.settle(MessageKind::Propose, |it| it.to == leader && it.message.slot() == Some(slot))?;
     Some(first < slot)
 }

@@ -5,7 +5,7 @@ use crate::check::logs::{LogObstacle, LogTarget};
 use crate::check::{LastVote, ladder_witness, pmmc_witness};
 use crate::lesson::LessonError;
 use crate::lesson::script::pattern::{self, Number};
-use crate::lesson::source::Span;
+use crate::lesson::source::{Place, Span};
 use crate::protocol::{Ballot, FieldKey, NodeId, Setup, Value};
 use crate::sim::History;
 use crate::text::{Notation, say};
@@ -17,12 +17,14 @@ pub(super) struct Logs {
     target: LogTarget,
 }
 
-pub(super) fn are_supported(setup: &Setup) -> bool {
-    match setup {
-        Setup::Ladder(config) => ladder_witness::is_standard(config),
-        Setup::Pmmc(config) => pmmc_witness::is_standard(config),
-        _ => false,
-    }
+/// Checks that the search applies to a cluster.
+pub(super) fn check_support(setup: &Setup, place: Place) -> Result<(), LessonError> {
+    let unsupported = match setup {
+        Setup::Ladder(config) => ladder_witness::unsupported_setting(config),
+        Setup::Pmmc(config) => pmmc_witness::unsupported_setting(config),
+        _ => return Err(place.error("lesson-given-protocol", &[])),
+    };
+    unsupported.map_or(Ok(()), |key| Err(place.error("lesson-given-setting", &[("key", key.into())])))
 }
 
 /// Parses lists such as `S1: accepted = {1:(1,x), 2:(2,y)}, promised = 2` and `a1: accepted = [<0.0, 1, A>]`.
@@ -52,7 +54,7 @@ pub(super) fn parse<'a>(
                     target.add(slot, index, vote);
                 }
             }
-            _ => return Err(value.quoting_error("lesson-bad-log")),
+            _ => return Err(value.error("lesson-given-field", &[])),
         }
     }
     Ok(Logs { setup: setup.clone(), target })

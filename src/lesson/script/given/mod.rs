@@ -68,8 +68,10 @@ pub(in crate::lesson) fn parse<'a>(
         Setup::Synod(config) if votes::is_standard(config) => {
             States::Votes(votes::parse(notation, config, lists)?)
         }
-        setup if logs::are_supported(setup) => States::Logs(logs::parse(notation, lists)?),
-        _ => return Err(place.error("lesson-given-protocol", &[])),
+        setup => {
+            logs::check_support(setup, place)?;
+            States::Logs(logs::parse(notation, lists)?)
+        }
     };
     Ok(AcceptorStates(Box::new(states)))
 }
@@ -110,8 +112,9 @@ impl AcceptorStates {
     pub(in crate::lesson) fn events(&self, place: Place) -> Result<Vec<Event>, LessonError> {
         match self.search() {
             Ok(run) => Ok(run.events().cloned().collect()),
-            Err(Failure::Unreachable(why) | Failure::Undecided(why)) => {
-                Err(place.error("lesson-impossible", &[("why", why.into())]))
+            Err(Failure::Unreachable(why)) => Err(place.error("lesson-impossible", &[("why", why.into())])),
+            Err(Failure::Undecided(why)) => {
+                Err(place.error("lesson-given-undecided", &[("why", why.into())]))
             }
         }
     }

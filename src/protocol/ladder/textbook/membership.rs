@@ -17,6 +17,10 @@ impl Config {
     pub(crate) fn first_members(&self) -> NodeSet {
         (0..self.servers.saturating_sub(self.new_servers())).map(NodeId).collect()
     }
+
+    pub(crate) fn second_members(&self) -> NodeSet {
+        (self.new_servers()..self.servers).map(NodeId).collect()
+    }
 }
 
 impl Server {
@@ -31,9 +35,7 @@ impl Server {
     /// The servers that decide this server's first unexecuted slot.
     pub(crate) fn members(&self, ctx: Context<'_>) -> NodeSet {
         match self.first_new_slot(ctx) {
-            Some(first) if first <= self.done + 1 => {
-                (ctx.config.new_servers()..ctx.config.servers).map(NodeId).collect()
-            }
+            Some(first) if first <= self.done + 1 => ctx.config.second_members(),
             _ => ctx.config.first_members(),
         }
     }

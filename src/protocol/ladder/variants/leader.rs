@@ -66,7 +66,15 @@ pub fn proposable(server: &Server, ctx: Context<'_>) -> Vec<Request> {
         server.proposable()
     } else if server.leads() && server.resend.is_empty() && server.may_propose(ctx, server.first_free_slot())
     {
-        server.unordered().into_iter().filter(|request| !server.queue.contains(request)).collect()
+        let mut requests = server.unordered();
+        requests.retain(|request| !server.queue.contains(request));
+        // Without further requests, no-ops complete the old configuration (*Paxos Made Simple* §3).
+        if requests.is_empty()
+            && server.first_new_slot(ctx).is_some_and(|first| server.first_free_slot() < first)
+        {
+            requests.push(Request::no_op());
+        }
+        requests
     } else {
         Vec::new()
     }

@@ -120,7 +120,10 @@ impl CardBuilder<'_> {
                 Some(config) if !config.has_operations() => {
                     Line { value: Some(self.pill(command)), ..line("card-answered") }
                 }
-                _ => Line { text: result.to_string(), ..line("card-result") },
+                Some(_) => {
+                    Line { text: result.to_string(), ..self.line(FieldKey::Results, format!("{command}:")) }
+                }
+                None => Line { text: result.to_string(), ..line("card-result") },
             });
         }
         lines

@@ -26,7 +26,10 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
     } else {
         VoteTable::parse(text).and_then(|(table, renumbered)| Ok((vote_view(&table)?, renumbered)))
     };
-    let (mut view, renumbered) = answer.map_err(error_text)?;
+    let (mut view, renumbered) = answer.map_err(|error| match error {
+        ReachError::Cell(cell) if LogTable::is_meant(text) => say("logs-bad-cell", &[("text", cell.into())]),
+        other => error_text(other),
+    })?;
     if !renumbered.is_empty() {
         let list: Vec<_> =
             renumbered.iter().map(|(written, ballot)| format!("{written} = {ballot}")).collect();

@@ -122,8 +122,13 @@ impl Takeover {
                 _ if slot < last => (CellState::Gap, say("takeover-no-report", &[])),
                 _ => (CellState::Empty, say("takeover-free", &[])),
             };
+            let own = cells.view.world.node(self.ballot.proposer).accepted_in(slot);
             GridCell {
-                state,
+                state: if own.is_some_and(|vote| vote.ballot == self.ballot) {
+                    CellState::Accepted
+                } else {
+                    state
+                },
                 value: plan.get(&slot).map(|it| cells.pill(it)),
                 lines: vec![line],
                 ..GridCell::default()
@@ -138,12 +143,12 @@ impl Takeover {
 
     pub fn notes(&self, view: &View<'_>) -> Vec<String> {
         let notation = view.notation();
-        let node = || ("node", notation.node(self.ballot.proposer).into());
+        let node = ("node", notation.node(self.ballot.proposer).into());
         let Some(plan) = &self.plan else {
             let have = self.reports.keys().copied().collect::<crate::protocol::NodeSet>().len();
             let need = view.setup().quorums().map_or(0, |quorums| quorums.promise);
             let args = [
-                node(),
+                node,
                 ("have", have.into()),
                 ("need", need.into()),
                 ("ballot", notation.ballot(self.ballot).into()),
@@ -157,6 +162,6 @@ impl Takeover {
             .last()
             .is_some_and(|&last| (self.first_open..last).any(|slot| plan.get(&slot).is_none()));
         let gaps = [(fills, "takeover-fills"), (leaves, "takeover-leaves")].into_iter().filter(|it| it.0);
-        [say("takeover-rule", &[node()])].into_iter().chain(gaps.map(|(_, key)| say(key, &[]))).collect()
+        [say("takeover-rule", &[])].into_iter().chain(gaps.map(|(_, key)| say(key, &[]))).collect()
     }
 }
