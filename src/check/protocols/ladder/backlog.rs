@@ -69,7 +69,22 @@ impl Backlog for Config {
                     && servers().all(|(_, it)| !it.executed.contains(request))
             })
         };
-        let pending = servers().flat_map(|(_, server)| &server.pending).map(|request| &request.value);
+        // A server does not propose a request that it has voted for, and nothing else can replace that vote.
+        let has_placed = |server: &Server, request: &Value| {
+            let is_alone =
+                |slot| slots.page(slot).is_some_and(|page| page.issued.iter().all(|it| it.value == *request));
+            server
+                .accepted
+                .iter()
+                .any(|(slot, vote)| slot > gap && vote.request.value == *request && is_alone(slot))
+        };
+        let pending = servers().flat_map(|(_, server)| {
+            server
+                .pending
+                .iter()
+                .map(|request| &request.value)
+                .filter(move |request| !has_placed(server, request))
+        });
         let sent = arriving().filter(|it| it.kind() == MessageKind::Request).filter_map(|it| it.request());
         is_unknown && pending.chain(sent).chain(running(world).filter_map(awaited)).all(is_held_back)
     }

@@ -122,7 +122,7 @@ fn canonical(world: &World, config: &Config) -> CanonicalBallots {
     };
     for id in world.setup().with_role(Role::Server) {
         let Some(Node::Server(server)) = node(world, id) else { continue };
-        if !world.is_down(id) {
+        if !world.is_down(id) && server.members(Context { config, me: id }).contains(id) {
             floors.push(server.round.round);
         }
         visit(server.round);
