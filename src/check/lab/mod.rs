@@ -78,7 +78,7 @@ pub struct CodeCheck {
 
 enum Search {
     Progress(std::vec::IntoIter<Scenario>),
-    Exhaustive(World, Finder),
+    Exhaustive(Box<World>, Finder),
     Ballots(Box<BallotSearch>),
     Random(Box<RandomSearch>),
 }
@@ -167,7 +167,7 @@ impl CodeCheck {
             Part::Exhaustive => {
                 let root = self.root(2, 3);
                 Search::Exhaustive(
-                    root.clone(),
+                    root.clone().into(),
                     Finder::new(root.clone(), Bounds::default(), self.goals(root.setup())),
                 )
             }

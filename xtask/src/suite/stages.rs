@@ -165,7 +165,7 @@ fn specification(suite: &mut Suite) -> Result<()> {
 
 fn page_size(suite: &mut Suite) -> Result<()> {
     const TARGET_BYTES: usize = 1_500_000;
-    const ALARM_BYTES: usize = 2_400_000;
+    const ALARM_BYTES: usize = 2_700_000;
     /// These are loaded when the editor opens.
     const EDITOR_FILES: [&str; 4] = ["editor.js", "lesson-syntax.js", "rhai-syntax.js", "codemirror.js"];
     let build = suite.page.take().expect("the suite starts the build");

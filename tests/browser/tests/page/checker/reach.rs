@@ -20,6 +20,17 @@ async fn reachable_table_can_be_continued_by_hand() -> Result<()> {
 }
 
 #[tokio::test]
+async fn table_of_logs_gets_a_verdict_and_an_address() -> Result<()> {
+    first_visit("#/logs", async |page| {
+        press(page, "form .solid").await?;
+        wait_for_text(page, ".feedback h2", "Reachable").await?;
+        ensure!(page.holds("location.hash === '#/logs/1:x,1:y,-/1:x,2:z,2:w/-,2:z,-'").await?);
+        page.check_light_and_dark("a table of logs").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn answer_key_links_to_the_same_verdict() -> Result<()> {
     first_visit("#/problems/3", async |page| {
         press(page, ".problems summary").await?;

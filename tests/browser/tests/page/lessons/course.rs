@@ -36,7 +36,7 @@ async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()>
         }
         wait_for_text(page, "main h1", "Final test").await?;
         page.goto_route("#/learn").await?;
-        wait_for_text(page, ".path", "0 of 22 finished").await?;
+        wait_for_text(page, ".path", "0 of 24 finished").await?;
         page.check_light_and_dark("the course").await?;
         page.click("button", "Retry the 90 you missed").await?;
         wait_for_text(page, ".narration", "Review:").await
@@ -76,7 +76,7 @@ async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
         let right = paxoscope::app::exam(1)[0].correct + 1;
         press(page, &format!(".exam li:first-child label:nth-of-type({right})")).await?;
         page.click("button", "Hand in").await?;
-        wait_for_text(page, ".exam-result", "You got 1 of 12 right.").await?;
+        wait_for_text(page, ".exam-result", "You got 1 of 13 right.").await?;
         page.check_light_and_dark("a marked test").await?;
         press(page, ".exam-result li a").await?;
         page.wait_for(".narration").await?;

@@ -44,7 +44,7 @@ async fn manual_reordering_gives_two_clients_conflicting_results() -> Result<()>
             page.choose("Deliver").await?;
         }
         let violations = page.eval_text(VIOLATIONS).await?;
-        ensure!(violations.contains("C₁ sees σ¹, C₂ sees σ²"), "{violations}");
+        ensure!(violations.contains("C₁ sees [m1], C₂ sees [m2]"), "{violations}");
         page.shows("Safety", "Costs so far").await
     })
     .await
