@@ -2,7 +2,7 @@
 
 use crate::arguments::Check;
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, Report, Requirement, Status};
+use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, LabReport, Requirement, Status};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::{Config, Stage};
 use paxoscope::scene::lab::{coverage, failure_view, requirement_text};
@@ -153,7 +153,7 @@ fn verdict(requirement: Requirement, status: &Status, site: &str) -> Verdict {
     Verdict { name: requirement.key(), status: status.key(), message, failure }
 }
 
-fn covered(report: &Report, script_calls: u64) -> Covered {
+fn covered(report: &LabReport, script_calls: u64) -> Covered {
     Covered {
         exhaustive_states: if let Exhaustive::Complete { states } = report.exhaustive {
             Some(states)

@@ -1,7 +1,7 @@
 //! `lessons`: runs lessons without a browser.
 
 use crate::arguments::Lessons;
-use crate::course::Course;
+use crate::course::CourseFolder;
 use anstream::println;
 use anyhow::Result;
 use paxoscope::app::warnings_of;
@@ -19,7 +19,7 @@ pub fn run(options: &Lessons) -> Result<ExitCode> {
     Ok(if report.holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn check_built_in() -> report::Report {
+fn check_built_in() -> report::LessonReport {
     let lessons = in_folder("lessons", BUILT_IN, report::check);
     let scenarios = in_folder("starts", BUILT_IN_STARTS, report::check_starts);
     join_reports(&lessons, &scenarios)
@@ -27,28 +27,28 @@ fn check_built_in() -> report::Report {
 
 /// Joins two reports. Programs read the last line, which is normally the lesson summary. If a scenario fails, the
 /// scenario summary comes last, so that the output never ends by reporting success.
-fn join_reports(lessons: &report::Report, scenarios: &report::Report) -> report::Report {
+fn join_reports(lessons: &report::LessonReport, scenarios: &report::LessonReport) -> report::LessonReport {
     let (first, last) = if scenarios.holds { (scenarios, lessons) } else { (lessons, scenarios) };
-    report::Report { text: format!("{}\n{}", first.text, last.text), holds: first.holds && last.holds }
+    report::LessonReport { text: format!("{}\n{}", first.text, last.text), holds: first.holds && last.holds }
 }
 
 /// Checks built-in files, reporting them under their paths in the repository.
 fn in_folder(
     folder: &str,
     built_in: &[(&str, &str)],
-    check: fn(&[(&str, &str)]) -> report::Report,
-) -> report::Report {
+    check: fn(&[(&str, &str)]) -> report::LessonReport,
+) -> report::LessonReport {
     let sources: Vec<(String, &str)> =
         built_in.iter().map(|&(slug, source)| (format!("static/{folder}/{slug}.md"), source)).collect();
     let named: Vec<(&str, &str)> = sources.iter().map(|(name, source)| (name.as_str(), *source)).collect();
     check(&named)
 }
 
-fn check_files(options: &Lessons) -> Result<report::Report> {
+fn check_files(options: &Lessons) -> Result<report::LessonReport> {
     let (mut sources, mut notes, mut errors) = (Vec::new(), Vec::new(), 0);
     for path in &options.files {
         if path.is_dir() {
-            let course = Course::read(path)?;
+            let course = CourseFolder::read(path)?;
             errors += course.error_count();
             notes.extend(course.diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")));
             sources.extend(course.files.into_iter().map(|file| (file.name, file.source)));
@@ -66,7 +66,10 @@ fn check_files(options: &Lessons) -> Result<report::Report> {
         1 => "\nThe course folder has 1 other error.".to_owned(),
         _ => format!("\nThe course folder has {errors} other errors."),
     };
-    Ok(report::Report { text: notes.concat() + &report.text + &verdict, holds: report.holds && errors == 0 })
+    Ok(report::LessonReport {
+        text: notes.concat() + &report.text + &verdict,
+        holds: report.holds && errors == 0,
+    })
 }
 
 /// Returns the warnings that the page shows for a lesson. Built-in lessons skip them, because they break rules
@@ -90,7 +93,7 @@ mod tests {
 
     #[test]
     fn lesson_summary_is_last_unless_a_scenario_fails() {
-        let of = |text: &str, holds| report::Report { text: text.to_owned(), holds };
+        let of = |text: &str, holds| report::LessonReport { text: text.to_owned(), holds };
         for (lessons, scenarios, last) in [
             (true, true, "lessons"),
             (false, true, "lessons"),

@@ -1,7 +1,7 @@
 //! `serve` and `dist`: the page that the build script embedded.
 
 use crate::arguments::{Dist, Serve};
-use crate::course::{self, Course};
+use crate::course::{self, CourseFolder};
 use anstream::{eprintln, println};
 use anyhow::{Result, ensure};
 use paxoscope_site::Site;
@@ -33,8 +33,8 @@ pub fn dist(Dist { folder, course, single_file }: &Dist) -> Result<()> {
 }
 
 /// Reads a course and plays its lessons. Any error stops the build before it touches `out`.
-fn checked(folder: &Path, out: &Path) -> Result<Course> {
-    let mut course = Course::read(folder)?;
+fn checked(folder: &Path, out: &Path) -> Result<CourseFolder> {
+    let mut course = CourseFolder::read(folder)?;
     ensure!(
         out.canonicalize().ok() != Some(folder.canonicalize()?),
         "{} is the course folder; write the site to another one",

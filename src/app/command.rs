@@ -137,11 +137,11 @@ fn has_run(state: &AppState) -> bool {
 }
 
 fn shows_presentation(state: &AppState) -> bool {
-    has_run(state) && state.hall.is_seen()
+    has_run(state) && state.presentation().is_seen()
 }
 
 fn is_presented(state: &AppState) -> bool {
-    has_run(state) && (state.hall.is_on || state.hall.is_broken_off)
+    has_run(state) && (state.presentation().is_on || state.presentation().is_broken_off)
 }
 
 fn is_home(state: &AppState) -> bool {
@@ -190,7 +190,7 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
         DialogKind::Help => "?",
         DialogKind::Share => "l",
     };
-    if state.sheet.is_some_and(|dialog| !["Escape", closes(dialog)].contains(&press.key.as_str())) {
+    if state.dialog().is_some_and(|dialog| !["Escape", closes(dialog)].contains(&press.key.as_str())) {
         return None;
     }
     if state.layout().shows_rules && !["Escape", "R"].contains(&press.key.as_str()) {

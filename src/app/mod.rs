@@ -3,6 +3,7 @@
 //! Components send a [`Request`] to a single reducer, which updates the [`AppState`]. The toolbar, shortcuts, help
 //! dialog and presentation remote share one command table.
 
+mod alert;
 mod catalogue;
 mod checker;
 mod command;
@@ -22,25 +23,26 @@ mod storage;
 mod view;
 mod worker;
 
-pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup, home};
-pub use catalogue::lists::{SyllabusView, deck_lessons, deck_progress, scenario_groups, syllabus_view};
+pub(crate) use alert::Alert;
+pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup};
+pub use catalogue::lists::SyllabusView;
 pub use catalogue::section::Section;
 #[cfg(feature = "ui")]
-pub(crate) use catalogue::{duel, home::SERVERS, home::resume};
+pub(crate) use catalogue::{duel, home::SERVERS};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
 pub use command::{Command, KeyPress, commands, is_enabled, request_for};
 pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};
-pub use course::path::{CoursePart, PathLesson, learning_path};
+pub use course::path::{CoursePart, PathLesson};
 pub use course::scores::{Score, Scores, Sitting};
 pub use lab::record::LabRecord;
 pub use lab::view::{LabView, VerdictsView, stage_title};
 pub use lab::{LabAction, LabTab};
 pub use lesson::cache::LessonCache;
 pub use lesson::caret::{EditorAction, EditorView, Selection};
-pub use lesson::course::Course;
+pub use lesson::course::PlayedLesson;
 pub use lesson::editor::{Author, AuthorAction};
 pub use lesson::focus::Focus;
 pub use lesson::page::LessonPage;
@@ -51,7 +53,7 @@ pub use playback::branches::RunsAction;
 pub use playback::goal::Goal;
 pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
 pub use playback::session::Session;
-pub use presentation::report::{AudienceQuestion, Report};
+pub use presentation::report::{AudienceQuestion, PresenterReport};
 pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
 #[cfg(feature = "ui")]
 pub(crate) use presentation::{layout::SlideLayout, slides::Backdrop, slides::Slide, slides::SlideCard};
@@ -74,6 +76,7 @@ pub use view::dialog::{DialogKind, ExportFormat};
 pub use view::layout::{Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
+pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
 #[cfg(feature = "ui")]
 pub(crate) use {sandbox::restrictions::describe_restrictions, view::announcement::task_feedback};
@@ -87,7 +90,8 @@ pub use crate::compat::story_place::StoryPlace;
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::renamed::{
-    AskedOfHall, Errands, Hall, HallAction, HallView, Heard, Parcel, Sheet, Shelf, Speech, Wisher,
+    AskedOfHall, Course, Errands, Hall, HallAction, HallView, Heard, Parcel, Report, Sheet, Shelf, Speech,
+    Wisher,
 };
 pub use checker::preset::preset_words;
 #[doc(hidden)]
@@ -97,4 +101,7 @@ pub use checker::random::{random_failure_words, random_pass_words, random_search
 pub use course::review::OptionOrder;
 
 pub use crate::compat::action::Action;
+pub use crate::compat::catalogue::{
+    deck_lessons, deck_progress, home, learning_path, scenario_groups, syllabus_view,
+};
 pub use crate::compat::intent::{Intent, command_for, intent_for};

@@ -3,6 +3,7 @@
 use super::{
     AppState, CheckAction, LessonPage, Location, Navigation, Page, Problem, Sandbox, Section, Session,
 };
+use crate::app::Alert;
 use crate::scene::erratum_notice;
 use crate::share::{OWN, Route};
 use crate::sim::Schedule;
@@ -34,7 +35,7 @@ impl AppState {
             return;
         }
         let Some(route) = &self.open_custom_lesson(route) else { return };
-        self.shelf.load_for(route);
+        self.load_lesson_for(route);
         // Within an open lesson only the stop changes, so the user's branches are kept.
         if let (Page::Lesson(page), Route::Lesson { slug, stop }) = (&mut self.page, route)
             && page.course.lesson.slug == *slug
@@ -58,8 +59,8 @@ impl AppState {
                 self.open_companion(&left);
                 self.kept.put(left);
                 let notice = if let Route::Run(run) = route { erratum_notice(&run.setup) } else { None };
-                self.problem = notice.map(|notice| Problem::Refused(notice.into()));
-                self.sheet = None;
+                self.problem = notice.map(|notice| Alert::Warning(notice).into());
+                self.set_dialog(None);
                 self.guess = None;
                 self.extension_mut().consequence_end = None;
                 if is_consequence {

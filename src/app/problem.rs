@@ -3,6 +3,7 @@
 use crate::protocol::{ConfigWarning, Setup};
 use crate::share::{LinkError, LinkTooLong, RouteError, RunError, shortened, too_large_words};
 use crate::sim::NotEnabled;
+use crate::text::Label as _;
 use crate::text::{Arg, say};
 use std::rc::Rc;
 
@@ -133,7 +134,7 @@ impl Problem {
             | Problem::NoLanguage(_)
             | Problem::NoRest
             | Problem::NoRules => say("problem-not-loaded", &[]),
-            Problem::NotEnabled(reason) => say(&format!("refused-{}", reason.key()), &[]),
+            Problem::NotEnabled(reason) => reason.label(),
             Problem::NeverCame(goal, count) => {
                 say("problem-never-came", &[("goal", goal.as_str().into()), ("count", (*count).into())])
             }

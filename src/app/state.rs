@@ -10,9 +10,10 @@ use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
 use super::presentation::slides::Slides;
 use super::{
-    Author, Checker, Course, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PresentationState,
-    Problem, Progress, RequestQueue, Saved, Scores, Section, Session, TimeView,
+    Author, Checker, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PlayedLesson,
+    PresentationState, Problem, Progress, RequestQueue, Saved, Scores, Section, Session, TimeView,
 };
+use crate::lesson::Catalogue;
 use crate::scene::{Marks, Size, Target, View};
 use crate::share::{Route, Run, default_cluster};
 use crate::sim::{History, MomentId};
@@ -80,6 +81,8 @@ pub struct AppState {
 pub(super) struct Extension {
     /// The section that [`Page::Home`] shows.
     pub section: Section,
+    /// Read through [`AppState::catalogue`].
+    pub catalogue: Option<Catalogue>,
     pub layout: Layout,
     pub slides: Slides,
     pub editor: Editor,
@@ -126,7 +129,7 @@ pub struct Sandbox {
     /// The undone sandbox, which redo restores.
     pub next: Option<Rc<Sandbox>>,
     /// The scenario that the sandbox was opened from.
-    pub start: Option<Rc<Course>>,
+    pub start: Option<Rc<PlayedLesson>>,
     /// The run in the link that opened the sandbox, retained so that the URL does not change.
     pub link: Option<Box<Run>>,
     /// The run as originally imported from a file.
@@ -135,7 +138,7 @@ pub struct Sandbox {
 
 impl Sandbox {
     /// Opens a scenario at its final state, with its history.
-    pub(super) fn from_scenario(course: Course) -> Self {
+    pub(super) fn from_scenario(course: PlayedLesson) -> Self {
         let session = Session::with_history(course.history.clone(), course.lesson.terms);
         Sandbox { start: Some(Rc::new(course)), ..Sandbox::new(session, None) }
     }
@@ -318,6 +321,67 @@ impl AppState {
             is_touring: false,
             speech: Locale::default(),
         }
+    }
+
+    /// The site's lessons. A program that has not set them gets those of its thread.
+    pub(crate) fn catalogue(&self) -> Catalogue {
+        self.extension().catalogue.unwrap_or_else(Catalogue::installed)
+    }
+
+    #[cfg(feature = "ui")]
+    pub(crate) fn set_catalogue(&mut self, catalogue: Catalogue) {
+        self.extension_mut().catalogue = Some(catalogue);
+    }
+
+    // Released fields cannot be renamed. Other files reach these six through their accessors.
+
+    pub(crate) fn presentation(&self) -> &PresentationState {
+        &self.hall
+    }
+
+    pub(crate) fn presentation_mut(&mut self) -> &mut PresentationState {
+        &mut self.hall
+    }
+
+    pub(crate) fn requests(&self) -> &RequestQueue {
+        &self.errands
+    }
+
+    pub(super) fn requests_mut(&mut self) -> &mut RequestQueue {
+        &mut self.errands
+    }
+
+    pub(super) fn lesson_cache(&self) -> &LessonCache {
+        &self.shelf
+    }
+
+    pub(super) fn lesson_cache_mut(&mut self) -> &mut LessonCache {
+        &mut self.shelf
+    }
+
+    pub(crate) fn locale(&self) -> &Locale {
+        &self.speech
+    }
+
+    pub(super) fn locale_mut(&mut self) -> &mut Locale {
+        &mut self.speech
+    }
+
+    pub(crate) fn dialog(&self) -> Option<DialogKind> {
+        self.sheet
+    }
+
+    pub(super) fn set_dialog(&mut self, dialog: Option<DialogKind>) {
+        self.sheet = dialog;
+    }
+
+    #[cfg(feature = "ui")]
+    pub(crate) fn search_query(&self) -> &str {
+        &self.wanted
+    }
+
+    pub(super) fn set_search_query(&mut self, query: String) {
+        self.wanted = query;
     }
 
     pub(super) fn extension(&self) -> &Extension {

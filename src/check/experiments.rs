@@ -4,6 +4,7 @@
 
 use super::protocols::checks;
 use super::{Bounds, Goal, Property};
+use crate::protocol::saturating_u32;
 use crate::protocol::{SettingError, Setup};
 use crate::sim::History;
 use std::rc::Rc;
@@ -116,7 +117,7 @@ impl Experiment {
     /// The search bounds that expose the violation. They count proposals per proposer or leader.
     pub fn bounds(&self) -> Bounds {
         let proposers = self.setup().map_or(0, |setup| setup.proposers().count());
-        let proposers = u32::try_from(proposers).unwrap_or(u32::MAX).max(1);
+        let proposers = saturating_u32(proposers).max(1);
         let small = |number: u32| u8::try_from(number).unwrap_or(u8::MAX);
         let Trouble { proposals, crashes, duplicates } = self.trouble;
         Bounds {
@@ -172,7 +173,7 @@ impl Bounds {
         let usual = Setup::usual(setup.key()).map(|usual| usual.all_settings()).unwrap_or_default();
         // A proposer without a value never proposes.
         let proposers = setup.proposers().count().min(setup.cluster().values().len());
-        let proposers = u32::try_from(proposers).unwrap_or(u32::MAX).max(1);
+        let proposers = saturating_u32(proposers).max(1);
         // To hide a vote, every acceptor in the intersection of two quorums must lose it.
         let overlap =
             setup.quorums().map_or(1, |it| (it.promise + it.accept).saturating_sub(it.voters.len()).max(1));

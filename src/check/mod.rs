@@ -49,13 +49,13 @@ pub(crate) use search::canonical::Contention;
 pub use search::coverage::Coverage;
 pub(crate) use search::coverage::Milestone;
 pub use search::{
-    Bounds, BoundsError, Finder, Goal, Limit, Outcome, Progress, ReducedSearch, Search, Spent,
+    Bounds, BoundsError, Finder, Goal, Limit, Outcome, ReducedSearch, Search, SearchProgress, Spent,
     canonical_fingerprint,
 };
 pub use standard::StandardCheck;
 
 #[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::{BriefSearch, renumbered_print};
+pub use crate::compat::renamed::{BriefSearch, Progress, renumbered_print};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::EXPERIMENTS;

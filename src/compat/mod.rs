@@ -4,6 +4,9 @@
 pub mod action;
 pub mod app;
 pub mod captions;
+pub mod catalogue;
+pub mod errors;
+pub mod ink;
 pub mod intent;
 pub mod lesson;
 pub mod quiz;
@@ -12,6 +15,7 @@ pub mod stage;
 pub mod story_place;
 pub mod switch;
 pub mod text;
+pub mod worker;
 
 /// Sorts a list with a stable sort.
 #[deprecated(note = "use `slice::sort_by`")]

@@ -1,11 +1,12 @@
 //! Feedback that refers to answers by position.
 
+use crate::protocol::saturating_u32;
 use crate::text::Arg;
 
 /// Returns the message argument `number`: the answer's position, counted from 1.
 #[deprecated(note = "feedback quotes the answer; see `AppState::aloud`")]
 pub fn numbered(choice: usize) -> (&'static str, Arg) {
-    ("number", u32::try_from(choice + 1).unwrap_or(u32::MAX).into())
+    ("number", saturating_u32(choice + 1).into())
 }
 
 /// Returns feedback on the given answer, naming the correct answer if they differ.

@@ -112,6 +112,30 @@ pub const OFFICE_BOUNDS: [u32; 5] = scene::ELECTION_BOUNDS;
 #[deprecated(note = "renamed to `ELECTION_COUNTS`")]
 pub const OFFICE_COUNTS: [[u32; 6]; 2] = scene::ELECTION_COUNTS;
 
+#[deprecated(note = "renamed to `PlayedLesson`")]
+pub type Course = crate::app::PlayedLesson;
+
+#[deprecated(note = "renamed to `PresenterReport`")]
+pub type Report = crate::app::PresenterReport;
+
+#[deprecated(note = "renamed to `SearchProgress`")]
+pub type Progress = crate::check::SearchProgress;
+
+pub mod lab {
+    #[deprecated(note = "renamed to `LabReport`")]
+    pub type Report<R = crate::sim::History> = crate::check::lab::LabReport<R>;
+}
+
+pub mod lesson {
+    #[deprecated(note = "renamed to `LessonReport`")]
+    pub type Report = crate::lesson::report::LessonReport;
+}
+
+pub mod drawing {
+    #[deprecated(note = "renamed to `Delivery`")]
+    pub use crate::scene::Delivery as Course;
+}
+
 impl crate::app::AppState {
     #[deprecated(note = "renamed to `current_question`")]
     pub fn question_of_hall(&self) -> Option<usize> {

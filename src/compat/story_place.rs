@@ -1,6 +1,6 @@
 //! The released estimate of where a lesson's narration goes. Slides now continue their text instead.
 
-use crate::app::Course;
+use crate::app::PlayedLesson;
 use crate::lesson::{Block, Item};
 
 /// The maximum length of a caption, in characters.
@@ -17,7 +17,7 @@ pub enum StoryPlace {
     Slide,
 }
 
-impl Course {
+impl PlayedLesson {
     /// Returns the place of the narration in presentation mode.
     #[deprecated(note = "long text continues on the next slide")]
     pub fn story_place(&self) -> StoryPlace {

@@ -31,6 +31,25 @@ pub struct Lesson {
     pub parts: Vec<Part>,
 }
 
+/// The view that a lesson opens beside the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display, strum::EnumString)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Beside {
+    Costs,
+    Diagram,
+    Grid,
+    Log,
+    Rules,
+    Spec,
+}
+
+impl Lesson {
+    /// The view that the field `beside` names. `None` leaves the choice to the page.
+    pub(crate) fn beside(&self) -> Option<Beside> {
+        self.beside.as_ref()?.parse().ok()
+    }
+}
+
 /// A section of a lesson, shown as one entry in the list of steps.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Part {

@@ -1,25 +1,9 @@
 //! Relates the lines of a lesson's source to its stops, and inserts blocks into the source.
 
-use super::parsing::markdown::{Fence, outline};
+use super::parsing::markdown::{BlockKind, Extent, Fence, outline};
 use super::parsing::{front, yaml};
 use super::source::Span;
 use super::{Item, Lesson, Order};
-use std::ops::RangeInclusive;
-
-/// A top-level block of Markdown.
-pub(super) struct Extent {
-    /// Its lines, from 1.
-    pub lines: RangeInclusive<usize>,
-    pub kind: BlockKind,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum BlockKind {
-    /// A heading that starts a part.
-    Heading,
-    Fence(Fence),
-    Prose,
-}
 
 /// Returns the last line of the front matter, and the blocks after it.
 fn blocks(source: &str) -> (usize, Vec<Extent>) {

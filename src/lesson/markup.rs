@@ -183,14 +183,15 @@ mod tests {
     use super::*;
     use crate::lesson::parsing::markdown::{Piece, parse};
     use crate::lesson::source::Span;
+    use crate::lesson::{Catalogue, Syllabus};
 
     #[test]
     fn lowering_loses_nothing() {
         let source = "### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
                       2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
         let addresses = [("y.png".to_owned(), String::new())].into();
-        crate::lesson::Syllabus { addresses, ..Default::default() }.install();
-        let pieces = parse(Span::within(source, 0..source.len()), &mut Vec::new()).expect("prose");
+        let catalogue = Catalogue::new(Syllabus { addresses, ..Default::default() });
+        let pieces = parse(Span::within(source, 0..source.len()), catalogue, &mut Vec::new()).expect("prose");
         assert_eq!(pieces.len(), 7);
         for piece in pieces {
             let Piece::Prose(block) = piece else { panic!("expected prose") };

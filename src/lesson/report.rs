@@ -3,11 +3,15 @@
 use super::library;
 use super::parse;
 use super::{Item, Lesson, LessonError, Order, Part, SceneKind, examine, scenes};
+use crate::protocol::saturating_u32;
 use crate::text::{Arg, say};
+
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::lesson::Report;
 
 /// A report for the command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Report {
+pub struct LessonReport {
     /// The text to print.
     pub text: String,
     /// Whether every check passed. This determines the exit status.
@@ -15,16 +19,16 @@ pub struct Report {
 }
 
 /// Plays lessons, given as file names and sources, and reports every failure.
-pub fn check(lessons: &[(&str, &str)]) -> Report {
+pub fn check(lessons: &[(&str, &str)]) -> LessonReport {
     let (mut lines, args) = failures(lessons);
     let holds = lines.is_empty();
     lines.push(say(if holds { "lessons-hold" } else { "lessons-fail" }, &args));
-    Report { text: lines.join("\n"), holds }
+    LessonReport { text: lines.join("\n"), holds }
 }
 
 /// Like [`check`], for scenarios. A scenario must have exactly one part, with prose and a script but no question or
 /// figure.
-pub fn check_starts(starts: &[(&str, &str)]) -> Report {
+pub fn check_starts(starts: &[(&str, &str)]) -> LessonReport {
     let (mut lines, args) = failures(starts);
     let is_scenario = |lesson: &Lesson| {
         let [part] = &lesson.parts[..] else { return false };
@@ -40,7 +44,7 @@ pub fn check_starts(starts: &[(&str, &str)]) -> Report {
     }
     let holds = lines.is_empty();
     lines.push(say(if holds { "starts-hold" } else { "starts-fail" }, &args));
-    Report { text: lines.join("\n"), holds }
+    LessonReport { text: lines.join("\n"), holds }
 }
 
 /// Returns one line per failure, and the counts for the summary line.
@@ -69,7 +73,7 @@ fn failures(lessons: &[(&str, &str)]) -> (Vec<String>, [(&'static str, Arg); 4])
 }
 
 /// Reports which built-in lessons cover each scene of each deck.
-pub fn coverage() -> Report {
+pub fn coverage() -> LessonReport {
     let lessons = library();
     let (mut lines, mut covered, mut total) = (Vec::new(), 0, 0);
     for scene in scenes() {
@@ -97,7 +101,7 @@ pub fn coverage() -> Report {
     }
     let args = [("covered", number(covered)), ("total", number(total))];
     lines.push(say("coverage-total", &args));
-    Report { text: lines.join("\n"), holds: covered == total }
+    LessonReport { text: lines.join("\n"), holds: covered == total }
 }
 
 /// Returns the parts of a lesson that cover a scene, numbered from 1.
@@ -131,9 +135,5 @@ fn place(lesson: &Lesson, parts: &[usize]) -> String {
 /// Formats a count without digit grouping, because programs parse the last line. Only counts below 1,000 are passed as
 /// numbers, which select a plural form.
 fn number(count: usize) -> Arg {
-    if count < 1_000 {
-        Arg::Number(u32::try_from(count).unwrap_or(u32::MAX))
-    } else {
-        count.to_string().into()
-    }
+    if count < 1_000 { Arg::Number(saturating_u32(count)) } else { count.to_string().into() }
 }

@@ -23,8 +23,8 @@ pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
 use crate::scene::{
-    Anchor, Drawing, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape, Size, StageLayout,
-    StepGroup, Stretch, View, diagram, figure, grid, safety,
+    Anchor, Drawing, ExportInk, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape, Size,
+    StageLayout, StepGroup, Stretch, View, diagram, figure, grid, safety,
 };
 use crate::sim::History;
 use crate::text::{Arg, Terms, say};
@@ -108,14 +108,14 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
             let view = View { hidden: lanes.hidden(), ..View::of(&history, terms) };
             let size = Size { height: STAGE_SIZE.height - SUMMARY_HEIGHT, ..STAGE_SIZE };
             with_summary(
-                StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Picture).sketch(),
+                StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Picture).drawing(),
                 &view,
             )
         }
         (Motif::Diagram(stretch), _) => {
             let diagram = whole(stretch);
             owners = Owners::new(subject.history, &diagram);
-            figure(&diagram)
+            figure(&diagram).convert()
         }
     };
     render(&drawing, &owners, wanted, &title(subject, wanted.motif))
@@ -135,7 +135,7 @@ pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) ->
     Some(render(&grid.sketch(), &Owners::default(), Wanted { motif: Motif::Stage(at), form, theme }, &title))
 }
 
-fn render(drawing: &Drawing, owners: &Owners, wanted: Wanted, title: &str) -> String {
+fn render(drawing: &Drawing<ExportInk>, owners: &Owners, wanted: Wanted, title: &str) -> String {
     let palette = Palette::new(wanted.theme);
     match wanted.form {
         Form::Svg => svg::svg_with_owners(drawing, owners, palette, title),
@@ -146,7 +146,7 @@ fn render(drawing: &Drawing, owners: &Owners, wanted: Wanted, title: &str) -> St
 }
 
 /// Adds a summary of the leaders and chosen values below the stage.
-fn with_summary(mut drawing: Drawing, view: &View<'_>) -> Drawing {
+fn with_summary(mut drawing: Drawing<ExportInk>, view: &View<'_>) -> Drawing<ExportInk> {
     let safety = safety(view);
     drawing.size.height += SUMMARY_HEIGHT;
     let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height - 12.0 };
@@ -158,7 +158,7 @@ fn with_summary(mut drawing: Drawing, view: &View<'_>) -> Drawing {
         (false, true) => Ink::CardName,
         (false, false) => Ink::DownText,
     };
-    drawing.parts.push(Part::new(summary, ink));
+    drawing.parts.push(Part::inked(summary, ink));
     drawing
 }
 

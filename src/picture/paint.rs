@@ -1,7 +1,8 @@
 //! The style of each `Ink`, shared by SVG and TikZ.
 
 use super::Palette;
-use crate::scene::{Course, Ink, Owners, Part, Sign};
+use crate::protocol::MessageKind;
+use crate::scene::{CellState, Delivery, Emphasis, ExportInk, Ink, Owners, Part, Sign};
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -94,9 +95,50 @@ fn code(fill: &'static str, size: f32) -> Paint {
 }
 
 /// Returns the style of a part.
-pub(super) fn paint(part: &Part, owners: &Owners, palette: Palette) -> Paint {
-    let paint = ink_paint(part.ink, palette);
-    let Some(colour) = owners.of(part).map(owner) else { return paint };
+pub(super) fn paint(part: &Part<ExportInk>, owners: &Owners, palette: Palette) -> Paint {
+    let neutral = MessageKind::Request.key();
+    match part.ink {
+        ExportInk::Shared(ink) => recoloured(ink_paint(ink, palette), owners.of(ink, part.key)),
+        ExportInk::Cell { state, value, owner } => cell_paint(state, value, owner),
+        ExportInk::CellText(state) => cell_text(state),
+        ExportInk::CellOutline(Emphasis::Conflict) => stroked("bad", 2.2),
+        ExportInk::CellOutline(_) => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
+        ExportInk::TokenFill(slot) => filled(slot.map_or(neutral, owner)),
+        ExportInk::TokenOutline(Some(slot)) => framed(owner(slot), 1.5),
+        ExportInk::TokenOutline(None) => framed(neutral, 1.7),
+        ExportInk::TokenFaded => faded(),
+        ExportInk::Trail => stroked("muted", 1.2),
+        ExportInk::TokenText { is_filled } => prose(if is_filled { "panel" } else { "ink" }, 13.0, true),
+    }
+}
+
+fn faded() -> Paint {
+    Paint { dash: vec![5.0, 4.0], fill: Some("hair"), ..stroked("muted", 1.5) }
+}
+
+fn cell_paint(state: CellState, value_slot: usize, owner_slot: Option<usize>) -> Paint {
+    match state {
+        CellState::Learned | CellState::Executed | CellState::Chosen => filled(value(value_slot)),
+        CellState::Accepted => Paint { opacity: 0.9, ..stroked(value(value_slot), 5.0) },
+        CellState::Promised => framed(owner_slot.map_or("line", owner), 1.5),
+        CellState::Closed => faded(),
+        CellState::Gap => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
+        CellState::Empty | CellState::Proposed => framed("line", 1.5),
+    }
+}
+
+fn cell_text(state: CellState) -> Paint {
+    match state {
+        CellState::Learned | CellState::Executed | CellState::Chosen => code("value-ink", 11.5),
+        CellState::Accepted | CellState::Promised => code("ink", 11.5),
+        CellState::Gap => prose("bad", 12.0, true),
+        CellState::Closed | CellState::Empty | CellState::Proposed => code("muted", 11.5),
+    }
+}
+
+/// Gives an arrow the colour of its message's owner, if it has one.
+fn recoloured(paint: Paint, slot: Option<usize>) -> Paint {
+    let Some(colour) = slot.map(owner) else { return paint };
     Paint { fill: paint.fill.and(Some(colour)), stroke: paint.stroke.and(Some(colour)), ..paint }
 }
 
@@ -133,7 +175,7 @@ fn ink_paint(ink: Ink, palette: Palette) -> Paint {
         Ink::Sign(sign) => sign_paint(sign),
         Ink::Lost => stroked("bad", 2.2),
         Ink::Card(slot) => framed(slot.map_or("line", owner), 1.5),
-        Ink::CardDown => Paint { dash: vec![5.0, 4.0], fill: Some("hair"), ..stroked("muted", 1.5) },
+        Ink::CardDown => faded(),
         Ink::Active => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
         Ink::Approval => stroked("ok", 2.0),
         Ink::Fresh => Paint { opacity: 0.16, ..filled("accent") },
@@ -148,12 +190,12 @@ fn ink_paint(ink: Ink, palette: Palette) -> Paint {
 }
 
 /// Styles a message's line. Pending and held messages of every kind are dashed, as on the page (`spacetime.css`).
-fn flight(line: Paint, course: Course) -> Paint {
+fn flight(line: Paint, course: Delivery) -> Paint {
     match course {
-        Course::Done | Course::Lost => line,
-        Course::Tip => Paint { dash: Vec::new(), ..line },
-        Course::Pending => Paint { dash: vec![5.0, 5.0], opacity: 0.8, ..line },
-        Course::Held => Paint { dash: vec![2.0, 6.0], opacity: 0.55, ..line },
+        Delivery::Done | Delivery::Lost => line,
+        Delivery::Tip => Paint { dash: Vec::new(), ..line },
+        Delivery::Pending => Paint { dash: vec![5.0, 5.0], opacity: 0.8, ..line },
+        Delivery::Held => Paint { dash: vec![2.0, 6.0], opacity: 0.55, ..line },
     }
 }
 

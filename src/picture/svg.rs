@@ -3,17 +3,23 @@
 use super::Palette;
 use super::number::number;
 use super::paint::{Face, Paint, paint};
-use crate::scene::{Anchor, Drawing, Ink, Owners, Part, Point, Rect, Shape};
+use crate::protocol::MessageKind;
+use crate::scene::{Anchor, Drawing, ExportInk, Ink, Owners, Part, Point, Rect, Shape};
 
 /// The embedded fonts as CSS (`static/fonts/`). Missing glyphs fall back to the page's fonts.
 pub const FONTS: &str = include_str!(concat!(env!("OUT_DIR"), "/fonts.css"));
 
 /// Writes a drawing as a standalone SVG file.
 pub fn svg(drawing: &Drawing, palette: Palette, title: &str) -> String {
-    svg_with_owners(drawing, &Owners::default(), palette, title)
+    svg_with_owners(&drawing.convert(), &Owners::default(), palette, title)
 }
 
-pub(super) fn svg_with_owners(drawing: &Drawing, owners: &Owners, palette: Palette, title: &str) -> String {
+pub(super) fn svg_with_owners(
+    drawing: &Drawing<ExportInk>,
+    owners: &Owners,
+    palette: Palette,
+    title: &str,
+) -> String {
     let (width, height) = (number(drawing.size.width), number(drawing.size.height));
     let (prose, code) = palette.fonts();
     let mut pen = Pen { owners, palette, unit: drawing.unit, text: String::new() };
@@ -30,7 +36,7 @@ pub(super) fn svg_with_owners(drawing: &Drawing, owners: &Owners, palette: Palet
     ));
     let size = drawing.size;
     let background = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
-    pen.part(&Part::new(Shape::Rect(background, 0.0), Ink::Ground));
+    pen.part(&Part::inked(Shape::Rect(background, 0.0), Ink::Ground));
     if let Some(window) = drawing.window {
         let clip = rect(window);
         pen.line(&format!("<clipPath id=\"w\"><rect {clip}/></clipPath>"));
@@ -46,12 +52,12 @@ pub(super) fn svg_with_owners(drawing: &Drawing, owners: &Owners, palette: Palet
 }
 
 /// Whether a part is drawn outside the clipping window.
-pub(super) fn is_outside(part: &Part) -> bool {
-    matches!(part.ink, Ink::LaneName(_))
+pub(super) fn is_outside(part: &Part<ExportInk>) -> bool {
+    matches!(part.ink, ExportInk::Shared(Ink::LaneName(_)))
 }
 
 /// Builds the picture's text description from the distinct titles of its parts, in order.
-fn description(drawing: &Drawing) -> String {
+fn description(drawing: &Drawing<ExportInk>) -> String {
     let mut titles: Vec<&str> = Vec::new();
     for title in drawing.parts.iter().map(|part| part.title.as_str()) {
         if !title.is_empty() && !titles.contains(&title) && matches!(title.chars().count(), 4..) {
@@ -96,7 +102,7 @@ impl Pen<'_> {
         self.text.push('\n');
     }
 
-    fn part(&mut self, part: &Part) {
+    fn part(&mut self, part: &Part<ExportInk>) {
         let paint = paint(part, self.owners, self.palette);
         let style = self.style(part, &paint);
         let name = match &part.shape {
@@ -117,7 +123,7 @@ impl Pen<'_> {
         }
     }
 
-    fn geometry(&self, part: &Part) -> String {
+    fn geometry(&self, part: &Part<ExportInk>) -> String {
         match &part.shape {
             Shape::Line(from, to) => {
                 let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(number);
@@ -138,12 +144,12 @@ impl Pen<'_> {
     }
 
     /// Returns a rectangle's left and right corner radii. For a message label, they depend on the message kind.
-    fn radius(&self, part: &Part, place: Rect, own: f32) -> (f32, f32) {
+    fn radius(&self, part: &Part<ExportInk>, place: Rect, own: f32) -> (f32, f32) {
         corners(part.ink, self.palette, self.unit, place, own)
     }
 
     /// Returns the path for a rectangle whose left and right corner radii differ, or `None` if they are equal.
-    fn asymmetric_path(&self, part: &Part) -> Option<String> {
+    fn asymmetric_path(&self, part: &Part<ExportInk>) -> Option<String> {
         let Shape::Rect(place, own) = part.shape else { return None };
         let (left, right) = self.radius(part, place, own);
         if (left - right).abs() < 0.01 {
@@ -192,7 +198,7 @@ impl Pen<'_> {
         format!("{classes} font-size=\"{}\"{weight}", number(face.size * self.unit))
     }
 
-    fn style(&self, part: &Part, paint: &Paint) -> String {
+    fn style(&self, part: &Part<ExportInk>, paint: &Paint) -> String {
         let mut style = Vec::new();
         let is_line = matches!(part.shape, Shape::Line(..));
         match paint.fill {
@@ -227,13 +233,15 @@ fn attribute(name: &str, value: &str) -> String {
 }
 
 /// Returns a rectangle's left and right corner radii. For a message label, they depend on the message kind.
-pub(super) fn corners(ink: Ink, palette: Palette, unit: f32, place: Rect, own: f32) -> (f32, f32) {
+pub(super) fn corners(ink: ExportInk, palette: Palette, unit: f32, place: Rect, own: f32) -> (f32, f32) {
     let most = (place.height / 2.0).min(place.width / 2.0);
+    let of_kind = |kind| {
+        let (left, right) = palette.corners(kind);
+        (left * unit, right * unit)
+    };
     let (left, right) = match ink {
-        Ink::Pill(kind) | Ink::PillHeld(kind) => {
-            let (left, right) = palette.corners(kind);
-            (left * unit, right * unit)
-        }
+        ExportInk::Shared(Ink::Pill(kind) | Ink::PillHeld(kind)) => of_kind(kind),
+        ExportInk::TokenOutline(None) => of_kind(MessageKind::Request),
         _ => (own, own),
     };
     (left.min(most), right.min(most))

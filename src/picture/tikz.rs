@@ -5,7 +5,7 @@ use super::paint::{Face, Paint, paint};
 use super::svg::{corners, is_outside};
 use super::{Palette, Theme, latex};
 use crate::protocol::Set;
-use crate::scene::{Anchor, Drawing, Ink, Owners, Part, Point, Rect, Shape};
+use crate::scene::{Anchor, Drawing, ExportInk, Owners, Part, Point, Rect, Shape};
 
 /// Whether the TikZ output is a fragment or a complete document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,10 +25,15 @@ const MARGIN: f32 = 6.0;
 
 /// Writes a drawing as a `tikzpicture` that fills a Beamer frame. Use `\resizebox` to change its size.
 pub fn tikz(drawing: &Drawing, palette: Palette, fit: Fit) -> String {
-    tikz_with_owners(drawing, &Owners::default(), palette, fit)
+    tikz_with_owners(&drawing.convert(), &Owners::default(), palette, fit)
 }
 
-pub(super) fn tikz_with_owners(drawing: &Drawing, owners: &Owners, palette: Palette, fit: Fit) -> String {
+pub(super) fn tikz_with_owners(
+    drawing: &Drawing<ExportInk>,
+    owners: &Owners,
+    palette: Palette,
+    fit: Fit,
+) -> String {
     let scale = (FRAME.0 / drawing.size.width).min(FRAME.1 / drawing.size.height);
     let mut pen =
         Pen { owners, palette, scale, unit: drawing.unit, text: String::new(), colours: Set::default() };
@@ -58,7 +63,7 @@ const HEAD: &str = "\\begin{tikzpicture}[x=1pt, y=-1pt, line cap=butt, line join
      paxo bold/.style={font=\\fontsize{10}{12}\\selectfont\\sffamily\\bfseries},\n  \
      paxo code/.style={font=\\fontsize{10}{12}\\selectfont\\ttfamily}]\n";
 
-fn document(picture: &str, drawing: &Drawing, scale: f32) -> String {
+fn document(picture: &str, drawing: &Drawing<ExportInk>, scale: f32) -> String {
     let side = |length: f32| number((length * scale + 2.0 * MARGIN).ceil());
     format!(
         "\\documentclass{{article}}\n\\usepackage[paperwidth={}pt, paperheight={}pt, margin={}pt]{{geometry}}\n\
@@ -87,7 +92,7 @@ impl Pen<'_> {
     }
 
     /// Draws the background. In the light theme it is white, to match slides.
-    fn background(&mut self, drawing: &Drawing) {
+    fn background(&mut self, drawing: &Drawing<ExportInk>) {
         let size = drawing.size;
         let all = self.rectangle(Rect { x: 0.0, y: 0.0, width: size.width, height: size.height });
         self.line(&format!("\\useasboundingbox {all};"));
@@ -137,7 +142,7 @@ impl Pen<'_> {
         )
     }
 
-    fn part(&mut self, part: &Part) {
+    fn part(&mut self, part: &Part<ExportInk>) {
         let paint = paint(part, self.owners, self.palette);
         if let Shape::Text(at, anchor, text) = &part.shape {
             self.label(part, *at, *anchor, text, &paint);
@@ -162,7 +167,7 @@ impl Pen<'_> {
         points.iter().map(|point| self.point(*point)).collect::<Vec<_>>().join(" -- ")
     }
 
-    fn rounded(&self, ink: Ink, rect: Rect, own: f32) -> String {
+    fn rounded(&self, ink: ExportInk, rect: Rect, own: f32) -> String {
         let (left, right) = corners(ink, self.palette, self.unit, rect, own);
         if left.max(right) <= 0.0 {
             return self.rectangle(rect);
@@ -186,7 +191,7 @@ impl Pen<'_> {
         )
     }
 
-    fn label(&mut self, part: &Part, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
+    fn label(&mut self, part: &Part<ExportInk>, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
         let Some(face) = paint.type_face else { return };
         let anchor = match anchor {
             Anchor::Start => "base west",
@@ -205,7 +210,7 @@ impl Pen<'_> {
         self.line(&format!("\\node[{}] at {} {{{}}};", style.concat(), self.point(at), latex(text)));
     }
 
-    fn style(&mut self, part: &Part, paint: &Paint) -> String {
+    fn style(&mut self, part: &Part<ExportInk>, paint: &Paint) -> String {
         let mut style: Vec<String> = Vec::new();
         if let Some(fill) = paint.fill {
             style.push(format!("fill={}", self.colour(fill)));
@@ -225,7 +230,7 @@ impl Pen<'_> {
     }
 }
 
-fn opacity(part: &Part, paint: &Paint) -> String {
+fn opacity(part: &Part<ExportInk>, paint: &Paint) -> String {
     let opacity = paint.opacity * if part.is_unknown { 0.35 } else { 1.0 };
     if opacity < 1.0 { format!(", opacity={}", number(opacity)) } else { String::new() }
 }

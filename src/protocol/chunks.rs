@@ -1,5 +1,7 @@
 //! Persistent lists. A clone takes constant time, and a modification copies only a path of the underlying tree.
 
+use crate::protocol::saturating_u32;
+
 /// A persistent list whose clones share structure, stored as a tree with about `N` children per node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chunks<T, const N: usize>(rpds::Vector<T>);
@@ -89,7 +91,7 @@ impl<T: Clone> Slots<T> {
 
     /// The highest slot that was ever set, or 0.
     pub fn highest(&self) -> u32 {
-        u32::try_from(self.entries.len()).unwrap_or(u32::MAX)
+        saturating_u32(self.entries.len())
     }
 
     /// Whether no slot has ever been set.

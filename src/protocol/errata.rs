@@ -7,6 +7,7 @@ use strum::VariantArray;
 
 /// An incorrect rule from a released version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Erratum {
     /// The ladder: an accept or a resend replaces the command of an executed slot.

@@ -18,6 +18,7 @@ impl NodeId {
 
 /// A node's role. A protocol may give one node several of these duties; the role names the main one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum Role {
     /// Sends prepare and accept (Paxos Made Simple §2.2).

@@ -1,6 +1,7 @@
 //! A protocol-independent view of a node's log, slot by slot.
 
 use super::{Ballot, Context, Node, NodeId, Sequence, Setup, Value, bank, ladder, pmmc};
+use crate::protocol::saturating_u32;
 
 /// A command's progress at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,7 +59,7 @@ impl Setup {
 impl Node {
     /// The highest slot that the node uses; 0 if it uses none.
     pub(crate) fn last_slot(&self) -> u32 {
-        let count = |length: usize| u32::try_from(length).unwrap_or(u32::MAX);
+        let count = |length: usize| saturating_u32(length);
         match self {
             Node::Ladder(ladder::Node::Server(it)) => {
                 it.accepted.highest().max(it.executed.len() + count(it.queue.len()))

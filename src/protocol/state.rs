@@ -2,6 +2,7 @@
 
 /// A named node state: a state of atomic commitment (Gray; Skeen), or a ladder server's role (Meling).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum NodeState {
     /// The initial state.

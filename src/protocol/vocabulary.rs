@@ -148,6 +148,7 @@ pub enum Act {
 
 /// A timer that a node may have running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum Timer {
     /// A proposer times out and prepares a higher ballot.
@@ -180,6 +181,7 @@ impl Timer {
 
 /// The phase of a proposer's current proposal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum Phase {
     /// No proposal is in progress.

@@ -3,12 +3,12 @@
 //! The page styles them with CSS and the exporters with a style table, so every output shows the same content.
 
 use super::stage::place::{Point, Rect};
-use super::{Size, Target};
+use super::{CellState, Emphasis, Size, Target};
 use crate::protocol::MessageKind;
 
 /// A drawing, in CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawing {
+pub struct Drawing<I = Ink> {
     /// The drawing's size.
     pub size: Size,
     /// The scale of text and strokes, relative to their size in the style tables.
@@ -16,16 +16,16 @@ pub struct Drawing {
     /// The clipping rectangle, if any. Only lane names are drawn outside it.
     pub window: Option<Rect>,
     /// The parts, ordered back to front.
-    pub parts: Vec<Part>,
+    pub parts: Vec<Part<I>>,
 }
 
 /// One shape of a drawing, with its meaning.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Part {
+pub struct Part<I = Ink> {
     /// The part's geometry.
     pub shape: Shape,
     /// The part's meaning, which determines its style.
-    pub ink: Ink,
+    pub ink: I,
     /// Whether the part is unknown to the node whose point of view is shown.
     pub is_unknown: bool,
     /// A unique key that is stable across redraws, or 0 if the drawing needs no keys.
@@ -43,9 +43,28 @@ pub struct Part {
 impl Part {
     /// Creates a part with no title or target.
     pub fn new(shape: Shape, ink: Ink) -> Self {
+        Part::inked(shape, ink)
+    }
+}
+
+impl<I: Copy> Drawing<I> {
+    /// Returns the drawing with another type of ink.
+    pub(crate) fn convert<J: From<I>>(&self) -> Drawing<J> {
+        let parts = self.parts.iter().cloned().map(Part::convert).collect();
+        Drawing { size: self.size, unit: self.unit, window: self.window, parts }
+    }
+}
+
+impl<I> Part<I> {
+    fn convert<J: From<I>>(self) -> Part<J> {
+        let Part { shape, ink, is_unknown, key, rest, target, can_act, title } = self;
+        Part { shape, ink: ink.into(), is_unknown, key, rest, target, can_act, title }
+    }
+
+    pub(crate) fn inked(shape: Shape, ink: impl Into<I>) -> Self {
         Part {
             shape,
-            ink,
+            ink: ink.into(),
             is_unknown: false,
             key: 0,
             rest: None,
@@ -96,7 +115,7 @@ pub enum Ink {
     /// A lane's name, in its owner's colour for a proposer.
     LaneName(Option<usize>),
     /// The line of a message.
-    Flight(MessageKind, Course),
+    Flight(MessageKind, Delivery),
     /// A message's arrowhead.
     Head(MessageKind),
     /// The label beside a message's line.
@@ -172,6 +191,29 @@ pub enum Ink {
     PillText,
 }
 
+/// The meaning of a part in an exported picture. Released programs match [`Ink`] in full, so new meanings go here.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, derive_more::From)]
+pub(crate) enum ExportInk {
+    #[from]
+    Shared(Ink),
+    /// A cell of a grid, with the palette indices of its value and of its row's owner.
+    Cell { state: CellState, value: usize, owner: Option<usize> },
+    /// The text in a cell.
+    CellText(CellState),
+    /// The outline of an emphasized cell.
+    CellOutline(Emphasis),
+    /// A request's token or an arrowhead, in the colour of the message's owner.
+    TokenFill(Option<usize>),
+    /// A reply's token or an arrow, in the colour of the message's owner.
+    TokenOutline(Option<usize>),
+    /// The token of a held or lost message.
+    TokenFaded,
+    /// A faint arrow, or the cross on a lost message.
+    Trail,
+    /// The text on a token.
+    TokenText { is_filled: bool },
+}
+
 /// Returns the distance between two points. Unlike `hypot`, it gives the same result on every platform, which keeps
 /// exports identical.
 pub(super) fn distance(from: Point, to: Point) -> f32 {
@@ -182,7 +224,7 @@ pub(super) fn distance(from: Point, to: Point) -> f32 {
 /// The delivery state that a message's line shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub enum Course {
+pub enum Delivery {
     /// Delivered.
     Done,
     /// In flight.
@@ -195,7 +237,7 @@ pub enum Course {
     Tip,
 }
 
-impl Course {
+impl Delivery {
     /// The name used in style sheets.
     pub fn key(self) -> &'static str {
         self.into()

@@ -1,9 +1,10 @@
 //! Lesson figures that are independent of a run: quorum intersection, fault tolerance and message flow.
 
-use super::drawing::{Anchor, Course, Drawing, Ink, Part, Shape};
+use super::drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape};
 use super::protocols::depiction;
 use super::stage::place::{Point, Rect};
 use super::{Size, node_slot};
+use crate::protocol::saturating_u32;
 use crate::protocol::{MessageKind, NodeId, Role};
 use crate::text::{Arg, Notation, say};
 
@@ -197,7 +198,7 @@ impl Pen {
     fn column(&mut self, notation: &Notation<'_>, role: Role, x: f32, anchor: Anchor) {
         let nodes: Vec<NodeId> = notation.setup.with_role(role).collect();
         let (top, bottom) = (24.0, 152.0);
-        let of = count(u32::try_from(nodes.len()).unwrap_or(u32::MAX));
+        let of = count(saturating_u32(nodes.len()));
         let pitch = (bottom - top) / of.max(1.0);
         let half = CARD.1.min(pitch * 0.42);
         for (index, &node) in (0..).zip(&nodes) {
@@ -222,7 +223,7 @@ impl Pen {
         let gap = side * (CARD.0 + 5.0);
         let (start, tip) = (Point { x: from + gap, y }, Point { x: to - gap, y });
         let base = tip.x - side * 8.0;
-        self.add(Shape::Line(start, Point { x: base, y }), Ink::Flight(kind, Course::Done));
+        self.add(Shape::Line(start, Point { x: base, y }), Ink::Flight(kind, Delivery::Done));
         let head = vec![tip, Point { x: base, y: y - 4.0 }, Point { x: base, y: y + 4.0 }];
         self.add(Shape::Polygon(head), Ink::Head(kind));
         self.text(Point { x: start.towards(tip, 0.5).x, y: y - 5.0 }, Anchor::Middle, name, Ink::Label);

@@ -1,10 +1,12 @@
 //! The sentences for the verdicts on a student's code, and the lines that a step ran.
 
 use super::View;
-use crate::check::lab::{Diagnosis, Exhaustive, Mistake, Report, Requirement, diagnose};
+use crate::check::lab::{Diagnosis, Exhaustive, LabReport, Mistake, Requirement, diagnose};
+use crate::protocol::saturating_u32;
 use crate::protocol::script::LostChange;
 use crate::protocol::{Ballot, Context, Input, NodeId, Proposal, Value};
 use crate::sim::{Event, History, Step, World};
+use crate::text::Label as _;
 use crate::text::{Arg, Notation, Terms, lost_change, say, script_error};
 
 /// A failed requirement, in words.
@@ -23,7 +25,7 @@ pub struct FailureView {
 
 /// States a requirement.
 pub fn requirement_text(requirement: Requirement) -> String {
-    say(&format!("requirement-{}", requirement.key()), &[])
+    requirement.label()
 }
 
 /// Describes a run that fails a requirement at the end of its current branch.
@@ -181,8 +183,8 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
 }
 
 /// Says what a finished check has covered, one sentence per part.
-pub fn coverage<R>(report: &Report<R>) -> Vec<String> {
-    let number = |count: u64| Arg::from(u32::try_from(count).unwrap_or(u32::MAX));
+pub fn coverage<R>(report: &LabReport<R>) -> Vec<String> {
+    let number = |count: u64| Arg::from(saturating_u32(count));
     let exhaustive = match report.exhaustive {
         Exhaustive::Unfinished => None,
         Exhaustive::Abandoned => Some(say("covered-abandoned", &[("steps", report.exhaustive_steps.into())])),

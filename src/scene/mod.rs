@@ -1,21 +1,24 @@
 //! The view model: the layout, labels and narration of a moment, as plain data. `ui/` only renders it.
 
+mod abbreviation;
 mod choices;
 mod controls;
 mod diagram;
 mod drawing;
+mod fields;
 mod illustration;
+mod labels;
 pub mod lab;
 mod motion;
 mod log_reach;
 mod narration;
+mod offers;
 mod panels;
 pub(crate) mod protocols;
 pub(crate) mod stage;
 mod summary;
 mod tables;
 
-pub use controls::offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
 pub(crate) use controls::rounds::round_with;
 pub use controls::rounds::{Round, has_routine_steps, rounds};
@@ -27,11 +30,14 @@ pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,
     diagram, figure, paired, pieces, sketch,
 };
-pub use drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
+pub(crate) use drawing::ExportInk;
+pub use drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape, Sign};
+pub use fields::FieldRow;
 pub use illustration::{Illustration, failures, majorities, roles};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
+pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub(crate) use panels::caveats::shared_ballot_notice;
 #[doc(hidden)]
 pub use panels::caveats::unsafe_rules;
@@ -41,8 +47,8 @@ pub use panels::knowledge::Knowledge;
 pub use panels::rules::{RuleRow, RuleSheet, rule_sheet};
 pub use panels::safety::{Choosing, Meeting, PropertyRow, Safety, Standstill, safety};
 pub use panels::{
-    FieldRow, InFlight, MessagePanel, MessageRow, NodePanel, Reason, StepPanel, TimerRow, in_flight,
-    message_panel, node_panel, step_panel,
+    InFlight, MessagePanel, MessageRow, NodePanel, Reason, StepPanel, TimerRow, in_flight, message_panel,
+    node_panel, step_panel,
 };
 pub use protocols::ladder::neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neighbour_setup};
 pub use protocols::ladder::rungs::{CodeChange, RungRow, rungs};
@@ -76,7 +82,7 @@ pub use tables::stage::{MessageLine, NodeGroup, NodeLine, Table, table};
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::{
     captions::Caption,
-    renamed::{OFFICE_BOUNDS, OFFICE_COUNTS, office_chart},
+    renamed::{OFFICE_BOUNDS, OFFICE_COUNTS, drawing::Course, office_chart},
     stage::{Arrow, Pill, PillState, PlacedCard, Stage, last_refusal, stage, stage_sketch},
 };
 

@@ -2,8 +2,10 @@
 
 use super::View;
 use super::choices::choices_of;
+use crate::protocol::saturating_u32;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Choice, Event, MsgId, Notice, Packet, World};
+use crate::text::Label as _;
 use crate::text::{Arg, Notation, Terms, has, say};
 
 /// Returns the name of the rule that a setting disables in this cluster, or `None` for other settings. Protocols may
@@ -56,7 +58,7 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         }
         Event::Act(id, act) => act_text(&notation, world, *id, *act),
         Event::Fire(id, timer) => {
-            let timer = say(&format!("timer-{}", timer.key()), &[]);
+            let timer = timer.label();
             say("event-fire", &[("node", node(*id)), ("timer", timer.into())])
         }
         Event::Crash(id) => say("event-crash", &[("node", node(*id))]),
@@ -88,10 +90,9 @@ fn act_text(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> S
         Act::Ask | Act::Propose { .. } | Act::Resend { .. } | Act::Execute { .. } | Act::Reply { .. } => {
             let value = act_value(world, node, act).unwrap_or_default();
             let [node] = args;
-            notation.terms.say(
-                &format!("event-{}", super::controls::offers::act_key(act)),
-                &[node, ("value", value.into())],
-            )
+            notation
+                .terms
+                .say(&format!("event-{}", super::offers::act_key(act)), &[node, ("value", value.into())])
         }
         Act::Prepare { round } => {
             let n = notation.ballot(crate::protocol::Ballot { round, proposer: node });
@@ -175,7 +176,7 @@ pub(super) fn choice_text(notation: &Notation<'_>, choice: &Choice) -> String {
 
 /// Describes the messages that were lost on cut links, if any.
 pub(super) fn lost_text(count: usize) -> Option<String> {
-    let count = u32::try_from(count).unwrap_or(u32::MAX);
+    let count = saturating_u32(count);
     (count > 0).then(|| say("notice-lost-across-cut", &[("count", count.into())]))
 }
 

@@ -3,6 +3,7 @@
 use super::narration::{choice_text, lost_text, notice_text, spoken};
 use super::stage::refusals::{Severity, refusal};
 use super::{StepGroup, View};
+use crate::protocol::saturating_u32;
 use crate::protocol::{NodeId, NodeSet, Rule};
 use crate::sim::{Notice, Packet, Step};
 use crate::text::{Arg, Notation, say};
@@ -25,7 +26,7 @@ pub fn summary(view: &View<'_>, group: &StepGroup<'_>) -> String {
             sentences.extend(rules(&notation, wave));
             sentences.extend(lost_text(wave.steps().map(|step| step.lost.len()).sum()));
         } else if index == 1 {
-            let count = u32::try_from(group.end() - wave.start()).unwrap_or(u32::MAX);
+            let count = saturating_u32(group.end() - wave.start());
             sentences.push(say("step-more", &[("count", count.into())]));
         }
         if !view.is_secret {

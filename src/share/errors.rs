@@ -7,6 +7,7 @@ use super::{
     NotJson, RouteError, RunError, STATES_MAX, TraceError,
 };
 use crate::protocol::ConfigError;
+use crate::text::Label as _;
 use crate::text::{Arg, has, say};
 
 /// Truncates user input for quoting in an error message.
@@ -113,7 +114,7 @@ impl RunError {
         let event = |event: u32| ("event", Arg::from(event.to_string()));
         match self {
             RunError::NotEnabled { moment, why } => {
-                let why = say(&format!("refused-{}", why.key()), &[]);
+                let why = why.label();
                 say("problem-run-refused", &[event(moment), ("why", why.into())])
             }
             RunError::Parent(moment) => say("problem-run-parent", &[event(moment)]),

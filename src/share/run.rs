@@ -2,6 +2,7 @@
 //!
 //! States are never serialized. Opening a run replays its events, so input cannot introduce an unreachable state.
 
+use crate::protocol::saturating_u32;
 use crate::protocol::{Role, Setup};
 use crate::sim::{Event, History, MomentId, NotEnabled, Schedule, Step, World};
 use crate::text::Terms;
@@ -214,7 +215,7 @@ impl HistoryBuilder {
 
     /// Applies an event after `parent`.
     pub fn grow(&mut self, parent: MomentId, event: &Event) -> Result<(), RunError> {
-        let moment = u32::try_from(self.history.len()).unwrap_or(u32::MAX);
+        let moment = saturating_u32(self.history.len());
         let id = self.history.grow(parent, event).map_err(|why| RunError::NotEnabled { moment, why })?;
         self.weight += weight_of(self.world(parent), event, self.world(id));
         let is_too_large = self.weight > WEIGHT_MAX || self.work.is_exceeded(self.world(id).setup(), moment);

@@ -99,6 +99,7 @@ impl Event {
 
 /// The reason why an event is not enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum NotEnabled {
     /// The cluster has no such node.

@@ -6,6 +6,7 @@
 mod catalogue;
 mod code;
 mod glossary;
+mod label;
 mod language;
 mod notation;
 mod places;
@@ -16,6 +17,7 @@ mod states;
 pub use catalogue::{Arg, has, keys, say, say_as};
 pub use code::code_lines;
 pub use glossary::{Met, Piece, Term, mentions, terms};
+pub(crate) use label::{Label, labels, plural_role};
 pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
 pub(crate) use language::{SOURCES, phrase};
 pub use notation::{Notation, Terms, node_label, state_word};

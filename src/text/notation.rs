@@ -1,5 +1,6 @@
 //! Formats ballots, proposals, messages and state in a deck's notation: `8` or `(8,A)`, `((8,A), foo)`.
 
+use super::Label;
 use super::{Arg, say, say_as};
 use crate::protocol::synod::BallotNotation;
 use crate::protocol::{
@@ -312,7 +313,7 @@ impl Notation<'_> {
             FieldValue::Proposal(proposal) => proposal.as_ref().map_or_else(none, |p| self.proposal(p)),
             FieldValue::Value(value) => value.as_ref().map_or_else(none, ToString::to_string),
             FieldValue::Count(count) => format!("{}/{}", count.have, count.of),
-            FieldValue::Phase(phase) => say(&format!("phase-{}", phase.key()), &[]),
+            FieldValue::Phase(phase) => phase.label(),
             FieldValue::Tally(tally) if tally.is_empty() => none(),
             FieldValue::Tally(tally) => {
                 let entries = tally
@@ -376,7 +377,7 @@ impl Notation<'_> {
 
 /// The name of a state: `READY`.
 pub fn state_word(state: NodeState) -> String {
-    say(&format!("state-{}", state.key()), &[])
+    state.label()
 }
 
 /// Formats a node's name, with digits after letters as a subscript: `A2` becomes A₂.

@@ -2,6 +2,7 @@
 
 use super::{Arg, say};
 use crate::protocol::MessageKind;
+use crate::protocol::saturating_u32;
 use crate::protocol::script::{Cause, LostChange, Misspelling, Program, ScriptError, limits};
 
 /// Describes an error with its line. Code is set in backticks.
@@ -39,7 +40,7 @@ fn about(key: &str, name: &str) -> String {
 }
 
 fn limit(key: &str, limit: usize) -> String {
-    say(key, &[("limit", Arg::from(u32::try_from(limit).unwrap_or(u32::MAX)))])
+    say(key, &[("limit", Arg::from(saturating_u32(limit)))])
 }
 
 fn with_guess(sentence: String, guess: Option<&String>) -> String {

@@ -2,7 +2,7 @@
 
 use super::check::SearchJob;
 use super::lab::LabJob;
-use super::{Job, Picture, Reply, Task, WorkerRequest, Writing, apply_locale, drafts, read_run, write_reply};
+use super::{Job, Picture, Reply, Task, Writing, apply_locale, drafts, read_run, write_reply};
 use crate::lesson;
 use crate::picture::{Subject, Wanted, export, export_grid};
 use crate::scene::Lanes;
@@ -33,9 +33,7 @@ pub fn begin(request: &str) -> Begun {
             (id, SearchJob::begin_standard(id, run).map(Job::search))
         }
         Some((id, Some(Task::CodeCheck(run)))) => (id, LabJob::begin(id, run).map(Job::lab)),
-        Some((id, Some(Task::Request(WorkerRequest::Check(check))))) => {
-            (id, SearchJob::begin(id, &check).map(Job::search))
-        }
+        Some((id, Some(Task::Check(check)))) => (id, SearchJob::begin(id, &check).map(Job::search)),
         _ => return Begun::Answered(answer(request)),
     };
     match job {
@@ -48,13 +46,7 @@ pub fn begin(request: &str) -> Begun {
 /// body is reported as coming from another build.
 pub fn answer(request: &str) -> Option<String> {
     let (id, task) = Task::parse(request)?;
-    let done = match task {
-        Some(Task::Request(request)) => perform(&request),
-        Some(Task::DrawGrid(picture, at)) => draw(&picture, |subject, wanted| {
-            export_grid(subject, at, wanted.form, wanted.theme).ok_or_else(|| say("export-no-grid", &[]))
-        }),
-        Some(Task::StandardCheck(_) | Task::CodeCheck(_)) | None => Err(say("problem-tools-other", &[])),
-    };
+    let done = task.ok_or_else(|| say("problem-tools-other", &[])).and_then(|task| perform(&task));
     Some(match done {
         Ok(text) => write_reply(Reply::Done(id, &text)),
         Err(message) => write_reply(Reply::Failed(id, &message)),
@@ -62,11 +54,11 @@ pub fn answer(request: &str) -> Option<String> {
 }
 
 /// Performs a request. Returns the resulting text or an error message.
-fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
-    match request {
+fn perform(task: &Task<'_>) -> Result<String, String> {
+    match task {
         // A text that is too long for a QR code gets an empty reply.
-        WorkerRequest::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
-        WorkerRequest::Write(writing, run) => {
+        Task::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
+        Task::Write(writing, run) => {
             let run = unpack(run)?;
             Ok(match writing {
                 Writing::File => write_file(&run),
@@ -79,18 +71,21 @@ fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
                 Writing::Tlc(file) => file.text_for(&run.setup),
             })
         }
-        WorkerRequest::Draw(picture) => draw(picture, |subject, wanted| Ok(export(subject, wanted))),
-        WorkerRequest::Record(title, run) => {
+        Task::Draw(picture) => draw(picture, |subject, wanted| Ok(export(subject, wanted))),
+        Task::DrawGrid(picture, at) => draw(picture, |subject, wanted| {
+            export_grid(subject, *at, wanted.form, wanted.theme).ok_or_else(|| say("export-no-grid", &[]))
+        }),
+        Task::Record(title, run) => {
             let run = unpack(run)?;
             drafts::record(title, &run.history().map_err(RunError::words)?, run.terms)
         }
-        WorkerRequest::Lesson(source) => play_lesson(source),
-        WorkerRequest::Sound(source) => play_lesson(&drafts::without_errors(source)),
-        WorkerRequest::OwnLink(source) => drafts::link(source),
-        WorkerRequest::OwnSource(code) => drafts::source(code),
+        Task::Lesson(source) => play_lesson(source),
+        Task::Sound(source) => play_lesson(&drafts::without_errors(source)),
+        Task::OwnLink(source) => drafts::link(source),
+        Task::OwnSource(code) => drafts::source(code),
         // Checks run as jobs, which `begin` starts.
-        WorkerRequest::Check(_) => Err(say("problem-tools-other", &[])),
-        WorkerRequest::Open(text) => match read_run(text) {
+        Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) => Err(say("problem-tools-other", &[])),
+        Task::Open(text) => match read_run(text) {
             Ok(run) => Ok(write_packed(&run)),
             Err(error) => Err(error.words()),
         },
@@ -101,7 +96,7 @@ fn perform(request: &WorkerRequest<'_>) -> Result<String, String> {
 #[expect(deprecated, reason = "the released reply is a packed lesson")]
 fn play_lesson(source: &str) -> Result<String, String> {
     let describe = |error| drafts::describe(&error, source);
-    let lesson = lesson::parse(OWN, source).map_err(describe)?;
+    let lesson = lesson::Catalogue::default().parse(OWN, source).map_err(describe)?;
     let run = lesson::run(&lesson).map_err(describe)?;
     Ok(format!("{}\n{}", drafts::code(source), crate::share::pack_own_lesson(&lesson, &run)))
 }

@@ -1,6 +1,7 @@
 //! Operations on lessons that users write. Errors are sentences for the author.
 
 use crate::lesson::{self, LessonError};
+use crate::protocol::saturating_u32;
 use crate::share::{OWN, OWN_LINK, parse_own_link, write_own_link};
 use crate::sim::History;
 use crate::text::{Terms, say};
@@ -10,7 +11,7 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, St
     if history.world().setup().script().is_some() {
         return Err(say("lab-not-a-lesson", &[]));
     }
-    let step = |step| say("record-ambiguous", &[("step", u32::try_from(step).unwrap_or(u32::MAX).into())]);
+    let step = |step| say("record-ambiguous", &[("step", saturating_u32(step).into())]);
     lesson::record(title.lines().next().unwrap_or_default(), history, terms).map_err(step)
 }
 
@@ -43,7 +44,9 @@ pub fn without_errors(source: &str) -> String {
     let mut lines: Vec<&str> = source.lines().collect();
     for _ in 0..ERRORS_MAX {
         let source = lines.join("\n");
-        let Err(error) = lesson::parse(OWN, &source).and_then(|lesson| lesson::run(&lesson)) else {
+        let Err(error) =
+            lesson::Catalogue::default().parse(OWN, &source).and_then(|lesson| lesson::run(&lesson))
+        else {
             return source;
         };
         // The front matter needs both of its delimiters.

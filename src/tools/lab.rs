@@ -1,7 +1,7 @@
 //! Checks a student's code in slices and reports the verdicts so far.
 
 use super::message::{Reply, write_reply};
-use crate::check::lab::{CodeCheck, Report};
+use crate::check::lab::{CodeCheck, LabReport};
 use crate::share::{LinkError, Run, parse_packed, write_packed};
 use crate::text::{Terms, say};
 
@@ -33,6 +33,6 @@ impl LabJob {
 }
 
 /// Decodes a report, whose runs are still packed.
-pub(crate) fn parse_report(text: &str) -> Option<Report<String>> {
+pub(crate) fn parse_report(text: &str) -> Option<LabReport<String>> {
     serde_json::from_str(text).ok()
 }

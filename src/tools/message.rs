@@ -10,8 +10,7 @@ use serde::{Deserialize, Serialize};
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");
 
 /// A request from the page to the worker.
-#[derive(Clone, Debug, PartialEq)]
-pub enum WorkerRequest<'a> {
+pub(crate) enum Task<'a> {
     /// Generates the QR code of a text.
     Code(&'a str),
     /// Exports a packed run in the given format.
@@ -32,11 +31,6 @@ pub enum WorkerRequest<'a> {
     OwnLink(&'a str),
     /// Decodes a lesson file from the code in its link.
     OwnSource(&'a str),
-}
-
-/// Any work for the worker. Released programs match [`WorkerRequest`] in full, so new kinds of work are added here.
-pub(crate) enum Task<'a> {
-    Request(WorkerRequest<'a>),
     /// Runs the standard check of a packed run's cluster.
     StandardCheck(&'a str),
     /// Checks the student's code in a packed run.
@@ -135,24 +129,22 @@ impl<'a> Task<'a> {
     /// Encodes the task. The reply repeats its `id`.
     pub fn write(&self, id: u32) -> String {
         let drawing = |it: &Picture<'a>| [it.lanes, it.title.lines().next().unwrap_or_default(), it.run];
-        let (kind, texts): (_, &[&str]) = match self {
+        let (kind, texts): (_, &[&str]) = match *self {
             Task::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
             Task::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
-            Task::DrawGrid(picture, at) => (RequestKind::DrawGrid(picture.wanted, *at), &drawing(picture)),
-            Task::Request(request) => match *request {
-                WorkerRequest::Code(text) => (RequestKind::Code, &[text]),
-                WorkerRequest::Open(text) => (RequestKind::Open, &[text]),
-                WorkerRequest::Lesson(text) => (RequestKind::Lesson, &[text]),
-                WorkerRequest::Sound(text) => (RequestKind::Sound, &[text]),
-                WorkerRequest::OwnLink(text) => (RequestKind::OwnLink, &[text]),
-                WorkerRequest::OwnSource(text) => (RequestKind::OwnSource, &[text]),
-                WorkerRequest::Record(title, run) => (RequestKind::Record, &[title, run]),
-                WorkerRequest::Write(writing, run) => (RequestKind::Write(writing), &[run]),
-                WorkerRequest::Draw(ref picture) => (RequestKind::Draw(picture.wanted), &drawing(picture)),
-                WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }) => {
-                    (RequestKind::Check { at, is_hint }, &[bounds, goals, run])
-                }
-            },
+            Task::DrawGrid(ref picture, at) => (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture)),
+            Task::Code(text) => (RequestKind::Code, &[text]),
+            Task::Open(text) => (RequestKind::Open, &[text]),
+            Task::Lesson(text) => (RequestKind::Lesson, &[text]),
+            Task::Sound(text) => (RequestKind::Sound, &[text]),
+            Task::OwnLink(text) => (RequestKind::OwnLink, &[text]),
+            Task::OwnSource(text) => (RequestKind::OwnSource, &[text]),
+            Task::Record(title, run) => (RequestKind::Record, &[title, run]),
+            Task::Write(writing, run) => (RequestKind::Write(writing), &[run]),
+            Task::Draw(ref picture) => (RequestKind::Draw(picture.wanted), &drawing(picture)),
+            Task::Check(Check { at, is_hint, bounds, goals, run }) => {
+                (RequestKind::Check { at, is_hint }, &[bounds, goals, run])
+            }
         };
         frame::write(&(id, kind), texts)
     }
@@ -166,41 +158,24 @@ impl<'a> Task<'a> {
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }
-            (RequestKind::Code, [text]) => WorkerRequest::Code(text).into(),
-            (RequestKind::Open, [text]) => WorkerRequest::Open(text).into(),
-            (RequestKind::Lesson, [text]) => WorkerRequest::Lesson(text).into(),
-            (RequestKind::Sound, [text]) => WorkerRequest::Sound(text).into(),
-            (RequestKind::OwnLink, [text]) => WorkerRequest::OwnLink(text).into(),
-            (RequestKind::OwnSource, [text]) => WorkerRequest::OwnSource(text).into(),
-            (RequestKind::Record, [title, run]) => WorkerRequest::Record(title, run).into(),
-            (RequestKind::Write(writing), [run]) => WorkerRequest::Write(writing, run).into(),
+            (RequestKind::Code, [text]) => Task::Code(text),
+            (RequestKind::Open, [text]) => Task::Open(text),
+            (RequestKind::Lesson, [text]) => Task::Lesson(text),
+            (RequestKind::Sound, [text]) => Task::Sound(text),
+            (RequestKind::OwnLink, [text]) => Task::OwnLink(text),
+            (RequestKind::OwnSource, [text]) => Task::OwnSource(text),
+            (RequestKind::Record, [title, run]) => Task::Record(title, run),
+            (RequestKind::Write(writing), [run]) => Task::Write(writing, run),
             (RequestKind::Draw(wanted), [lanes, title, run]) => {
-                WorkerRequest::Draw(Picture { wanted, lanes, title, run }).into()
+                Task::Draw(Picture { wanted, lanes, title, run })
             }
             (RequestKind::Check { at, is_hint }, [bounds, goals, run]) => {
-                WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }).into()
+                Task::Check(Check { at, is_hint, bounds, goals, run })
             }
             _ => return Some((id, None)),
         };
         Some((id, Some(task)))
     }
-}
-
-impl<'a> From<WorkerRequest<'a>> for Task<'a> {
-    fn from(request: WorkerRequest<'a>) -> Self {
-        Task::Request(request)
-    }
-}
-
-/// Encodes a request. The reply repeats its `id`.
-pub fn write_request(id: u32, request: &WorkerRequest<'_>) -> String {
-    Task::from(request.clone()).write(id)
-}
-
-/// Decodes a request: its id, and its body if that is well formed.
-pub fn parse_request(request: &str) -> Option<(u32, Option<WorkerRequest<'_>>)> {
-    let (id, task) = Task::parse(request)?;
-    Some((id, if let Some(Task::Request(request)) = task { Some(request) } else { None }))
 }
 
 /// Encodes a request to switch to the current language.

@@ -1,6 +1,6 @@
 //! Long-running work for a Web Worker: searching, exporting and reading files.
 //!
-//! The page sets the worker's language and sends a [`WorkerRequest`], which [`begin`] handles. Neither side needs a
+//! The page sets the worker's language and sends a request, which [`begin`] handles. Neither side needs a
 //! browser, so host tests can exercise both.
 
 mod answer;
@@ -18,11 +18,14 @@ pub use check::words as words_of_bounds;
 pub use drafts::without_errors;
 pub use job::Job;
 pub use message::{
-    BUILD, Check, Picture, Reply, WorkerRequest, Writing, apply_locale, parse_reply, parse_request,
-    write_locale, write_reply, write_request,
+    BUILD, Check, Picture, Reply, Writing, apply_locale, parse_reply, write_locale, write_reply,
 };
 pub use reading::{Unreadable, read_run};
-pub use report::{Report, SearchState, parse_report, write_report};
+pub use report::SearchState;
+
+pub use crate::compat::worker::{
+    Report, WorkerRequest, parse_report, parse_request, write_report, write_request,
+};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::STOP;

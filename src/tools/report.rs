@@ -1,21 +1,8 @@
 //! The progress and result of a search.
 
 use super::frame;
-use crate::check::{Coverage, Goal, Invariant, Limit, Outcome, Progress};
+use crate::check::{Coverage, Goal, Invariant, Limit, Outcome, SearchProgress};
 use serde::{Deserialize, Serialize};
-
-/// A progress or final report of a search.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Report<'a> {
-    /// The status of the search.
-    pub state: SearchState,
-    /// The search's statistics so far.
-    pub progress: Progress,
-    /// The elapsed time, in milliseconds.
-    pub ms: u32,
-    /// The packed run that reaches the goal; empty if none was found.
-    pub run: &'a str,
-}
 
 /// The status of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,12 +29,12 @@ impl SearchState {
     }
 }
 
-/// The report that a search sends. [`Report`] is the part of it that released programs see.
+/// A progress or final report of a search.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct SearchReport {
     #[serde(with = "state")]
     pub state: SearchState,
-    pub progress: Progress,
+    pub progress: SearchProgress,
     /// The elapsed time, in milliseconds.
     pub ms: u32,
     pub coverage: Option<Coverage>,
@@ -83,18 +70,6 @@ impl SearchReport {
         let (report, texts) = frame::parse(text)?;
         Some((report, texts.first()?))
     }
-}
-
-/// Encodes a report.
-pub fn write_report(report: &Report<'_>) -> String {
-    let Report { state, progress, ms, run } = report.clone();
-    SearchReport { state, progress, ms, coverage: None, sample: None, is_inaccurate: false }.write(run)
-}
-
-/// Decodes a report.
-pub fn parse_report(text: &str) -> Option<Report<'_>> {
-    let (SearchReport { state, progress, ms, .. }, run) = SearchReport::parse(text)?;
-    Some(Report { state, progress, ms, run })
 }
 
 /// Serializes a [`SearchState`] with its goal as text.

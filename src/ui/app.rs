@@ -35,6 +35,7 @@ use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::print::printable_lesson;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::{document, dom, saved, url};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -68,9 +69,9 @@ pub fn App() -> Html {
     use_effect_with((theme, title(state), spoken()), |(theme, title, _)| {
         document::update_document(*theme, title);
     });
-    use_effect_with(state.speech, |speech| {
-        if speech.by == LocaleSource::Person {
-            saved::save_language(speech.wanted);
+    use_effect_with(*state.locale(), |locale| {
+        if locale.by == LocaleSource::Person {
+            saved::save_language(locale.wanted);
         }
     });
     let storage_warning = use_records(state, &dispatch);
@@ -103,7 +104,7 @@ pub fn App() -> Html {
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
     };
-    let printed = Some(&state.page).filter(|_| state.hall.is_on_paper);
+    let printed = Some(&state.page).filter(|_| state.presentation().is_on_paper);
     // Browsers do not wait for rendering before they print. Yew 0.23 yields before updating existing elements but not
     // before creating new ones, so the printable lesson is added beside the unchanged screen content.
     html! {
@@ -118,6 +119,7 @@ pub fn App() -> Html {
 
 fn initial_state() -> Store {
     let mut state = AppState::new(saved::load_progress());
+    state.set_catalogue(site_catalogue());
     state.handle(CourseAction::Restore(Scores::from_json(&saved::SCORES.load())));
     state.author.kept = Rc::from(saved::DRAFTS.load());
     state.handle(LabAction::Load(LabRecord::from_json(&saved::LAB.load())));
@@ -184,7 +186,7 @@ fn Announcements(StateProps { state }: &StateProps) -> Html {
 
 /// Renders the open dialog, if any.
 fn dialog_html(state: &Store) -> Html {
-    match (state.sheet, state.session()) {
+    match (state.dialog(), state.session()) {
         (Some(DialogKind::Help), _) => {
             html! { <HelpDialog ..HelpProps::of(state.session(), &state.progress) /> }
         }
@@ -198,8 +200,8 @@ fn dialog_html(state: &Store) -> Html {
             let link =
                 if is_lesson { Ok(address) } else { session.link().map(|hash| state.in_language(hash)) }
                     .map(|hash| [url::address_without_hash(), hash].concat());
-            let code = link.as_ref().ok().and_then(|link| state.errands.code(link).cloned());
-            let (preparing, problem) = (state.errands.words(), state.problem.clone());
+            let code = link.as_ref().ok().and_then(|link| state.requests().code(link).cloned());
+            let (preparing, problem) = (state.requests().words(), state.problem.clone());
             html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
         }
         _ if state.layout().shows_rules => html! { <RulesCard /> },

@@ -15,6 +15,5 @@ mod titles;
 /// Mounts the page.
 pub fn start() {
     components::shell::problem::install_panic_card();
-    platform::document::install_syllabus();
     yew::Renderer::<app::App>::new().render();
 }

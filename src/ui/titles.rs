@@ -1,8 +1,9 @@
 //! The title and heading of the current page.
 
 use crate::app::{AppState, Page, Sandbox, Section};
-use crate::lesson::syllabus;
+use crate::text::Label as _;
 use crate::text::say;
+use crate::ui::platform::document::site_catalogue;
 
 pub fn page_key(state: &AppState) -> &'static str {
     match state.page {
@@ -31,17 +32,16 @@ pub fn trail(state: &AppState) -> Vec<String> {
         Page::Glossary(_) => vec![say("glossary-title", &[])],
         Page::Lesson(page) => {
             let lesson = &page.course.lesson;
-            let deck =
-                lesson.deck.filter(|_| syllabus().is_none_or(|it| it.position(&lesson.slug).is_none()));
+            let deck = lesson.deck.filter(|_| !site_catalogue().is_in_course(&lesson.slug));
             let deck = deck.map(|deck| deck.title.to_owned());
-            deck.into_iter().chain([page.course.title().to_owned()]).collect()
+            deck.into_iter().chain([page.course.title_in(site_catalogue()).to_owned()]).collect()
         }
         Page::Sandbox(_) if let Some(trail) = state.lab_trail() => trail,
         Page::Sandbox(Sandbox { start: Some(start), .. }) => {
-            vec![say("nav-sandbox", &[]), start.title().to_owned()]
+            vec![say("nav-sandbox", &[]), start.title_in(site_catalogue()).to_owned()]
         }
         Page::Sandbox(sandbox) => {
-            let protocol = say(&format!("protocol-{}", sandbox.session.history.world().setup().key()), &[]);
+            let protocol = sandbox.session.history.world().setup().label();
             vec![say("nav-sandbox", &[]), protocol]
         }
     }
@@ -63,12 +63,12 @@ pub fn title(state: &AppState) -> String {
 }
 
 pub fn site_name() -> &'static str {
-    syllabus().map_or("Paxoscope", |syllabus| &syllabus.title)
+    site_catalogue().syllabus().map_or("Paxoscope", |syllabus| &syllabus.title)
 }
 
 /// Whether a run is shown in presentation mode.
 pub fn shows_presentation(state: &AppState) -> bool {
-    state.hall.is_seen() && state.session().is_some()
+    state.presentation().is_seen() && state.session().is_some()
 }
 
 pub fn slug(state: &AppState) -> String {

@@ -147,7 +147,7 @@ fn report_of_a_cancelled_search_is_ignored() {
 #[test]
 fn large_worker_is_terminated_after_its_search() {
     let report = |state, bytes| {
-        let progress = paxoscope::check::Progress { bytes, ..Default::default() };
+        let progress = paxoscope::check::SearchProgress { bytes, ..Default::default() };
         write_report(&Report { state, progress, ms: 9, run: "" }).into()
     };
     for (peak, is_ended) in [(1_u64 << 20, false), (100 << 20, true)] {

@@ -2,7 +2,7 @@
 
 use crate::common::student::{at, page};
 use paxoscope::app::{
-    Action, Course, LayoutChange, PathLesson, Progress, Scores, Section, home, learning_path,
+    Action, LayoutChange, PathLesson, PlayedLesson, Progress, Scores, Section, home, learning_path,
 };
 use paxoscope::lesson::{Block, Inline, Item, index, library, start_library};
 use paxoscope::text::{Terms, speak};
@@ -38,13 +38,13 @@ fn challenges_and_experiments_have_addresses() {
 }
 
 /// Returns the lessons of the course in the current language.
-fn course() -> Vec<Rc<Course>> {
+fn course() -> Vec<Rc<PlayedLesson>> {
     let open = |lesson: &PathLesson| Rc::clone(&page(&at(&format!("#/lesson/{}", lesson.entry.slug))).course);
     learning_path(&Progress::default()).iter().map(open).collect()
 }
 
 /// Returns the texts of each question's answers, and the index of the correct one.
-fn questions(course: &Course) -> Vec<(Vec<String>, usize)> {
+fn questions(course: &PlayedLesson) -> Vec<(Vec<String>, usize)> {
     let mut questions = Vec::new();
     for (part, content) in course.lesson.parts.iter().enumerate() {
         for (item, content) in content.items.iter().enumerate() {

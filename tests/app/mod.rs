@@ -10,6 +10,7 @@ mod announcements;
 mod course;
 mod editor;
 mod exam;
+mod exam_answers;
 mod scores;
 mod tasks;
 mod home;

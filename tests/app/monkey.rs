@@ -3,8 +3,8 @@
 use crate::common::fault_profile::Rng;
 use crate::common::seeds;
 use paxoscope::app::{
-    AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Location, Navigation, Playback, Progress, Report,
-    Request, Transfer, ViewChange, commands,
+    AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Location, Navigation, Playback, PresenterReport,
+    Progress, Request, Transfer, ViewChange, commands,
 };
 use paxoscope::check::lab::Requirement;
 use paxoscope::lesson::{index, starts};
@@ -136,7 +136,7 @@ fn key_press(chord: &str) -> KeyPress {
 
 /// Computes the view models that the page derives from the state. They index the history, so a stale id panics.
 fn render(state: &AppState) {
-    drop((state.aloud(), state.finding(), state.continue_search_requests(), Report::of(state)));
+    drop((state.aloud(), state.finding(), state.continue_search_requests(), PresenterReport::of(state)));
     if let Some(view) = state.view() {
         drop((safety(&view), table(&view)));
     }

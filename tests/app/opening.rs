@@ -1,7 +1,7 @@
 //! Opening built-in lessons.
 
 use paxoscope::app::{
-    Action, AppState, LessonCache, Page, Problem, Progress, Reading, Report, home, learning_path,
+    Action, AppState, LessonCache, Page, PresenterReport, Problem, Progress, Reading, home, learning_path,
 };
 use paxoscope::lesson::{Entry, index};
 use paxoscope::scene;
@@ -106,7 +106,7 @@ fn assert_no_message_is_missing(state: &AppState) {
         state.stage_size,
         scene::Medium::Screen,
     );
-    let shown = format!("{:?}", (Report::of(state), layout, panels));
+    let shown = format!("{:?}", (PresenterReport::of(state), layout, panels));
     let is_key =
         |text: &str| text.contains('-') && text.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
     let key = shown.split('[').filter_map(|rest| rest.split_once(']')).find(|(inside, _)| is_key(inside));

@@ -1,8 +1,8 @@
 //! Presentation mode: the lecturer's actions, control by a remote alone, and reports to the speaker's window.
 
 use paxoscope::app::{
-    Action, AppState, Course, KeyPress, LessonPage, Page, Pointer, PresentationAction, PresentationView,
-    Progress, Report, TimeTab, command_for,
+    Action, AppState, KeyPress, LessonPage, Page, PlayedLesson, Pointer, PresentationAction,
+    PresentationView, PresenterReport, Progress, TimeTab, command_for,
 };
 use paxoscope::lesson::{index, parse, run};
 use paxoscope::share::parse_route;
@@ -35,7 +35,7 @@ fn stop(state: &AppState) -> usize {
 
 /// Returns the label of the large "next" button on a phone.
 fn next(state: &AppState) -> String {
-    Report::of(state).expect("a run").next.swap_remove(0)
+    PresenterReport::of(state).expect("a run").next.swap_remove(0)
 }
 
 /// A lesson with a question about reasons, which the run cannot answer.
@@ -47,7 +47,7 @@ const WHY: &str = "---\ntitle: Numbers\nsummary: Why there are some.\nproposers:
 fn at_a_question() -> (AppState, usize) {
     let parsed = parse("why", WHY).expect("a valid lesson");
     let played = run(&parsed).expect("the lesson passes");
-    let course = Course::new(Rc::new(parsed), played).expect("the lesson replays");
+    let course = PlayedLesson::new(Rc::new(parsed), played).expect("the lesson replays");
     let mut state = AppState::new(Progress::default());
     state.page = Page::Lesson(LessonPage::new(Rc::new(course), 1));
     let item = state.current_question().expect("a question");
@@ -297,7 +297,7 @@ fn hand_counts_are_per_answer_and_never_negative() {
     for (choice, by) in [(0, 1), (0, 1), (1, 1), (1, -1), (1, -1)] {
         state.reduce(Action::Hands { item: Some(item), choice, by });
     }
-    let asked = Report::of(&state).expect("a run").question.expect("a question");
+    let asked = PresenterReport::of(&state).expect("a run").question.expect("a question");
     let hands: Vec<u16> = asked.answers.iter().map(|answer| answer.1).collect();
     assert_eq!(hands, [2, 0, 0]);
     assert_eq!(asked.right, Some(0));
@@ -326,7 +326,7 @@ fn explained_mistake_is_the_given_answer_or_the_most_popular_wrong_one() {
     assert_eq!(mistake(&right), Some(2), "a right answer does not hide the audience's mistake");
     state.reduce(Action::Answer { item, choice: 1 });
     assert_eq!(mistake(&state), Some(1));
-    let asked = Report::of(&state).expect("a run").question.expect("a question");
+    let asked = PresenterReport::of(&state).expect("a run").question.expect("a question");
     assert_eq!(asked.consequences[0], "", "{:?}", asked.consequences);
     assert!(asked.consequences[2].starts_with("foo would be chosen"), "{:?}", asked.consequences);
 }
@@ -351,7 +351,7 @@ fn question_stays_visible_until_the_lesson_advances() {
 #[test]
 fn report_has_the_current_step_its_notes_and_the_next_step() {
     let state = opened("#/lesson/duel/1");
-    let report = Report::of(&state).expect("a run");
+    let report = PresenterReport::of(&state).expect("a run");
     assert_eq!(report.trail.last().map(String::as_str), Some("A prepares ballot (8,A)"));
     assert_eq!((report.at, report.address.as_str()), (1, "#/lesson/duel/1"));
     let story: Vec<&str> = report.story.lines().collect();
@@ -362,7 +362,7 @@ fn report_has_the_current_step_its_notes_and_the_next_step() {
     assert_eq!(report.next.last().map(String::as_str), Some("B prepares ballot (9,B)"));
     assert_ne!(report.step, "");
     assert_eq!(report.notes.len(), 2, "{:?}", report.notes);
-    assert_eq!(Report::of(&opened("#/")), None);
+    assert_eq!(PresenterReport::of(&opened("#/")), None);
 }
 
 #[test]
@@ -384,6 +384,6 @@ fn external_commands_allow_only_steps_and_trusted_keys() {
 fn external_goto_past_the_end_stops_at_the_last_step() {
     let mut state = opened("#/lesson/duel/0");
     state.reduce(state.asked_for("goto", Some(1e9), None).expect("a step"));
-    let report = Report::of(&state).expect("a run");
+    let report = PresenterReport::of(&state).expect("a run");
     assert_eq!(report.at, report.last);
 }

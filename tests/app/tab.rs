@@ -1,7 +1,7 @@
 //! Tab state that survives a reload.
 
 use super::presentation::opened;
-use paxoscope::app::{Action, AppState, CHALLENGES, CheckAction, Report};
+use paxoscope::app::{Action, AppState, CHALLENGES, CheckAction, PresenterReport};
 
 fn reloaded(state: &AppState) -> AppState {
     let mut after = opened(&state.address());
@@ -13,7 +13,8 @@ fn reloaded(state: &AppState) -> AppState {
 fn counted_hands_survive_a_reload() {
     let mut state = opened("#/lesson/duel/17");
     state.reduce(Action::Hands { item: state.current_question(), choice: 1, by: 7 });
-    let question = Report::of(&reloaded(&state)).and_then(|report| report.question).expect("a question");
+    let question =
+        PresenterReport::of(&reloaded(&state)).and_then(|report| report.question).expect("a question");
     assert_eq!(question.answers.iter().map(|answer| answer.1).collect::<Vec<_>>(), [0, 7, 0]);
 }
 

@@ -1,6 +1,6 @@
 //! The reduced search agrees with the full search for every disabled rule and every goal.
 
-use paxoscope::check::{Bounds, Finder, Goal, Limit, Outcome, Progress, Property, Search};
+use paxoscope::check::{Bounds, Finder, Goal, Limit, Outcome, Property, Search, SearchProgress};
 use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Setup, Value};
 use paxoscope::sim::World;
@@ -36,7 +36,7 @@ impl Tally {
         let world = World::new(Rc::new(Setup::Synod(config.clone())));
         let bounds = Bounds::parse(bounds_text).expect("bounds");
         assert!(Finder::is_reduced(&world, &bounds, goals));
-        let steps = |(outcome, progress): (Outcome, Progress)| match outcome {
+        let steps = |(outcome, progress): (Outcome, SearchProgress)| match outcome {
             Outcome::Found(_, events) => (Some(events.len()), progress.states),
             Outcome::Complete | Outcome::Stopped(Limit::Depth) => (None, progress.states),
             Outcome::Stopped(Limit::Memory) => panic!("{progress:?}"),

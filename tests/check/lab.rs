@@ -2,38 +2,40 @@
 
 use crate::common::cases::case;
 use crate::common::lab::{cluster, edited, first_failure};
+use crate::common::seeds;
 use crate::common::source::files;
-use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, Report, Requirement, Status};
+use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, LabReport, Requirement, Status};
 use paxoscope::protocol::script::Stage;
 use paxoscope::scene::lab::coverage;
 
-fn check(source: &str, stage: Stage) -> Report {
+fn check(source: &str, stage: Stage) -> LabReport {
     CodeCheck::new(&cluster(source, stage)).unwrap().run()
 }
 
-fn assert_cases_are(grade: Grade) {
+/// Checks the cases with this grade. Without all seeds, it checks one in every `step`, because most take seconds.
+fn assert_cases_are(grade: Grade, step: usize) {
     let cases = files(&["tests/cases/lab"], &[".rhai"]);
     let cases: Vec<_> =
         cases.iter().filter(|file| file.path.contains(&format!("/{}-", grade.key()))).collect();
     assert!(cases.len() >= 2);
-    for file in cases {
+    for file in cases.into_iter().step_by(step.min(seeds::stride().into())) {
         assert_eq!(check(&file.text, Stage::Whole).grade(), Some(grade), "{}", file.path);
     }
 }
 
 #[test]
 fn safe_cases_pass() {
-    assert_cases_are(Grade::Safe);
+    assert_cases_are(Grade::Safe, 4);
 }
 
 #[test]
 fn unsafe_cases_violate_safety() {
-    assert_cases_are(Grade::Unsafe);
+    assert_cases_are(Grade::Unsafe, 1);
 }
 
 #[test]
 fn stuck_cases_stall() {
-    assert_cases_are(Grade::Stuck);
+    assert_cases_are(Grade::Stuck, 3);
 }
 
 #[test]
@@ -195,7 +197,7 @@ fn slices_do_not_change_the_result() {
     let source = case("lab/unsafe-adopts-last.rhai");
     let mut sliced = CodeCheck::new(&cluster(&source, Stage::Whole)).unwrap();
     while !sliced.advance(7) {}
-    let events = |report: &Report| {
+    let events = |report: &LabReport| {
         report.failure(Requirement::Agreement).unwrap().events().cloned().collect::<Vec<_>>()
     };
     assert_eq!(events(sliced.report()), events(&check(&source, Stage::Whole)));

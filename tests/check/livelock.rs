@@ -2,7 +2,7 @@
 
 use crate::common::fault_profile::Rng;
 use paxoscope::app::loopless;
-use paxoscope::check::{Bounds, Goal, Limit, Outcome, Progress, Search, canonical_fingerprint};
+use paxoscope::check::{Bounds, Goal, Limit, Outcome, Search, SearchProgress, canonical_fingerprint};
 use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Act, Link, Role, Setup};
 use paxoscope::sim::{Event, World};
@@ -17,14 +17,14 @@ fn world(proposers: usize, acceptors: usize, settings: &[(&str, &str)]) -> World
     World::new(Rc::new(setup))
 }
 
-fn explore(world: &World, bounds: &str) -> (Outcome, Progress) {
+fn explore(world: &World, bounds: &str) -> (Outcome, SearchProgress) {
     let bounds = Bounds::parse(bounds).expect("bounds");
     Search::new(world.clone(), bounds, vec![Goal::Livelock(None)]).run()
 }
 
 /// Returns the index at which the loop begins, the run's events and the search's progress.
 #[track_caller]
-fn livelock(world: &World) -> (usize, Vec<Event>, Progress) {
+fn livelock(world: &World) -> (usize, Vec<Event>, SearchProgress) {
     match explore(world, "memory=2000 depth=1000") {
         (Outcome::Found(Goal::Livelock(Some(begin)), events), progress) => (begin as usize, events, progress),
         other => panic!("{other:?}"),

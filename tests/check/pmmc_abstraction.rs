@@ -1,7 +1,7 @@
 //! The reduced search for two commands in one slot agrees with the full search for every disabled rule.
 
 use crate::common::pmmc::cluster;
-use paxoscope::check::{Bounds, Experiment, Finder, Goal, Limit, Outcome, Progress, Property, Search};
+use paxoscope::check::{Bounds, Experiment, Finder, Goal, Limit, Outcome, Property, Search, SearchProgress};
 use paxoscope::protocol::MessageKind;
 use paxoscope::sim::{Event, Packet, World};
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use std::rc::Rc;
 const GOAL: Goal = Goal::Breaks(Property::SlotAgreement);
 
 /// Returns the length of the run found, if any, and the number of states visited.
-fn steps((outcome, progress): (Outcome, Progress)) -> (Option<usize>, u64) {
+fn steps((outcome, progress): (Outcome, SearchProgress)) -> (Option<usize>, u64) {
     match outcome {
         Outcome::Found(_, events) => (Some(events.len()), progress.states),
         Outcome::Complete | Outcome::Stopped(Limit::Depth) => (None, progress.states),

@@ -1,7 +1,7 @@
 //! The exhaustive search: exact state counts, shortest counterexamples, bounds and incremental execution.
 
 use paxoscope::check::{
-    Bounds, BoundsError, Goal, Limit, Outcome, Progress, Property, Search, judge, properties,
+    Bounds, BoundsError, Goal, Limit, Outcome, Property, Search, SearchProgress, judge, properties,
 };
 use paxoscope::protocol::Setup;
 use paxoscope::sim::{Event, World, world_fingerprint};
@@ -21,7 +21,7 @@ fn bounds(text: &str) -> Bounds {
 }
 
 /// Searches for a violation of any property that the safety panel shows.
-fn check(world: &World, limits: &str) -> (Outcome, Progress) {
+fn check(world: &World, limits: &str) -> (Outcome, SearchProgress) {
     let goals = properties(world.setup()).iter().copied().map(Goal::Breaks).collect();
     Search::new(world.clone(), bounds(limits), goals).run()
 }

@@ -171,9 +171,51 @@ fn cyclic_modules(folder: &str, files: &[File]) -> Vec<String> {
 }
 
 #[test]
-fn scripts_and_searches_have_no_import_cycles() {
-    for folder in ["src/lesson/script", "src/check/search"] {
+fn modules_have_no_import_cycles() {
+    for folder in
+        ["src/lesson/script", "src/check/search", "src/app/checker", "src/protocol/script/interpreter"]
+    {
         assert_eq!(cyclic_modules(folder, &files(&[folder], &[".rs"])), [""; 0], "{folder}");
+    }
+}
+
+/// These folders also hold a `protocols` module or a document type, which their siblings both use and serve.
+#[test]
+fn lower_modules_do_not_name_their_higher_siblings() {
+    for (lower, higher) in [
+        ("src/check/properties", &["lab"][..]),
+        ("src/lesson/parsing", &["editing"]),
+        ("src/scene/offers", &["stage", "controls", "panels"]),
+        ("src/scene/stage", &["controls", "panels"]),
+        ("src/scene/controls", &["panels"]),
+    ] {
+        for file in files(&[lower], &[".rs"]) {
+            let named = higher.iter().find(|name| code(&file.text).contains(&format!("::{name}::")));
+            assert_eq!(named, None, "{}", file.path);
+        }
+    }
+}
+
+/// The page installs no catalogue, so these functions would hide a lecturer's course.
+#[test]
+fn page_is_given_its_catalogue() {
+    let installed = ["Entry::find(", "::index(", " index()", " starts()", "course.title()", "record.code("];
+    let views =
+        ["home", "syllabus_view", "deck_lessons", "deck_progress", "scenario_groups", "learning_path"];
+    for file in files(&["src/app", "src/ui"], &[".rs"]) {
+        let code = code(file.text.split("mod tests {").next().unwrap()).replace("fn ", "fn.");
+        let views = views.iter().flat_map(|name| [format!(" {name}("), format!("::{name}(")]);
+        let called = views.chain(installed.map(String::from)).find(|call| code.contains(call));
+        assert_eq!(called, None, "{}", file.path);
+    }
+}
+
+#[test]
+fn released_field_names_of_the_state_stay_in_its_file() {
+    for file in files(&["src/app", "src/ui"], &[".rs"]).iter().filter(|it| it.path != "src/app/state.rs") {
+        let code = code(&file.text);
+        let is_field = |name: &&str| ["hall", "errands", "shelf", "speech", "sheet"].contains(name);
+        assert_eq!(after_each(&code, ".").into_iter().find(is_field), None, "{}", file.path);
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod architecture;
 mod deploy;
+mod surface;
 mod teaching;
 mod tidy;
 mod writing;

@@ -2,7 +2,7 @@
 
 use crate::common::{ALL, Run, two};
 use paxoscope::scene::{
-    Course, Diagram, Drawing, End, Flight, Ink, Lanes, Metrics, Part, Piece, Shape, Sign, Size, SpanKind,
+    Delivery, Diagram, Drawing, End, Flight, Ink, Lanes, Metrics, Part, Piece, Shape, Sign, Size, SpanKind,
     Stretch, Target, diagram, paired, pieces, sketch,
 };
 use paxoscope::sim::{Event, History, MsgId, Schedule};
@@ -289,7 +289,7 @@ fn only_delivered_arrows_reach_the_receivers_lane() {
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare"]);
     let (metrics, drawing) = drawn(&history(&run));
-    let tips: Vec<(Course, f32)> = drawing
+    let tips: Vec<(Delivery, f32)> = drawing
         .parts
         .iter()
         .filter_map(|part| match (part.ink, &part.shape) {
@@ -297,8 +297,10 @@ fn only_delivered_arrows_reach_the_receivers_lane() {
             _ => None,
         })
         .collect();
-    let done: Vec<f32> = tips.iter().filter(|(course, _)| *course == Course::Done).map(|tip| tip.1).collect();
-    let lost: Vec<f32> = tips.iter().filter(|(course, _)| *course == Course::Lost).map(|tip| tip.1).collect();
+    let done: Vec<f32> =
+        tips.iter().filter(|(course, _)| *course == Delivery::Done).map(|tip| tip.1).collect();
+    let lost: Vec<f32> =
+        tips.iter().filter(|(course, _)| *course == Delivery::Lost).map(|tip| tip.1).collect();
     assert_eq!(done, [metrics.y(2)]);
     assert!(lost.len() == 1 && lost[0] < metrics.y(3) && lost[0] > metrics.y(0), "{lost:?}");
     let mut keys: Vec<u64> = drawing.parts.iter().map(|part| part.key).collect();
@@ -341,7 +343,7 @@ fn paired_diagrams_show_both_endings_and_the_divergence() {
 }
 
 /// Returns each drawn message's ID, its delivery state and whether it accepts actions.
-fn courses(history: &History) -> Vec<(MsgId, Course, bool)> {
+fn courses(history: &History) -> Vec<(MsgId, Delivery, bool)> {
     let course = |part: Part| match (part.target, part.ink) {
         (Some(Target::Message(id)), Ink::Flight(_, course)) => Some((id, course, part.can_act)),
         _ => None,
@@ -355,7 +357,9 @@ fn held_message_is_drawn_as_held_even_if_delivered_later() {
     run.play(&["A prepares 1", "hold A>top prepare", "release A>top prepare", "A>top prepare"]);
     let mut history = history(&run);
     let course = |history: &History| courses(history)[0].1;
-    for (at, expected) in [(1, Course::Pending), (2, Course::Held), (3, Course::Pending), (4, Course::Done)] {
+    for (at, expected) in
+        [(1, Delivery::Pending), (2, Delivery::Held), (3, Delivery::Pending), (4, Delivery::Done)]
+    {
         history.seek(at);
         assert_eq!(course(&history), expected, "after step {at}");
     }

@@ -2,7 +2,7 @@
 
 use crate::common::{ALL, Run, two};
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::{Course, Ink, Knowledge, Lanes, Metrics, Shape, Size, Stretch, diagram, sketch};
+use paxoscope::scene::{Delivery, Ink, Knowledge, Lanes, Metrics, Shape, Size, Stretch, diagram, sketch};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
 use std::rc::Rc;
@@ -143,7 +143,7 @@ fn sender_does_not_know_message_outcomes() {
     let size = Size { width: 800.0, height: 300.0 };
     let parts = sketch(&diagram, Metrics::fitting(30.0, size, diagram.lanes.len())).parts;
     let lines = parts.iter().filter_map(|part| match (part.ink, &part.shape) {
-        (Ink::Flight(_, course), Shape::Line(from, to)) if course != Course::Tip => {
+        (Ink::Flight(_, course), Shape::Line(from, to)) if course != Delivery::Tip => {
             Some((part.is_unknown, (to.x - from.x).hypot(to.y - from.y).round()))
         }
         _ => None,

@@ -3,7 +3,7 @@
 use crate::common::cases::case;
 use crate::common::source::files;
 use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
-use paxoscope::app::{Action, AppState, LocaleSource, Page, Progress, Report};
+use paxoscope::app::{Action, AppState, LocaleSource, Page, PresenterReport, Progress};
 use paxoscope::lesson::{
     Choice, Entry, Item, Lesson, TRANSLATIONS, index, library, parse, run, start_library, starts,
 };
@@ -255,17 +255,17 @@ fn switching_language_keeps_the_position_in_a_lesson() {
     let mut state = duel_at(20);
     state.reduce(Action::Step);
     let (at, title_before) = (state.session().expect("a run").history.cursor(), title(&state));
-    let before = Report::of(&state).expect("a lesson is open");
+    let before = PresenterReport::of(&state).expect("a lesson is open");
     choose(&mut state, "de");
     assert_eq!(spoken(), "de");
-    let report = Report::of(&state).expect("a lesson is open");
+    let report = PresenterReport::of(&state).expect("a lesson is open");
     assert_ne!(report.step, before.step, "the step is described in German immediately");
     assert_ne!(title(&state), title_before);
     assert_eq!(state.session().expect("a run").history.cursor(), at);
     choose(&mut state, ENGLISH);
     assert_eq!(
-        (title(&state), Report::of(&state)),
-        (title_before, Some(Report { address: state.address(), ..before }))
+        (title(&state), PresenterReport::of(&state)),
+        (title_before, Some(PresenterReport { address: state.address(), ..before }))
     );
 }
 

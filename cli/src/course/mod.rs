@@ -23,7 +23,7 @@ use std::path::Path;
 
 /// The contents of a course folder.
 #[derive(Clone, Default)]
-pub struct Course {
+pub struct CourseFolder {
     /// The lessons, sorted by file name.
     pub files: Vec<LessonFile>,
     pub diagnostics: Vec<Diagnostic>,
@@ -33,10 +33,10 @@ pub struct Course {
     pictures: BTreeMap<String, Vec<u8>>,
 }
 
-impl Course {
+impl CourseFolder {
     /// Reads a folder and resolves its settings, links and pictures. The lessons are not played.
     pub fn read(folder: &Path) -> Result<Self> {
-        let mut course = Course::list(folder)?;
+        let mut course = CourseFolder::list(folder)?;
         course.resolve_references(folder);
         Ok(course)
     }
@@ -54,7 +54,7 @@ impl Course {
         let slugs: Vec<&str> = files.iter().map(|file| file.slug.as_str()).collect();
         let mut syllabus = settings.syllabus(&slugs, &mut diagnostics);
         syllabus.lab = lab::read(folder, &mut diagnostics);
-        Ok(Course { files, diagnostics, syllabus, pictures: BTreeMap::new() })
+        Ok(CourseFolder { files, diagnostics, syllabus, pictures: BTreeMap::new() })
     }
 
     fn resolve_references(&mut self, folder: &Path) {

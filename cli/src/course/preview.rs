@@ -1,6 +1,6 @@
 //! `serve --course`: rebuilds the site whenever a file is saved. Errors appear in the page, over the last version that worked.
 
-use super::Course;
+use super::CourseFolder;
 use super::settings::default_title;
 use anstream::{eprintln, println};
 use anyhow::{Context, Result};
@@ -26,13 +26,13 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
     watcher
         .watch(folder, RecursiveMode::Recursive)
         .with_context(|| format!("cannot watch {}", folder.display()))?;
-    let show = |course: &Course| {
+    let show = |course: &CourseFolder| {
         for line in &course.syllabus.diagnostics {
             eprintln!("{line}");
         }
         server.show(course.add_to(page.clone())?.with_live_reload()?)
     };
-    let mut shown = reread(folder, &Course::default());
+    let mut shown = reread(folder, &CourseFolder::default());
     show(&shown)?;
     thread::scope(|scope| {
         scope.spawn(move || {
@@ -54,8 +54,8 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
 
 /// Reads the folder again. A lesson with errors keeps its `previous` text, or else loses its faulty lines. If the settings
 /// cannot be read, the whole course stays as it was.
-pub(super) fn reread(folder: &Path, previous: &Course) -> Course {
-    let mut course = match Course::list(folder) {
+pub(super) fn reread(folder: &Path, previous: &CourseFolder) -> CourseFolder {
+    let mut course = match CourseFolder::list(folder) {
         Ok(course) => course,
         Err(error) => {
             let mut course = previous.clone();

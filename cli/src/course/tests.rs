@@ -1,6 +1,6 @@
 //! Reading course folders.
 
-use super::{Course, create, preview::reread};
+use super::{CourseFolder, create, preview::reread};
 use std::fs;
 use tempfile::TempDir;
 
@@ -22,7 +22,7 @@ fn folder(files: &[(&str, &str)]) -> TempDir {
 /// Returns the diagnostics of a folder, without its path.
 fn diagnostics(files: &[(&str, &str)]) -> Vec<String> {
     let folder = folder(files);
-    let lines = reread(folder.path(), &Course::default()).syllabus.diagnostics;
+    let lines = reread(folder.path(), &CourseFolder::default()).syllabus.diagnostics;
     let prefix = format!("{}{}", folder.path().display(), std::path::MAIN_SEPARATOR);
     lines.iter().map(|line| line.replace(&prefix, "")).collect()
 }
@@ -32,7 +32,7 @@ fn new_course_has_no_problems_and_is_never_overwritten() {
     let parent = tempfile::tempdir().unwrap();
     let path = parent.path().join("Verteilte Systeme ü");
     create(&path).unwrap();
-    let mut course = Course::read(&path).unwrap();
+    let mut course = CourseFolder::read(&path).unwrap();
     course.play();
     assert_eq!(course.diagnostics, []);
     assert_eq!(
@@ -51,7 +51,7 @@ fn listed_lessons_come_first_and_the_rest_in_natural_order() {
     let names = ["week10.md", "Week2.MD", "Übung 1.md", "intro.md", "_draft.md", ".#intro.md"];
     let mut files = names.map(|name| (name, LESSON)).to_vec();
     files.extend([("README.md", "# About"), ("course.toml", "order = ['intro.md', 'duel', 'Übung 1']")]);
-    let course = Course::read(folder(&files).path()).unwrap();
+    let course = CourseFolder::read(folder(&files).path()).unwrap();
     assert_eq!(course.syllabus.order, ["intro", "duel", "ubung-1", "Week2", "week10"]);
     assert_eq!(course.diagnostics, []);
 }
@@ -59,7 +59,8 @@ fn listed_lessons_come_first_and_the_rest_in_natural_order() {
 #[test]
 fn built_in_selects_groups_and_single_lessons() {
     let selected = |value: &str| {
-        let course = Course::read(folder(&[("course.toml", &format!("built-in = {value}"))]).path()).unwrap();
+        let course =
+            CourseFolder::read(folder(&[("course.toml", &format!("built-in = {value}"))]).path()).unwrap();
         let has = |slugs: std::collections::BTreeSet<String>| {
             ["course-quorums", "duel", "bank"].map(|it| slugs.contains(it))
         };
@@ -120,7 +121,7 @@ fn only_the_pictures_that_lessons_show_are_published() {
         ("c.SVG", SVG),
         ("secret.svg", SVG),
     ];
-    let course = Course::read(folder(&files).path()).unwrap();
+    let course = CourseFolder::read(folder(&files).path()).unwrap();
     assert_eq!(course.diagnostics, []);
     let addresses = &course.syllabus.addresses;
     assert_eq!(
@@ -145,7 +146,7 @@ fn picture_that_browsers_cannot_show_is_an_error() {
 #[test]
 fn picture_outside_the_folder_is_refused() {
     let parent = folder(&[("private.png", ""), ("course/a.md", &format!("{LESSON}![](../private.png)"))]);
-    let course = Course::read(&parent.path().join("course")).unwrap();
+    let course = CourseFolder::read(&parent.path().join("course")).unwrap();
     assert!(course.diagnostics.iter().any(|it| it.to_string().contains("outside the course folder")));
     assert_eq!((course.error_count(), course.pictures.len()), (1, 0));
 }
@@ -153,7 +154,7 @@ fn picture_outside_the_folder_is_refused() {
 #[test]
 fn preview_keeps_the_last_working_version_of_a_file() {
     let folder = folder(&[("a.md", LESSON), ("course.toml", "title = 'Old'")]);
-    let first = reread(folder.path(), &Course::default());
+    let first = reread(folder.path(), &CourseFolder::default());
     fs::write(folder.path().join("a.md"), format!("{LESSON}```run\nA prepars\n```")).unwrap();
     fs::write(folder.path().join("b.md"), LESSON).unwrap();
     let second = reread(folder.path(), &first);
@@ -173,7 +174,7 @@ fn only_starting_code_of_the_lab_is_published() {
         ("lab/solution.rhai", "secret"),
         ("lab/_key.rhai", "secret"),
     ];
-    let lab = Course::read(folder(&files).path()).unwrap().syllabus.lab;
+    let lab = CourseFolder::read(folder(&files).path()).unwrap().syllabus.lab;
     assert_eq!(
         lab.into_iter().collect::<Vec<_>>(),
         [(Stage::Accept, "fn (".to_owned()), (Stage::Whole, "// ours\n".to_owned())]

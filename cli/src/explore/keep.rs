@@ -1,6 +1,6 @@
 //! Prints a run that a search has found, and saves it on request.
 
-use super::Report;
+use super::Exploration;
 use crate::arguments::ExploreProtocol;
 use crate::files;
 use anyhow::{Result, anyhow, ensure};
@@ -33,7 +33,7 @@ pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
 
 /// Appends the events to the run that the search started from, prints the result and writes the requested files.
 pub(super) fn print_and_save(
-    report: &Report,
+    report: &Exploration,
     mut history: History,
     events: &[Event],
     goal: &str,

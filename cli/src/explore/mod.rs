@@ -12,8 +12,8 @@ use paxoscope::app::{
     ballot_failure_words, preset_words, random_failure_words, random_pass_words, random_search_words,
 };
 use paxoscope::check::{
-    BallotSearch, Bounds, Counterexample, Finder, Goal, Limit, Outcome, Progress, Property, RandomSearch,
-    Search, StandardCheck, Verdict, Violation, judge,
+    BallotSearch, Bounds, Counterexample, Finder, Goal, Limit, Outcome, Property, RandomSearch, Search,
+    SearchProgress, StandardCheck, Verdict, Violation, judge,
 };
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{changed_rules, coverage_words, untried_faults};
@@ -36,7 +36,7 @@ enum Ending {
 }
 
 /// Prints the verdict of a protocol search.
-struct Report<'a> {
+struct Exploration<'a> {
     options: &'a ExploreProtocol,
     problem: Problem,
 }
@@ -51,7 +51,7 @@ pub fn run(options: &Explore) -> Result<ExitCode> {
 
 fn protocol(options: &ExploreProtocol) -> Result<Ending> {
     keep::check_outputs(options)?;
-    let report = Report { options, problem: Problem::of(options)? };
+    let report = Exploration { options, problem: Problem::of(options)? };
     let ending = if options.random { report.random() } else { report.exhaustive() }?;
     let is_unchecked =
         |goal: &Goal| matches!(goal, Goal::Breaks(it) if judge(*it, report.root()) == Verdict::Unchecked);
@@ -74,7 +74,7 @@ fn progress_bar(unit: &str) -> ProgressBar {
     ProgressBar::new_spinner().with_style(style.expect("a valid template"))
 }
 
-impl Report<'_> {
+impl Exploration<'_> {
     /// Prints a line unless it is empty. Uses standard error if an output file is written to standard output.
     fn line(&self, text: &str) {
         let is_stdout_taken =
@@ -183,7 +183,7 @@ impl Report<'_> {
             let random = self.random_verdict(check.random())?;
             ending = if random == Ending::Found { random } else { ending };
         }
-        let Progress { states, generated, depth, .. } = check.exhaustive().progress();
+        let SearchProgress { states, generated, depth, .. } = check.exhaustive().progress();
         self.line(&counts(states, generated, depth, seconds));
         Ok(ending)
     }
@@ -253,7 +253,7 @@ impl Report<'_> {
         });
     }
 
-    fn found(&self, goal: &Goal, events: &[Event], progress: Progress) -> Result<Ending> {
+    fn found(&self, goal: &Goal, events: &[Event], progress: SearchProgress) -> Result<Ending> {
         // If the search was incomplete, there may be a shorter loop.
         let is_incomplete = progress.frontier > 0 || progress.depth >= self.problem.bounds.depth;
         self.line(&found_message(goal, events.len(), is_incomplete));

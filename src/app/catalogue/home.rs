@@ -3,7 +3,8 @@
 use super::search::Search;
 use crate::app::Progress;
 use crate::app::storage::progress::Reached;
-use crate::lesson::{Deck, Entry, decks, index, starts, syllabus};
+use crate::lesson::{Catalogue, Deck, Entry, decks};
+use crate::protocol::saturating_u32;
 use crate::share::{Route, parse_route};
 use crate::text::{say, spoken};
 
@@ -96,12 +97,11 @@ pub enum Reading {
 impl Home {
     /// Returns the entries, with matches in the title first and matches in the prose last. The site's own course comes before
     /// the rest.
-    pub fn ranked(&self, query: &str) -> Vec<&HomeEntry> {
+    pub(crate) fn ranked_in(&self, catalogue: Catalogue, query: &str) -> Vec<&HomeEntry> {
         let search = Search::new(query);
         let mut entries: Vec<_> = self.entries().collect();
         entries.sort_by_cached_key(|it| {
-            let is_in_course =
-                syllabus().zip(it.route.text()).and_then(|(course, slug)| course.position(slug)).is_some();
+            let is_in_course = it.route.text().is_some_and(|slug| catalogue.is_in_course(slug));
             (
                 !is_in_course,
                 !search.is_in(&[&it.title]),
@@ -132,38 +132,68 @@ impl DeckView {
     }
 }
 
-/// Builds the home page for the given progress and search query. An empty query matches everything.
-pub fn home(progress: &Progress, query: &str) -> Home {
-    let search = Search::new(query);
-    let decks =
-        decks().iter().map(Some).chain([None]).map(|deck| deck_view(deck, index(), progress, &search));
-    // A deck without lessons is still listed, except in search results.
-    let is_shown =
-        |view: &DeckView| !view.chapters.is_empty() || (search.is_for_all() && view.deck.is_some());
-    let mut home = Home {
-        resume: resume(progress),
-        decks: decks.filter(is_shown).collect(),
-        starts: start_groups(&search),
-        found: None,
-    };
-    if !search.is_for_all() {
-        let lessons = count(home.decks.iter().flat_map(DeckView::lessons));
-        home.found = Some((lessons, count(home.entries()) - lessons));
+impl Catalogue {
+    /// Builds the home page for the given progress and search query. An empty query matches everything.
+    pub fn home(self, progress: &Progress, query: &str) -> Home {
+        let search = Search::new(query);
+        let decks = decks()
+            .iter()
+            .map(Some)
+            .chain([None])
+            .map(|deck| deck_view(deck, self.lessons(), progress, &search));
+        // A deck without lessons is still listed, except in search results.
+        let is_shown =
+            |view: &DeckView| !view.chapters.is_empty() || (search.is_for_all() && view.deck.is_some());
+        let mut home = Home {
+            resume: self.resume(progress),
+            decks: decks.filter(is_shown).collect(),
+            starts: self.start_groups(&search),
+            found: None,
+        };
+        if !search.is_for_all() {
+            let lessons = count(home.decks.iter().flat_map(DeckView::lessons));
+            home.found = Some((lessons, count(home.entries()) - lessons));
+        }
+        home
     }
-    home
+
+    /// The title and route of the lesson to resume.
+    pub fn resume(self, progress: &Progress) -> Option<(&'static str, Route)> {
+        let (slug, stop) = progress.latest.as_ref()?;
+        let lesson = self.find(slug).filter(|entry| !entry.is_start)?;
+        let is_done = progress.lessons.get(slug).is_some_and(|reached| reached.is_done);
+        let route = Route::Lesson { slug: slug.clone(), stop: *stop };
+        (!is_done && *stop > 0).then_some((lesson.title, route))
+    }
+
+    pub(super) fn start_groups(self, search: &Search) -> Vec<StartGroup> {
+        let mut groups: Vec<StartGroup> = Vec::new();
+        let prepared =
+            self.scenarios().filter_map(|entry| Some((entry.chapter, matching_entry(entry, None, search)?)));
+        let clusters = CLUSTERS.into_iter().filter_map(|(key, query)| {
+            let entry = HomeEntry {
+                title: say(&format!("start-{key}"), &[]),
+                summary: say(&format!("start-{key}-summary"), &[]),
+                route: parse_route(&format!("sandbox?{query}")).ok()?,
+                reading: None,
+                fails: Vec::new(),
+                part: None,
+                languages: [spoken(); 2],
+            };
+            search.is_in(&[&entry.title, &entry.summary]).then_some((CLUSTER_GROUP, entry))
+        });
+        for (key, entry) in prepared.chain(clusters) {
+            match groups.iter_mut().find(|group| group.key == key) {
+                Some(group) => group.starts.push(entry),
+                None => groups.push(StartGroup { key, starts: vec![entry] }),
+            }
+        }
+        groups
+    }
 }
 
 pub(super) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
-    u32::try_from(items.count()).unwrap_or(u32::MAX)
-}
-
-/// The title and route of the lesson to resume.
-pub(crate) fn resume(progress: &Progress) -> Option<(&'static str, Route)> {
-    let (slug, stop) = progress.latest.as_ref()?;
-    let lesson = Entry::find(slug).filter(|entry| !entry.is_start)?;
-    let is_done = progress.lessons.get(slug).is_some_and(|reached| reached.is_done);
-    let route = Route::Lesson { slug: slug.clone(), stop: *stop };
-    (!is_done && *stop > 0).then_some((lesson.title, route))
+    saturating_u32(items.count())
 }
 
 pub(super) fn deck_view(
@@ -205,30 +235,6 @@ pub(super) fn matching_entry(entry: Entry, deck: Option<&Deck>, search: &Search)
     })
 }
 
-pub(super) fn start_groups(search: &Search) -> Vec<StartGroup> {
-    let mut groups: Vec<StartGroup> = Vec::new();
-    let prepared = starts().filter_map(|entry| Some((entry.chapter, matching_entry(entry, None, search)?)));
-    let clusters = CLUSTERS.into_iter().filter_map(|(key, query)| {
-        let entry = HomeEntry {
-            title: say(&format!("start-{key}"), &[]),
-            summary: say(&format!("start-{key}-summary"), &[]),
-            route: parse_route(&format!("sandbox?{query}")).ok()?,
-            reading: None,
-            fails: Vec::new(),
-            part: None,
-            languages: [spoken(); 2],
-        };
-        search.is_in(&[&entry.title, &entry.summary]).then_some((CLUSTER_GROUP, entry))
-    });
-    for (key, entry) in prepared.chain(clusters) {
-        match groups.iter_mut().find(|group| group.key == key) {
-            Some(group) => group.starts.push(entry),
-            None => groups.push(StartGroup { key, starts: vec![entry] }),
-        }
-    }
-    groups
-}
-
 pub(in crate::app) fn reading(reached: Reached) -> Reading {
     match reached {
         Reached { is_done: true, .. } => Reading::Done,
@@ -247,7 +253,7 @@ mod tests {
 
     #[test]
     fn every_cluster_is_listed() {
-        let home = home(&Progress::default(), "");
+        let home = Catalogue::default().home(&Progress::default(), "");
         let clusters =
             home.starts.iter().find(|group| group.key == CLUSTER_GROUP).expect("the cluster group exists");
         assert_eq!(clusters.starts.len(), CLUSTERS.len());

@@ -3,10 +3,11 @@
 use super::random::{ballot_failure_words, random_failure_words};
 use crate::app::{AppState, Checker, Finding};
 use crate::check::{
-    Bounds, Contention, Goal, Limit, NoLivelock, Property, StandardCheck, Violation, checks, properties,
+    Bounds, Contention, Goal, Limit, NoLivelock, StandardCheck, Violation, checks, properties,
 };
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{changed_rules, coverage_words, untried_faults};
+use crate::text::Label as _;
 use crate::text::{grouped, say, tenths};
 use crate::tools::{Sample, SearchState};
 
@@ -31,7 +32,7 @@ pub struct FindingView {
 pub fn goals(setup: &Setup) -> Vec<(String, String)> {
     let mut goals = vec![(String::new(), say("check-goal-all", &[]))];
     goals.extend(properties(setup).iter().map(|property| {
-        let text = say("check-goal-property", &[("property", label(*property).as_str().into())]);
+        let text = say("check-goal-property", &[("property", property.label().as_str().into())]);
         (Goal::Breaks(*property).write(), text)
     }));
     if setup.quorums().is_some() {
@@ -179,7 +180,7 @@ impl Finding {
             SearchState::Searching => (plain("verdict-searching"), String::new()),
             SearchState::Found(goal) => {
                 let note = match goal {
-                    Goal::Breaks(property) => label(*property),
+                    Goal::Breaks(property) => property.label(),
                     Goal::Livelock(_) => self.livelock_note(),
                     _ => String::new(),
                 };
@@ -263,10 +264,6 @@ impl Finding {
         ];
         figures.into_iter().map(|(key, number)| (number, say(&format!("figure-{key}"), &[]))).collect()
     }
-}
-
-pub(super) fn label(property: Property) -> String {
-    say(&format!("property-{}", property.key()), &[])
 }
 
 /// Formats the probability of a fingerprint collision among n states, n² / 2⁶⁵, as a power of ten.

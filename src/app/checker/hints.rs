@@ -2,6 +2,7 @@
 
 use super::Ongoing;
 use crate::app::{AppState, Challenge};
+use crate::protocol::saturating_u32;
 use crate::scene::{Target, event_words};
 use crate::share::parse_packed;
 use crate::sim::{Event, History};
@@ -32,7 +33,7 @@ impl AppState {
         let hint = match (state, events.get(start_step)) {
             (SearchState::Found(_), Some(event)) => {
                 let description = event_words(&moment.world, session.terms, event);
-                let left = u32::try_from(events.len() - start_step - 1).unwrap_or(u32::MAX);
+                let left = saturating_u32(events.len() - start_step - 1);
                 session.selection = target_of(event);
                 say("hint-next", &[("event", description.as_str().into()), ("left", left.into())])
             }

@@ -3,6 +3,7 @@
 //! A counterexample is added to the run as a branch.
 
 pub(crate) mod challenges;
+mod cluster;
 mod experiments;
 pub(crate) mod finding;
 mod hints;
@@ -12,10 +13,11 @@ mod search;
 
 use super::worker::Worker;
 use super::{AppState, Challenge, Navigation, Page, Problem, TakenUp};
-use crate::check::{Bounds, Coverage, Experiment, Goal, Limit, Progress};
+use crate::app::Alert;
+use crate::check::{Bounds, Coverage, Experiment, Goal, Limit, SearchProgress};
 use crate::protocol::Setup;
 use crate::sim::MomentId;
-use crate::tools::{Sample, SearchReport, SearchState, words_of_bounds};
+use crate::tools::{Sample, SearchReport, SearchState};
 use std::rc::Rc;
 
 /// An action of the model checker panel, or an event from its worker.
@@ -113,7 +115,7 @@ pub struct Finding {
     /// Whether the search is running, and otherwise how it ended.
     pub state: SearchState,
     /// The search statistics so far.
-    pub progress: Progress,
+    pub progress: SearchProgress,
     /// The elapsed time, in milliseconds.
     pub ms: u32,
     /// The bounds that the search used.
@@ -189,7 +191,7 @@ impl AppState {
             CheckAction::Close => self.checker.is_open = false,
             CheckAction::Bound(key, text) => match self.checker.bounds.set(key, text) {
                 Ok(()) => self.problem = None,
-                Err(error) => self.problem = Some(Problem::Refused(words_of_bounds(&error).into())),
+                Err(error) => self.alert(Alert::Bounds(error)),
             },
             CheckAction::Look(goal) => self.checker.goal.clone_from(goal),
             CheckAction::Begin { is_from_now } => self.begin_check(*is_from_now, false),

@@ -1,14 +1,14 @@
 //! Describes and starts a protocol's standard check.
 
 use super::Ongoing;
-use super::finding::label;
+use super::cluster::{describe_cluster, join_list};
 use super::random::{ballot_search_words, random_search_words};
 use crate::app::{AppState, Page, Session, goals};
 use crate::check::{Bounds, Goal, Preset, checks};
-use crate::protocol::{Role, Setup};
 use crate::scene::event_words;
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::{History, World};
+use crate::text::Label as _;
 use crate::text::{Terms, say};
 use crate::tools::Task;
 use std::rc::Rc;
@@ -41,22 +41,14 @@ pub fn preset_words(preset: &Preset) -> String {
         say("preset-faults", &[("faults", join_list(&faults).into())])
     });
     sentences.extend(match preset.goal {
-        Some(Goal::Breaks(property)) => Some(say("preset-property", &[("property", label(property).into())])),
+        Some(Goal::Breaks(property)) => {
+            Some(say("preset-property", &[("property", property.label().into())]))
+        }
         _ => goal.map(|(_, name)| say("preset-goal", &[("goal", name.into())])),
     });
     sentences.extend((!preset.by_ballot.is_empty()).then(|| ballot_search_words(&preset.by_ballot)));
     sentences.extend((!preset.sampled.is_empty()).then(|| random_search_words(&preset.sampled)));
     sentences.join(" ")
-}
-
-/// Describes a cluster's nodes, as in "2 clients and 3 servers".
-pub(super) fn describe_cluster(setup: &Setup) -> String {
-    let nodes = |role: Role| match setup.with_role(role).count() {
-        0 => None,
-        1 => Some(format!("1 {}", say(&format!("role-{}", role.key()), &[]))),
-        count => Some(format!("{count} {}", say(&format!("role-{}s", role.key()), &[]))),
-    };
-    join_list(&setup.cluster().roles().into_iter().filter_map(nodes).collect::<Vec<_>>())
 }
 
 fn goal_key(preset: &Preset) -> String {
@@ -105,15 +97,5 @@ impl AppState {
         if let (Page::Sandbox(sandbox), Some(_)) = (&mut self.page, &previous) {
             sandbox.previous = previous;
         }
-    }
-}
-
-/// Joins items as in "a, b and c".
-fn join_list(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if !first.is_empty() => {
-            say("preset-list", &[("first", first.join(", ").into()), ("last", last.as_str().into())])
-        }
-        _ => items.concat(),
     }
 }

@@ -1,9 +1,9 @@
 //! Describes the ballot search, the random search and their results, for the page and the command.
 
-use super::finding::label;
-use super::preset::describe_cluster;
+use super::cluster::describe_cluster;
 use crate::check::{BallotSearch, Goal, RandomSearch, Violation};
 use crate::protocol::Setup;
+use crate::text::Label as _;
 use crate::text::{grouped, say};
 
 /// Describes the clusters and faults that a random search covers.
@@ -53,11 +53,11 @@ fn failure_words(violation: &Violation, cluster: String) -> String {
     match violation {
         Violation::Stall => format!("{} {cluster}", say("ballots-stall", &[])),
         Violation::Goal(Goal::Breaks(property)) => {
-            format!("{} {cluster}", say("random-property", &[("property", label(*property).into())]))
+            format!("{} {cluster}", say("random-property", &[("property", property.label().into())]))
         }
         Violation::Goal(_) => cluster,
         Violation::Invariant(invariant) => {
-            let invariant = say(&format!("invariant-{}", invariant.key()), &[]);
+            let invariant = invariant.label();
             format!("{} {cluster}", say("random-invariant", &[("invariant", invariant.into())]))
         }
     }

@@ -6,7 +6,7 @@ use crate::check::{Finder, Goal, Property, properties};
 use crate::protocol::Setup;
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::{Event, History, MomentId};
-use crate::tools::{Check, SearchReport, SearchState, WorkerRequest, write_request};
+use crate::tools::{Check, SearchReport, SearchState, Task};
 use std::rc::Rc;
 
 impl AppState {
@@ -38,7 +38,7 @@ impl AppState {
         let proves = challenge.filter(|challenge| is_whole && challenge.is_refuted_by(&bounds, &goals));
         let id = self.checker.last + 1;
         let check = Check { at, is_hint, bounds: &bounds.write(), goals: goal, run: &run };
-        let request = write_request(id, &WorkerRequest::Check(check)).into();
+        let request = Task::Check(check).write(id).into();
         let is_brief = Finder::is_reduced(root, &bounds, &goals);
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
         self.checker.last = id;

@@ -2,7 +2,7 @@
 
 use crate::app::catalogue::home::reading;
 use crate::app::{Progress, Reading, Score, Scores};
-use crate::lesson::{Entry, is_offered};
+use crate::lesson::{Catalogue, Entry};
 use crate::share::Route;
 
 /// A part of the course.
@@ -104,15 +104,17 @@ impl PathLesson {
     }
 }
 
-/// Returns the lessons of the course, in order.
-pub fn learning_path(progress: &Progress) -> Vec<PathLesson> {
-    let lesson = |&Listing { slug, part, minutes, replaces }: &Listing| {
-        let mut reached = progress.lessons.get(slug).copied().unwrap_or_default();
-        reached.is_done |=
-            replaces.iter().filter_map(|&old| progress.lessons.get(old)).any(|old| old.is_done);
-        let route =
-            Route::Lesson { slug: slug.to_owned(), stop: if reached.is_done { 0 } else { reached.stop } };
-        Some(PathLesson { entry: Entry::find(slug)?, part, minutes, reading: reading(reached), route })
-    };
-    PATH.iter().filter(|listing| is_offered(listing.slug)).filter_map(lesson).collect()
+impl Catalogue {
+    /// Returns the lessons of the course, in order.
+    pub fn learning_path(self, progress: &Progress) -> Vec<PathLesson> {
+        let lesson = |&Listing { slug, part, minutes, replaces }: &Listing| {
+            let mut reached = progress.lessons.get(slug).copied().unwrap_or_default();
+            reached.is_done |=
+                replaces.iter().filter_map(|&old| progress.lessons.get(old)).any(|old| old.is_done);
+            let route =
+                Route::Lesson { slug: slug.to_owned(), stop: if reached.is_done { 0 } else { reached.stop } };
+            Some(PathLesson { entry: self.find(slug)?, part, minutes, reading: reading(reached), route })
+        };
+        PATH.iter().filter(|listing| self.offers(listing.slug)).filter_map(lesson).collect()
+    }
 }

@@ -62,7 +62,7 @@ impl AppState {
     fn open_review(&mut self, mut review: Review) {
         self.extension_mut().review = None;
         while let Some(&(slug, index)) = review.queue.first() {
-            if let Some(place) = self.shelf.load(slug).and_then(|course| course.graded().nth(index)) {
+            if let Some(place) = self.load_lesson(slug).and_then(|course| course.graded().nth(index)) {
                 self.go(&Route::Lesson { slug: slug.to_owned(), stop: place.start });
                 if let Page::Lesson(page) = &mut self.page {
                     page.answers.remove(&(place.part, place.item));

@@ -5,6 +5,7 @@ use super::path::is_in_course;
 use crate::app::lesson::task::Graded;
 use crate::app::{AppState, Playback, Request, TaskAction};
 use crate::lesson::{Item, PracticeRole};
+use crate::protocol::saturating_u32;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -51,7 +52,7 @@ pub struct Score {
 
 impl Score {
     fn of(marks: impl Iterator<Item = Mark>, total: usize) -> Self {
-        let total = u32::try_from(total).unwrap_or(u32::MAX);
+        let total = saturating_u32(total);
         marks.fold(Score { total, ..Score::default() }, |score, mark| match mark {
             Mark::Passed => Score { passed: score.passed + 1, ..score },
             Mark::Missed => Score { missed: score.missed + 1, ..score },
@@ -314,7 +315,7 @@ impl AppState {
         let Some(slug) = self.page.shown_lesson().map(|page| page.course.lesson.slug.clone()) else { return };
         let known = self.scores().lessons.get(&slug);
         let is_new = |(index, mark): &(u32, Mark)| known.and_then(|known| known.get(index)) != Some(mark);
-        if is_in_course(&slug) && !self.hall.is_seen() && marks.iter().any(is_new) {
+        if is_in_course(&slug) && !self.presentation().is_seen() && marks.iter().any(is_new) {
             for &(index, mark) in marks {
                 self.scores_mut().record(&slug, index, mark);
             }

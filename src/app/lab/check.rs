@@ -1,8 +1,9 @@
 //! Sends the student's code to the worker, and shows the runs that fail.
 
 use super::LabTab;
+use crate::app::Alert;
 use crate::app::AppState;
-use crate::check::lab::{Grade, Report, Requirement, diagnose};
+use crate::check::lab::{Grade, LabReport, Requirement, diagnose};
 use crate::protocol::Setup;
 use crate::protocol::script::{Config, limits};
 use crate::share::{Run, parse_packed, write_packed};
@@ -21,7 +22,7 @@ pub(super) struct Checks {
     /// The number of times the worker has been replaced.
     generation: u32,
     /// The checked code and its verdicts.
-    latest: Option<(Config, Rc<Report<Rc<Failure>>>)>,
+    latest: Option<(Config, Rc<LabReport<Rc<Failure>>>)>,
     /// The requirement whose failing run is on the stage, and its first wrong step.
     shown: Option<(Requirement, usize)>,
     /// Whether a failure has been shown, or the student has moved on to another run.
@@ -44,7 +45,7 @@ impl Checks {
         self.request.is_some()
     }
 
-    pub fn latest(&self) -> Option<(&Config, &Report<Rc<Failure>>)> {
+    pub fn latest(&self) -> Option<(&Config, &LabReport<Rc<Failure>>)> {
         self.latest.as_ref().map(|(config, report)| (config, &**report))
     }
 
@@ -92,7 +93,7 @@ impl AppState {
         let Some(setup) =
             Setup::of_script(config.clone()).filter(|_| config.program().source().len() <= limits::SOURCE)
         else {
-            return self.report_error(super::view::too_long());
+            return self.alert(Alert::CodeTooLong);
         };
         let run = write_packed(&Run::of_line(&History::new(Rc::new(setup)), Terms::Standard, None));
         self.pause();
@@ -101,7 +102,7 @@ impl AppState {
         lab.checks.cancel();
         let (id, generation) = (lab.checks.id + 1, lab.checks.generation);
         let (request, latest) =
-            (Some(Task::CodeCheck(&run).write(id).into()), Some((config, Rc::new(Report::pending()))));
+            (Some(Task::CodeCheck(&run).write(id).into()), Some((config, Rc::new(LabReport::pending()))));
         lab.checks = Checks { id, request, generation, latest, shown: lab.checks.shown, has_shown: false };
         lab.tab = LabTab::Verdicts;
     }
@@ -109,7 +110,7 @@ impl AppState {
     pub(super) fn handle_code_check_failure(&mut self, id: u32, message: &str) {
         if self.lab_request().is_some_and(|(pending, _)| pending == id) {
             self.lab_mut().checks.cancel();
-            self.report_error(message.to_owned());
+            self.problem = Some(crate::app::Problem::Refused(message.into()));
         }
     }
 

@@ -8,14 +8,15 @@ pub(super) mod record;
 mod replay;
 pub(super) mod view;
 
-use super::{AppState, DialogKind, ExportFormat, Page, Sandbox, Session};
+use super::{AppState, DialogKind, Download, Page, Sandbox, Session};
+use crate::app::Alert;
 use crate::protocol::Setup;
 use crate::protocol::script::{Config, Stage, limits};
 use crate::share::Run;
 use crate::sim::History;
-use crate::text::{Terms, say};
+use crate::text::Terms;
 use check::Checks;
-use record::{LabRecord, starting_code};
+use record::LabRecord;
 use replay::Replay;
 use std::rc::Rc;
 
@@ -169,7 +170,7 @@ impl AppState {
     /// Puts the saved code into the editor, if that shows the student's own.
     fn show_saved_code(&mut self) {
         if let Some(stage) = self.lab_editor().filter(|editor| editor.is_own).map(Editor::stage) {
-            let saved = self.lab().record.code(stage).to_owned();
+            let saved = self.lab().record.code_in(self.catalogue(), stage).to_owned();
             self.edit_code(&saved);
         }
     }
@@ -181,19 +182,20 @@ impl AppState {
         if self.page.is_own_lab() && self.lab_stage() == Some(stage) {
             return;
         }
-        let config = Config::new(self.lab().record.code(stage), stage);
+        let config = Config::new(self.lab().record.code_in(self.catalogue(), stage), stage);
         let is_same = |left: &Sandbox| {
             left.session.history.world().setup().script().is_some_and(|it| it.program() == config.program())
         };
         let left = self.lab().left.as_deref().filter(|left| is_same(left)).cloned();
         let Some(sandbox) = left.or_else(|| empty_run(&config)) else {
-            return self.report_error(say("lab-unavailable", &[]));
+            return self.alert(Alert::LabUnavailable);
         };
         self.save_open_run();
         let left = std::mem::replace(&mut self.page, Page::Sandbox(sandbox));
         self.open_companion(&left);
         self.kept.put(left);
-        (self.sheet, self.guess, self.checker.is_open) = (None, None, false);
+        self.set_dialog(None);
+        (self.guess, self.checker.is_open) = (None, false);
         self.begin_editing(config, true);
     }
 
@@ -202,9 +204,9 @@ impl AppState {
         let named = Stage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
         let config = Config::new(source, named.or(self.lab_stage()).unwrap_or_default());
         match empty_run(&config) {
-            _ if source.len() > limits::SOURCE => self.report_error(view::too_long()),
+            _ if source.len() > limits::SOURCE => self.alert(Alert::CodeTooLong),
             Some(sandbox) => self.show_run(sandbox.session),
-            None => self.report_error(say("lab-unavailable", &[])),
+            None => self.alert(Alert::LabUnavailable),
         }
     }
 
@@ -229,13 +231,13 @@ impl AppState {
         let Some(config) = self.page.script().cloned() else { return self.lab_mut().checks.cancel() };
         if self.lab_editor().is_none_or(|editor| editor.running.program() != config.program()) {
             let program = config.program();
-            let is_own = self.lab().record.code(program.stage()) == program.source();
+            let is_own = self.lab().record.code_in(self.catalogue(), program.stage()) == program.source();
             self.extension_mut().layout.is_setup_open = false;
             self.checker.is_open = false;
             self.begin_editing(config, is_own);
         }
         // Code that does not compile can be shared too.
-        if self.sheet == Some(DialogKind::Share) {
+        if self.dialog() == Some(DialogKind::Share) {
             self.run_typed_code();
         }
         if let (Some(Editor { is_own: false, .. }), Page::Sandbox(sandbox)) =
@@ -274,7 +276,7 @@ impl AppState {
                 self.replace_code(editor.stage(), &editor.stage().solution());
             }
             (LabAction::Reset, Some(editor)) => {
-                self.replace_code(editor.stage(), starting_code(editor.stage()));
+                self.replace_code(editor.stage(), self.catalogue().starting_code(editor.stage()));
             }
             (LabAction::Keep, Some(editor)) => {
                 self.replace_code(editor.stage(), editor.typed.program().source());
@@ -285,14 +287,16 @@ impl AppState {
             }
             (LabAction::Download, Some(editor)) => {
                 let name = format!("{}.rhai", editor.stage().key());
-                self.errands.offer(ExportFormat::Lesson, name, editor.typed.program().source().into());
+                let source = editor.typed.program().source().into();
+                self.requests_mut().offer(Download::Code, name, source);
             }
         }
     }
 
     /// Makes `source` the student's own code for the open stage.
     fn replace_code(&mut self, stage: Stage, source: &str) {
-        self.lab_record_mut().replace_code(stage, source);
+        let catalogue = self.catalogue();
+        self.lab_record_mut().replace_code(catalogue, stage, source);
         if let (Some(editor), Page::Sandbox(sandbox)) = (&mut self.kept.lab_mut().editor, &mut self.page) {
             (editor.is_own, sandbox.link) = (true, None);
         }
@@ -300,6 +304,7 @@ impl AppState {
     }
 
     fn edit_code(&mut self, source: &str) {
+        let catalogue = self.catalogue();
         let lab = self.lab_mut();
         let Some(editor) = lab.editor.as_mut().filter(|editor| editor.typed.program().source() != source)
         else {
@@ -307,7 +312,7 @@ impl AppState {
         };
         editor.typed = Config::new(source, editor.stage());
         if editor.is_own {
-            Rc::make_mut(&mut lab.record).set_code(editor.stage(), source);
+            Rc::make_mut(&mut lab.record).set_code(catalogue, editor.stage(), source);
         }
         lab.checks.cancel();
         let compiles = editor.typed.program().error().is_none();

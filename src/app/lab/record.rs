@@ -1,6 +1,6 @@
 //! The student's saved work in the lab.
 
-use crate::lesson::syllabus;
+use crate::lesson::Catalogue;
 use crate::protocol::script::Stage;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,11 +51,6 @@ impl Work {
     }
 }
 
-/// The code that a stage starts with on this site.
-pub(super) fn starting_code(stage: Stage) -> &'static str {
-    syllabus().and_then(|it| it.lab.get(&stage)).map_or(stage.starting_code(), String::as_str)
-}
-
 impl LabRecord {
     /// Reads stored work. Damaged text gives an empty record.
     pub fn from_json(json: &str) -> Self {
@@ -83,8 +78,8 @@ impl LabRecord {
     }
 
     /// The student's code for a stage.
-    pub fn code(&self, stage: Stage) -> &str {
-        self.work(stage).and_then(|work| work.code.as_deref()).unwrap_or(starting_code(stage))
+    pub(crate) fn code_in(&self, catalogue: Catalogue, stage: Stage) -> &str {
+        self.work(stage).and_then(|work| work.code.as_deref()).unwrap_or(catalogue.starting_code(stage))
     }
 
     /// The first stage that has not passed, or else the last.
@@ -100,8 +95,8 @@ impl LabRecord {
         self.0.entry(stage.key().to_owned()).or_default()
     }
 
-    pub(super) fn set_code(&mut self, stage: Stage, code: &str) {
-        self.work_mut(stage).set_code((code != starting_code(stage)).then(|| code.to_owned()));
+    pub(super) fn set_code(&mut self, catalogue: Catalogue, stage: Stage, code: &str) {
+        self.work_mut(stage).set_code((code != catalogue.starting_code(stage)).then(|| code.to_owned()));
     }
 
     /// Returns the student's code for a stage, unless the page could produce it again.
@@ -111,9 +106,9 @@ impl LabRecord {
     }
 
     /// Like [`Self::set_code`], but remembers the student's own code.
-    pub(super) fn replace_code(&mut self, stage: Stage, code: &str) {
+    pub(super) fn replace_code(&mut self, catalogue: Catalogue, stage: Stage, code: &str) {
         let replaced = self.written_code(stage);
-        self.set_code(stage, code);
+        self.set_code(catalogue, stage, code);
         let work = self.work_mut(stage);
         work.earlier.splice(..0, replaced);
         work.tidy();

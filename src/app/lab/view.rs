@@ -1,11 +1,11 @@
 //! What the lab's page shows, as plain data.
 
-use super::record::starting_code;
 use super::{HINTS, LabTab};
 use crate::app::AppState;
 use crate::check::lab::{Grade, Requirement, Status, first_error};
-use crate::protocol::script::{Stage, limits};
+use crate::protocol::script::Stage;
 use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
+use crate::text::Label as _;
 use crate::text::{say, script_error, script_warnings};
 use std::rc::Rc;
 
@@ -83,11 +83,7 @@ impl VerdictsView {
 
 /// A stage's title with its number.
 pub fn stage_title(stage: Stage) -> String {
-    format!("{}. {}", stage.number(), say(&format!("lab-stage-{}", stage.key()), &[]))
-}
-
-pub(super) fn too_long() -> String {
-    say("script-too-long", &[("limit", u32::try_from(limits::SOURCE).unwrap_or(u32::MAX).into())])
+    format!("{}. {}", stage.number(), stage.label())
 }
 
 impl AppState {
@@ -115,7 +111,7 @@ impl AppState {
                 .map(|number| say(&format!("lab-stage-{}.hint-{number}", stage.key()), &[]))
                 .collect(),
             has_hint: hints < HINTS,
-            is_changed: program.source() != starting_code(stage),
+            is_changed: program.source() != self.catalogue().starting_code(stage),
             has_earlier: work.is_some_and(|work| !work.earlier.is_empty()),
             error: error.map(|error| (error.line, script_error(error))),
             warnings: script_warnings(program),

@@ -5,6 +5,7 @@ use crate::lesson::Item;
 
 impl AppState {
     pub(in crate::app) fn answer(&mut self, item: usize, choice: usize) {
+        let is_presenting = self.presentation().is_on;
         let Page::Lesson(page) = &mut self.page else { return };
         let Some(Item::Ask(question)) = page.visible().get(item) else { return };
         let is_open = page.answer(item).is_none() && !page.is_settled(item);
@@ -18,7 +19,7 @@ impl AppState {
         if page.is_undecided(item) && page.follows_script() {
             page.session.history.remember();
             page.step();
-            while self.hall.is_on && page.is_inside_group() && page.step() {}
+            while is_presenting && page.is_inside_group() && page.step() {}
             page.session.is_playing = page.is_undecided(item);
         }
     }

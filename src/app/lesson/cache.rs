@@ -3,9 +3,8 @@
 //! The catalogue holds lessons as Markdown, which is played when first opened. A scenario is a one-part lesson that opens in
 //! the sandbox at its final state.
 
-use crate::app::{AppState, Course, LessonPage, Problem};
-use crate::lesson::index;
-use crate::lesson::{Entry, starts};
+use crate::app::{AppState, LessonPage, PlayedLesson, Problem};
+use crate::lesson::Catalogue;
 use crate::share::Route;
 use crate::text::in_english;
 use std::rc::Rc;
@@ -13,64 +12,69 @@ use std::rc::Rc;
 /// The lessons that have been opened.
 #[derive(Clone, Debug, Default)]
 pub struct LessonCache {
-    courses: Vec<Rc<Course>>,
+    courses: Vec<Rc<PlayedLesson>>,
 }
 
 impl LessonCache {
     /// Returns a cache that already holds every built-in lesson and scenario, in English.
     pub fn full() -> Self {
-        let mut cache = LessonCache::default();
+        let (mut cache, catalogue) = (LessonCache::default(), Catalogue::installed());
         in_english(|| {
-            for entry in index().chain(starts()) {
-                cache.load(entry.slug);
+            for entry in catalogue.lessons().chain(catalogue.scenarios()) {
+                cache.load(catalogue, entry.slug);
             }
         });
         cache
     }
 
-    /// Loads the lesson that a route needs, if any.
-    pub(crate) fn load_for(&mut self, route: &Route) {
-        if let Some(slug) = route.text() {
-            self.load(slug);
-        }
-    }
-
-    /// Loads a lesson of the catalogue in the current language.
-    pub(crate) fn load(&mut self, slug: &str) -> Option<&Rc<Course>> {
-        let entry = Entry::find(slug)?;
+    fn load(&mut self, catalogue: Catalogue, slug: &str) -> Option<&Rc<PlayedLesson>> {
+        let entry = catalogue.find(slug)?;
         if self.course(slug).is_none_or(|course| course.language != entry.text_language) {
-            let (course, _) = Course::play(slug, entry.source()).ok()?;
-            self.put(Rc::new(Course { language: entry.text_language, ..course }));
+            let (course, _) = PlayedLesson::play(catalogue, slug, entry.source()).ok()?;
+            self.put(Rc::new(PlayedLesson { language: entry.text_language, ..course }));
         }
         self.course(slug)
     }
 
     /// The cached lesson with this slug, if any.
-    pub fn course(&self, slug: &str) -> Option<&Rc<Course>> {
+    pub fn course(&self, slug: &str) -> Option<&Rc<PlayedLesson>> {
         self.courses.iter().find(|course| course.lesson.slug == slug)
     }
 
     /// Caches a lesson, replacing any with the same slug.
-    pub(crate) fn put(&mut self, course: Rc<Course>) {
+    pub(crate) fn put(&mut self, course: Rc<PlayedLesson>) {
         self.courses.retain(|known| known.lesson.slug != course.lesson.slug);
         self.courses.push(course);
     }
 }
 
 impl AppState {
+    /// Loads a lesson of the catalogue in the current language.
+    pub(crate) fn load_lesson(&mut self, slug: &str) -> Option<&Rc<PlayedLesson>> {
+        let catalogue = self.catalogue();
+        self.lesson_cache_mut().load(catalogue, slug)
+    }
+
+    /// Loads the lesson that a route needs, if any.
+    pub(crate) fn load_lesson_for(&mut self, route: &Route) {
+        if let Some(slug) = route.text() {
+            self.load_lesson(slug);
+        }
+    }
+
     /// Opens a scenario with the cursor at its final state.
-    pub(crate) fn open_scenario(&self, slug: &str) -> Result<Course, Problem> {
+    pub(crate) fn open_scenario(&self, slug: &str) -> Result<PlayedLesson, Problem> {
         let course = self.course_of(slug, true).ok_or_else(|| Problem::NoSuchStart(slug.to_owned()))?;
-        let mut course = Course::clone(course);
+        let mut course = PlayedLesson::clone(course);
         course.history.travel(course.moment(course.last_stop()));
         Ok(course)
     }
 
     /// The cached lesson or scenario with this slug, if any.
-    fn course_of(&self, slug: &str, is_start: bool) -> Option<&Rc<Course>> {
+    fn course_of(&self, slug: &str, is_start: bool) -> Option<&Rc<PlayedLesson>> {
         // A scenario cannot open as a lesson: it has nothing to step through.
-        let is_other = Entry::find(slug).is_some_and(|entry| entry.is_start != is_start);
-        self.shelf.course(slug).filter(|_| !is_other)
+        let is_other = self.catalogue().find(slug).is_some_and(|entry| entry.is_start != is_start);
+        self.lesson_cache().course(slug).filter(|_| !is_other)
     }
 
     /// Opens a lesson at the given stop.
@@ -80,7 +84,10 @@ impl AppState {
         // The lesson may have been shortened since this position was saved, or since its author shared it.
         let is_saved_position =
             self.progress.latest.as_ref().is_some_and(|latest| latest.0 == slug && latest.1 == stop);
-        if stop > last && !is_saved_position && !Entry::find(slug).is_some_and(|entry| entry.is_own()) {
+        if stop > last
+            && !is_saved_position
+            && !self.catalogue().find(slug).is_some_and(|entry| entry.is_own())
+        {
             return Err(Problem::NoSuchStop { stop, last });
         }
         Ok(LessonPage::new(Rc::clone(course), stop))

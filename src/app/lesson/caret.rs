@@ -1,6 +1,6 @@
 //! The editor's caret. It follows the current stop, and the stop follows it.
 
-use crate::app::{AppState, AuthorAction, Course, Page};
+use crate::app::{AppState, AuthorAction, Page, PlayedLesson};
 use crate::lesson::editing::{insert_block, split_line};
 use crate::share::OWN;
 use crate::text::say;
@@ -129,7 +129,7 @@ impl AppState {
             lines.get(page.stop..page.stop + 2) == Some(&[line; 2]) && self.author.mistake.is_empty();
         let done = lines.iter().take(page.stop + 1).filter(|other| **other == line).count();
         let source = split_line(&self.author.source, line, done).filter(|_| is_within)?;
-        let (course, _) = Course::play(OWN, &source).ok()?;
+        let (course, _) = PlayedLesson::play(self.catalogue(), OWN, &source).ok()?;
         (course.run.events == page.course.run.events).then_some(source)
     }
 

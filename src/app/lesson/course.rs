@@ -3,14 +3,14 @@
 //! Every stop is a moment of that history, and moment `n` is the state after `n` events. Testing whether the user is on
 //! the lesson's path is therefore a numeric comparison, and any deviation is a branch.
 
-use crate::lesson::{self, Entry, Lesson, LessonError, Run};
+use crate::lesson::{self, Catalogue, Lesson, LessonError, Run};
 use crate::share::link_consequences;
 use crate::sim::{History, MomentId, NotEnabled};
 use std::rc::Rc;
 
 /// A lesson that is ready to be stepped through.
 #[derive(Clone, Debug)]
-pub struct Course {
+pub struct PlayedLesson {
     /// The parsed lesson.
     pub lesson: Rc<Lesson>,
     /// The lesson's stops and events.
@@ -23,13 +23,20 @@ pub struct Course {
     pub code: Rc<str>,
 }
 
-impl Course {
+impl PlayedLesson {
     /// Parses a lesson and plays it to its end. Also returns the first warning.
-    pub(crate) fn play(slug: &str, source: &str) -> Result<(Self, Option<LessonError>), LessonError> {
-        let mut lesson = lesson::parse(slug, source)?;
+    pub(crate) fn play(
+        catalogue: Catalogue,
+        slug: &str,
+        source: &str,
+    ) -> Result<(Self, Option<LessonError>), LessonError> {
+        let mut lesson = catalogue.parse(slug, source)?;
         let (run, warning) = lesson::run_stored(&lesson)?;
         link_consequences(&mut lesson, &run);
-        Ok((Course::new(Rc::new(lesson), run).expect("the lesson has just played these events"), warning))
+        Ok((
+            PlayedLesson::new(Rc::new(lesson), run).expect("the lesson has just played these events"),
+            warning,
+        ))
     }
 
     /// Builds the history by replaying the lesson's run.
@@ -39,12 +46,12 @@ impl Course {
             history.act(event)?;
         }
         history.seek(0);
-        Ok(Course { lesson, run, history, language: "", code: Rc::default() })
+        Ok(PlayedLesson { lesson, run, history, language: "", code: Rc::default() })
     }
 
     /// The title in the current language, even if the text is untranslated.
-    pub fn title(&self) -> &str {
-        Entry::find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)
+    pub(crate) fn title_in(&self, catalogue: Catalogue) -> &str {
+        catalogue.find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)
     }
 
     /// Returns the moment of a stop.

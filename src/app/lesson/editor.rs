@@ -1,7 +1,9 @@
 //! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
 
+use crate::app::Alert;
+use crate::app::Download;
 use crate::app::storage::drafts::Drafts;
-use crate::app::{AppState, Course, EditorAction, ExportFormat, LessonPage, Page, Problem};
+use crate::app::{AppState, EditorAction, ExportFormat, LessonPage, Page, PlayedLesson};
 use crate::lesson::editing::stop_lines;
 use crate::lesson::{LessonError, could_be_repaired, warnings};
 use crate::share::{OWN, OwnPlace, Route};
@@ -69,7 +71,7 @@ impl AppState {
                 let Some(session) = self.session() else { return };
                 match drafts::record(title, &session.history, session.terms) {
                     Ok(source) => self.resume_draft(&source, Some(0)),
-                    Err(reason) => self.report_error(reason),
+                    Err(reason) => self.alert(Alert::Lesson(reason)),
                 }
             }
             AuthorAction::Edit(source) => {
@@ -82,17 +84,14 @@ impl AppState {
             AuthorAction::Save => {
                 let name = self.extension().editor.file_name.clone();
                 let name = name.unwrap_or_else(|| ExportFormat::Lesson.file_name(title(&self.author.source)));
-                self.errands.offer(ExportFormat::Lesson, name, Rc::clone(&self.author.source));
+                let source = Rc::clone(&self.author.source);
+                self.requests_mut().offer(Download::Lesson, name, source);
             }
             AuthorAction::Link => match drafts::link(&self.author.source) {
                 Ok(link) => self.author.link = Some(link.into()),
-                Err(reason) => self.report_error(reason),
+                Err(reason) => self.alert(Alert::Lesson(reason)),
             },
         }
-    }
-
-    pub(crate) fn report_error(&mut self, reason: String) {
-        self.problem = Some(Problem::Refused(reason.into()));
     }
 
     /// Makes `source` the latest draft, replacing the draft `before`.
@@ -123,12 +122,12 @@ impl AppState {
         if let Some(course) = self.load_draft(stop.is_some()) {
             self.show_custom_lesson(course, stop);
         } else if !self.is_writing() {
-            self.report_error(self.author.mistake.to_string());
+            self.alert(Alert::Lesson(self.author.mistake.to_string()));
         }
     }
 
     /// Plays the current draft and records its error. With `must_play`, a draft with errors plays without its faulty lines.
-    pub(in crate::app) fn load_draft(&mut self, must_play: bool) -> Option<Rc<Course>> {
+    pub(in crate::app) fn load_draft(&mut self, must_play: bool) -> Option<Rc<PlayedLesson>> {
         let source = Rc::clone(&self.author.source);
         self.author.mistake = Rc::default();
         let error = match self.load_custom_lesson(&source) {
@@ -153,7 +152,7 @@ impl AppState {
                 self.show_custom_lesson(course, stop);
             }
             Err(_) if stop.is_none() && could_be_repaired(source) => self.resume_draft(source, Some(0)),
-            Err(error) => self.report_error(describe(&error, source)),
+            Err(error) => self.alert(Alert::Lesson(describe(&error, source))),
         }
     }
 
@@ -166,7 +165,7 @@ impl AppState {
 
     /// Opens the lesson of a route if it is neither built in nor loaded. Otherwise returns the route to follow.
     pub(crate) fn open_custom_lesson(&mut self, route: &Route) -> Option<Route> {
-        let course = self.shelf.course(OWN);
+        let course = self.lesson_cache().course(OWN);
         match route {
             Route::Own(place) => {
                 let here = Route::Lesson { slug: OWN.to_owned(), stop: place.stop };
@@ -178,7 +177,7 @@ impl AppState {
                         self.author.is_open = false;
                         self.import_lesson(&source, Some(place.stop));
                     }
-                    Err(reason) => self.report_error(reason),
+                    Err(reason) => self.alert(Alert::Lesson(reason)),
                 }
             }
             // A URL without an embedded lesson refers to this tab's lesson if no link can hold it, and else to the latest draft.
@@ -205,25 +204,25 @@ impl AppState {
     }
 
     /// Plays a lesson and caches it as the custom one.
-    fn load_custom_lesson(&mut self, source: &str) -> Result<Rc<Course>, LessonError> {
-        let (course, warning) = Course::play(OWN, source)?;
-        let course = Rc::new(Course { code: drafts::code(source).into(), ..course });
+    fn load_custom_lesson(&mut self, source: &str) -> Result<Rc<PlayedLesson>, LessonError> {
+        let (course, warning) = PlayedLesson::play(self.catalogue(), OWN, source)?;
+        let course = Rc::new(PlayedLesson { code: drafts::code(source).into(), ..course });
         let warning = warning.iter().map(|it| drafts::describe(it, source));
         let editor = &mut self.extension_mut().editor;
         editor.warnings = warning.chain(warnings(source).iter().map(ToString::to_string)).collect();
         editor.stop_lines = stop_lines(source, &course.lesson).into();
         // The open run is saved while the cache still has its lesson.
         self.save_open_run();
-        self.shelf.put(Rc::clone(&course));
+        self.lesson_cache_mut().put(Rc::clone(&course));
         Ok(course)
     }
 
     /// Shows a lesson at `stop`, or else at the current stop.
-    fn show_custom_lesson(&mut self, course: Rc<Course>, stop: Option<usize>) {
+    fn show_custom_lesson(&mut self, course: Rc<PlayedLesson>, stop: Option<usize>) {
         let warnings = self.extension().editor.warnings.join("\n");
         // While the author types, the editor lists them.
         if !warnings.is_empty() && (stop.is_some() || !self.author.is_open) {
-            self.report_error(warnings);
+            self.alert(Alert::Warning(warnings));
         }
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
@@ -235,7 +234,7 @@ impl AppState {
         let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(course, stop)));
         if shown.is_none() {
             self.kept.put(left);
-            self.sheet = None;
+            self.set_dialog(None);
         }
     }
 }

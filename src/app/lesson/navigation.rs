@@ -2,7 +2,7 @@
 
 use crate::app::course::path::PATH;
 use crate::app::{AppState, Page, Section};
-use crate::lesson::{Entry, index, is_offered, syllabus};
+use crate::lesson::{Catalogue, Entry};
 use crate::share::Route;
 
 impl AppState {
@@ -13,8 +13,8 @@ impl AppState {
             && page.stop == page.course.last_stop()
             && page.is_on_path()
             && !page.is_to_be_told()
-            && !self.hall.is_framed
-            && syllabus().is_none_or(|syllabus| syllabus.position(last.slug).is_none())
+            && !self.presentation().is_framed
+            && !self.catalogue().is_in_course(last.slug)
     }
 
     /// Returns the lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping
@@ -26,15 +26,19 @@ impl AppState {
         let is_at_edge = if is_ahead {
             page.stop == page.course.last_stop() && !page.is_to_be_told()
         } else {
-            page.stop == 0 && !page.is_told && self.hall.is_on
+            page.stop == 0 && !page.is_told && self.presentation().is_on
         };
-        if !is_at_edge || !page.is_on_path() || self.hall.is_framed || is_ahead && self.ends_course() {
+        if !is_at_edge
+            || !page.is_on_path()
+            || self.presentation().is_framed
+            || is_ahead && self.ends_course()
+        {
             return None;
         }
         let slug = &page.course.lesson.slug;
-        let sequence = sequence_of(slug);
+        let sequence = sequence_of(self.catalogue(), slug);
         let at = sequence.iter().position(|other| other == slug)?;
-        Entry::find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)
+        self.catalogue().find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)
     }
 
     /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
@@ -59,12 +63,9 @@ impl AppState {
 }
 
 /// Returns the slugs among which a lesson has its place: those of the site's course, or else the built-in ones.
-fn sequence_of(slug: &str) -> Vec<&'static str> {
-    match syllabus().filter(|syllabus| syllabus.position(slug).is_some()) {
+fn sequence_of(catalogue: Catalogue, slug: &str) -> Vec<&'static str> {
+    match catalogue.syllabus().filter(|_| catalogue.is_in_course(slug)) {
         Some(syllabus) => syllabus.order.iter().map(String::as_str).collect(),
-        None => index()
-            .filter(|entry| !entry.is_own() && is_offered(entry.slug))
-            .map(|entry| entry.slug)
-            .collect(),
+        None => catalogue.offered().map(|entry| entry.slug).collect(),
     }
 }

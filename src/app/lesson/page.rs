@@ -1,6 +1,6 @@
 //! The state of an open lesson, including the user's side branches.
 
-use crate::app::{Course, Session};
+use crate::app::{PlayedLesson, Session};
 use crate::lesson::task::Ending;
 use crate::lesson::{Item, Part, Question, Stop, Verdict};
 use crate::protocol::Map;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct LessonPage {
     /// The lesson and its precomputed history.
-    pub course: Rc<Course>,
+    pub course: Rc<PlayedLesson>,
     /// The current stop, or the stop at which the user left the lesson's path.
     pub stop: usize,
     /// The lesson's run, including the branches that the user added.
@@ -36,7 +36,7 @@ pub(in crate::app) enum WayBack {
 
 impl LessonPage {
     /// Opens a lesson at a stop.
-    pub fn new(course: Rc<Course>, stop: usize) -> Self {
+    pub fn new(course: Rc<PlayedLesson>, stop: usize) -> Self {
         let session = Session::with_history(course.history.clone(), course.lesson.terms);
         let (answers, hands) = (Map::default(), Map::default());
         let mut page = LessonPage { course, stop: 0, session, answers, hands, is_told: false };

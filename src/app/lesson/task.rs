@@ -1,6 +1,6 @@
 //! The task that the user is working on: its state, hints, and the credit for solving it.
 
-use crate::app::{AppState, Course, LessonPage, Page};
+use crate::app::{AppState, LessonPage, Page, PlayedLesson};
 use crate::lesson::Task;
 use crate::lesson::task::{Ending, solution};
 use crate::sim::{MomentId, Restrictions};
@@ -16,7 +16,7 @@ pub(crate) struct Graded {
     pub end: usize,
 }
 
-impl Course {
+impl PlayedLesson {
     /// Returns the questions and tasks of a part, in order.
     pub(crate) fn graded_in(&self, part: usize) -> impl Iterator<Item = Graded> {
         let items = &self.lesson.parts[part].items;

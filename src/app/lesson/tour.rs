@@ -10,6 +10,7 @@ use crate::sim::{Event, MsgId, Step};
 
 /// The control that a tour hint points at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum TourStop {
     /// The step button, which makes the first proposer send its request.
@@ -53,7 +54,7 @@ impl TourStop {
 impl AppState {
     /// The current tour hint, or `None` if the tour is not active.
     pub fn tour(&self) -> Option<TourStop> {
-        let page = self.first_lesson().filter(|_| self.is_touring && !self.hall.is_seen())?;
+        let page = self.first_lesson().filter(|_| self.is_touring && !self.presentation().is_seen())?;
         let steps = steps(page);
         let has = |what: fn(&Event) -> bool| steps.iter().any(|step| what(&step.event));
         if steps.is_empty() {
@@ -86,7 +87,7 @@ impl AppState {
         self.progress.has_toured = !is_wanted;
         self.is_touring = false;
         if is_wanted {
-            self.sheet = self.sheet.filter(|dialog| *dialog != DialogKind::Help);
+            self.set_dialog(self.dialog().filter(|dialog| *dialog != DialogKind::Help));
             self.go(&Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 });
         }
     }

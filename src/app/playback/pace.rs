@@ -2,6 +2,7 @@
 
 use crate::app::{AppState, Page};
 use crate::lesson::Block;
+use crate::protocol::saturating_u32;
 use crate::scene::{self, Severity, StepGroup, Transition};
 use crate::sim::Mark;
 
@@ -32,7 +33,7 @@ impl AppState {
                     .into_iter()
                     .filter(|_| is_new)
                     .map(|it| Block::plain(it).split_whitespace().count());
-                (page.has_stepped(), u32::try_from(words.sum::<usize>()).unwrap_or(u32::MAX))
+                (page.has_stepped(), saturating_u32(words.sum::<usize>()))
             }
             _ => (true, 0),
         };

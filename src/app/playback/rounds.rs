@@ -77,7 +77,8 @@ impl AppState {
         self.guess.is_none()
             && !self.is_at_finding()
             && (self.layout().preferences.by_round && self.page.is_inside_round()
-                || self.hall.is_on && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group))
+                || self.presentation().is_on
+                    && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group))
     }
 
     /// Describes the next step, if it is a round of several events.

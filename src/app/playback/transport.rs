@@ -92,7 +92,7 @@ impl AppState {
             return;
         }
         // An enlarged node would hide the step from the audience.
-        if self.hall.is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
+        if self.presentation().is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
             self.with_session(|session| session.selection = None);
         }
         if self.guess.is_some()

@@ -5,13 +5,14 @@
 
 use super::cards;
 use super::pages::{self, GAP, LINE};
-use crate::app::{AppState, Course, LessonPage, PresentationView};
+use crate::app::{AppState, LessonPage, PlayedLesson, PresentationView};
 use crate::lesson::prose::Block;
 use crate::lesson::{self, Item, Part};
 use crate::protocol::{NodeSet, Role};
 use crate::scene::{self, GridFormat, GridKind, Size, View, stage_room, unsafe_rules};
 use crate::sim::{History, MomentId, Step, World};
-use crate::text::{Terms, say};
+use crate::text::Label as _;
+use crate::text::Terms;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -64,7 +65,7 @@ struct Inputs {
 
 #[derive(Clone, Debug)]
 enum Subject {
-    Part(Rc<Course>, usize),
+    Part(Rc<PlayedLesson>, usize),
     /// A moment outside any script, and its state.
     Moment(MomentId, Rc<World>),
 }
@@ -91,7 +92,11 @@ impl AppState {
     fn slide_font_size(&self) -> f32 {
         let screen = self.extension().slides.screen;
         let side = screen.width.min(screen.height);
-        if self.hall.is_on { (0.0278 * side).clamp(12.0, 60.0) } else { (0.0223 * side).clamp(12.0, 48.0) }
+        if self.presentation().is_on {
+            (0.0278 * side).clamp(12.0, 60.0)
+        } else {
+            (0.0223 * side).clamp(12.0, 48.0)
+        }
     }
 
     /// Returns the layout of the open run's slides.
@@ -106,8 +111,8 @@ impl AppState {
                 .map_or_else(moment, |page| Subject::Part(Rc::clone(&page.course), page.at().part)),
             screen: slides.screen,
             font_size: self.slide_font_size(),
-            view: self.hall.view,
-            wants_grid: self.hall.view == PresentationView::Stage
+            view: self.presentation().view,
+            wants_grid: self.presentation().view == PresentationView::Stage
                 && self.layout().wants_grid.unwrap_or(is_log),
             terms: session.terms,
             hidden: session.lanes.hidden(),
@@ -163,7 +168,7 @@ impl LessonPage {
             intro.chain(prose).map(lesson::Block::plain).chain(questions.map(|it| lesson::Inline::plain(it)));
         let text = text.collect::<String>() + &self.part().title;
         let is_idle = |&role: &Role| {
-            let word = say(&format!("role-{}", role.key()), &[]).to_lowercase();
+            let word = role.label().to_lowercase();
             !text.to_lowercase().contains(&word)
                 && setup.with_role(role).all(|node| !busy.contains(node) && !text.contains(setup.name(node)))
         };
@@ -200,7 +205,8 @@ impl Inputs {
         let view = View { hidden: self.hidden, ..View::of(history, self.terms) };
         let has_notice = !unsafe_rules(view.setup()).is_empty();
         let bars = ROUND_BAR * f32::from(has_round_bar) + NOTICE * f32::from(has_notice);
-        let has_costs = lesson.is_some_and(|page| page.course.lesson.beside.as_deref() == Some("costs"));
+        let has_costs =
+            lesson.is_some_and(|page| page.course.lesson.beside() == Some(crate::lesson::Beside::Costs));
         let below = BAND_PADDING.height + COSTS * f32::from(has_costs);
         let stage_view = View { hidden: NodeSet(self.hidden.0 | idle.0), ..view };
         let share = if self.view == PresentationView::Both { 0.6 } else { 1.0 };

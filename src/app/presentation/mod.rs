@@ -119,40 +119,40 @@ impl PresentationState {
 impl AppState {
     /// Applies a presentation action.
     pub(super) fn present(&mut self, action: PresentationAction) {
-        let hall = &mut self.hall;
+        let presentation = self.presentation_mut();
         match action {
             PresentationAction::Present | PresentationAction::Leave => {
-                hall.is_broken_off =
-                    action == PresentationAction::Leave && (hall.is_on || hall.is_broken_off);
-                hall.is_on = action == PresentationAction::Present && !hall.is_on;
-                hall.is_blank = false;
-                hall.pointer = Pointer::Hand;
-                self.sheet = None;
+                presentation.is_broken_off =
+                    action == PresentationAction::Leave && (presentation.is_on || presentation.is_broken_off);
+                presentation.is_on = action == PresentationAction::Present && !presentation.is_on;
+                presentation.is_blank = false;
+                presentation.pointer = Pointer::Hand;
+                self.set_dialog(None);
             }
-            PresentationAction::Begin(view) => (hall.is_on, hall.view) = (true, view),
+            PresentationAction::Begin(view) => (presentation.is_on, presentation.view) = (true, view),
             PresentationAction::NextView => {
-                hall.view = match hall.view {
+                presentation.view = match presentation.view {
                     PresentationView::Stage => PresentationView::Diagram,
                     PresentationView::Diagram => PresentationView::Both,
                     PresentationView::Both => PresentationView::Stage,
                 };
             }
-            PresentationAction::Blank => hall.is_blank = !hall.is_blank,
+            PresentationAction::Blank => presentation.is_blank = !presentation.is_blank,
             PresentationAction::Point(pointer) => {
-                hall.pointer = if hall.pointer == pointer { Pointer::Hand } else { pointer };
+                presentation.pointer = if presentation.pointer == pointer { Pointer::Hand } else { pointer };
             }
-            PresentationAction::Speaker => hall.speakers += 1,
-            PresentationAction::Stay => hall.is_on = true,
-            PresentationAction::Frame => hall.is_framed = true,
-            PresentationAction::Print(is_on_paper) => hall.is_on_paper = is_on_paper,
+            PresentationAction::Speaker => presentation.speakers += 1,
+            PresentationAction::Stay => presentation.is_on = true,
+            PresentationAction::Frame => presentation.is_framed = true,
+            PresentationAction::Print(is_on_paper) => presentation.is_on_paper = is_on_paper,
         }
-        self.time.is_large = self.hall.is_seen();
+        self.time.is_large = self.presentation().is_seen();
     }
 
     /// The effective settings of the space–time panel. A presentation shows a picture, whichever tab was open.
     pub fn time_in_sight(&self) -> TimeView {
         let mut time = self.time;
-        if self.hall.is_seen() {
+        if self.presentation().is_seen() {
             time.is_open = true;
             // The specification counts as a picture.
             if time.tab != TimeTab::Spec {
@@ -171,19 +171,19 @@ impl AppState {
                 | Request::Jump(Jump::Back | Jump::First | Jump::Last)
                 | Request::View(ViewChange::Close)
         );
-        let was_blank = self.hall.is_blank && moves;
+        let was_blank = self.presentation().is_blank && moves;
         if was_blank {
-            self.hall.is_blank = false;
+            self.presentation_mut().is_blank = false;
         }
         was_blank
     }
 
     /// Closes the pointer tool first, then the presentation. Returns whether anything was closed.
     pub(super) fn close_in_presentation(&mut self) -> bool {
-        if !self.hall.is_on {
+        if !self.presentation().is_on {
             return false;
         }
-        let action = match self.hall.pointer {
+        let action = match self.presentation().pointer {
             Pointer::Hand => PresentationAction::Leave,
             pointer => PresentationAction::Point(pointer),
         };

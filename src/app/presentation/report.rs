@@ -9,12 +9,13 @@ use crate::app::{
     is_enabled, request_for,
 };
 use crate::lesson::{Block, Inline, Item};
+use crate::protocol::saturating_u32;
 use crate::scene;
 use crate::text::say;
 
 /// A description of the current moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Report {
+pub struct PresenterReport {
     /// The breadcrumb trail: the deck, the lesson and the part.
     pub trail: Vec<String>,
     /// The URL fragment of this moment, starting at `#`.
@@ -52,7 +53,7 @@ pub struct AudienceQuestion {
     pub why: String,
 }
 
-impl Report {
+impl PresenterReport {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
         let (at, last) = state.step_and_last()?;
@@ -62,7 +63,7 @@ impl Report {
             Page::Lesson(page) => {
                 let lesson = &page.course.lesson;
                 trail.extend(lesson.deck.map(|deck| deck.title.to_owned()));
-                trail.extend([page.course.title().to_owned(), page.part().title.clone()]);
+                trail.extend([page.course.title_in(state.catalogue()).to_owned(), page.part().title.clone()]);
                 notes.extend(page.part().notes.lines().map(str::to_owned));
                 let task = page.task().and_then(|place| page.course.task(place));
                 notes.extend(
@@ -76,7 +77,7 @@ impl Report {
         }
         // At a part boundary, the next step is described by the next part's title.
         next.dedup();
-        Some(Report {
+        Some(PresenterReport {
             trail,
             address: state.address(),
             at,
@@ -87,7 +88,7 @@ impl Report {
             notes,
             question: prediction_question(state)
                 .or_else(|| lesson_question(state, state.current_question()?)),
-            is_blank: state.hall.is_blank,
+            is_blank: state.presentation().is_blank,
         })
     }
 }
@@ -164,14 +165,17 @@ impl AppState {
                     return say("next-lesson", &[("title", lesson.title.into())]);
                 }
                 let Some(stop) = page.course.run.stops.get(page.stop + 1) else { return nothing() };
-                let events =
-                    if self.hall.is_on { page.events_in_group() } else { stop.events - page.at().events };
+                let events = if self.presentation().is_on {
+                    page.events_in_group()
+                } else {
+                    stop.events - page.at().events
+                };
                 if events == 0 {
                     return page.course.lesson.parts[stop.part].title.clone();
                 }
                 // A script line about all messages or timers of a kind is one step with several events.
                 if let (2.., Some(event)) = (events, &event) {
-                    let more = u32::try_from(events - 1).unwrap_or(u32::MAX);
+                    let more = saturating_u32(events - 1);
                     let args = [("event", event_words(event).into()), ("count", more.into())];
                     return say("next-several", &args);
                 }

@@ -99,7 +99,7 @@ impl AppState {
     /// Returns the index of the slide that is shown, and the number of slides at this stop.
     #[doc(hidden)]
     pub fn slide_and_count(&self) -> (usize, usize) {
-        let count = if self.hall.is_on { self.slides().len().max(1) } else { 1 };
+        let count = if self.presentation().is_on { self.slides().len().max(1) } else { 1 };
         (self.extension().slides.index.min(count - 1), count)
     }
 
@@ -113,7 +113,7 @@ impl AppState {
         };
         let (index, count) = self.slide_and_count();
         let next = if is_ahead { Some(index + 1).filter(|&next| next < count) } else { index.checked_sub(1) };
-        let Some(next) = next.filter(|_| !self.hall.is_blank) else { return false };
+        let Some(next) = next.filter(|_| !self.presentation().is_blank) else { return false };
         self.extension_mut().slides.index = next;
         if *request != Request::Playback(Playback::Tick) {
             self.pause();
@@ -142,7 +142,7 @@ impl AppState {
             return vec![Slide { card: Some(SlideCard::Prediction), ..Slide::default() }];
         }
         // An embedding page expects every `next` to take a step, so a frame's text scrolls instead.
-        if !self.hall.is_on {
+        if !self.presentation().is_on {
             (layout.band.height, layout.body.height) = (f32::INFINITY, f32::INFINITY);
         }
         let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) else {
@@ -164,7 +164,7 @@ impl AppState {
             }
             (None, None) => self.story_slides(page, &layout),
         };
-        if self.hall.is_on { slides } else { vec![merged(slides)] }
+        if self.presentation().is_on { slides } else { vec![merged(slides)] }
     }
 
     fn step_slides(&self, layout: &SlideLayout) -> Vec<Slide> {
@@ -255,7 +255,7 @@ impl AppState {
         let area = layout.grid.map(|(_, format)| layout.text_area(format.enlarged().size.height));
         match area.filter(|area| area.height >= 4.0 * pages::LINE) {
             _ if text.is_empty() => Vec::new(),
-            Some(area) if ends_part && !has_picture && self.hall.is_on => {
+            Some(area) if ends_part && !has_picture && self.presentation().is_on => {
                 text_slides(text, area, Backdrop::Grid)
             }
             _ => text_slides(text, layout.band, Backdrop::Picture),

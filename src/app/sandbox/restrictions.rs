@@ -1,7 +1,9 @@
 //! The moves that the open task or challenge forbids. The reducer refuses them, and the page disables their buttons.
 
-use crate::app::{AppState, Problem};
+use crate::app::Alert;
+use crate::app::AppState;
 use crate::sim::{Ban, Event, Restrictions};
+use crate::text::Label as _;
 use crate::text::{Notation, say};
 
 impl AppState {
@@ -13,9 +15,9 @@ impl AppState {
     /// Whether an event is forbidden. If so, the reason becomes the current problem.
     pub(in crate::app) fn refuses(&mut self, event: &Event) -> bool {
         let Some((ban, view)) = self.restrictions().violated_by(event).zip(self.view()) else { return false };
-        let text = say("move-refused", &[("moves", describe(&view.notation(), &[ban]).into())]);
+        let moves = describe(&view.notation(), &[ban]);
         self.pause();
-        self.problem = Some(Problem::Refused(text.into()));
+        self.alert(Alert::Forbidden { moves });
         true
     }
 }
@@ -30,7 +32,7 @@ pub(crate) fn describe_restrictions(notation: &Notation<'_>, restrictions: &Rest
 
 fn describe(notation: &Notation<'_>, bans: &[Ban]) -> String {
     let group = |bans: &[Ban]| {
-        let name = say(&format!("move-kind-{}", bans[0].kind.key()), &[]);
+        let name = bans[0].kind.label();
         match notation.nodes(bans.iter().filter_map(|ban| ban.node)) {
             nodes if nodes.is_empty() => name,
             nodes => format!("{name} ({nodes})"),

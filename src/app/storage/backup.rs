@@ -1,7 +1,9 @@
 //! A file with all drafts and progress, for another browser or for one that has cleared its storage.
 
 use super::drafts::Drafts;
-use crate::app::{AppState, ExportFormat, LabRecord, Progress, Scores};
+use crate::app::Alert;
+use crate::app::{AppState, Download, LabRecord, Progress, Scores};
+use crate::protocol::saturating_u32;
 use crate::text::say;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
@@ -66,23 +68,23 @@ impl AppState {
         let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept)
             .with_lab(LabRecord::clone(self.lab_record()));
         let text = serde_json::to_string_pretty(&backup).expect("a backup is serializable");
-        self.errands.offer(ExportFormat::Run, "paxoscope-backup.json".to_owned(), text.into());
+        self.requests_mut().offer(Download::Backup, "paxoscope-backup.json".to_owned(), text.into());
     }
 
     /// Adds the contents of a backup file, and says what it held.
     pub(crate) fn import_backup(&mut self, text: &str) {
-        self.sheet = None;
+        self.set_dialog(None);
         match Backup::parse(text) {
             Ok(backup) => {
                 self.add_backup(&backup);
-                let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX).into();
+                let count = |count: usize| saturating_u32(count).into();
                 let args = [
                     ("drafts", count(backup.drafts.len())),
                     ("lessons", count(backup.progress.lessons.iter().count())),
                 ];
                 self.extension_mut().notice = Some(say("backup-imported", &args));
             }
-            Err(reason) => self.report_error(reason),
+            Err(reason) => self.alert(Alert::Unreadable(reason)),
         }
     }
 

@@ -5,6 +5,7 @@
 
 use super::runs::{Saved, SavedRun};
 use crate::app::{AppState, Page, Problem, Sandbox, Session};
+use crate::protocol::saturating_u32;
 use crate::share::{MOMENT_NAME_MAX, Route, Run, Unpacker, write_packed, write_route};
 use crate::sim::{Event, History, MomentId, Schedule};
 use std::rc::Rc;
@@ -148,7 +149,7 @@ impl AppState {
     /// Restores a stored run as a recently left page.
     fn resume(&mut self, saved: &SavedRun) {
         let Some(route) = saved.route() else { return };
-        self.shelf.load_for(&route);
+        self.load_lesson_for(&route);
         if let Some(page) = self.read_page(saved) {
             self.kept.put(page);
         }
@@ -214,7 +215,7 @@ impl AppState {
 /// Whether a run starts with these events. It may not if the lesson has been rewritten since the run was saved.
 fn begins_with(run: &Run, events: &[Event]) -> bool {
     events.iter().enumerate().all(|(at, event)| {
-        let parent = MomentId(u32::try_from(at).unwrap_or(u32::MAX));
+        let parent = MomentId(saturating_u32(at));
         run.events.get(at).is_some_and(|kept| kept.0 == parent && kept.1 == *event)
     })
 }

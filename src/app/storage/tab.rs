@@ -142,7 +142,7 @@ impl AppState {
             Ok(Route::Lesson { slug, stop }) if slug == OWN => stop,
             _ => return hash.to_owned(),
         };
-        let Some(course) = self.shelf.course(OWN).filter(|_| self.author.is_open) else {
+        let Some(course) = self.lesson_cache().course(OWN).filter(|_| self.author.is_open) else {
             return hash.to_owned();
         };
         let stop = stop.min(course.last_stop());
@@ -193,9 +193,8 @@ impl AppState {
                 Rc::make_mut(page).hands = hands;
             }
             _ => {
-                if let Some(course) = self.shelf.load(&slug) {
-                    self.kept
-                        .put(Page::Lesson(LessonPage { hands, ..LessonPage::new(Rc::clone(course), 0) }));
+                if let Some(course) = self.load_lesson(&slug).cloned() {
+                    self.kept.put(Page::Lesson(LessonPage { hands, ..LessonPage::new(course, 0) }));
                 }
             }
         }

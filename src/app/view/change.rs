@@ -11,12 +11,14 @@ impl AppState {
             ViewChange::SelectInDiagram(target) => self.select(Some(target), true),
             ViewChange::ShowKnowledge(node) => self.with_session(|session| session.ask(node)),
             ViewChange::ToggleTable => self.toggle_table_view(),
-            ViewChange::ToggleDialog(dialog) => self.sheet = (self.sheet != Some(dialog)).then_some(dialog),
+            ViewChange::ToggleDialog(dialog) => {
+                self.set_dialog((self.dialog() != Some(dialog)).then_some(dialog));
+            }
             ViewChange::Tour(is_wanted) => self.set_tour(is_wanted),
             ViewChange::ShowError(problem) => self.problem = Some(problem),
             ViewChange::Close => self.close(),
             ViewChange::FocusSearch => self.asked_to_search += 1,
-            ViewChange::Search(text) => self.wanted = text,
+            ViewChange::Search(text) => self.set_search_query(text),
             ViewChange::Resize(size) => self.stage_size = size,
             ViewChange::ResizeScreen(size) => self.extension_mut().slides.screen = size,
         }
@@ -29,8 +31,8 @@ impl AppState {
     }
 
     fn close(&mut self) {
-        if self.sheet.is_some() {
-            self.sheet = None;
+        if self.dialog().is_some() {
+            self.set_dialog(None);
         } else if self.layout().shows_rules {
             self.extension_mut().layout.shows_rules = false;
         } else if self.tour().is_some() {
@@ -42,7 +44,7 @@ impl AppState {
         } else if self.session().is_some_and(|session| session.selection.is_some()) {
             self.with_session(|session| session.selection = None);
         } else if !self.close_in_presentation() {
-            self.wanted.clear();
+            self.set_search_query(String::new());
             self.close_panel();
         }
     }

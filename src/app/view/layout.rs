@@ -1,6 +1,7 @@
 //! Panel visibility and step granularity.
 
 use crate::app::{AppState, Page, PresentationView, TimeTab};
+use crate::lesson::Beside;
 use crate::scene::GridKind;
 use crate::text::Terms;
 use serde::{Deserialize, Serialize};
@@ -85,7 +86,7 @@ impl AppState {
     /// Whether the grid is shown beside the stage.
     pub fn shows_grid(&self) -> bool {
         let layout = self.layout();
-        if self.hall.is_seen() {
+        if self.presentation().is_seen() {
             self.slide_layout().is_some_and(|slides| slides.grid.is_some())
         } else {
             self.grid_kind().is_some() && layout.wants_grid.unwrap_or(!layout.preferences.details)
@@ -123,7 +124,7 @@ impl AppState {
             LayoutChange::ToggleSafety => layout.is_safety_open ^= true,
             LayoutChange::ToggleGrid | LayoutChange::ShowGrid => {
                 layout.wants_grid = Some(change == LayoutChange::ShowGrid || !self.shows_grid());
-                (self.hall.view, self.time.is_open) = (PresentationView::Stage, true);
+                (self.presentation_mut().view, self.time.is_open) = (PresentationView::Stage, true);
             }
             LayoutChange::Restore(preferences) => layout.preferences = preferences,
         }
@@ -135,7 +136,7 @@ impl AppState {
         // The panel contains the scenario's notes.
         self.extension_mut().layout.is_setup_open =
             matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
-        let wanted = |page: &Page| page.lesson()?.course.lesson.beside.as_deref().map(TimeTab::named);
+        let wanted = |page: &Page| page.lesson()?.course.lesson.beside().map(tab_for);
         if let Some(tab) = wanted(&self.page) {
             self.time.is_open = true;
             self.time.tab = tab.unwrap_or_default();
@@ -156,5 +157,16 @@ impl AppState {
             *is_open = false;
         }
         self.extension_mut().layout = layout;
+    }
+}
+
+/// The tab that shows a view. The grid and the costs have none.
+fn tab_for(view: Beside) -> Option<TimeTab> {
+    match view {
+        Beside::Diagram => Some(TimeTab::Diagram),
+        Beside::Log => Some(TimeTab::Log),
+        Beside::Rules => Some(TimeTab::Rules),
+        Beside::Spec => Some(TimeTab::Spec),
+        Beside::Costs | Beside::Grid => None,
     }
 }

@@ -3,6 +3,7 @@
 //! A language chosen by the user or requested by a link appears in the URL (`?lang=de`); the browser's preference does
 //! not. Switching language regenerates any text stored in the state and replaces the lesson's text, but keeps the run.
 
+use crate::app::PlayedLesson;
 use crate::app::{AppState, Page, Problem, Sandbox};
 use crate::share::with_language;
 use crate::text::{ENGLISH, languages, speak, spoken};
@@ -42,9 +43,9 @@ impl AppState {
 
     /// Adds the language to a URL fragment if it was explicitly requested.
     pub fn in_language(&self, address: String) -> String {
-        match self.speech.by {
+        match self.locale().by {
             LocaleSource::Browser => address,
-            LocaleSource::Link | LocaleSource::Person => with_language(&address, self.speech.wanted),
+            LocaleSource::Link | LocaleSource::Person => with_language(&address, self.locale().wanted),
         }
     }
 
@@ -54,7 +55,7 @@ impl AppState {
         let Some(language) = languages().find(|language| language.tag.eq_ignore_ascii_case(general)) else {
             return;
         };
-        self.speech = Locale { wanted: language.tag, by };
+        *self.locale_mut() = Locale { wanted: language.tag, by };
         if language.tag != spoken() && speak(language.tag) {
             self.retranslate();
         }
@@ -73,16 +74,22 @@ impl AppState {
 
     /// Swaps the open lesson for its translation into the current language. The run is the same in every language.
     pub(crate) fn translate_lesson(&mut self) {
-        let course = match &mut self.page {
-            Page::Lesson(page) => &mut page.course,
-            Page::Sandbox(Sandbox { origin: Some(lesson), .. }) => &mut Rc::make_mut(lesson).course,
-            Page::Sandbox(Sandbox { start: Some(start), .. }) => start,
-            _ => return,
-        };
-        if !["", spoken()].contains(&course.language)
-            && let Some(translation) = self.shelf.load(&course.lesson.slug)
+        let foreign = lesson_of(&mut self.page).filter(|course| !["", spoken()].contains(&course.language));
+        if let Some(slug) = foreign.map(|course| course.lesson.slug.clone())
+            && let Some(translation) = self.load_lesson(&slug).cloned()
+            && let Some(course) = lesson_of(&mut self.page)
         {
-            *course = Rc::clone(translation);
+            *course = translation;
         }
+    }
+}
+
+/// The lesson or scenario that a page shows or was opened from.
+fn lesson_of(page: &mut Page) -> Option<&mut Rc<PlayedLesson>> {
+    match page {
+        Page::Lesson(page) => Some(&mut page.course),
+        Page::Sandbox(Sandbox { origin: Some(lesson), .. }) => Some(&mut Rc::make_mut(lesson).course),
+        Page::Sandbox(Sandbox { start: Some(start), .. }) => Some(start),
+        _ => None,
     }
 }

@@ -34,6 +34,7 @@ pub struct TimeView {
 
 /// A tab of the space–time panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum TimeTab {
     /// The space–time diagram.

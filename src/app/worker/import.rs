@@ -1,5 +1,6 @@
 //! Replays an imported run in slices, so that a long one shows progress instead of freezing the page.
 
+use crate::app::Alert;
 use crate::app::{AppState, Problem, Session};
 use crate::scene::erratum_notice;
 use crate::share::{Unpacker, ignored_settings};
@@ -27,7 +28,7 @@ impl Import {
 impl AppState {
     /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
     pub fn import_progress(&self) -> Option<usize> {
-        self.errands.import.as_ref().map(|import| import.unpacker.borrow().progress().0)
+        self.requests().import.as_ref().map(|import| import.unpacker.borrow().progress().0)
     }
 
     pub(super) fn begin_import(&mut self, source: Rc<str>, packed: &str) {
@@ -35,15 +36,15 @@ impl AppState {
             self.problem = Some(Problem::OtherTools);
             return;
         };
-        self.errands.import = Some(Import { source, unpacker: Rc::new(unpacker.into()) });
+        self.requests_mut().import = Some(Import { source, unpacker: Rc::new(unpacker.into()) });
         self.continue_import();
     }
 
     pub(in crate::app) fn continue_import(&mut self) {
-        let Some(import) = self.errands.import.take() else { return };
+        let Some(import) = self.requests_mut().import.take() else { return };
         let has_more = import.unpacker.borrow_mut().advance(EVENTS_PER_SLICE);
         if has_more == Ok(true) {
-            self.errands.import = Some(import);
+            self.requests_mut().import = Some(import);
         } else if let Ok((run, history)) =
             has_more.and_then(|_| Rc::unwrap_or_clone(import.unpacker).into_inner().finish())
         {
@@ -51,7 +52,7 @@ impl AppState {
             let mut warnings = ignored_settings(&import.source, &run);
             warnings.extend(erratum_notice(&run.setup));
             if !warnings.is_empty() {
-                self.report_error(warnings.join(" "));
+                self.alert(Alert::Warning(warnings.join(" ")));
             }
         } else {
             self.problem = Some(Problem::OtherTools);

@@ -4,11 +4,12 @@
 //! reply, or reports that the worker failed. A failure does not affect the open run.
 
 use super::import::Import;
+use crate::app::Alert;
 use crate::app::storage::runs::SavedRun;
 use crate::app::{AppState, ExportFormat, Page, Problem, Sandbox, Session};
-use crate::share::{FILE_MAX, Qr, STATES_MAX, file_warning, itf_warning};
+use crate::share::{FILE_MAX, Qr, STATES_MAX};
 use crate::text::say;
-use crate::tools::{Task, WorkerRequest};
+use crate::tools::Task;
 use std::rc::Rc;
 
 /// A request for the worker, or an event from it.
@@ -63,6 +64,15 @@ pub struct Finished {
     pub name: String,
     /// The file contents.
     pub text: Rc<str>,
+}
+
+/// A file that the page writes without the worker.
+#[derive(Clone, Copy)]
+pub(crate) enum Download {
+    Lesson,
+    /// The student's code in the lab.
+    Code,
+    Backup,
 }
 
 /// The action to take on a reply.
@@ -125,9 +135,9 @@ impl RequestQueue {
     }
 
     /// Queues a file that needs no conversion for download.
-    pub(crate) fn offer(&mut self, format: ExportFormat, name: String, text: Rc<str>) {
+    pub(crate) fn offer(&mut self, download: Download, name: String, text: Rc<str>) {
         let id = self.next_id();
-        self.finished.push(Finished { id, parcel: format, name, text });
+        self.finished.push(Finished { id, parcel: download.into(), name, text });
     }
 
     /// Allocates a request id.
@@ -146,7 +156,7 @@ impl RequestQueue {
         let is_pending = self.waiting.iter().any(|waiting| waiting.purpose == purpose);
         if !is_pending && self.code(text).is_none() {
             self.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Code(_)));
-            self.add(purpose, &WorkerRequest::Code(text).into());
+            self.add(purpose, &Task::Code(text));
         }
     }
 
@@ -160,28 +170,28 @@ impl AppState {
     /// Exports the log grid or the ballot table at the current step.
     pub(crate) fn export_grid(&mut self, format: ExportFormat, title: &str) {
         self.export(format, title, |request, at| match request {
-            WorkerRequest::Draw(picture) => Task::DrawGrid(picture, at),
-            other => other.into(),
+            Task::Draw(picture) => Task::DrawGrid(picture, at),
+            other => other,
         });
     }
 
     /// Asks the worker for a file. `task` is given the format's request and the current step.
-    fn export(&mut self, format: ExportFormat, title: &str, task: fn(WorkerRequest<'_>, usize) -> Task<'_>) {
+    fn export(&mut self, format: ExportFormat, title: &str, task: fn(Task<'_>, usize) -> Task<'_>) {
         self.problem = None;
         let Some(session) = self.session() else { return };
         let run = session.packed(format);
         let lanes = session.lanes.write(session.history.world().setup());
         let task = task(format.request(title, &lanes, &run), session.history.position());
-        self.errands.add(Purpose::Save(format, format.file_name(title)), &task);
+        self.requests_mut().add(Purpose::Save(format, format.file_name(title)), &task);
     }
 
     /// Applies a worker action.
     pub(crate) fn handle_tools_action(&mut self, action: &ToolsAction) {
         match action {
-            ToolsAction::Code(text) => self.errands.request_code(text),
-            ToolsAction::Take(format, title) => self.export(*format, title, |request, _| request.into()),
+            ToolsAction::Code(text) => self.requests_mut().request_code(text),
+            ToolsAction::Take(format, title) => self.export(*format, title, |task, _| task),
             ToolsAction::Reply(id, answer) => {
-                if let Some(purpose) = self.errands.take(*id) {
+                if let Some(purpose) = self.requests_mut().take(*id) {
                     self.handle_reply(*id, purpose, answer);
                 }
             }
@@ -189,9 +199,9 @@ impl AppState {
             ToolsAction::Other => self.handle_worker_failure(Problem::OtherTools),
             ToolsAction::Again => {
                 self.problem = None;
-                self.errands.restart();
+                self.requests_mut().restart();
             }
-            ToolsAction::Offered(id) => self.errands.finished.retain(|finished| finished.id > *id),
+            ToolsAction::Offered(id) => self.requests_mut().finished.retain(|finished| finished.id > *id),
         }
     }
 
@@ -203,29 +213,34 @@ impl AppState {
         if crate::lesson::is_lesson(text) {
             return self.import_lesson(text, None);
         }
-        self.errands.add(Purpose::Open(text.into()), &WorkerRequest::Open(text).into());
+        self.requests_mut().add(Purpose::Open(text.into()), &Task::Open(text));
     }
 
     /// Asks the worker to parse a run saved by an earlier version.
     pub(crate) fn restore_legacy_file(&mut self, address: &str, file: &str) {
-        self.errands.add(Purpose::Restore(Rc::from(address)), &WorkerRequest::Open(file).into());
+        self.requests_mut().add(Purpose::Restore(Rc::from(address)), &Task::Open(file));
     }
 
     fn handle_reply(&mut self, id: u32, purpose: Purpose, answer: &Result<Rc<str>, Rc<str>>) {
         match (purpose, answer) {
             (Purpose::Code(of), Ok(text)) => {
-                self.errands.code = Qr::parse(text).map(|code| (of, Rc::new(code)));
+                self.requests_mut().code = Qr::parse(text).map(|code| (of, Rc::new(code)));
             }
             (Purpose::Save(format, name), Ok(text)) => {
                 let states = self.session().map_or(0, |session| session.history.line().len());
                 match format {
                     ExportFormat::Itf if text.len() > FILE_MAX || states > STATES_MAX => {
-                        self.report_error(itf_warning());
+                        self.alert(Alert::LargeTrace);
                     }
-                    ExportFormat::Run if text.len() > FILE_MAX => self.report_error(file_warning()),
+                    ExportFormat::Run if text.len() > FILE_MAX => self.alert(Alert::LargeRunFile),
                     _ => {}
                 }
-                self.errands.finished.push(Finished { id, parcel: format, name, text: Rc::clone(text) });
+                self.requests_mut().finished.push(Finished {
+                    id,
+                    parcel: format,
+                    name,
+                    text: Rc::clone(text),
+                });
             }
             (Purpose::Open(text), Ok(run)) => self.begin_import(text, run),
             (Purpose::Restore(address), Ok(run)) => {
@@ -239,7 +254,7 @@ impl AppState {
 
     /// Shows an imported run and retains the current one.
     pub(crate) fn show_run(&mut self, session: Session) {
-        self.sheet = None;
+        self.set_dialog(None);
         self.problem = None;
         let brought = Some(session.history.clone());
         self.open_run(Sandbox { brought, ..Sandbox::new(session, None) });
@@ -261,18 +276,18 @@ impl AppState {
 
     /// Handles a worker failure. The page keeps working, and requests wait for a restart.
     fn handle_worker_failure(&mut self, problem: Problem) {
-        self.errands.is_lost = true;
+        self.requests_mut().is_lost = true;
         // Runs saved by an earlier version are retried on the next visit; the user is not waiting for them.
-        self.errands.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Restore(_)));
-        if !self.errands.waiting.is_empty() {
+        self.requests_mut().waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Restore(_)));
+        if !self.requests().waiting.is_empty() {
             self.problem = Some(problem);
         }
     }
 
     /// Drops pending requests once the user dismisses the worker failure.
     pub(crate) fn forget_lost_requests(&mut self) {
-        if self.errands.is_lost && !matches!(self.problem, Some(Problem::ToolsLost)) {
-            self.errands.waiting.clear();
+        if self.requests().is_lost && !matches!(self.problem, Some(Problem::ToolsLost)) {
+            self.requests_mut().waiting.clear();
         }
     }
 }

@@ -7,15 +7,18 @@ mod progress;
 mod report;
 mod stall;
 
+pub use super::properties::first_error;
+#[expect(deprecated, reason = "released names")]
+pub use crate::compat::renamed::lab::Report;
 pub use mistake::{Diagnosis, Mistake, diagnose};
-pub use report::{Exhaustive, Grade, Report, Requirement, Status};
+pub use report::{Exhaustive, Grade, LabReport, Requirement, Status};
 
 use super::{
     BallotCoverage, BallotSearch, Bounds, Counterexample, Finder, Goal, Outcome, RandomSearch, Violation,
     judge, properties,
 };
-use crate::protocol::script::{Config, ScriptError};
-use crate::protocol::{NodeId, Setup};
+use crate::protocol::Setup;
+use crate::protocol::script::Config;
 use crate::sim::{Event, History, SeededRng, World};
 use progress::{Ending, Scenario};
 use std::collections::VecDeque;
@@ -73,7 +76,7 @@ pub struct CodeCheck {
     /// The search for the first of `parts`, once it has started.
     search: Option<Search>,
     rng: SeededRng,
-    report: Report,
+    report: LabReport,
 }
 
 enum Search {
@@ -81,11 +84,6 @@ enum Search {
     Exhaustive(Box<World>, Finder),
     Ballots(Box<BallotSearch>),
     Random(Box<RandomSearch>),
-}
-
-/// Returns the first node that has stopped with an error, and the error.
-pub fn first_error(world: &World) -> Option<(NodeId, &ScriptError)> {
-    world.setup().nodes().find_map(|node| Some((node, world.node(node).script()?.error()?)))
 }
 
 impl CodeCheck {
@@ -99,7 +97,7 @@ impl CodeCheck {
             parts: PLAN.into(),
             search: None,
             rng: SeededRng::for_search(RandomSearch::SEED),
-            report: Report::pending(),
+            report: LabReport::pending(),
         };
         let start = History::new(cluster(&check.config, 1, 3).into());
         if first_error(start.world()).is_some() {
@@ -109,12 +107,12 @@ impl CodeCheck {
     }
 
     /// The verdicts so far.
-    pub fn report(&self) -> &Report {
+    pub fn report(&self) -> &LabReport {
         &self.report
     }
 
     /// Runs the check to its end.
-    pub fn run(mut self) -> Report {
+    pub fn run(mut self) -> LabReport {
         while !self.advance(1_000) {}
         self.report
     }

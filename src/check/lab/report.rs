@@ -7,6 +7,7 @@ use strum::{IntoStaticStr, VariantArray};
 
 /// A requirement on a student's code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Requirement {
@@ -113,7 +114,7 @@ pub enum Exhaustive {
 /// The state of a check. `R` holds a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Report<R = History> {
+pub struct LabReport<R = History> {
     /// The verdict on each requirement.
     pub verdicts: Vec<(Requirement, Status<R>)>,
     /// How far the exhaustive search got.
@@ -133,11 +134,11 @@ pub struct Report<R = History> {
     pub percent: u32,
 }
 
-impl<R> Report<R> {
+impl<R> LabReport<R> {
     /// Returns the report of a check that has just begun.
     pub(crate) fn pending() -> Self {
         let verdicts = Requirement::VARIANTS.iter().map(|&it| (it, Status::Pending)).collect();
-        Report {
+        LabReport {
             verdicts,
             exhaustive: Exhaustive::Unfinished,
             exhaustive_steps: 0,
@@ -175,7 +176,7 @@ impl<R> Report<R> {
     }
 
     /// Converts the runs. Returns `None` if a conversion does.
-    pub(crate) fn map<S>(&self, convert: impl Fn(&R) -> Option<S>) -> Option<Report<S>> {
+    pub(crate) fn map<S>(&self, convert: impl Fn(&R) -> Option<S>) -> Option<LabReport<S>> {
         let verdict = |(requirement, status): &(Requirement, Status<R>)| {
             let status = match status {
                 Status::Pending => Status::Pending,
@@ -185,10 +186,11 @@ impl<R> Report<R> {
             };
             Some((*requirement, status))
         };
-        let Report { exhaustive, exhaustive_steps, ballots, runs, scenarios, is_too_slow, percent, .. } =
-            *self;
+        let LabReport {
+            exhaustive, exhaustive_steps, ballots, runs, scenarios, is_too_slow, percent, ..
+        } = *self;
         let verdicts = self.verdicts.iter().map(verdict).collect::<Option<_>>()?;
-        Some(Report {
+        Some(LabReport {
             verdicts,
             exhaustive,
             exhaustive_steps,

@@ -7,6 +7,7 @@
 use super::LogTarget;
 use crate::check::{LastVote, ReachError};
 use crate::protocol::ladder::NO_OP;
+use crate::protocol::saturating_u32;
 use crate::protocol::{NodeId, NodeSet, Set, Value};
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
@@ -275,7 +276,7 @@ impl<'a> Search<'a> {
             }
         }
         let work = before.len() * voter_sets.len().max(1);
-        self.states = self.states.saturating_add(u32::try_from(work).unwrap_or(u32::MAX));
+        self.states = self.states.saturating_add(saturating_u32(work));
         (!after.is_empty()).then_some(after)
     }
 

@@ -10,6 +10,7 @@ use strum::{IntoStaticStr, VariantArray};
 
 /// A condition that a correct implementation maintains at every step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Invariant {

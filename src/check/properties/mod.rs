@@ -10,6 +10,7 @@ pub(crate) mod standstill;
 
 use super::protocols::pmmc::linearizability;
 use super::protocols::{checks, commit};
+use crate::protocol::script::ScriptError;
 use crate::protocol::{
     Ballot, FieldKey, FieldValue, NodeId, NodeSet, Numbering, Proposal, Sequence, Setup, Value,
 };
@@ -17,6 +18,7 @@ use crate::sim::{BrokenPromise, Choice, Decision, Ledger, NumberBreach, SlotBrea
 
 /// A property that is checked live on the current run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::VariantArray)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(feature = "full", non_exhaustive)]
 pub enum Property {
@@ -255,7 +257,7 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         Property::Linearizable => linearizability::judge(world),
         #[cfg(feature = "full")]
         Property::CodeRuns => {
-            super::lab::first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node))
+            first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node))
         }
         #[cfg(feature = "full")]
         Property::ExecutedOnce => super::protocols::ladder::textbook::executed_once(world),
@@ -289,6 +291,11 @@ fn same_state(world: &World) -> Verdict {
 fn first_difference(a: &Sequence, b: &Sequence) -> u32 {
     let length = a.len().min(b.len());
     (1..=length).find(|&length| a.first(length) != b.first(length)).unwrap_or(length)
+}
+
+/// Returns the first node that has stopped with an error, and the error.
+pub fn first_error(world: &World) -> Option<(NodeId, &ScriptError)> {
+    world.setup().nodes().find_map(|node| Some((node, world.node(node).script()?.error()?)))
 }
 
 /// Checks the states returned to clients. Prefers a witness in which a single client saw both conflicting states.

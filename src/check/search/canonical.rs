@@ -13,6 +13,7 @@
 //! Each protocol's `canonical.rs` defines which other state is relevant.
 
 use crate::check::checks;
+use crate::protocol::saturating_u32;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Setup};
 use crate::sim::{Event, World};
 use foldhash::quality::FixedState;
@@ -102,7 +103,7 @@ impl CanonicalBallots {
         low.sort_unstable();
         low.dedup();
         // Shifted rounds must stay above the renumbered low rounds.
-        let canonical = u32::try_from(low.len()).unwrap_or(u32::MAX);
+        let canonical = saturating_u32(low.len());
         let room = room.min(level.saturating_sub(canonical.saturating_add(first)));
         let step = step.max(1);
         CanonicalBallots { low, first, level, shift: room / step * step }
@@ -113,7 +114,7 @@ impl CanonicalBallots {
             return round - self.shift;
         }
         let index = self.low.binary_search(&round);
-        index.map_or(0, |index| u32::try_from(index).unwrap_or(u32::MAX) + self.first)
+        index.map_or(0, |index| saturating_u32(index) + self.first)
     }
 
     pub(crate) fn ballot(&self, ballot: Ballot) -> Ballot {

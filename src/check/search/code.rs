@@ -1,6 +1,7 @@
 //! States encoded as lists of interned ids, and the search frontier.
 
 use crate::protocol::NodeSet;
+use crate::protocol::saturating_u32;
 
 /// A state, as the ids of its parts in the [`Interner`](super::interner::Interner).
 #[derive(Clone, Debug, Default)]
@@ -36,7 +37,7 @@ pub(super) struct Frontier {
 impl Frontier {
     /// Adds a state and its index to the next level.
     pub(super) fn push(&mut self, index: u32, code: &EncodedState) {
-        let messages = u32::try_from(code.messages.len()).unwrap_or(u32::MAX);
+        let messages = saturating_u32(code.messages.len());
         let [low, high] = halves(code.fingerprint);
         self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, code.leaders.0, messages]);
         self.next.extend_from_slice(&code.nodes);

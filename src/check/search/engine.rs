@@ -9,9 +9,10 @@ use super::coverage::Coverage;
 use super::goal::Goal;
 use super::interner::{Cause, Interner, Successor};
 use super::livelock::LoopSearch;
-use super::outcome::{Limit, Outcome, Progress};
+use super::outcome::{Limit, Outcome, SearchProgress};
 use super::stuck::StuckCheck;
 use super::visited::VisitedSet;
+use crate::protocol::saturating_u32;
 use crate::sim::{Event, World};
 
 /// A bounded search of the reachable states, which the caller can advance in slices.
@@ -108,7 +109,7 @@ impl Search {
     }
 
     /// Runs the search to completion.
-    pub fn run(mut self) -> (Outcome, Progress) {
+    pub fn run(mut self) -> (Outcome, SearchProgress) {
         const SLICE: u32 = 1_000;
         while self.advance(SLICE).is_none() {}
         let progress = self.progress();
@@ -121,11 +122,11 @@ impl Search {
     }
 
     /// The statistics so far.
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> SearchProgress {
         if let Some(loops) = &self.loops {
             return loops.progress();
         }
-        Progress {
+        SearchProgress {
             states: self.seen.len() as u64,
             generated: self.generated,
             depth: self.depth,
@@ -175,13 +176,13 @@ impl Search {
 
     /// Records a new state, and ends the search if it satisfies a goal.
     fn discover(&mut self, parent: u32, cause: Cause, code: &EncodedState) {
-        let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
+        let index = saturating_u32(self.origins.len());
         self.origins.push(Origin { parent, cause });
         self.interner.cover(code, &mut self.coverage);
         match self.reached(code) {
             Ok(Some(goal)) => {
                 let events = self.path_to(index);
-                self.depth = u32::try_from(events.len()).unwrap_or(u32::MAX);
+                self.depth = saturating_u32(events.len());
                 self.end(Outcome::Found(goal, events));
             }
             Ok(None) => self.frontier.push(index, code),

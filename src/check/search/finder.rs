@@ -6,7 +6,7 @@ use super::bounds::{Bounds, Spent};
 use super::coverage::Coverage;
 use super::engine::Search;
 use super::goal::Goal;
-use super::outcome::{Limit, Outcome, Progress};
+use super::outcome::{Limit, Outcome, SearchProgress};
 use super::partial_order::PartialOrderSearch;
 use super::reduced::AbstractSearch;
 use super::strategy::Strategy;
@@ -75,7 +75,7 @@ impl Finder {
     }
 
     /// Runs the search to completion.
-    pub fn run(mut self) -> (Outcome, Progress) {
+    pub fn run(mut self) -> (Outcome, SearchProgress) {
         const SLICE: u32 = 1_000;
         while self.advance(SLICE).is_none() {}
         (self.outcome().cloned().unwrap_or(Outcome::Complete), self.progress())
@@ -90,7 +90,7 @@ impl Finder {
     }
 
     /// The statistics so far.
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> SearchProgress {
         match self {
             Finder::Brief(search) => search.progress(),
             Finder::Whole(search) => search.progress(),
@@ -115,8 +115,8 @@ impl ReducedSearch {
         self.outcome.as_ref()
     }
 
-    fn progress(&self) -> Progress {
+    fn progress(&self) -> SearchProgress {
         let progress = self.strategy.progress();
-        Progress { frontier: if self.outcome.is_some() { 0 } else { progress.frontier }, ..progress }
+        SearchProgress { frontier: if self.outcome.is_some() { 0 } else { progress.frontier }, ..progress }
     }
 }

@@ -12,8 +12,9 @@
 use super::bounds::{Bounds, moves};
 use super::canonical::{self, contention};
 use super::goal::Goal;
-use super::outcome::{Limit, Outcome, Progress};
+use super::outcome::{Limit, Outcome, SearchProgress};
 use super::visited::VisitedSet;
+use crate::protocol::saturating_u32;
 use crate::protocol::{Act, NodeId, Role};
 use crate::sim::{Event, World};
 use std::collections::{BTreeMap, VecDeque};
@@ -115,14 +116,14 @@ impl LoopSearch {
         None
     }
 
-    pub(super) fn progress(&self) -> Progress {
+    pub(super) fn progress(&self) -> SearchProgress {
         let depth = self.states.get(self.expanded.saturating_sub(1)).map_or(0, |state| state.depth);
         let lists = self.states.capacity() * size_of::<State>() + self.edges.capacity() * size_of::<Edge>();
         let bytes = lists
             + self.indices.len() * BYTES_PER_ENTRY
             + self.frontier.len() * BYTES_PER_STATE
             + self.cycle_bytes;
-        Progress {
+        SearchProgress {
             states: self.states.len() as u64,
             generated: self.generated,
             depth,
@@ -163,7 +164,7 @@ impl LoopSearch {
     fn expand(&mut self, world: &World) {
         let index = self.expanded;
         self.expanded += 1;
-        self.states[index].first = u32::try_from(self.edges.len()).unwrap_or(u32::MAX);
+        self.states[index].first = saturating_u32(self.edges.len());
         let depth = self.states[index].depth;
         for event in fair_moves(world, &self.bounds) {
             if depth == self.bounds.depth {
@@ -175,7 +176,7 @@ impl LoopSearch {
             if choices(&after) > choices(&self.root) {
                 continue;
             }
-            let parent = u32::try_from(index).unwrap_or(u32::MAX);
+            let parent = saturating_u32(index);
             // A message sent across a cut link never arrives, so no fair cycle contains such a step.
             if let Some(to) = self.intern(after, parent, depth + 1).filter(|_| step.lost.is_empty()) {
                 self.edges.push(Edge { to, taken: bit(&event) | reply_bit(world, &event) });
@@ -187,7 +188,7 @@ impl LoopSearch {
     fn stop_expanding(&mut self) {
         self.cut = Some(Limit::Memory);
         self.frontier = VecDeque::new();
-        let end = u32::try_from(self.edges.len()).unwrap_or(u32::MAX);
+        let end = saturating_u32(self.edges.len());
         self.states[self.expanded..].iter_mut().for_each(|state| state.first = end);
     }
 
@@ -201,7 +202,7 @@ impl LoopSearch {
         if !self.states[start].is_start {
             return;
         }
-        let start = u32::try_from(start).unwrap_or(u32::MAX);
+        let start = saturating_u32(start);
         let others = self.progress().bytes - self.cycle_bytes as u64;
         let bytes_left = self.bytes_max().saturating_sub(others).max(CYCLE_BYTES_MIN);
         if let Some(cycle) = self.fair_cycle(start, self.max_length(), bytes_left) {

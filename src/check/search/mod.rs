@@ -29,6 +29,6 @@ pub use canonical::fingerprint as canonical_fingerprint;
 pub use engine::Search;
 pub use finder::{Finder, ReducedSearch};
 pub use goal::Goal;
-pub use outcome::{Limit, Outcome, Progress};
+pub use outcome::{Limit, Outcome, SearchProgress};
 pub use packed::PackedState;
 pub use visited::VisitedSet;

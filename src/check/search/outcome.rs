@@ -25,7 +25,7 @@ pub enum Limit {
 
 /// Search statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub struct Progress {
+pub struct SearchProgress {
     /// The number of distinct states found.
     pub states: u64,
     /// The number of states generated, including duplicates and the root.

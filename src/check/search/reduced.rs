@@ -4,10 +4,11 @@ use super::abstraction::Reduction;
 use super::bounds::{BallotToBeat, Bounds, Spent};
 use super::coverage::{self, Coverage};
 use super::goal::Goal;
-use super::outcome::{Outcome, Progress};
+use super::outcome::{Outcome, SearchProgress};
 use super::strategy::{Strategy, exhausted};
 use super::visited::VisitedSet;
 use crate::protocol::NodeSet;
+use crate::protocol::saturating_u32;
 use crate::sim::{Event, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -26,7 +27,7 @@ pub(super) struct AbstractSearch {
     /// The parent and move index of each state.
     origins: Vec<(u32, u16)>,
     frontier: VecDeque<Reached>,
-    progress: Progress,
+    progress: SearchProgress,
     is_cut: bool,
     coverage: Coverage,
     outcome: Option<Outcome>,
@@ -59,7 +60,7 @@ impl AbstractSearch {
             seen: VisitedSet::default(),
             origins: Vec::new(),
             frontier: VecDeque::new(),
-            progress: Progress { generated: 1, ..Progress::default() },
+            progress: SearchProgress { generated: 1, ..SearchProgress::default() },
             is_cut: false,
             coverage: Coverage::new(root.setup()),
             outcome: None,
@@ -105,7 +106,7 @@ impl AbstractSearch {
         if !self.seen.insert(self.reduction.read(&world, &self.bounds, &spent).fingerprint()) {
             return;
         }
-        let index = u32::try_from(self.origins.len()).unwrap_or(u32::MAX);
+        let index = saturating_u32(self.origins.len());
         self.origins.push(origin);
         if let Some(goal) = self.goals.iter().find(|goal| goal.is_reached(&world)).cloned() {
             self.progress.depth = depth;
@@ -144,9 +145,9 @@ impl Strategy for AbstractSearch {
         self.outcome.take()
     }
 
-    fn progress(&self) -> Progress {
+    fn progress(&self) -> SearchProgress {
         let lists = self.seen.bytes() + self.origins.capacity() * size_of::<(u32, u16)>();
-        Progress {
+        SearchProgress {
             states: self.seen.len() as u64,
             frontier: self.frontier.len() as u64,
             bytes: (lists + self.frontier.len() * (size_of::<Reached>() + BYTES_PER_STATE)) as u64,

@@ -1,13 +1,13 @@
 //! The interface of the reduced searches.
 
 use super::coverage::Coverage;
-use super::outcome::{Limit, Outcome, Progress};
+use super::outcome::{Limit, Outcome, SearchProgress};
 
 /// A way of skipping states that preserves the verdict and the length of the shortest run.
 pub(super) trait Strategy {
     /// Expands one state. Returns the outcome if that ends the search.
     fn step(&mut self) -> Option<Outcome>;
-    fn progress(&self) -> Progress;
+    fn progress(&self) -> SearchProgress;
     fn coverage(&self) -> Coverage;
 }
 

@@ -11,6 +11,7 @@
 //! voted.
 
 use crate::protocol::Setup;
+use crate::protocol::saturating_u32;
 
 /// The constants of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +47,7 @@ impl Constants {
     /// Returns the constants for a cluster: its acceptor count, and one value and one ballot per proposer. There are at
     /// least two values and ballots, since fewer cannot conflict.
     pub fn of(setup: &Setup) -> Self {
-        let proposers = u32::try_from(setup.proposers().count()).unwrap_or(u32::MAX).max(2);
+        let proposers = saturating_u32(setup.proposers().count()).max(2);
         let acceptors = setup.quorums().map_or(0, |quorums| quorums.voters.len()).max(2);
         Constants { acceptors, values: proposers, ballots: proposers }
     }

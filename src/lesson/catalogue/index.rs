@@ -2,7 +2,7 @@
 
 use super::library::START_GROUPS;
 use super::listing::Listing;
-use super::syllabus::{own_listings, syllabus};
+use super::site::Catalogue;
 use crate::lesson::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS};
 use crate::text::{ENGLISH, phrase, spoken};
 use std::sync::LazyLock;
@@ -51,21 +51,38 @@ fn translation(tag: &str, slug: &str) -> Option<&'static Listing> {
     TRANSLATIONS.iter().position(|it| (it.0, it.1) == (tag, slug)).map(|at| &TRANSLATED[at])
 }
 
-/// A course's lesson replaces the built-in one with its name.
-fn is_replaced(listing: &Listing) -> bool {
-    find(own_listings(), listing.slug).is_some()
-}
+impl Catalogue {
+    /// Returns the lessons in teaching order: the course's own, and then the built-in ones that the site includes.
+    pub fn lessons(self) -> impl Iterator<Item = Entry> {
+        let is_listed = move |it: &&Listing| {
+            !self.replaces(it) && self.syllabus().is_none_or(|course| course.lists(it.slug))
+        };
+        self.own.iter().map(Entry::of).chain(LESSONS.iter().filter(is_listed).map(Entry::built_in))
+    }
 
-/// Returns the lessons in teaching order. With a [`Syllabus`](crate::lesson::Syllabus), these are its own lessons and
-/// then the built-in ones that it includes.
-pub fn index() -> impl Iterator<Item = Entry> {
-    let is_listed = |it: &&Listing| !is_replaced(it) && syllabus().is_none_or(|course| course.lists(it.slug));
-    own_listings().iter().map(Entry::of).chain(LESSONS.iter().filter(is_listed).map(Entry::built_in))
-}
+    /// Returns the built-in lessons that the site offers in their usual place.
+    pub fn offered(self) -> impl Iterator<Item = Entry> {
+        self.lessons().filter(move |entry| !entry.is_own() && self.offers(entry.slug))
+    }
 
-/// Returns the scenarios, ordered by group. Each has its group's key as its chapter.
-pub fn starts() -> impl Iterator<Item = Entry> {
-    SCENARIOS.iter().zip(START_GROUPS).filter(|(listing, _)| !is_replaced(listing)).map(Entry::scenario)
+    /// Returns the scenarios, ordered by group. Each has its group's key as its chapter.
+    pub fn scenarios(self) -> impl Iterator<Item = Entry> {
+        SCENARIOS.iter().zip(START_GROUPS).filter(move |(it, _)| !self.replaces(it)).map(Entry::scenario)
+    }
+
+    /// Finds a lesson or scenario by its slug. It also finds the built-in lessons that a course leaves out, so that
+    /// links to them keep working.
+    pub fn find(self, slug: &str) -> Option<Entry> {
+        let scenario = || SCENARIOS.iter().zip(START_GROUPS).find(|(listing, _)| listing.slug == slug);
+        (find(self.own, slug).map(Entry::of))
+            .or_else(|| find(&LESSONS, slug).map(Entry::built_in))
+            .or_else(|| scenario().map(Entry::scenario))
+    }
+
+    /// A course's lesson replaces the built-in one with its name.
+    fn replaces(self, listing: &Listing) -> bool {
+        find(self.own, listing.slug).is_some()
+    }
 }
 
 impl Entry {
@@ -108,15 +125,6 @@ impl Entry {
 
     fn scenario((listing, group): (&'static Listing, &&'static str)) -> Self {
         Entry { chapter: group, is_start: true, ..Entry::built_in(listing) }
-    }
-
-    /// Finds a lesson or scenario by its slug. It also finds the built-in lessons that a course leaves out, so that links to
-    /// them keep working.
-    pub fn find(slug: &str) -> Option<Self> {
-        let scenario = || SCENARIOS.iter().zip(START_GROUPS).find(|(listing, _)| listing.slug == slug);
-        (find(own_listings(), slug).map(Entry::of))
-            .or_else(|| find(&LESSONS, slug).map(Entry::built_in))
-            .or_else(|| scenario().map(Entry::scenario))
     }
 
     /// Whether the lesson comes from a course folder.

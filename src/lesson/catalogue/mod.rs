@@ -2,6 +2,8 @@
 
 pub(super) mod decks;
 pub(super) mod index;
+pub(super) mod installed;
 pub(super) mod library;
 mod listing;
+pub(super) mod site;
 pub(super) mod syllabus;

@@ -1,9 +1,7 @@
 //! A lecturer's course, as the `paxoscope` command passes it to the page.
 
-use super::listing::Listing;
 use crate::protocol::script::Stage;
 use serde::{Deserialize, Serialize};
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The contents of a course folder.
@@ -29,19 +27,7 @@ pub struct Syllabus {
     pub diagnostics: Vec<String>,
 }
 
-thread_local! {
-    static INSTALLED: Cell<Option<(&'static Syllabus, &'static [Listing])>> = const { Cell::new(None) };
-}
-
 impl Syllabus {
-    /// Adds the course to this thread's catalogue, in place of any earlier one. Its memory is never freed.
-    pub fn install(self) {
-        let syllabus: &'static Syllabus = Box::leak(Box::new(self));
-        let own =
-            syllabus.order.iter().filter_map(|slug| Some(Listing::new(slug, syllabus.sources.get(slug)?)));
-        INSTALLED.set(Some((syllabus, own.collect::<Vec<_>>().leak())));
-    }
-
     /// The position of a lesson in the course.
     pub(crate) fn position(&self, slug: &str) -> Option<usize> {
         self.order.iter().position(|other| other == slug)
@@ -52,26 +38,7 @@ impl Syllabus {
         self.position(slug).is_some() || self.offers(slug)
     }
 
-    fn offers(&self, slug: &str) -> bool {
+    pub(super) fn offers(&self, slug: &str) -> bool {
         self.built_in.as_ref().is_none_or(|slugs| slugs.contains(slug))
     }
-}
-
-/// The installed course, if any.
-pub(crate) fn syllabus() -> Option<&'static Syllabus> {
-    INSTALLED.get().map(|(syllabus, _)| syllabus)
-}
-
-/// Whether the site offers a built-in lesson in its usual place: under its deck, or in Learn Paxos.
-pub(crate) fn is_offered(slug: &str) -> bool {
-    syllabus().is_none_or(|syllabus| syllabus.offers(slug))
-}
-
-/// The URL of a file in the course folder. A lesson can load nothing else.
-pub(crate) fn course_address(path: &str) -> Option<&'static str> {
-    syllabus()?.addresses.get(path).map(String::as_str)
-}
-
-pub(super) fn own_listings() -> &'static [Listing] {
-    INSTALLED.get().map(|(_, listings)| listings).unwrap_or_default()
 }

@@ -1,6 +1,7 @@
 //! Parses `ask` blocks, which ask the reader to predict a step.
 
 use super::draft::{self, Draft};
+use crate::lesson::Catalogue;
 use crate::lesson::playing::trial;
 use crate::lesson::source::Span;
 use crate::lesson::{Choice, Consequence, LessonError, Question};
@@ -9,7 +10,11 @@ use crate::text::Notation;
 /// Parses an `ask` block: the question, then `- wrong`, `+ right` and `= explanation`. An unmarked line continues the
 /// previous one. A choice may end with the facts that make it correct, as in `{chosen = foo}`. It may be followed by `>
 /// text`, which describes the consequence if the choice were correct and may end with a [`trial`].
-pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Question, LessonError> {
+pub(in crate::lesson) fn parse(
+    notation: &Notation<'_>,
+    block: Span<'_>,
+    catalogue: Catalogue,
+) -> Result<Question, LessonError> {
     let mut question = Draft::default();
     let mut choices: Vec<Answer<'_>> = Vec::new();
     let mut explanation: Option<Draft<'_>> = None;
@@ -31,14 +36,14 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Resu
         }
     }
     let explanation = explanation.ok_or_else(|| block.error("lesson-no-explanation", &[]));
-    let choices = choices.into_iter().map(|answer| choice(notation, block, answer));
+    let choices = choices.into_iter().map(|answer| choice(notation, block, catalogue, answer));
     let choices: Vec<Choice> = choices.collect::<Result<_, _>>()?;
     check(block, &choices)?;
     Ok(Question {
         place: block.place,
-        text: question.read(block)?,
+        text: question.read(block, catalogue)?,
         choices,
-        explanation: explanation?.read(block)?,
+        explanation: explanation?.read(block, catalogue)?,
     })
 }
 
@@ -54,19 +59,29 @@ fn check(block: Span<'_>, choices: &[Choice]) -> Result<(), LessonError> {
     if is_valid && choices.len() >= 2 { Ok(()) } else { Err(block.error("lesson-choices", &[])) }
 }
 
-fn choice(notation: &Notation<'_>, block: Span<'_>, mut answer: Answer<'_>) -> Result<Choice, LessonError> {
+fn choice(
+    notation: &Notation<'_>,
+    block: Span<'_>,
+    catalogue: Catalogue,
+    mut answer: Answer<'_>,
+) -> Result<Choice, LessonError> {
     let facts = answer.text.take_facts().map_or(Ok(Vec::new()), |facts| draft::facts(notation, facts));
     let trial = answer.consequence.take_facts().map(|facts| trial::parse(notation, facts)).transpose()?;
     let consequence = match &answer.consequence.lines[..] {
         [] => Consequence::default(),
         _ => Consequence {
-            text: answer.consequence.read(block)?,
+            text: answer.consequence.read(block, catalogue)?,
             change: trial.as_ref().map(|trial| trial.change.clone()).unwrap_or_default(),
             trial,
             address: String::new(),
         },
     };
-    Ok(Choice { text: answer.text.read(block)?, is_right: answer.is_right, facts: facts?, consequence })
+    Ok(Choice {
+        text: answer.text.read(block, catalogue)?,
+        is_right: answer.is_right,
+        facts: facts?,
+        consequence,
+    })
 }
 
 /// A partly parsed choice.

@@ -3,7 +3,7 @@
 use super::markdown;
 use crate::lesson::script::expect;
 use crate::lesson::source::{Place, Span};
-use crate::lesson::{Expectation, Inline, LessonError};
+use crate::lesson::{Catalogue, Expectation, Inline, LessonError};
 use crate::text::Notation;
 
 /// Text that may span several lines.
@@ -28,12 +28,12 @@ impl<'a> Draft<'a> {
         Some(facts)
     }
 
-    pub fn read(&self, block: Span<'_>) -> Result<Vec<Inline>, LessonError> {
+    pub fn read(&self, block: Span<'_>, catalogue: Catalogue) -> Result<Vec<Inline>, LessonError> {
         let place: Place = self.lines.first().map_or(block.place, |line| line.place);
         let lines: Vec<&str> = self.lines.iter().map(|line| line.text).collect();
         match lines.join(" ").trim() {
             "" => Err(place.error("lesson-paragraph", &[])),
-            text => Ok(markdown::paragraph(Span { text, place })),
+            text => Ok(markdown::paragraph(Span { text, place }, catalogue)),
         }
     }
 }

@@ -6,33 +6,33 @@ use crate::lesson::playing::run;
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
-use crate::lesson::{Deck, Item, Lesson, LessonError, Part, figure, prose, run_stored};
+use crate::lesson::{Catalogue, Deck, Item, Lesson, LessonError, Part, figure, prose, run_stored};
 use crate::protocol::Setup;
-use crate::text::{Notation, say};
+use crate::text::Label as _;
+use crate::text::Notation;
 use std::rc::Rc;
 
 /// The maximum size of a lesson, in bytes. Lecture notes are about a tenth of this, so a larger file was probably
 /// opened by mistake.
 const LENGTH_MAX: usize = 100_000;
 
-/// Parses a lesson. Any input yields either a lesson or an error with its position.
-///
-/// A lesson that holds only under a rule that has since been corrected gets that rule as a deliberate bug, and a
-/// [warning](warnings).
-pub fn parse(slug: &str, source: &str) -> Result<Lesson, LessonError> {
-    read_stored(slug, source, &mut Vec::new())
+impl Catalogue {
+    /// [Parses a lesson](crate::lesson::parse) that may show this site's pictures.
+    pub fn parse(self, slug: &str, source: &str) -> Result<Lesson, LessonError> {
+        read_stored(slug, source, self, &mut Vec::new())
+    }
 }
 
-/// Like [`parse`], but always under the current rules.
+/// Parses a lesson under the current rules, even if it holds only under earlier ones.
 pub(crate) fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonError> {
-    read(slug, source, Setup::ranked, &mut Vec::new())
+    read(slug, source, Catalogue::default(), Setup::ranked, &mut Vec::new())
 }
 
 /// Returns warnings about the parts of a lesson that are ignored or ambiguous, such as unknown keys.
 pub fn warnings(source: &str) -> Vec<LessonError> {
     const WARNINGS_MAX: usize = 20;
     let mut warnings = Vec::new();
-    if let Ok(lesson) = read_stored("", source, &mut warnings) {
+    if let Ok(lesson) = read_stored("", source, Catalogue::default(), &mut warnings) {
         warnings.extend(run::warnings(&lesson));
     }
     warnings.sort_by_key(|warning| warning.line);
@@ -53,19 +53,24 @@ pub(crate) fn could_be_repaired(text: &str) -> bool {
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
 }
 
-fn read_stored(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Result<Lesson, LessonError> {
+fn read_stored(
+    slug: &str,
+    source: &str,
+    catalogue: Catalogue,
+    warnings: &mut Vec<LessonError>,
+) -> Result<Lesson, LessonError> {
     let mut released = None;
     let cluster = |listed: Setup| {
         released = listed.as_released();
         listed.ranked()
     };
-    let current = read(slug, source, cluster, warnings);
+    let current = read(slug, source, catalogue, cluster, warnings);
     let holds = |lesson: &Lesson| run_stored(lesson).is_ok();
     let released = released.filter(|_| !current.as_ref().is_ok_and(holds));
-    let released = released.and_then(|setup| read(slug, source, |_| setup, &mut Vec::new()).ok());
+    let released = released.and_then(|setup| read(slug, source, catalogue, |_| setup, &mut Vec::new()).ok());
     let Some(lesson) = released.filter(holds) else { return current };
     for erratum in lesson.setup.errata() {
-        let ((key, option), bug) = (erratum.setting(), say(&format!("erratum-{}", erratum.key()), &[]));
+        let ((key, option), bug) = (erratum.setting(), erratum.label());
         let args = [("bug", bug.into()), ("setting", format!("{key}: {option}").into())];
         warnings.push(Span::within(source, 0..0).error("lesson-erratum", &args));
     }
@@ -76,15 +81,17 @@ fn read_stored(slug: &str, source: &str, warnings: &mut Vec<LessonError>) -> Res
 fn read(
     slug: &str,
     source: &str,
+    catalogue: Catalogue,
     cluster: impl FnOnce(Setup) -> Setup,
     warnings: &mut Vec<LessonError>,
 ) -> Result<Lesson, LessonError> {
-    with_search_budget(|| read_parts(slug, source, cluster, warnings))
+    with_search_budget(|| read_parts(slug, source, catalogue, cluster, warnings))
 }
 
 fn read_parts(
     slug: &str,
     source: &str,
+    catalogue: Catalogue,
     cluster: impl FnOnce(Setup) -> Setup,
     warnings: &mut Vec<LessonError>,
 ) -> Result<Lesson, LessonError> {
@@ -98,7 +105,7 @@ fn read_parts(
     let untitled =
         || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
     let (mut intro, mut parts) = (Vec::new(), Vec::new());
-    for piece in markdown::parse(Span::within(source, front.end..source.len()), warnings)? {
+    for piece in markdown::parse(Span::within(source, front.end..source.len()), catalogue, warnings)? {
         let piece = match piece {
             Piece::Fence(content, Fence::Task) if !task::has_goal(content) => {
                 warnings.push(content.error("lesson-task-no-goal", &[]));
@@ -122,8 +129,8 @@ fn read_parts(
                         part.items.push(Item::Run(line::parse(&notation, content)?));
                         warnings.extend(lint::script(&setup, content));
                     }
-                    Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content)?)),
-                    Fence::Task => part.items.push(task::parse(&notation, content)?.into()),
+                    Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content, catalogue)?)),
+                    Fence::Task => part.items.push(task::parse(&notation, content, catalogue)?.into()),
                     Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),
                     Fence::Notes => part.notes.extend([content.text.trim(), "\n"]),
                 }
@@ -135,6 +142,7 @@ fn read_parts(
         parts.push(untitled());
     }
     let front::Front { title, deck, chapter, summary, terms, beside, .. } = front;
+    let beside = beside.map(|view| view.to_string());
     Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })
 }
 

@@ -1,6 +1,7 @@
 //! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
 use super::{lint, yaml};
+use crate::lesson::Beside;
 use crate::lesson::source::Span;
 use crate::lesson::{Deck, LessonError, decks};
 use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
@@ -16,7 +17,7 @@ pub(in crate::lesson) struct Front {
     /// The cluster, with its nodes in the order in which they are listed.
     pub setup: Setup,
     pub terms: Terms,
-    pub beside: Option<String>,
+    pub beside: Option<Beside>,
     /// The byte offset at which the front matter ends and the body begins.
     pub end: usize,
 }
@@ -27,16 +28,16 @@ const COMMON: [&str; 7] = ["title", "deck", "chapter", "summary", "protocol", "t
 /// The keys of single-decree Paxos with separate roles, besides those of [`Setting`].
 const SYNOD_KEYS: [&str; 4] = ["proposers", "acceptors", "learners", "quorums"];
 
-/// The values of `beside`, each with the key of the Space–time tab that it opens.
-const BESIDE: [(&str, Option<&str>); 8] = [
+/// The values of `beside`.
+const BESIDE: [(&str, Option<Beside>); 8] = [
     ("auto", None),
-    ("costs", Some("costs")),
-    ("diagram", Some("diagram")),
-    ("ballots", Some("grid")),
-    ("grid", Some("grid")),
-    ("log", Some("log")),
-    ("rules", Some("rules")),
-    ("specification", Some("spec")),
+    ("costs", Some(Beside::Costs)),
+    ("diagram", Some(Beside::Diagram)),
+    ("ballots", Some(Beside::Grid)),
+    ("grid", Some(Beside::Grid)),
+    ("log", Some(Beside::Log)),
+    ("rules", Some(Beside::Rules)),
+    ("specification", Some(Beside::Spec)),
 ];
 
 /// Removes a byte order mark and converts line endings to `\n`.
@@ -67,7 +68,7 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
         summary,
         setup,
         terms: entries.choose("terms", Terms::ALL)?,
-        beside: entries.choose("beside", BESIDE)?.map(str::to_owned),
+        beside: entries.choose("beside", BESIDE)?,
         end,
     })
 }

@@ -3,16 +3,15 @@
 
 use super::dollars::{mask, unmask};
 use super::lint;
-use crate::lesson::editing::{BlockKind, Extent};
 use crate::lesson::markup::convert;
 use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle};
 use crate::lesson::source::Span;
-use crate::lesson::{self, LessonError};
+use crate::lesson::{self, Catalogue, LessonError};
 use pulldown_cmark::{
     Alignment, CodeBlockKind, Event, HeadingLevel, LinkType, OffsetIter, Options, Parser, Tag,
 };
 use std::collections::BTreeMap;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 /// A top-level piece of a lesson.
 pub(in crate::lesson) enum Piece<'a> {
@@ -41,10 +40,11 @@ pub(in crate::lesson) const OPTIONS: Options =
 /// Splits a lesson's body into pieces. The only error is a script or question inside a list or quotation.
 pub(in crate::lesson) fn parse<'a>(
     body: Span<'a>,
+    catalogue: Catalogue,
     warnings: &mut Vec<LessonError>,
 ) -> Result<Vec<Piece<'a>>, LessonError> {
     let masked = mask(body.text, OPTIONS);
-    let mut reader = Reader::new(body, &masked);
+    let mut reader = Reader::new(body, &masked, catalogue);
     let mut pieces = Vec::new();
     while let Some((event, range)) = reader.events.next() {
         reader.rest = reader.at(&(range.start..body.text.len()));
@@ -65,6 +65,21 @@ pub(in crate::lesson) fn parse<'a>(
         .into_iter()
         .flat_map(|(piece, cited)| piece.into_iter().chain(cited.map(|it| reader.footnote(it))));
     reader.error.clone().map_or_else(|| Ok(pieces.collect()), Err)
+}
+
+/// A top-level block of Markdown.
+pub(in crate::lesson) struct Extent {
+    /// Its lines, from 1.
+    pub lines: RangeInclusive<usize>,
+    pub kind: BlockKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::lesson) enum BlockKind {
+    /// A heading that starts a part.
+    Heading,
+    Fence(Fence),
+    Prose,
 }
 
 /// Returns the lines and kind of each top-level block of a body that starts at `first_line`.
@@ -95,9 +110,9 @@ pub(in crate::lesson) fn language<'a>(kind: &'a CodeBlockKind<'_>) -> &'a str {
 }
 
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
-pub(in crate::lesson) fn paragraph(text: Span<'_>) -> Vec<lesson::Inline> {
+pub(in crate::lesson) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<lesson::Inline> {
     let masked = mask(text.text, OPTIONS);
-    match &Reader::new(text, &masked).blocks(0)[..] {
+    match &Reader::new(text, &masked, catalogue).blocks(0)[..] {
         [Block::Paragraph(content)] if !text.text.starts_with('#') => convert(content),
         _ => vec![lesson::Inline::Text(text.text.to_owned())],
     }
@@ -134,6 +149,7 @@ struct Reader<'a, 'm> {
     /// The body from the current piece on, so that positions are not counted from the start each time.
     rest: Span<'a>,
     events: OffsetIter<'m>,
+    catalogue: Catalogue,
     /// The labels of footnotes, in the order of their first reference.
     cited: Vec<String>,
     footnotes: BTreeMap<String, Vec<Block>>,
@@ -142,13 +158,14 @@ struct Reader<'a, 'm> {
 }
 
 impl<'a, 'm> Reader<'a, 'm> {
-    fn new(body: Span<'a>, masked: &'m str) -> Self {
+    fn new(body: Span<'a>, masked: &'m str, catalogue: Catalogue) -> Self {
         let events = Parser::new_ext(masked, OPTIONS).into_offset_iter();
         Reader {
             body: body.text,
             whole: body,
             rest: body,
             events,
+            catalogue,
             cited: Vec::new(),
             footnotes: BTreeMap::new(),
             warnings: Vec::new(),
@@ -334,7 +351,7 @@ impl<'a, 'm> Reader<'a, 'm> {
             Tag::Emphasis if depth <= DEPTH_MAX => Inline::Emphasis(self.inlines(depth)),
             Tag::Strong if depth <= DEPTH_MAX => Inline::Strong(self.inlines(depth)),
             Tag::Image { dest_url, .. }
-                if depth <= DEPTH_MAX && lesson::course_address(&unmask(&dest_url)).is_some() =>
+                if depth <= DEPTH_MAX && self.catalogue.address(&unmask(&dest_url)).is_some() =>
             {
                 let (to, text) = self.destination_and_text(&dest_url, depth);
                 Inline::Picture { to, text }
@@ -400,7 +417,8 @@ mod tests {
     #[test]
     fn heading_keeps_its_formulas_and_its_prices() {
         let source = "## *Why* $n \\geq 2f+1$ costs $5 or $10\n";
-        let pieces = parse(Span::within(source, 0..source.len()), &mut Vec::new()).expect("prose");
+        let pieces = parse(Span::within(source, 0..source.len()), Catalogue::default(), &mut Vec::new())
+            .expect("prose");
         let [Piece::Heading(_, title)] = &pieces[..] else { panic!("expected a heading") };
         let text = |text: &str| Inline::Text(text.to_owned());
         let formula = Inline::Math("n \\geq 2f+1".to_owned(), MathStyle::Inline);

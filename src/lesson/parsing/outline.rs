@@ -28,7 +28,11 @@ pub(in crate::lesson) fn parse(source: &str) -> Result<Outline, LessonError> {
     let front = front::parse(&source, warnings)?;
     let notation = Notation { setup: &front.setup, terms: front.terms };
     let (mut outline, mut holds) = (Outline::default(), BTreeMap::new());
-    for piece in markdown::parse(Span::within(&source, front.end..source.len()), warnings)? {
+    for piece in markdown::parse(
+        Span::within(&source, front.end..source.len()),
+        crate::lesson::Catalogue::default(),
+        warnings,
+    )? {
         match piece {
             Piece::Heading(place, text) => {
                 let (title, scenes) = split_heading(place, &text, front.deck, warnings);

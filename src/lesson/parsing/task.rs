@@ -1,6 +1,7 @@
 //! Parses `task` blocks, which set the reader a goal.
 
 use super::draft::{self, Draft};
+use crate::lesson::Catalogue;
 use crate::lesson::script::pattern;
 use crate::lesson::source::Span;
 use crate::lesson::{DeadEnd, LessonError, Task};
@@ -39,7 +40,11 @@ pub(super) fn has_goal(block: Span<'_>) -> bool {
 }
 
 /// Parses a `task` block. An unmarked line continues the previous one.
-pub(super) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Task, LessonError> {
+pub(super) fn parse(
+    notation: &Notation<'_>,
+    block: Span<'_>,
+    catalogue: Catalogue,
+) -> Result<Task, LessonError> {
     let mut entries = vec![(Entry::Text, Draft::default())];
     for line in block.lines().map(Span::trim).filter(|line| !line.text.is_empty()) {
         match (keyword(line), entries.last_mut()) {
@@ -50,9 +55,9 @@ pub(super) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Task, Le
     let mut task = Task { place: block.place, ..Task::default() };
     for (entry, mut text) in entries.into_iter().filter(|(_, text)| !text.lines.is_empty()) {
         match entry {
-            Entry::Text => task.text = text.read(block)?,
-            Entry::Hint => task.hints.push(text.read(block)?),
-            Entry::Explanation => task.explanation.extend(text.read(block)?),
+            Entry::Text => task.text = text.read(block, catalogue)?,
+            Entry::Hint => task.hints.push(text.read(block, catalogue)?),
+            Entry::Explanation => task.explanation.extend(text.read(block, catalogue)?),
             // Only the text is kept then, and the facts may need that feature.
             Entry::Goal | Entry::Fail if cfg!(not(feature = "full")) => {}
             Entry::Goal => {
@@ -68,7 +73,7 @@ pub(super) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Task, Le
             Entry::Fail => {
                 let missing = text.lines[0].error("lesson-task-fail", &[]);
                 let facts = draft::facts(notation, text.take_facts().ok_or(missing)?)?;
-                task.dead_ends.push(DeadEnd { text: text.read(block)?, facts });
+                task.dead_ends.push(DeadEnd { text: text.read(block, catalogue)?, facts });
             }
         }
     }

@@ -2,6 +2,7 @@
 
 use crate::protocol::{Act, Node, NodeId, Phase, Role, Setup};
 use crate::sim::{Event, NotEnabled, World};
+use crate::text::Label as _;
 use crate::text::{Notation, say, state_word};
 
 pub(in crate::lesson) fn explain(
@@ -12,7 +13,7 @@ pub(in crate::lesson) fn explain(
 ) -> String {
     match (event, why) {
         (Event::Act(node, act), NotEnabled::ActNotAllowed) => failed_condition(notation, world, *node, *act),
-        _ => say(&format!("refused-{}", why.key()), &[]),
+        _ => why.label(),
     }
 }
 

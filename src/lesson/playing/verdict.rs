@@ -3,6 +3,7 @@
 use crate::lesson::script::expect::Evidence;
 use crate::lesson::script::line::Order;
 use crate::lesson::{Choice, Item, LessonError, Question};
+use crate::protocol::saturating_u32;
 use crate::text::Arg;
 
 /// The answer to a question that the simulator found to be correct.
@@ -62,7 +63,7 @@ pub(in crate::lesson) fn judge(question: &Question, evidence: &Evidence<'_>) -> 
         [only] => Ok(only),
         [first, second, ..] => {
             let line = question.choices[first].facts[0].place.line;
-            let line = Arg::from(u32::try_from(line).unwrap_or(u32::MAX));
+            let line = Arg::from(saturating_u32(line));
             Err(question.choices[second].facts[0].place.error("lesson-two-answers", &[("line", line)]))
         }
         [] => {

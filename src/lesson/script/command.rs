@@ -1,6 +1,7 @@
 //! The commands of a `run` block, and their translation into events.
 
 use super::pattern::{self, Pattern};
+use crate::protocol::saturating_u32;
 use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
 use crate::sim::{Event, MsgId, Packet, World};
 use crate::text::{Notation, say};
@@ -221,7 +222,7 @@ impl Command {
             Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
                 [packet] => Ok(verb.event(packet.id)),
                 ref found => {
-                    let count = u32::try_from(found.len()).unwrap_or(u32::MAX);
+                    let count = saturating_u32(found.len());
                     let list = in_flight(notation, world);
                     Err(say("lesson-not-one-message", &[("count", count.into()), ("list", list.into())]))
                 }
@@ -240,7 +241,7 @@ pub(in crate::lesson) fn in_flight(notation: &Notation<'_>, world: &World) -> St
         _ if list.is_empty() => say("lesson-nothing-in-flight", &[]),
         0 => list,
         more => {
-            let more = u32::try_from(more).unwrap_or(u32::MAX);
+            let more = saturating_u32(more);
             say("lesson-more-in-flight", &[("list", list.into()), ("count", more.into())])
         }
     }

@@ -16,6 +16,7 @@ use super::{synonyms, syntax};
 use crate::check::{Property, judge, properties};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
+use crate::protocol::saturating_u32;
 use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup};
 use crate::sim::{Step, World};
 use crate::text::{Notation, Terms, in_english, say};
@@ -195,7 +196,7 @@ impl Evidence<'_> {
             }),
             Wish::Chosen(values) => self.chosen(values, &expectation.text),
             Wish::InFlight(count) => (world.in_flight().len() != *count).then(|| {
-                let count = u32::try_from(world.in_flight().len()).unwrap_or(u32::MAX);
+                let count = saturating_u32(world.in_flight().len());
                 say("lesson-count-in-flight", &[("count", count.into()), ("list", in_flight().into())])
             }),
             Wish::Present(patterns) => {

@@ -8,7 +8,8 @@ use crate::lesson::LessonError;
 use crate::lesson::source::Span;
 use crate::protocol::{Ballot, FieldKey, FieldValue, NodeId, Phase};
 use crate::sim::World;
-use crate::text::{Notation, Terms, in_english, say};
+use crate::text::Label as _;
+use crate::text::{Notation, Terms, in_english};
 use std::cmp::Ordering;
 
 /// A condition on a node's state.
@@ -232,7 +233,7 @@ fn parse_operand(
             Operand::Count(count.map_err(|_| text.quoting_error("predicate-count"))?)
         }
         FieldValue::Phase(_) => {
-            let label = |phase: Phase| in_english(|| say(&format!("phase-{}", phase.key()), &[]));
+            let label = |phase: Phase| in_english(|| phase.label());
             let phase = PHASES.into_iter().find(|phase| label(*phase) == text.text).ok_or_else(|| {
                 let all = PHASES.map(label).join(", ");
                 text.error("predicate-phase", &[("text", text.text.into()), ("phases", all.into())])

@@ -2,6 +2,7 @@
 //! only phase 2 for each new command.
 
 use super::{Accepted, Context, Message, Out, Request, Rule, Server};
+use crate::protocol::saturating_u32;
 use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal, Slots};
 
 impl Server {
@@ -78,7 +79,7 @@ impl Server {
     }
 
     pub(super) fn must_resend(&self) -> Rule {
-        Rule::MustResend { count: u32::try_from(self.resend.len()).unwrap_or(u32::MAX) }
+        Rule::MustResend { count: saturating_u32(self.resend.len()) }
     }
 
     /// The slots to propose again, each with its decided command if it has one, and otherwise with the reported command.

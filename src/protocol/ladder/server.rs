@@ -2,6 +2,7 @@
 
 use super::variants::{acceptor, commit, leader, learner, replica};
 use super::{Config, Context, Executes, Leaders, Message, Out, Request, Takeover};
+use crate::protocol::saturating_u32;
 use crate::protocol::{
     Act, Ballot, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, NodeState, Sequence,
     SlotEntry, Slots, Timer, Value,
@@ -92,7 +93,7 @@ impl Server {
     }
 
     pub(super) fn acts(&self, ctx: Context<'_>) -> Vec<Act> {
-        let indices = |count: usize| 0..u32::try_from(count).unwrap_or(u32::MAX);
+        let indices = |count: usize| 0..saturating_u32(count);
         let is_due = self.resend.keys().next().is_some_and(|&slot| self.may_propose(ctx, slot));
         let resends = indices(is_due.into()).map(|place| Act::Resend { place });
         let proposals = indices(leader::proposable(self, ctx).len()).map(|place| Act::Propose { place });

@@ -6,7 +6,7 @@ use crate::protocol::{Map, NodeId};
 
 /// A leader's record of the replicas' execution progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Progress {
+pub struct ReplicaProgress {
     /// The next slot to execute, for each replica that has reported.
     reported: Map<NodeId, u32>,
     /// The garbage collection boundary. All replicas have executed the lower slots.

@@ -2,7 +2,7 @@
 
 use super::acceptor::SHOWN_MAX;
 use super::election::Rival;
-use super::garbage::Progress;
+use super::garbage::ReplicaProgress;
 use super::{
     Answers, Command, Commander, Config, Context, ElectionPolicy, Guard, Logged, Message, Out, Pvalues, Rule,
     Scout, field,
@@ -33,7 +33,7 @@ pub struct Leader {
     /// The backoff state after a preemption.
     pub rival: Rival,
     /// The replicas' execution progress, for garbage collection.
-    pub progress: Progress,
+    pub progress: ReplicaProgress,
     /// Whether the retransmission timer is set.
     pub retransmits: bool,
 }
@@ -58,7 +58,7 @@ impl Leader {
             scout: None,
             commanders: Map::default(),
             rival: Rival::default(),
-            progress: Progress::default(),
+            progress: ReplicaProgress::default(),
             retransmits: false,
         }
     }

@@ -1,7 +1,5 @@
 //! The choices that the page offers: actions, rounds, predictions and the scrubber.
 
-pub(crate) mod offers;
 pub(crate) mod prediction;
 pub(crate) mod rounds;
 pub(crate) mod timeline;
-pub(crate) mod timers;

@@ -4,8 +4,8 @@
 //! rule or setting changed (`World::under`), or with the node in an earlier state (`World::with_node_of`).
 
 use crate::protocol::{NodeId, Setup};
+use crate::scene::fields::field_rows;
 use crate::scene::narration::describe_setting;
-use crate::scene::panels::field_rows;
 use crate::scene::protocols::depiction;
 use crate::sim::transpose;
 use crate::sim::{Event, History, Packet, Step, World};

@@ -4,7 +4,7 @@
 use super::sketch::{Pen, point};
 use super::{Diagram, Flight, Happening, Metrics};
 use crate::scene::Size;
-use crate::scene::drawing::{Anchor, Course, Drawing, Ink, Part, Shape, Sign};
+use crate::scene::drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{LabelRequest, ON_LINE, OR_NEAR, Point, Rect, place};
 
 /// The distance between lanes, in CSS pixels.
@@ -285,7 +285,7 @@ fn obstacles(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics, window: Rect) -
     for flight in &diagram.flights {
         let from = point(metrics.x(flight.sent), metrics.y(flight.from));
         let (tip, course) = pen.tip(flight, from, metrics.y(flight.to));
-        if course == Course::Lost {
+        if course == Delivery::Lost {
             obstacles.push(Rect::around(tip, 14.0, 14.0));
         }
     }

@@ -3,7 +3,7 @@
 use super::Diagram;
 use super::sketch::message_of;
 use crate::protocol::Map;
-use crate::scene::{Part, hue};
+use crate::scene::{Ink, hue};
 use crate::sim::{History, MsgId};
 
 /// The palette index of each message's owner. A message without one has the colour of its kind.
@@ -25,8 +25,8 @@ impl Owners {
         Owners(owners)
     }
 
-    /// Returns the owner of the message whose arrow a part belongs to.
-    pub fn of(&self, part: &Part) -> Option<usize> {
-        self.0.get(&message_of(part)?).copied()
+    /// Returns the owner of the message whose arrow the part with this ink and key belongs to.
+    pub fn of(&self, ink: Ink, key: u64) -> Option<usize> {
+        self.0.get(&message_of(ink, key)?).copied()
     }
 }

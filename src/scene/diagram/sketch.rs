@@ -59,9 +59,9 @@ pub(super) struct Pen<'a> {
 }
 
 /// Returns the message whose arrow a part belongs to. `Pen::begin` has put its ID into the part's key.
-pub(super) fn message_of(part: &Part) -> Option<MsgId> {
-    let id = u32::try_from((part.key >> 8) & u64::from(u32::MAX)).ok()?;
-    matches!(part.ink, Ink::Flight(..) | Ink::Head(_)).then_some(MsgId(id))
+pub(super) fn message_of(ink: Ink, key: u64) -> Option<MsgId> {
+    let id = u32::try_from((key >> 8) & u64::from(u32::MAX)).ok()?;
+    matches!(ink, Ink::Flight(..) | Ink::Head(_)).then_some(MsgId(id))
 }
 
 pub(super) fn point(x: f32, y: f32) -> Point {

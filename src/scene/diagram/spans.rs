@@ -1,10 +1,11 @@
 //! Node states over time, local events, and the intervals during which links were cut.
 
 use super::{Lane, Scope, lane_of};
+use crate::protocol::saturating_u32;
 use crate::protocol::{Ballot, NodeId, Proposal, Sequence, Value};
 use crate::scene::drawing::Sign;
+use crate::scene::fields::field_rows;
 use crate::scene::narration::choice_text;
-use crate::scene::panels::field_rows;
 use crate::scene::stage::refusals::{Severity, refusal};
 use crate::scene::{event_words, owner_slot, value_slot};
 use crate::sim::{Event, Step, World};
@@ -263,12 +264,7 @@ impl Scope<'_> {
                 let before = at.checked_sub(1).map(|before| self.world(before));
                 let event = before.zip(self.step(at)).filter(|_| last.is_some());
                 let label = event.map_or_else(
-                    || {
-                        say(
-                            "diagram-cuts",
-                            &[("count", u32::try_from(world.cuts().len()).unwrap_or(u32::MAX).into())],
-                        )
-                    },
+                    || say("diagram-cuts", &[("count", saturating_u32(world.cuts().len()).into())]),
                     |(before, step)| event_words(before, self.terms, &step.event),
                 );
                 bands.push(Band { from: at, to: usize::MAX, label });

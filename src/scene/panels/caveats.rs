@@ -4,6 +4,7 @@ use crate::check::{Bounds, Coverage, Milestone, checks};
 use crate::protocol::{Numbering, Setup};
 use crate::scene::rule_name;
 use crate::sim::{BallotLog, History};
+use crate::text::Label as _;
 use crate::text::{has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
@@ -179,7 +180,7 @@ pub(crate) fn shared_ballot_notice(history: &History) -> Option<String> {
 }
 
 fn errata_names(setup: &Setup) -> Vec<String> {
-    setup.errata().into_iter().map(|erratum| say(&format!("erratum-{}", erratum.key()), &[])).collect()
+    setup.errata().into_iter().map(|erratum| erratum.label()).collect()
 }
 
 /// Names the faults that cannot happen within the bounds; empty if all can.

@@ -6,14 +6,15 @@ pub(crate) mod knowledge;
 pub(crate) mod rules;
 pub(crate) mod safety;
 
-use super::controls::offers::{Marks, Offer, Target, offers, step_offers};
-use super::controls::timers::timer_label;
+use super::fields::{FieldRow, field_rows};
 use super::narration::{lost_text, message_spoken, notice_key, notice_text};
-use super::stage::card::role_key;
+use super::offers::timers::timer_label;
+use super::offers::{Marks, Offer, Target, offers, step_offers};
 use super::{View, spoken};
 use crate::protocol::{Content, MessageKind, NodeId, Role};
-use crate::sim::{Event, MsgId, World};
-use crate::text::{Arg, Notation, say};
+use crate::sim::{Event, MsgId};
+use crate::text::Label as _;
+use crate::text::{Arg, say};
 
 /// The "In flight" panel. Its entries are numbered consecutively: local steps, then messages, then timers.
 #[derive(Clone, Debug, PartialEq)]
@@ -92,7 +93,7 @@ pub fn in_flight(view: &View<'_>, marks: Marks) -> InFlight {
         }
     });
     let timers = view.world.timers().iter().map(|pending| {
-        let timer = say(&format!("timer-{}", pending.timer.key()), &[]);
+        let timer = pending.timer.label();
         let args = [("timer", Arg::from(timer)), ("node", notation.node(pending.node).into())];
         TimerRow { label: say("timer-of", &args), event: Event::Fire(pending.node, pending.timer) }
     });
@@ -117,41 +118,6 @@ pub struct NodePanel {
     pub storage: String,
 }
 
-/// A field of a node.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FieldRow {
-    /// The field's name in the deck's terms.
-    pub label: String,
-    /// The formatted value.
-    pub value: String,
-    /// Whether the field is on stable storage.
-    pub is_stable: bool,
-    /// Whether the last step changed the field.
-    pub is_changed: bool,
-}
-
-impl FieldRow {
-    /// Formats the name and value: `promised = 3`.
-    pub(crate) fn text(&self) -> String {
-        format!("{} = {}", self.label, self.value)
-    }
-
-    /// Whether `others` has this field with the same value.
-    pub(crate) fn is_in(&self, others: &[FieldRow]) -> bool {
-        others.iter().any(|other| (&other.label, &other.value) == (&self.label, &self.value))
-    }
-}
-
-/// Returns a node's fields, including those that a student's code has declared. None is marked as changed.
-pub(crate) fn field_rows(notation: &Notation<'_>, world: &World, node: NodeId) -> Vec<FieldRow> {
-    let row = |label, value, is_stable| FieldRow { label, value, is_stable, is_changed: false };
-    let fields = world.fields(node).into_iter();
-    let fields = fields.map(|it| row(notation.terms.field(it.key), notation.value(&it.value), it.stable));
-    fields
-        .chain(world.variables(node).into_iter().map(|it| row(it.name, it.value.to_string(), it.is_stable)))
-        .collect()
-}
-
 /// Builds the inspector panel for a node.
 pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
     let notation = view.notation();
@@ -169,7 +135,7 @@ pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
         Role::Proposer => say("storage-proposer", &stable_args()),
         _ => say("storage-some", &stable_args()),
     };
-    let role = say(role_key(role), &[]);
+    let role = role.label();
     let title = say("node-title", &[("name", notation.node(node).into()), ("role", role.into())]);
     NodePanel { title, fields, is_down: view.world.is_down(node), storage }
 }

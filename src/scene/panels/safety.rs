@@ -7,6 +7,7 @@ use crate::scene::narration::choice_text;
 use crate::scene::protocols::{Summary, depiction};
 use crate::scene::{ProspectRow, View, no_prospects, outcome_slot, prospects, value_slot};
 use crate::sim::{Choice, NumberBreach, SlotBreach};
+use crate::text::Label as _;
 use crate::text::{Arg, Notation, say, state_word};
 
 /// The maximum number of choices to list. The most recent are kept, since they matter most in a log.
@@ -163,7 +164,7 @@ fn leaders_summary(view: &View<'_>) -> String {
 
 fn row(view: &View<'_>, property: Property) -> PropertyRow {
     let verdict = judge(property, view.world);
-    let label = say(&format!("property-{}", property.key()), &[]);
+    let label = property.label();
     PropertyRow {
         key: property.key(),
         label,

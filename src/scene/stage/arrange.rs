@@ -1,14 +1,13 @@
 //! Places the cards in a column per role, or in a ring if all nodes are peers. It picks the largest font size at which
 //! no cards overlap. Lengths in constants are pixels at unit 1.
 
-use super::card::{card_size, role_key};
+use super::card::card_size;
 use super::frame::Frame;
 use super::measure::count;
 use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::controls::offers::button_count;
+use crate::scene::offers::button_count;
 use crate::scene::protocols::depiction;
 use crate::scene::{Column, Point, Rect, Size, View};
-use crate::text::say;
 
 /// The space above the column titles, which does not scale.
 pub(super) const HEADER: f32 = 6.0;
@@ -164,7 +163,7 @@ impl Frame {
             is_ring: columns.len() < groups.len(),
             columns: columns
                 .into_iter()
-                .map(|(role, x)| Column { title: say(&format!("{}s", role_key(role)), &[]), x })
+                .map(|(role, x)| Column { title: crate::text::plural_role(role), x })
                 .collect(),
             rects,
             buttons: with(1),

@@ -1,9 +1,10 @@
 //! The content of a node's card: abbreviated state in the deck's notation, with marks that are legible on a projector.
 
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
-use crate::scene::panels::{FieldRow, field_rows};
+use crate::scene::fields::{FieldRow, field_rows};
 use crate::scene::protocols::depiction;
 use crate::scene::{View, node_slot, owner_slot, value_slot};
+use crate::text::Label as _;
 use crate::text::say;
 
 pub(crate) use super::card_size::card_size;
@@ -100,7 +101,7 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     if chose.is_some() {
         state = format!("{state}. {}", say("card-chose", &[]));
     }
-    let role_name = say(role_key(role), &[]);
+    let role_name = role.label();
     let spoken = say(
         "card-spoken",
         &[("role", role_name.into()), ("name", name.clone().into()), ("state", state.into())],
@@ -116,21 +117,6 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
         is_active: false,
         chose: chose.map(|choice| value_slot(world, &choice.proposal.value)),
         spoken,
-    }
-}
-
-/// Returns the catalogue key of a role.
-pub(crate) fn role_key(role: Role) -> &'static str {
-    match role {
-        Role::Proposer => "role-proposer",
-        Role::Acceptor => "role-acceptor",
-        Role::Learner => "role-learner",
-        Role::Server => "role-server",
-        Role::Coordinator => "role-coordinator",
-        Role::Participant => "role-participant",
-        Role::Replica => "role-replica",
-        Role::Leader => "role-leader",
-        Role::Client => "role-client",
     }
 }
 

@@ -1,8 +1,9 @@
 //! The size of a role's cards at unit 1. It depends only on the cluster and its terms, so the layout stays put during a run.
 
-use super::fit::{LINE_HEIGHT, PADDING_X, PADDING_Y, abbreviated};
+use super::fit::{LINE_HEIGHT, PADDING_X, PADDING_Y};
 use super::measure::text_width;
 use crate::protocol::{Numbering, Role};
+use crate::scene::abbreviation::abbreviated;
 use crate::scene::protocols::{TextSize, depiction};
 use crate::scene::{Size, View};
 use crate::text::Terms;

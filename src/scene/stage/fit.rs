@@ -4,6 +4,7 @@ use super::card::{Card, Line};
 use super::frame::Frame;
 use super::measure::{count, text_width};
 use crate::protocol::Role;
+use crate::scene::abbreviation::abbreviated;
 use crate::scene::{NodeLayout, StageLayout};
 
 pub(crate) const LINE_HEIGHT: f32 = 18.0;
@@ -101,29 +102,4 @@ pub(super) fn line_width(line: &Line) -> f32 {
     let dots = line.dots.map_or(0.0, |dots| count(dots.shown() as usize) * DOT);
     let parts = [text_width(&line.label), text_width(&line.text), value, dots];
     parts.into_iter().filter(|width| *width > 0.0).map(|width| width + GAP).sum::<f32>() - GAP
-}
-
-/// Writes `Withdraw $20` as `W $20`, as the decks do. A longer phrase keeps its first words instead.
-pub(crate) fn abbreviated(value: &str) -> String {
-    const PHRASE_MAX: usize = 12;
-    match value.split_once(' ') {
-        Some((first, rest)) if rest.contains(' ') && rest.chars().count() > PHRASE_MAX - 2 => {
-            let mut ends = value.match_indices(' ').map(|(at, _)| &value[..at]);
-            format!("{}…", ends.rfind(|start| start.chars().count() <= PHRASE_MAX).unwrap_or(first))
-        }
-        Some((first, rest)) => first.chars().take(1).chain([' ']).chain(rest.chars()).collect(),
-        None => value.to_owned(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn only_a_short_command_loses_its_first_word() {
-        let values = ["foo", "Withdraw $20", "Put k1 v1", "transfer 500 to Alice", "close the account"];
-        assert_eq!(
-            values.map(super::abbreviated),
-            ["foo", "W $20", "P k1 v1", "transfer 500…", "close the…"]
-        );
-    }
 }

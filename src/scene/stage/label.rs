@@ -2,9 +2,10 @@
 
 use super::Size;
 use super::card::ValuePill;
-use super::fit::{BOLD, VALUE_PADDING, abbreviated};
+use super::fit::{BOLD, VALUE_PADDING};
 use super::measure::{count, text_width};
 use crate::protocol::{Ballot, Content, Message, MessageKind, Value};
+use crate::scene::abbreviation::abbreviated;
 use crate::scene::{View, value_slot};
 use crate::text::{Notation, say};
 

@@ -4,10 +4,11 @@
 
 use super::Recent;
 use super::card::{Line, ValuePill};
-use super::fit::{abbreviated, line_width};
+use super::fit::line_width;
 use crate::protocol::{
     Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
 };
+use crate::scene::abbreviation::abbreviated;
 use crate::scene::protocols::depiction;
 use crate::scene::{StepGroup, View, value_slot};
 use crate::sim::World;
@@ -30,7 +31,7 @@ pub struct ReportLine {
 
 /// One acceptor's vote in one slot, or its report that it has none.
 #[derive(Clone)]
-pub(super) struct Report {
+pub(super) struct ReportedVote {
     from: NodeSet,
     slot: Option<u32>,
     vote: Option<Proposal>,
@@ -41,7 +42,7 @@ pub(super) struct Report {
 }
 
 /// Returns the reports that a node holds for its current ballot, oldest first. Empty once phase 2 is under way.
-pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec<Report> {
+pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec<ReportedVote> {
     if !view.setup().cluster().owns_numbers(node) || view.world.is_down(node) {
         return Vec::new();
     }
@@ -139,8 +140,8 @@ fn counts_promise(group: &StepGroup<'_>, position: usize, node: NodeId) -> bool 
 }
 
 /// Reads the counted promises back to the step that started the ballot.
-fn collect(group: &StepGroup<'_>, node: NodeId, ballot: Ballot) -> Vec<Report> {
-    let mut promises: Vec<Vec<Report>> = Vec::new();
+fn collect(group: &StepGroup<'_>, node: NodeId, ballot: Ballot) -> Vec<ReportedVote> {
+    let mut promises: Vec<Vec<ReportedVote>> = Vec::new();
     for position in (1..=group.end()).rev().take(STEPS_MAX) {
         let Some(step) = group.step_at(position).filter(|step| step.place() == Some(node)) else { continue };
         let is_new = position > group.start();
@@ -188,8 +189,8 @@ fn own_votes(world: &World, node: NodeId) -> Option<Vec<(Option<u32>, Proposal)>
     )
 }
 
-fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -> Vec<Report> {
-    let report = |slot, vote| Report {
+fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -> Vec<ReportedVote> {
+    let report = |slot, vote| ReportedVote {
         from: [from].into_iter().collect(),
         slot,
         vote,
@@ -204,7 +205,7 @@ fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -
 }
 
 /// Whether a report is the one that the proposer has kept or, in a log, the highest one of its slot.
-fn wins(report: &Report, all: &[Report], fields: &[Field]) -> bool {
+fn wins(report: &ReportedVote, all: &[ReportedVote], fields: &[Field]) -> bool {
     let Some(vote) = &report.vote else { return false };
     if let Some(FieldValue::Proposal(kept)) = value_of(fields, FieldKey::Reported) {
         return kept.as_ref() == Some(vote);
@@ -215,12 +216,12 @@ fn wins(report: &Report, all: &[Report], fields: &[Field]) -> bool {
 }
 
 /// Whether a card has a line per slot instead of one per acceptor.
-fn lists_slots(reports: &[Report]) -> bool {
+fn lists_slots(reports: &[ReportedVote]) -> bool {
     reports.iter().any(|report| report.needs_slot)
 }
 
 /// Reduces the reports to at most `limit`. Equal reports are merged first, and the winners are the last to go.
-pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
+pub(super) fn condensed(mut reports: Vec<ReportedVote>, limit: usize) -> Vec<ReportedVote> {
     let is_by_slot = lists_slots(&reports);
     if is_by_slot {
         let has_winners = reports.iter().any(|report| report.wins);
@@ -229,7 +230,7 @@ pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
     } else if reports.len() <= limit {
         return reports;
     }
-    let mut merged: Vec<Report> = Vec::new();
+    let mut merged: Vec<ReportedVote> = Vec::new();
     for report in reports {
         match merged.iter_mut().find(|it| (it.slot, &it.vote) == (report.slot, &report.vote)) {
             Some(equal) => {
@@ -251,9 +252,9 @@ pub(super) fn condensed(mut reports: Vec<Report>, limit: usize) -> Vec<Report> {
 const STAR_WIDTH: f32 = 21.0;
 
 /// Formats the reports for a card with this much room for text, at unit 1.
-pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f32) -> Vec<ReportLine> {
+pub(super) fn lines(view: &View<'_>, reports: Vec<ReportedVote>, limit: usize, room: f32) -> Vec<ReportLine> {
     let is_by_slot = lists_slots(&reports);
-    let format = |report: Report| {
+    let format = |report: ReportedVote| {
         let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
         let mut forms = wordings(view, &report, is_by_slot).into_iter().map(|(label, text)| Line {
             label,
@@ -275,7 +276,7 @@ pub(super) fn lines(view: &View<'_>, reports: Vec<Report>, limit: usize, room: f
 }
 
 /// Returns the labels and texts that can precede a report's value, longest first.
-fn wordings(view: &View<'_>, report: &Report, is_by_slot: bool) -> Vec<(String, String)> {
+fn wordings(view: &View<'_>, report: &ReportedVote, is_by_slot: bool) -> Vec<(String, String)> {
     let (notation, none) = (view.notation(), String::new);
     if let Some(slot) = report.slot.filter(|_| is_by_slot) {
         return vec![(notation.slot(slot), none()), (format!("{slot}:"), none())];

@@ -5,7 +5,8 @@ mod tokens;
 use super::card::{Card, Line};
 use super::place::{Point, Rect};
 use super::{NodeLayout, StageLayout, Wire};
-use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
+use crate::protocol::saturating_u32;
+use crate::scene::drawing::{Anchor, Drawing, ExportInk, Ink, Part, Shape};
 use crate::scene::{Dots, Severity, Target, TokenState};
 use crate::text::say;
 
@@ -24,7 +25,7 @@ const GAP: f32 = 5.5;
 
 impl StageLayout {
     /// Converts the stage to a drawing.
-    pub fn sketch(&self) -> Drawing {
+    pub(crate) fn drawing(&self) -> Drawing<ExportInk> {
         let mut pen = Pen { unit: self.unit, parts: Vec::new() };
         for (from, to) in self.regions().into_iter().flat_map(|region| region.borders) {
             pen.add(Shape::Line(from, to), Ink::WireCut);
@@ -39,7 +40,7 @@ impl StageLayout {
         self.nodes.iter().for_each(|node| pen.card(node));
         tokens().for_each(|token| pen.token(token));
         if self.hidden > 0 {
-            let count = u32::try_from(self.hidden).unwrap_or(u32::MAX);
+            let count = saturating_u32(self.hidden);
             let at = Point { x: self.size.width / 2.0, y: self.size.height - 10.0 };
             pen.text(at, Anchor::Middle, &say("stage-hidden", &[("count", count.into())]), Ink::Quiet);
         }
@@ -69,16 +70,16 @@ fn char_count(text: &str) -> f32 {
 
 struct Pen {
     unit: f32,
-    parts: Vec<Part>,
+    parts: Vec<Part<ExportInk>>,
 }
 
 impl Pen {
-    fn add(&mut self, shape: Shape, ink: Ink) -> &mut Part {
-        self.parts.push(Part::new(shape, ink));
+    fn add(&mut self, shape: Shape, ink: impl Into<ExportInk>) -> &mut Part<ExportInk> {
+        self.parts.push(Part::inked(shape, ink));
         self.parts.last_mut().expect("just added")
     }
 
-    fn text(&mut self, at: Point, anchor: Anchor, text: &str, ink: Ink) {
+    fn text(&mut self, at: Point, anchor: Anchor, text: &str, ink: impl Into<ExportInk>) {
         self.add(Shape::Text(at, anchor, text.to_owned()), ink);
     }
 

@@ -1,6 +1,7 @@
 //! The tree of runs: every branch as a row, and two runs side by side.
 
 use crate::check::{judge, properties};
+use crate::protocol::saturating_u32;
 use crate::scene::{event_words, value_slot};
 use crate::sim::compare;
 use crate::sim::{Branch, History, MomentId};
@@ -110,8 +111,7 @@ fn row(history: &History, terms: Terms, branch: Branch, level: usize, here: Mome
     let is_broken = properties(world.setup()).iter().any(|&property| judge(property, world).is_violated());
     let first = history.depth(head);
     let length = history.depth(leaf) + 1 - first.max(1);
-    let args =
-        [("step", Arg::from(first.to_string())), ("count", u32::try_from(length).unwrap_or(u32::MAX).into())];
+    let args = [("step", Arg::from(first.to_string())), ("count", saturating_u32(length).into())];
     let names: Vec<&str> = values.iter().map(|value| value.as_str()).collect();
     let ending = match (is_broken, names.is_empty()) {
         (true, _) => say("runs-broken", &[]),
@@ -191,7 +191,7 @@ pub fn side_by_side(history: &History, terms: Terms, a: MomentId, b: MomentId) -
         is_first: at == 0,
     };
     let title = |id: MomentId| run_title(history, terms, id);
-    let count = |count: usize| Arg::from(u32::try_from(count).unwrap_or(u32::MAX));
+    let count = |count: usize| Arg::from(saturating_u32(count));
     let agreement = match found.agreement {
         Some(steps) => say("runs-agree", &[("step", (common + steps).to_string().into())]),
         None => say("runs-agree-never", &[]),

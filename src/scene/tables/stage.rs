@@ -1,12 +1,11 @@
 //! An accessible table view of the stage, with the same nodes, messages and actions as the picture.
 
 use crate::protocol::{MessageKind, NodeId, Role};
-use crate::scene::controls::offers::{Offer, Target, offers};
 use crate::scene::narration::message_spoken;
+use crate::scene::offers::{Offer, Target, offers};
 use crate::scene::panels::node_panel;
 use crate::scene::{FieldRow, View};
 use crate::sim::MsgId;
-use crate::text::say;
 
 /// The stage as a table.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,7 +89,7 @@ pub fn table(view: &View<'_>) -> Table {
         if let Some(group) = groups.iter_mut().find(|group| group.role == role && group.fields == fields) {
             group.nodes.push(line);
         } else {
-            let title = say(&format!("role-{}", role.plural()), &[]);
+            let title = crate::text::plural_role(role);
             groups.push(NodeGroup { role, title, fields, nodes: vec![line] });
         }
     }

@@ -7,6 +7,7 @@ pub(crate) mod schema;
 
 use super::migration::{needs_mark, read_unmarked};
 use super::{Run, RunError};
+use crate::protocol::saturating_u32;
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::MomentId;
 use json::{Document, NotJson, as_list, as_number, compact, parse};
@@ -133,7 +134,7 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
 
 fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {
     let events = read_events(json, &setup)?;
-    let last = MomentId(u32::try_from(events.len()).unwrap_or(u32::MAX));
+    let last = MomentId(saturating_u32(events.len()));
     let moment = |value: &Json| as_number(value).map(MomentId);
     let cursor = optional(json, "cursor", moment)?;
     let end = optional(json, "end", moment)?.or(cursor).unwrap_or(last);

@@ -1,5 +1,6 @@
 //! Counts the costs of a run, such as messages between servers and round trips started by a leader.
 
+use crate::protocol::saturating_u32;
 use crate::protocol::{Chunks, Effects, Message, MessageKind, Node, NodeId, Role, Sequence, Setup};
 
 /// The costs of a run so far.
@@ -96,7 +97,7 @@ impl Costs {
         }
         let mut kinds = sends.iter().filter(|(to, _)| setup.role(*to) != Role::Client);
         let Some((_, first)) = kinds.next() else { return };
-        self.messages += 1 + u32::try_from(kinds.count()).unwrap_or(u32::MAX);
+        self.messages += 1 + saturating_u32(kinds.count());
         match first.kind() {
             MessageKind::Prepare => self.prepares += 1,
             MessageKind::Accept => self.accepts += 1,

@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 /// The distribution of message delays, between the minimum and maximum of a [`RandomSchedule`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum Latency {
     /// Each step picks at random among the deliverable messages and the nodes' local steps.

@@ -48,7 +48,8 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
             // The same gesture cannot also open the speaker window.
             let is_other =
                 request == ViewChange::Close.into() || request == PresentationAction::Speaker.into();
-            let enters_fullscreen = store.0.hall.is_on && !is_other && system::can_enter_fullscreen();
+            let enters_fullscreen =
+                store.0.presentation().is_on && !is_other && system::can_enter_fullscreen();
             if enters_fullscreen {
                 system::set_fullscreen(true);
             }

@@ -3,7 +3,8 @@
 //! Both receive a report after every step and send the same commands (`docs/embedding.md`). The speaker's window must
 //! subscribe first. Only Paxoscope's own windows may send key presses.
 
-use crate::app::{AppState, Page, PresentationAction, PresentationView, Report, Request};
+use crate::app::{AppState, Page, PresentationAction, PresentationView, PresenterReport, Request};
+use crate::protocol::saturating_u32;
 use crate::share::OWN;
 use crate::text::{direction, say, spoken};
 use crate::ui::platform::{document, dom, saved, system, url, window, windows};
@@ -118,14 +119,14 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     });
     // A report costs as much as rendering a region, so none is built without subscribers.
     let is_awaited = subscribers.borrow().is_waiting();
-    let report = (is_awaited.then(|| Report::of(&store.0)).flatten(), spoken());
+    let report = (is_awaited.then(|| PresenterReport::of(&store.0)).flatten(), spoken());
     let state = Rc::clone(&store.0);
     use_effect_with(report, move |(report, _)| {
         if let Some(report) = report {
             send_report(&mut subscribers.borrow_mut(), report, &state.page);
         }
     });
-    let presentation = store.0.hall;
+    let presentation = store.0.presentation();
     // Opening a window exits full screen, which must not end the presentation.
     let has_opened = use_mut_ref(|| false);
     let opens = Rc::clone(&has_opened);
@@ -226,7 +227,7 @@ fn handle_message(
             Some(sender) => subscribers.windows.push(sender),
             None => subscribers.has_subscriber = true,
         }
-        if let Some(report) = Report::of(&state.0) {
+        if let Some(report) = PresenterReport::of(&state.0) {
             send_report(subscribers, &report, &state.0.page);
         }
         return;
@@ -243,7 +244,7 @@ fn text_of(object: &JsValue, name: &str) -> Option<String> {
     Reflect::get(object, &name.into()).ok()?.as_string()
 }
 
-fn send_report(subscribers: &mut Subscribers, report: &Report, page: &Page) {
+fn send_report(subscribers: &mut Subscribers, report: &PresenterReport, page: &Page) {
     let report = &report_to_js(report, !subscribers.is_announced);
     subscribers.is_announced = true;
     if let Some(channel) = &subscribers.channel {
@@ -272,7 +273,7 @@ const SPEAKER_LABELS: [&str; 11] = [
 ];
 
 /// Converts a report to the JavaScript object that subscribers receive. The first report is marked as such.
-fn report_to_js(report: &Report, is_first: bool) -> JsValue {
+fn report_to_js(report: &PresenterReport, is_first: bool) -> JsValue {
     let object = Object::new();
     let set = |name: &str, value: JsValue| {
         let _ = Reflect::set(&object, &name.into(), &value);
@@ -309,7 +310,7 @@ fn report_to_js(report: &Report, is_first: bool) -> JsValue {
 }
 
 fn number(number: usize) -> JsValue {
-    u32::try_from(number).unwrap_or(u32::MAX).into()
+    saturating_u32(number).into()
 }
 
 fn list(texts: &[String]) -> JsValue {
@@ -325,7 +326,7 @@ fn open_speaker() {
 
 /// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.
 pub fn apply_presentation_styles(state: &AppState) {
-    let is_seen = state.hall.is_seen() && state.session().is_some();
-    let mode = if state.hall.is_framed { "framed" } else { "on" };
+    let is_seen = state.presentation().is_seen() && state.session().is_some();
+    let mode = if state.presentation().is_framed { "framed" } else { "on" };
     document::set_root_attr("data-hall", is_seen.then_some(mode));
 }

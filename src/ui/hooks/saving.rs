@@ -1,5 +1,6 @@
 //! Saves runs, drafts and progress, and imports files that are dropped on the page.
 
+use crate::app::Alert;
 use crate::app::{
     AppState, AuthorAction, LabAction, LabRecord, Problem, Progress, Scores, Transfer, ViewChange,
     eviction_notice,
@@ -39,7 +40,7 @@ pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
                     dispatch.dispatch(ViewChange::ShowError(Problem::NotKept));
                 }
             } else if let Some(notice) = eviction_notice(&before, &saved::RUNS.read()) {
-                dispatch.dispatch(ViewChange::ShowError(Problem::Refused(notice.into())));
+                dispatch.dispatch(ViewChange::ShowError(Alert::Warning(notice).into()));
             }
         }
     };

@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// take long and are cancelled by terminating it.
 #[hook]
 pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
-    let queue = &state.errands;
+    let queue = &state.requests();
     let waiting = queue.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
     let requests = Requests { pending: waiting.collect(), generation: queue.calls(), on_main_thread: false };
     let to_files = dispatch.clone();
@@ -95,5 +95,5 @@ pub fn retry_button(dispatch: &Dispatch) -> Html {
 
 /// Renders a status message while a file is being read or written. An open dialog shows its own.
 pub fn busy_note(state: &AppState) -> Html {
-    html! { <p class="fetching" aria-live="polite">{ state.errands.words().filter(|_| state.sheet.is_none()) }</p> }
+    html! { <p class="fetching" aria-live="polite">{ state.requests().words().filter(|_| state.dialog().is_none()) }</p> }
 }

@@ -1,16 +1,15 @@
 //! The lists of a deck's lessons and of the scenarios.
 
-use crate::app::{
-    Chapter, HomeEntry, Progress, Reading, Section, StartGroup, deck_lessons, deck_progress, scenario_groups,
-};
+use crate::app::{Chapter, HomeEntry, Progress, Reading, Section, StartGroup};
 use crate::lesson::Deck;
 use crate::share::{Route, write_route};
 use crate::text::{ENGLISH, say};
 use crate::ui::components::common::words::{lang_attr, leaf, localized, localized_attr};
+use crate::ui::platform::document::site_catalogue;
 use yew::prelude::*;
 
 pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
-    let view = deck_lessons(deck, progress);
+    let view = site_catalogue().deck_lessons(deck, progress);
     html! {
         <>
             <p class="lead">{ byline(deck, view.read()) }</p>
@@ -26,14 +25,14 @@ pub fn scenarios() -> Html {
     html! {
         <>
             <p class="lead">{ localized("what-if-lead") }</p>
-            <div class="decks what-if">{ for scenario_groups().iter().map(scenario_card) }</div>
+            <div class="decks what-if">{ for site_catalogue().scenario_groups().iter().map(scenario_card) }</div>
         </>
     }
 }
 
 /// Renders the link to a deck's page, unless the site offers none of its lessons.
 pub fn deck_tile(deck: &'static Deck, progress: &Progress) -> Option<Html> {
-    let (section, read) = (Section::Deck(Some(deck)), deck_progress(Some(deck), progress));
+    let (section, read) = (Section::Deck(Some(deck)), site_catalogue().deck_progress(Some(deck), progress));
     (read.1 > 0).then(|| {
         html! {
             <a class="tile" href={section.address()}>

@@ -4,14 +4,16 @@ use super::catalogue;
 use super::learn::{self, Record};
 use crate::app::{
     AuthorAction, FIRST_LESSON, Home, Location, Navigation, Progress, Scores, Section, SyllabusView,
-    ViewChange, deck_progress, first_sandbox, home, learning_path, resume, syllabus_view,
+    ViewChange, first_sandbox,
 };
-use crate::lesson::{decks, is_offered, syllabus};
+use crate::lesson::decks;
+use crate::protocol::saturating_u32;
 use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{button, localized, localized_attr};
 use crate::ui::components::shell::backup::backup_controls;
 use crate::ui::components::stage::duel::LiveDuel;
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -34,14 +36,14 @@ pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -
     use_language();
     let dispatch = &use_dispatch();
     let record = Record { progress, scores };
-    let results = (!query.trim().is_empty()).then(|| home(progress, query));
-    let course = syllabus_view(progress).filter(|course| !course.chapters.is_empty());
-    let description = syllabus().map(|it| &it.description).filter(|text| !text.is_empty());
+    let results = (!query.trim().is_empty()).then(|| site_catalogue().home(progress, query));
+    let course = site_catalogue().syllabus_view(progress).filter(|course| !course.chapters.is_empty());
+    let description = site_catalogue().syllabus().map(|it| &it.description).filter(|text| !text.is_empty());
     html! {
         <main class="home">
             <div class={classes!("hero", course.is_some().then_some("of-course"))}>
                 <div>
-                    <h1>{ syllabus().map_or_else(|| say("home-title", &[]), |it| it.title.clone()) }</h1>
+                    <h1>{ site_catalogue().syllabus().map_or_else(|| say("home-title", &[]), |it| it.title.clone()) }</h1>
                     <p class="lead">{ description.map_or_else(|| say("home-lead", &[]), String::clone) }</p>
                     <p class="starts">
                         { course.as_ref().map_or_else(|| first_links(record), course_link) }
@@ -54,7 +56,7 @@ pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -
                 }
             </div>
             if let Some(results) = &results {
-                <ul class="deck results">{ for results.ranked(query).into_iter().map(catalogue::entry) }</ul>
+                <ul class="deck results">{ for results.ranked_in(site_catalogue(), query).into_iter().map(catalogue::entry) }</ul>
             } else {
                 { built_in_lessons(dispatch, record) }
                 { activities() }
@@ -83,8 +85,8 @@ fn built_in_lessons(dispatch: &Dispatch, record: Record<'_>) -> Html {
         .into_iter()
         .filter_map(|key| catalogue::deck_tile(decks().iter().find(|deck| deck.key == key)?, record.progress))
         .collect();
-    let path = learning_path(record.progress);
-    let has_others = deck_progress(None, record.progress).1 as usize > path.len();
+    let path = site_catalogue().learning_path(record.progress);
+    let has_others = site_catalogue().deck_progress(None, record.progress).1 as usize > path.len();
     html! {
         <>
             if !path.is_empty() {
@@ -140,7 +142,7 @@ fn first_links(record: Record<'_>) -> Html {
     html! {
         <>
             { learn::start(record) }
-            if is_offered(FIRST_LESSON) { { link("button line", &first_minute, say("home-first-minute", &[])) } }
+            if site_catalogue().offers(FIRST_LESSON) { { link("button line", &first_minute, say("home-first-minute", &[])) } }
         </>
     }
 }
@@ -159,14 +161,14 @@ fn unfinished_work(
 ) -> Html {
     html! {
         <>
-            if let Some((title, route)) = resume(progress) {
+            if let Some((title, route)) = site_catalogue().resume(progress) {
                 { link("button line", &route, say("home-resume", &[("title", title.into())])) }
             }
             if let Some((title, source)) = draft {
                 { button("line", say("own-resume", &[("title", title.as_str().into())]), send(dispatch, AuthorAction::Resume(Rc::clone(source)))) }
             }
             if let Some((route, steps)) = run {
-                { link("button line", route, say("home-continue", &[("count", u32::try_from(*steps).unwrap_or(u32::MAX).into())])) }
+                { link("button line", route, say("home-continue", &[("count", saturating_u32(*steps).into())])) }
             }
         </>
     }
@@ -179,7 +181,9 @@ fn search(dispatch: &Dispatch, results: Option<&Home>, query: &str) -> Html {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
         typing.dispatch(ViewChange::Search(field.map(|field| field.value()).unwrap_or_default()));
     };
-    let first = results.and_then(|it| it.ranked(query).first().copied()).map(|entry| entry.route.clone());
+    let first = results
+        .and_then(|it| it.ranked_in(site_catalogue(), query).first().copied())
+        .map(|entry| entry.route.clone());
     let opening = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();

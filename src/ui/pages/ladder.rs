@@ -2,12 +2,12 @@
 
 use super::glossary::marked;
 use crate::lesson::Entry;
-use crate::lesson::index;
 use crate::protocol::Setup;
 use crate::scene::{RungRow, rungs};
 use crate::share::{Route, write_route};
 use crate::text::{Met, say};
 use crate::ui::components::common::words::{flag, leaf, localized};
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::use_language;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub fn LadderPage() -> Html {
 }
 
 fn rung(row: &RungRow) -> Html {
-    let lessons: Vec<Entry> = index().filter(|entry| entry.protocol == row.key).collect();
+    let lessons: Vec<Entry> = site_catalogue().lessons().filter(|entry| entry.protocol == row.key).collect();
     let (failing, others): (Vec<&Entry>, Vec<&Entry>) =
         lessons.iter().partition(|entry| entry.fails().next().is_some());
     let met = Met::default();

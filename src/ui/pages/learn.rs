@@ -1,14 +1,13 @@
 //! The Learn Paxos course, and the table that maps its terms to Raft's.
 
 use super::{catalogue::reading_keys, section::link};
-use crate::app::{
-    CoursePart, LayoutChange, Location, PathLesson, Progress, Reading, Score, Scores, Section, learning_path,
-};
-use crate::lesson::{Entry, PracticeRole};
+use crate::app::{CoursePart, LayoutChange, Location, PathLesson, Progress, Reading, Score, Scores, Section};
+use crate::lesson::PracticeRole;
 use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
@@ -23,13 +22,13 @@ pub struct Record<'a> {
 
 impl Record<'_> {
     pub fn total(self) -> Score {
-        learning_path(self.progress).iter().map(|lesson| lesson.score(self.scores)).sum()
+        site_catalogue().learning_path(self.progress).iter().map(|lesson| lesson.score(self.scores)).sum()
     }
 }
 
 /// Renders the course: on its own page with summaries, or as a section of the home page.
 pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Html {
-    let (path, scores) = (learning_path(record.progress), record.scores);
+    let (path, scores) = (site_catalogue().learning_path(record.progress), record.scores);
     // Counting a lesson's questions parses it, which a first visit does without.
     let score =
         |lesson: &PathLesson| if lesson.is_scored(scores) { lesson.score(scores) } else { Score::default() };
@@ -88,7 +87,7 @@ pub fn score_text(key: &str, score: Score) -> String {
 
 /// Renders the link to the first lesson that the student has not been through.
 pub fn start(record: Record<'_>) -> Html {
-    let path = learning_path(record.progress);
+    let path = site_catalogue().learning_path(record.progress);
     let is_new = path.iter().all(|lesson| lesson.reading == Reading::New);
     html! {
         if let Some(next) = path.iter().find(|lesson| lesson.is_ahead(record.scores)) {
@@ -99,8 +98,10 @@ pub fn start(record: Record<'_>) -> Html {
 
 /// Renders a link to a lesson that the student should read again.
 pub fn revisit(slug: &str) -> Html {
-    let label =
-        say("practice-revisit", &[("title", Entry::find(slug).map_or(slug, |entry| entry.title).into())]);
+    let label = say(
+        "practice-revisit",
+        &[("title", site_catalogue().find(slug).map_or(slug, |entry| entry.title).into())],
+    );
     html! { <a href={write_route(&Route::Lesson { slug: slug.to_owned(), stop: 0 })}>{ label }</a> }
 }
 

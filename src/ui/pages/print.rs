@@ -10,6 +10,7 @@ use crate::ui::components::common::words::{flag, lang_attr, leaf};
 use crate::ui::components::companion::paired::framed;
 use crate::ui::components::lesson::item_html;
 use crate::ui::components::stage::{Scene, contents};
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::Dispatch;
 use yew::prelude::*;
 
@@ -36,7 +37,7 @@ pub fn printable_lesson(dispatch: &Dispatch, page: &LessonPage) -> Html {
     };
     html! {
         <div class="paper" lang={lang_attr(page.course.language)}>
-            { leaf("h1", "", page.course.title()) }
+            { leaf("h1", "", page.course.title_in(site_catalogue())) }
             if let Some(deck) = lesson.deck {
                 { leaf("p", "quiet", format!("{} · {}", deck.title, deck.by)) }
             }

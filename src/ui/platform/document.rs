@@ -2,16 +2,20 @@
 
 use super::window;
 use crate::app::Theme;
-use crate::lesson::Syllabus;
+use crate::lesson::Catalogue;
 use crate::text::{direction, spoken};
 
-/// Adds the course that `paxoscope dist --course` wrote into the page to the catalogue.
-pub fn install_syllabus() {
-    let block = window().document().and_then(|document| document.get_element_by_id("course"));
-    let json = block.and_then(|block| block.text_content()).unwrap_or_default();
-    if let Ok(syllabus) = serde_json::from_str::<Syllabus>(&json) {
-        syllabus.install();
-    }
+thread_local! {
+    static CATALOGUE: Catalogue = {
+        let block = window().document().and_then(|document| document.get_element_by_id("course"));
+        let json = block.and_then(|block| block.text_content()).unwrap_or_default();
+        serde_json::from_str(&json).map(Catalogue::new).unwrap_or_default()
+    };
+}
+
+/// The site's lessons, including any course that `paxoscope dist --course` wrote into the document.
+pub fn site_catalogue() -> Catalogue {
+    CATALOGUE.with(|catalogue| *catalogue)
 }
 
 /// Sets the theme, the title and the language of the document.

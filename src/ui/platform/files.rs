@@ -1,6 +1,7 @@
 //! Downloads and reads files.
 
 use super::window;
+use crate::app::Alert;
 use crate::app::{Problem, Transfer, ViewChange};
 use crate::share::{FILE_MAX, decode_text};
 use crate::ui::store::Dispatch;
@@ -102,7 +103,7 @@ pub fn read_file(file: &File, dispatch: &Dispatch) {
         Closure::once_into_js(move |buffer: JsValue| match decode_text(&Uint8Array::new(&buffer).to_vec()) {
             Ok(text) => dispatch.dispatch(Transfer::ImportFile { name, text: text.into() }),
             Err(error) => {
-                dispatch.dispatch(ViewChange::ShowError(Problem::Refused(error.to_string().into())));
+                dispatch.dispatch(ViewChange::ShowError(Alert::Unreadable(error.to_string()).into()));
             }
         });
     let _ = file.array_buffer().then_with_function(&read);

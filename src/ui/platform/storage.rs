@@ -4,8 +4,8 @@
 use super::url::{is_file, is_framed};
 use super::{system, window};
 use crate::app::storage_scope;
-use crate::lesson::syllabus;
 use crate::protocol::Map;
+use crate::ui::platform::document::site_catalogue;
 use std::cell::{Cell, RefCell};
 use web_sys::Storage;
 
@@ -19,7 +19,7 @@ thread_local! {
     static SCOPE: String = storage_scope(
         is_file(),
         &window().location().pathname().unwrap_or_default(),
-        syllabus().map_or("", |syllabus| &syllabus.title),
+        site_catalogue().syllabus().map_or("", |syllabus| &syllabus.title),
     );
 }
 

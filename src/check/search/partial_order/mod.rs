@@ -28,12 +28,13 @@ use super::coverage::Coverage;
 use super::goal::Goal;
 use super::interner::Interner;
 use super::memo::Memo;
-use super::outcome::{Outcome, Progress};
+use super::outcome::{Outcome, SearchProgress};
 use super::steps::pair;
 use super::strategy::{Strategy, exhausted};
 use super::visited::VisitedSet;
 use crate::check::checks;
 use crate::protocol::Node;
+use crate::protocol::saturating_u32;
 use crate::sim::{Event, Packet, World};
 use std::collections::VecDeque;
 use transactions::Transactions;
@@ -57,7 +58,7 @@ pub(super) struct PartialOrderSearch {
     queue: VecDeque<Bucket>,
     /// Reused buffers: the current state, its successor and an intermediate one.
     codes: [EncodedState; 3],
-    progress: Progress,
+    progress: SearchProgress,
     coverage: Coverage,
 }
 
@@ -84,7 +85,7 @@ impl PartialOrderSearch {
             origins: Vec::new(),
             queue: VecDeque::new(),
             codes: std::array::from_fn(|_| code.clone()),
-            progress: Progress::default(),
+            progress: SearchProgress::default(),
         };
         search.enqueue(&code, (0, 0), 0);
         search
@@ -97,7 +98,7 @@ impl PartialOrderSearch {
         }
         let bucket = &mut self.queue[steps];
         if bucket.members.insert(code.fingerprint) {
-            bucket.states.push(u32::try_from(self.origins.len()).unwrap_or(u32::MAX), code);
+            bucket.states.push(saturating_u32(self.origins.len()), code);
             self.origins.push(origin);
         }
     }
@@ -197,12 +198,12 @@ impl Strategy for PartialOrderSearch {
         None
     }
 
-    fn progress(&self) -> Progress {
+    fn progress(&self) -> SearchProgress {
         let queue: usize =
             self.queue.iter().map(|bucket| bucket.states.bytes() + bucket.members.bytes()).sum();
         let memos = self.interner.bytes() + self.transactions.bytes() + self.obsolete.bytes();
         let visited = self.expanded.bytes() + self.origins.capacity() * size_of::<(u32, u32)>();
-        Progress {
+        SearchProgress {
             states: self.expanded.len() as u64,
             frontier: self.queue.iter().map(|bucket| bucket.states.len() as u64).sum(),
             bytes: (queue + memos + visited) as u64,

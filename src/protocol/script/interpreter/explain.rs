@@ -3,32 +3,19 @@
 use super::host::SIGNATURES;
 use super::outline::Outline;
 use super::python;
+use super::spelling::similar;
+use super::syntax_tree::line;
 use crate::protocol::script::call::Call;
 use crate::protocol::script::shortened;
 use crate::protocol::script::{Cause, Data, Handler, ScriptError};
-use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType, Position};
+use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 use std::collections::BTreeMap;
 
 /// The length of a name or message that an error quotes.
 const QUOTE_LENGTH: usize = 160;
 
-pub fn line(position: Position) -> Option<u32> {
-    u32::try_from(position.line()?).ok()
-}
-
 fn quoted(text: &str) -> String {
     shortened(text, QUOTE_LENGTH)
-}
-
-/// Returns the candidate that `name` is probably a misspelling of.
-pub fn similar<'a>(name: &str, candidates: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let name = Some(name).filter(|name| name.len() < 40)?;
-    let limit = if name.len() > 4 { 2 } else { 1 };
-    let close = candidates.filter(|other| *other != name && other.len().abs_diff(name.len()) <= limit);
-    let (distance, nearest) = close
-        .map(|other| (strsim::osa_distance(&name.to_lowercase(), &other.to_lowercase()), other))
-        .min()?;
-    (distance <= limit).then_some(nearest)
 }
 
 pub fn syntax(error: &ParseError, source: &str) -> ScriptError {

@@ -1,7 +1,7 @@
 //! The functions that the host offers to scripts, and the record of one call.
 
 use super::convert::{describe, to_data};
-use super::explain::line;
+use super::syntax_tree::line;
 use crate::protocol::script::call::{Call, Effect, Input};
 use crate::protocol::script::cluster::Size;
 use crate::protocol::script::message::Payload;

@@ -8,6 +8,7 @@ mod history;
 mod host;
 mod outline;
 mod python;
+mod spelling;
 mod syntax_tree;
 
 use super::call::{Call, Reaction, State};
@@ -41,7 +42,7 @@ impl Script {
             .with(|it| it.engine.compile(source))
             .map_err(|error| explain::syntax(&error, source))?;
         if let Some(stray) = ast.statements().iter().find(|it| !matches!(it, Stmt::Noop(_))) {
-            return Err(ScriptError::at(explain::line(stray.position()), Cause::TopLevel));
+            return Err(ScriptError::at(syntax_tree::line(stray.position()), Cause::TopLevel));
         }
         let mut outline = Outline::of(&ast)?;
         for handler in Handler::all().filter(|&it| !it.is_optional() && outline.definition(it).is_none()) {

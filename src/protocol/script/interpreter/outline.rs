@@ -1,7 +1,7 @@
 //! The functions and field names of a script, for errors and cards.
 
-use super::explain::{line, similar};
-use super::syntax_tree::{field, first_link, last_link, walk};
+use super::spelling::similar;
+use super::syntax_tree::{field, first_link, last_link, line, walk};
 use crate::protocol::script::{Cause, Handler, Misspelling, ScriptError, limits};
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,6 +2,10 @@
 
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
 
+pub fn line(position: Position) -> Option<u32> {
+    u32::try_from(position.line()?).ok()
+}
+
 /// Visits every node, each as the last of the path that leads to it.
 pub fn walk(ast: &AST, visit: &mut impl FnMut(&[ASTNode<'_>])) {
     ast.walk(&mut |path| enter(path, visit));

@@ -3,7 +3,7 @@
 use super::{Pen, Reason, point};
 use crate::scene::Target;
 use crate::scene::diagram::{End, Flight};
-use crate::scene::drawing::{Anchor, Course, Ink, Shape, distance};
+use crate::scene::drawing::{Anchor, Delivery, Ink, Shape, distance};
 use crate::scene::stage::measure::count;
 use crate::scene::stage::place::Point;
 
@@ -33,7 +33,7 @@ impl Pen<'_> {
         part.target = target;
         part.can_act = flight.is_pending;
         part.title.clone_from(&flight.spoken);
-        if course == Course::Lost {
+        if course == Delivery::Lost {
             self.strike(from, tip);
         } else {
             self.head(flight, from, tip);
@@ -46,15 +46,20 @@ impl Pen<'_> {
         if is_sending_known && !is_outcome_known {
             // All stubs have the same length, so that they do not reveal the outcome.
             let end = from.towards(tip, (STUB / distance(from, tip).max(1.0)).min(1.0));
-            self.add(Shape::Line(from, end), Ink::Flight(flight.kind, Course::Done));
+            self.add(Shape::Line(from, end), Ink::Flight(flight.kind, Delivery::Done));
         }
         self.label(flight);
     }
 
     /// Returns the end point of a message's line and its style.
-    pub(in crate::scene::diagram) fn tip(&self, flight: &Flight, from: Point, goal: f32) -> (Point, Course) {
+    pub(in crate::scene::diagram) fn tip(
+        &self,
+        flight: &Flight,
+        from: Point,
+        goal: f32,
+    ) -> (Point, Delivery) {
         let towards = |x: f32, share: f32| point(x, from.y + (goal - from.y) * share);
-        let open = if flight.is_held { Course::Held } else { Course::Pending };
+        let open = if flight.is_held { Delivery::Held } else { Delivery::Pending };
         match flight.end {
             // An in-flight message ends at the cursor, and approaches its receiver as it ages.
             _ if flight.is_pending => {
@@ -62,10 +67,10 @@ impl Pen<'_> {
                 let share = (0.3 + age / (age + 6.0 * self.metrics.column) * 0.5).min(0.8);
                 (towards(self.x(self.diagram.now) + self.metrics.column.min(26.0) * 0.8, share), open)
             }
-            End::Arrived(at) => (point(self.x(at), goal), Course::Done),
-            End::Dropped(at) => (towards(self.x(at), 0.62), Course::Lost),
-            End::AtCrashed(at) => (towards(self.x(at), 0.94), Course::Lost),
-            End::AcrossCut => (towards(from.x + self.metrics.column * 0.8, 0.35), Course::Lost),
+            End::Arrived(at) => (point(self.x(at), goal), Delivery::Done),
+            End::Dropped(at) => (towards(self.x(at), 0.62), Delivery::Lost),
+            End::AtCrashed(at) => (towards(self.x(at), 0.94), Delivery::Lost),
+            End::AcrossCut => (towards(from.x + self.metrics.column * 0.8, 0.35), Delivery::Lost),
             End::Open => (towards(self.x(self.diagram.to) + self.metrics.column.min(26.0) * 0.8, 0.8), open),
         }
     }
@@ -78,7 +83,7 @@ impl Pen<'_> {
         let wing = |side: f32| point(base.x - uy * 3.6 * side, base.y + ux * 3.6 * side);
         if flight.is_pending || flight.end.at().is_none() {
             // An open arrowhead shows that the message has not arrived.
-            self.add(Shape::Bend([wing(1.0), tip, wing(-1.0)]), Ink::Flight(flight.kind, Course::Tip));
+            self.add(Shape::Bend([wing(1.0), tip, wing(-1.0)]), Ink::Flight(flight.kind, Delivery::Tip));
         } else {
             self.add(Shape::Polygon(vec![tip, wing(1.0), wing(-1.0)]), Ink::Head(flight.kind));
         }

@@ -1,10 +1,12 @@
 //! The outcome of replaying a schedule on an adjacent rung, including the events that had to be skipped.
 
 use crate::protocol::Setup;
+use crate::protocol::saturating_u32;
 use crate::scene::diagram::{Diagram, Lanes, Stretch, diagram};
 use crate::scene::event_words;
 use crate::sim::History;
 use crate::sim::transpose;
+use crate::text::Label as _;
 use crate::text::{Terms, say};
 use std::rc::Rc;
 
@@ -42,7 +44,7 @@ pub fn neighbour(history: &History, terms: Terms, order: &Lanes, is_above: bool)
     let adjacent =
         neighbour_setup(current, is_above).filter(|_| history.position() <= SCHEDULE_MAX as usize)?;
     let other = transpose(history, &adjacent);
-    let title = |setup: &Setup| say(&format!("protocol-{}", setup.key()), &[]);
+    let title = |setup: &Setup| setup.label();
     let describe = |place: &usize| {
         let (before, after) = (history.line()[place - 1], history.line()[*place]);
         let step = history.moment(after).step.as_ref();
@@ -60,6 +62,6 @@ pub fn neighbour(history: &History, terms: Terms, order: &Lanes, is_above: bool)
             diagram(&other.history, terms, &Lanes::default(), Stretch::all(&other.history)),
         ],
         refused: other.refused.iter().take(REFUSED_MAX).map(describe).collect(),
-        hidden: u32::try_from(other.refused.len().saturating_sub(REFUSED_MAX)).unwrap_or(u32::MAX),
+        hidden: saturating_u32(other.refused.len().saturating_sub(REFUSED_MAX)),
     })
 }

@@ -1,6 +1,7 @@
 //! The display of a student's code. Cards show the script's own fields.
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use crate::protocol::saturating_u32;
 use crate::protocol::script::{Config, Data, Node, Rule, Variable, shortened};
 use crate::protocol::{self, Cluster, NodeId, Role, Setup, Value};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -62,8 +63,7 @@ impl Depiction for Config {
         let room = usize::from(self.text_size(role, 0.0).lines);
         if lines.len() > room {
             let rest = lines.split_off(room - 1);
-            let text =
-                say("card-more-fields", &[("count", u32::try_from(rest.len()).unwrap_or(u32::MAX).into())]);
+            let text = say("card-more-fields", &[("count", saturating_u32(rest.len()).into())]);
             lines.push(Line {
                 label: String::new(),
                 text,

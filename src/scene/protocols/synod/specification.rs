@@ -6,6 +6,7 @@
 use crate::check::{
     Breach, Idle, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, idle_actions,
 };
+use crate::protocol::saturating_u32;
 use crate::protocol::synod::Config;
 use crate::protocol::{Ballot, NodeId, NodeSet, Numbering, Setup};
 use crate::scene::panels::rules::lines_of;
@@ -201,7 +202,7 @@ impl Writer<'_> {
         match self.config.numbering {
             Numbering::Pairs | Numbering::Named => {
                 let proposers = Natural::try_from(self.config.proposers.len()).unwrap_or(1).max(1);
-                let round = u32::try_from(natural / proposers).unwrap_or(u32::MAX);
+                let round = saturating_u32(natural / proposers);
                 let proposer = NodeId(u8::try_from(natural % proposers).unwrap_or(0));
                 format!("{natural} = {}", self.notation.ballot(Ballot { round, proposer }))
             }

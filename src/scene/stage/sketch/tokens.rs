@@ -1,32 +1,21 @@
 //! The arrows and tokens of an exported stage.
 
 use super::Pen;
-use crate::protocol::MessageKind;
-use crate::scene::drawing::{Anchor, Ink, Shape};
+use crate::scene::drawing::{Anchor, ExportInk, Ink, Shape};
 use crate::scene::stage::label::{GAP, ROW_HEIGHT};
 use crate::scene::stage::measure::count;
 use crate::scene::{Point, Rect, Target, Token, TokenState};
-
-/// Returns the ink of a shape that is filled with a message's colour.
-fn solid(token: &Token) -> Ink {
-    token.owner.map_or(Ink::Head(MessageKind::Request), Ink::Badge)
-}
-
-/// Returns the ink of a line or outline in a message's colour.
-fn outline(token: &Token) -> Ink {
-    token.owner.map_or(Ink::Pill(MessageKind::Request), |owner| Ink::Card(Some(owner)))
-}
 
 impl Pen {
     pub(super) fn arrow(&mut self, token: &Token) {
         let is_faint = token.is_faint() || token.state == TokenState::Lost;
         for segment in token.route.points().windows(2) {
-            let ink = if is_faint { Ink::Lane } else { outline(token) };
+            let ink = if is_faint { ExportInk::Trail } else { ExportInk::TokenOutline(token.owner) };
             self.add(Shape::Line(segment[0], segment[1]), ink).target = Some(Target::Message(token.id));
         }
         if token.state != TokenState::Lost {
             let head = token.route.head(if is_faint { 6.0 } else { 9.0 } * self.unit);
-            self.add(Shape::Polygon(head.to_vec()), solid(token));
+            self.add(Shape::Polygon(head.to_vec()), ExportInk::TokenFill(token.owner));
         }
     }
 
@@ -42,20 +31,23 @@ impl Pen {
         let shape =
             if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
         let ink = match token.state {
-            TokenState::Lost | TokenState::Held => Ink::CardDown,
-            _ if is_filled => solid(token),
-            _ => outline(token),
+            TokenState::Lost | TokenState::Held => ExportInk::TokenFaded,
+            _ if is_filled => ExportInk::TokenFill(token.owner),
+            _ => ExportInk::TokenOutline(token.owner),
         };
         let part = self.add(shape, ink);
         part.target = Some(Target::Message(token.id));
         part.title.clone_from(&token.spoken);
         if !token.is_dot {
-            self.label(token, if is_filled { Ink::BadgeText } else { Ink::CardName });
+            self.label(token, ExportInk::TokenText { is_filled });
         }
         if token.state == TokenState::Lost {
             let (left, right) = (rect.x, rect.x + rect.width);
             for (from, to) in [(rect.y, rect.bottom()), (rect.bottom(), rect.y)] {
-                self.add(Shape::Line(Point { x: left, y: from }, Point { x: right, y: to }), Ink::Lane);
+                self.add(
+                    Shape::Line(Point { x: left, y: from }, Point { x: right, y: to }),
+                    ExportInk::Trail,
+                );
             }
         }
         if token.is_copy {
@@ -63,7 +55,7 @@ impl Pen {
         }
     }
 
-    fn label(&mut self, token: &Token, ink: Ink) {
+    fn label(&mut self, token: &Token, ink: ExportInk) {
         let (unit, rows) = (self.unit, &token.label.rows);
         let middle = token.at.x - token.label.tally_width() / 2.0 * unit;
         if let Some(tally) = token.label.tally() {

@@ -6,6 +6,7 @@ use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, 
 use crate::protocol::{NodeId, Numbering, Quorums};
 use crate::scene::{View, changed_rules, owner_slot};
 use crate::sim::{History, World};
+use crate::text::Label as _;
 use crate::text::say;
 
 const BALLOTS_SHOWN: usize = 5;

@@ -1,10 +1,11 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
 use super::{CellState, Grid, GridKind, GridWindow, grid};
-use crate::scene::stage::fit::abbreviated;
+use crate::scene::abbreviation::abbreviated;
 use crate::scene::stage::measure::{count, em_width};
 use crate::scene::{Size, ValuePill, View};
 use crate::sim::{History, World};
+use crate::text::Label as _;
 use crate::text::say;
 
 const SLOTS_MAX: usize = 4;

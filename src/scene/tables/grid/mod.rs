@@ -109,6 +109,7 @@ pub struct GridCell {
 /// The state of a cell, which determines its style.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[non_exhaustive]
+#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum CellState {
     /// No entry.
@@ -136,10 +137,6 @@ impl CellState {
     /// The name used in style sheets.
     pub fn key(self) -> &'static str {
         self.into()
-    }
-
-    fn label(self) -> String {
-        say(&format!("cell-{}", self.key()), &[])
     }
 }
 

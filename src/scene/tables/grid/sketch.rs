@@ -1,8 +1,8 @@
 //! Converts a grid to a drawing for export.
 
-use super::{CellState, Emphasis, Grid, GridCell};
+use super::{Emphasis, Grid, GridCell};
 use crate::scene::stage::measure::{count, text_width};
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape, Size};
+use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Rect, Shape, Size};
 use crate::text::say;
 
 const LINE: f32 = 16.0;
@@ -27,7 +27,7 @@ impl GridCell {
 }
 
 impl Grid {
-    pub(crate) fn sketch(&self) -> Drawing {
+    pub(crate) fn sketch(&self) -> Drawing<ExportInk> {
         let cells = || self.rows.iter().flat_map(|row| &row.cells).map(GridCell::texts);
         let values = self.rows.iter().filter_map(|row| Some(row.value.as_ref()?.text.clone()));
         let texts = cells()
@@ -48,7 +48,7 @@ impl Grid {
             parts.extend(lines(
                 Point { y: LINE, ..rect(0, column).centre() },
                 vec![header.clone()],
-                Ink::CardName,
+                Ink::CardName.into(),
             ));
         }
         for (at, row) in self.rows.iter().enumerate() {
@@ -57,7 +57,7 @@ impl Grid {
             parts.extend(lines(
                 rect(at, 0).centre(),
                 header.filter(|text| !text.is_empty()).cloned().collect(),
-                Ink::LaneName(row.owner),
+                Ink::LaneName(row.owner).into(),
             ));
             for (column, cell) in (1..).zip(&row.cells) {
                 draw_cell(&mut parts, cell, rect(at, column), row.owner);
@@ -68,26 +68,18 @@ impl Grid {
     }
 }
 
-fn draw_cell(parts: &mut Vec<Part>, cell: &GridCell, rect: Rect, owner: Option<usize>) {
-    let colour = cell.value.as_ref().map_or(0, |value| value.slot);
-    let (background, text) = match cell.state {
-        CellState::Learned | CellState::Executed | CellState::Chosen => (Ink::Value(colour), Ink::ValueText),
-        CellState::Accepted => (Ink::Chosen(colour), Ink::CardText),
-        CellState::Promised => (Ink::Card(owner), Ink::CardText),
-        CellState::Closed => (Ink::CardDown, Ink::CardLabel),
-        CellState::Gap => (Ink::WireCut, Ink::DownText),
-        CellState::Empty | CellState::Proposed => (Ink::Card(None), Ink::CardLabel),
-    };
-    let outline =
-        cell.emphasis.map(|emphasis| if emphasis == Emphasis::Conflict { Ink::Lost } else { Ink::Active });
-    parts.extend([background].into_iter().chain(outline).map(|ink| Part::new(Shape::Rect(rect, GAP), ink)));
-    parts.extend(lines(rect.centre(), cell.texts(), text));
+fn draw_cell(parts: &mut Vec<Part<ExportInk>>, cell: &GridCell, rect: Rect, owner: Option<usize>) {
+    let (state, value) = (cell.state, cell.value.as_ref().map_or(0, |value| value.slot));
+    let background = ExportInk::Cell { state, value, owner };
+    let outline = cell.emphasis.map(ExportInk::CellOutline);
+    parts.extend([background].into_iter().chain(outline).map(|ink| Part::inked(Shape::Rect(rect, GAP), ink)));
+    parts.extend(lines(rect.centre(), cell.texts(), ExportInk::CellText(state)));
 }
 
 /// Returns lines of text centred on a point.
-fn lines(centre: Point, texts: Vec<String>, ink: Ink) -> impl Iterator<Item = Part> {
+fn lines(centre: Point, texts: Vec<String>, ink: ExportInk) -> impl Iterator<Item = Part<ExportInk>> {
     let top = centre.y - LINE * (count(texts.len()) / 2.0 - 0.75);
     texts.into_iter().enumerate().map(move |(at, text)| {
-        Part::new(Shape::Text(Point { y: top + LINE * count(at), ..centre }, Anchor::Middle, text), ink)
+        Part::inked(Shape::Text(Point { y: top + LINE * count(at), ..centre }, Anchor::Middle, text), ink)
     })
 }

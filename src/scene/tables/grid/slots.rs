@@ -7,6 +7,7 @@ use crate::protocol::{Ballot, Context, NodeId, Role, Value};
 use crate::scene::protocols::{LogStyle, depiction};
 use crate::scene::{Dots, ValuePill, View};
 use crate::sim::{Event, History, World};
+use crate::text::Label as _;
 use crate::text::say;
 
 const SLOTS_SHOWN: usize = 4;

@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// Renders a drawing in pieces, skipping those that have not changed. Messages in flight can be selected.
 pub fn drawing(dispatch: &Dispatch, pieces: &[Rc<Piece>], owners: &Owners, marks: Marks) -> Html {
     let piece = |piece: &Rc<Piece>| {
-        let owners: Vec<_> = piece.parts.iter().map(|part| owners.of(part)).collect();
+        let owners: Vec<_> = piece.parts.iter().map(|part| owners.of(part.ink, part.key)).collect();
         html! { <PieceView key={piece.key} {owners} piece={Rc::clone(piece)} marks={marks_within(piece, marks)} /> }
     };
     let (by_click, by_key) = (dispatch.clone(), dispatch.clone());

@@ -3,9 +3,10 @@
 use super::math::formula;
 use super::words::leaf;
 use crate::lesson::prose::{Alignment, Block, Cell, Inline};
-use crate::lesson::{self, course_address};
+use crate::lesson::{self};
 use crate::text::{Met, node_label};
 use crate::ui::pages::glossary::marked;
+use crate::ui::platform::document::site_catalogue;
 use yew::prelude::*;
 
 /// Renders blocks of prose. The first mention of each term links to the glossary, except in code.
@@ -79,12 +80,12 @@ fn inline_element(inline: &Inline, met: &Met) -> Html {
         Inline::Strong(content) => leaf("strong", "", phrase(content, met)),
         Inline::Code(text) => leaf("code", "", code_label(text)),
         Inline::Link { to, text } => {
-            let href = course_address(to).unwrap_or(to).to_owned();
+            let href = site_catalogue().address(to).unwrap_or(to).to_owned();
             html! { <a {href} rel="noopener noreferrer">{ phrase(text, &Met::all()) }</a> }
         }
         Inline::Picture { to, text } => {
             let alt = lesson::Inline::plain(&text.iter().map(Into::into).collect::<Vec<_>>());
-            html! { <img class="picture" src={course_address(to)} {alt} /> }
+            html! { <img class="picture" src={site_catalogue().address(to)} {alt} /> }
         }
         Inline::Math(tex, style) => formula(tex, *style),
         Inline::Break => html! { <br /> },

@@ -16,6 +16,7 @@ use crate::app::{
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};
 use crate::sim::History;
+use crate::text::Label as _;
 use crate::text::{Arg, say};
 use crate::ui::platform::dom;
 use crate::ui::store::{
@@ -124,7 +125,7 @@ fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
     let tab = |tab: TimeTab| {
         html! {
             <button type="button" class="small" aria-pressed={flag(tab == state.time.tab && !state.shows_grid())}
-                onclick={send(dispatch, Request::Time(TimeChange::Show(tab)))}>{ say(&format!("time-{}", tab.key()), &[]) }</button>
+                onclick={send(dispatch, Request::Time(TimeChange::Show(tab)))}>{ tab.label() }</button>
         }
     };
     let others = TimeTab::ALL.into_iter().filter(|&it| it != TimeTab::Diagram && has(it)).map(tab);
@@ -207,7 +208,7 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
     let is_last = groups.iter().filter(|group| group.1).count() == 1;
     let group = |&(role, is_shown): &(Role, bool)| {
         html! {
-            <label><input type="checkbox" checked={is_shown} disabled={is_shown && is_last} onchange={send(dispatch, Request::Time(TimeChange::Group(role)))} />{ say(&format!("role-{}", role.plural()), &[]) }</label>
+            <label><input type="checkbox" checked={is_shown} disabled={is_shown && is_last} onchange={send(dispatch, Request::Time(TimeChange::Group(role)))} />{ crate::text::plural_role(role) }</label>
         }
     };
     html! {

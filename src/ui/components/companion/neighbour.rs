@@ -5,6 +5,7 @@ use crate::app::{Request, Session, Simulation, TimeChange, TimeView};
 use crate::scene::{self, SCHEDULE_MAX};
 use crate::share::{Route, write_route};
 use crate::sim::MomentId;
+use crate::text::Label as _;
 use crate::text::say;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -44,7 +45,7 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
     let choice = |is_above: bool, key: &str| {
         let rung = scene::neighbour_setup(setup, is_above);
         rung.map(|rung| {
-            let title = say(&format!("protocol-{}", rung.key()), &[]);
+            let title = rung.label();
             html! {
                 <button type="button" class="small" aria-pressed={flag(time.looks_up == is_above)}
                     onclick={send(dispatch, Request::Time(TimeChange::LookUp(is_above)))}>{ say(key, &[("title", title.into())]) }</button>

@@ -1,6 +1,7 @@
 //! The runs panel: branches and their actions, named moments, and the comparison of two runs.
 
 use crate::app::{Playback, Request, RunsAction, Session};
+use crate::protocol::saturating_u32;
 use crate::scene::{self, RunRow, SideBySide};
 use crate::sim::{MomentId, NAME_LENGTH_MAX};
 use crate::text::say;
@@ -25,7 +26,7 @@ pub fn runs_panel(dispatch: &Dispatch, session: &Session) -> Html {
                 { for runs.rows.iter().map(|row| item(dispatch, row, session.chosen_runs.contains(&row.leaf))) }
             </ul>
             if runs.hidden > 0 {
-                { leaf("p", "quiet", say("runs-hidden", &[("count", u32::try_from(runs.hidden).unwrap_or(u32::MAX).into())])) }
+                { leaf("p", "quiet", say("runs-hidden", &[("count", saturating_u32(runs.hidden).into())])) }
             }
             if session.chosen_runs.len() == 1 {
                 { leaf("p", "quiet", localized("runs-second")) }
@@ -129,7 +130,7 @@ fn side_by_side(pair: &SideBySide) -> Html {
             <tfoot><tr><td colspan="3">
                 { &pair.agreement }
                 if pair.hidden > 0 {
-                    { " " }{ say("runs-pairs-hidden", &[("count", u32::try_from(pair.hidden).unwrap_or(u32::MAX).into())]) }
+                    { " " }{ say("runs-pairs-hidden", &[("count", saturating_u32(pair.hidden).into())]) }
                 }
             </td></tr></tfoot>
         </table>

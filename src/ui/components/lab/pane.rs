@@ -30,7 +30,7 @@ pub fn LabPane(LabPaneProps { shown }: &LabPaneProps) -> Html {
     let lines = if shown.lab_view().as_ref().is_some_and(is_shown) { shown.lab_lines() } else { Vec::new() };
     let lines: Vec<usize> = lines.into_iter().map(|line| line as usize).collect();
     // A presentation has no other place for the verdict.
-    let verdicts = actual.hall.is_seen().then(|| actual.lab_verdicts()).flatten();
+    let verdicts = actual.presentation().is_seen().then(|| actual.lab_verdicts()).flatten();
     html! { <Pane {view} {lines} {verdicts} /> }
 }
 

@@ -14,6 +14,7 @@ use crate::lesson::{Block, Figure, Item, Part};
 use crate::scene;
 use crate::text::{Arg, Met, Notation, Terms, say};
 use crate::ui::hooks::remote::print_lesson;
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use author::author_bar;
@@ -64,9 +65,10 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
         ("parts", Arg::from(lesson.parts.len().to_string())),
     ];
     let language = lang_attr(page.course.language);
-    let by = lesson
-        .deck
-        .map_or_else(|| page.course.title().to_owned(), |deck| say("lesson-by", &[("by", deck.by.into())]));
+    let by = lesson.deck.map_or_else(
+        || page.course.title_in(site_catalogue()).to_owned(),
+        |deck| say("lesson-by", &[("by", deck.by.into())]),
+    );
     let met = Met::default();
     // Offer the duel in the parts that discuss it.
     let can_duel = page.part().scenes.iter().any(|scene| scene == "R-duel");

@@ -92,11 +92,11 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
 /// Renders the run's costs so far, in lessons that request them and in the sandbox. A presenter can request them anywhere,
 /// and must do so in the sandbox.
 pub fn counters(state: &AppState) -> Html {
-    let is_presented = state.hall.is_seen();
+    let is_presented = state.presentation().is_seen();
     let is_usual = state
         .page
         .lesson()
-        .map_or(!is_presented, |page| page.course.lesson.beside.as_deref() == Some("costs"));
+        .map_or(!is_presented, |page| page.course.lesson.beside() == Some(crate::lesson::Beside::Costs));
     let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
     let costs = state
         .view()

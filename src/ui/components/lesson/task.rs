@@ -5,6 +5,7 @@ use crate::app::{
     describe_restrictions, task_feedback,
 };
 use crate::lesson::Task;
+use crate::protocol::saturating_u32;
 use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
@@ -96,7 +97,7 @@ impl Standing {
         let (score, first) = match self {
             Standing::Ended(score, first) => (score, first),
             Standing::Reviewing(left) => {
-                let count = u32::try_from(left).unwrap_or(u32::MAX);
+                let count = saturating_u32(left);
                 let args = [("count", count.into()), ("others", count.saturating_sub(1).into())];
                 return leaf("p", "quiet", say("review-left", &args));
             }

@@ -6,10 +6,11 @@ pub mod schedule;
 use super::common::prose;
 use super::common::words::{button, lang_attr, leaf, localized, localized_attr, nothing};
 use super::panels::check::check_panel;
-use crate::app::{AppState, Course, LayoutChange, Navigation, Page, Playback, Sandbox};
+use crate::app::{AppState, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::text::{Met, Terms, say};
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
 use cluster::ClusterForm;
 use schedule::ScheduleForm;
@@ -26,7 +27,7 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
         <section class="panel sandbox" aria-label={localized_attr("region-lesson")}>
             if let Some(origin) = &sandbox.origin {
                 <div class="aside-note">
-                    { leaf("p", "", say("sandbox-from", &[("title", origin.course.title().into())])) }
+                    { leaf("p", "", say("sandbox-from", &[("title", origin.course.title_in(site_catalogue()).into())])) }
                     <button type="button" class="line" onclick={send(dispatch, Navigation::Return)}>
                         { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
                     </button>
@@ -72,14 +73,14 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
 }
 
 /// Renders a scenario's notes: what has happened so far, what to look at and what to try.
-fn scenario_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &Course) -> Html {
+fn scenario_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &PlayedLesson) -> Html {
     let end = start.moment(start.last_stop());
     let met = Met::default();
     let language = lang_attr(start.language);
     html! {
         <div class="lesson">
             { leaf("p", "eyebrow", localized("start-eyebrow")) }
-            { leaf("h2", "", start.title()) }
+            { leaf("h2", "", start.title_in(site_catalogue())) }
             if language.is_some() {
                 { leaf("p", "quiet", localized("lesson-untranslated")) }
             }

@@ -2,6 +2,7 @@
 
 use crate::app::Playback;
 use crate::sim::{Latency, RandomSchedule, Schedule};
+use crate::text::Label as _;
 use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::store::{Dispatch, use_dispatch, use_language};
@@ -143,7 +144,7 @@ fn delays(dispatch: &Dispatch, random: &RandomSchedule) -> Html {
         <label class="field">{ leaf("span", "", localized("rate-delay")) }
             <select {onchange}>
                 for latency in Latency::ALL {
-                    <option value={latency.key()} selected={latency == current}>{ say(&format!("delay-{}", latency.key()), &[]) }</option>
+                    <option value={latency.key()} selected={latency == current}>{ latency.label() }</option>
                 }
             </select>
         </label>

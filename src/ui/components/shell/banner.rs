@@ -5,6 +5,7 @@ use crate::app::{
     PresentationAction, Request, Theme, ViewChange, first_sandbox,
 };
 use crate::share::{Route, write_route};
+use crate::text::Label as _;
 use crate::text::{languages, say, spoken};
 use crate::ui::components::common::icons::{icon, logo};
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
@@ -49,7 +50,7 @@ pub fn Banner(props: &BannerProps) -> Html {
         }
     };
     let current = |name: &str| (page == name).then_some("page");
-    let label = say("theme-label", &[("theme", say(&format!("theme-{}", theme.key()), &[]).into())]);
+    let label = say("theme-label", &[("theme", theme.label().into())]);
     let has_run = ["lesson", "sandbox", "lab"].contains(&page);
     html! {
         <header class="banner">

@@ -1,11 +1,11 @@
 //! The errors and warnings of the course that `paxoscope serve` is showing.
 
-use crate::lesson::syllabus;
 use crate::ui::components::common::words::{leaf, localized};
+use crate::ui::platform::document::site_catalogue;
 use yew::prelude::*;
 
 pub fn diagnostics() -> Html {
-    let lines = syllabus().map(|syllabus| &syllabus.diagnostics[..]).unwrap_or_default();
+    let lines = site_catalogue().syllabus().map(|syllabus| &syllabus.diagnostics[..]).unwrap_or_default();
     html! {
         if !lines.is_empty() {
             <details class="diagnostics" open=true>

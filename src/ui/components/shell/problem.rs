@@ -64,7 +64,7 @@ thread_local! {
 pub fn use_last_good(store: Rc<Store>) {
     let history = store.0.session().map(|session| &session.history);
     let moment = history.map(|history| (Rc::as_ptr(history.world().setup()), history.cursor()));
-    use_effect_with((moment, store.0.speech), move |_| drop(LAST_RENDERED.replace(Some(store))));
+    use_effect_with((moment, *store.0.locale()), move |_| drop(LAST_RENDERED.replace(Some(store))));
 }
 
 /// Shows a panic as a card over the page, which cannot continue afterwards and would otherwise fail silently. The hook

@@ -2,6 +2,7 @@
 
 use crate::app::{TourStop, ViewChange};
 use crate::scene::Size;
+use crate::text::Label as _;
 use crate::ui::components::common::words::{button, localized, localized_attr};
 use crate::ui::platform::beside::{put_around, put_beside};
 use crate::ui::platform::{dom, window};
@@ -65,7 +66,7 @@ pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
         <aside class="tour" aria-label={localized_attr("tour-title")}>
             <div class="tour-frame" ref={frame} aria-hidden="true"></div>
             <div class="hint" ref={hint}>
-                <p aria-live="polite">{ localized(&format!("tour-{}", stop.key())) }</p>
+                <p aria-live="polite">{ stop.label() }</p>
                 { button("small", localized("tour-skip"), send(&dispatch, ViewChange::Tour(false))) }
             </div>
         </aside>

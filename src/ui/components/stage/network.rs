@@ -7,6 +7,7 @@ use super::table::{table_region, table_switch};
 use super::{Scene, contents};
 use crate::app::{AppState, Page, Simulation, ViewChange};
 use crate::picture::decimal;
+use crate::protocol::saturating_u32;
 use crate::scene::{self, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
 use crate::text::say;
 use crate::ui::components::common::offers::menu;
@@ -67,7 +68,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
 /// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.
 fn has_actions(state: &AppState) -> bool {
     let is_slide = matches!(&state.page, Page::Lesson(page) if page.is_on_path()) && state.task().is_none();
-    !(state.hall.is_seen() && is_slide)
+    !(state.presentation().is_seen() && is_slide)
 }
 
 #[derive(PartialEq, Properties)]
@@ -96,18 +97,20 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
         let at = stage.menu_place(target)?;
         Some(menu(at, at.x / stage.size.width, target, &scene::offers(view, target)))
     });
-    let enlarged =
-        stage.nodes.iter().find(|it| state.hall.is_seen() && marks.selects(Target::Node(it.card.node)));
+    let enlarged = stage
+        .nodes
+        .iter()
+        .find(|it| state.presentation().is_seen() && marks.selects(Target::Node(it.card.node)));
     html! {
         <>
-            if !state.hall.is_seen() {
+            if !state.presentation().is_seen() {
                 <p class="chips">{ choice_chip(safety, knowledge.as_ref()) }{ status_chips(safety, knowledge.as_ref()) }</p>
             }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
                 { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions, own: None }) }
                 if stage.hidden > 0 {
-                    <p class="hidden-messages" data-ring={flag(stage.columns.len() < 2)}>{ say("stage-hidden", &[("count", u32::try_from(stage.hidden).unwrap_or(u32::MAX).into())]) }</p>
+                    <p class="hidden-messages" data-ring={flag(stage.columns.len() < 2)}>{ say("stage-hidden", &[("count", saturating_u32(stage.hidden).into())]) }</p>
                 }
                 { for enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
                 { menu.unwrap_or_default() }
@@ -126,13 +129,14 @@ impl Layouts {
         {
             return Some(Rc::clone(layout));
         }
-        let medium = match (state.hall.is_on, has_actions(state)) {
+        let medium = match (state.presentation().is_on, has_actions(state)) {
             (true, true) => Medium::Projector,
             (true, false) => Medium::Slide,
             (false, true) => Medium::Screen,
             (false, false) => Medium::Picture,
         };
-        let (view, slides) = (state.view()?, state.hall.is_on.then(|| state.slide_layout()).flatten());
+        let (view, slides) =
+            (state.view()?, state.presentation().is_on.then(|| state.slide_layout()).flatten());
         let hidden = view.hidden.iter().chain(slides.map(|it| it.idle).unwrap_or_default().iter()).collect();
         let layout = Rc::new(StageLayout::new(&View { hidden, ..view }, &state.step_group()?, size, medium));
         self.0.insert(0, (state.clone(), Rc::clone(&layout)));

@@ -1,6 +1,7 @@
 //! The bar that delivers or drops a broadcast, or its replies, in one gesture.
 
 use crate::app::{Fate, LayoutChange, Simulation};
+use crate::protocol::saturating_u32;
 use crate::scene::{self, Round};
 use crate::sim::{Event, MsgId};
 use crate::text::say;
@@ -33,7 +34,7 @@ pub fn RoundBar(RoundBarProps { state, shown }: &RoundBarProps) -> Html {
     let controls = |round: &Round| {
         html! { <RoundControls key={round.messages().last().map_or(0, |id| id.0)} round={round.clone()} /> }
     };
-    let older = u32::try_from(rounds.len().saturating_sub(1)).unwrap_or(u32::MAX);
+    let older = saturating_u32(rounds.len().saturating_sub(1));
     let shortcuts = html! {
         <p class="round-shortcuts">
             if scene::has_routine_steps(view.setup()) {

@@ -3,6 +3,7 @@
 //! layout.
 
 use crate::app::ViewChange;
+use crate::protocol::saturating_u32;
 use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
 use crate::text::say;
 use crate::ui::components::common::moves::Move;
@@ -68,7 +69,7 @@ fn messages(table: &Table, known: Option<&Knowledge>) -> Html {
                 }
             </tbody>
             if table.hidden > 0 {
-                <tfoot><tr role="row"><td role="cell" colspan="4">{ say("stage-hidden", &[("count", u32::try_from(table.hidden).unwrap_or(u32::MAX).into())]) }</td></tr></tfoot>
+                <tfoot><tr role="row"><td role="cell" colspan="4">{ say("stage-hidden", &[("count", saturating_u32(table.hidden).into())]) }</td></tr></tfoot>
             }
         </table>
     }

@@ -4,7 +4,8 @@ mod band;
 mod toolbar;
 
 use crate::app::{
-    AppState, Backdrop, Pointer, PresentationAction, Report, Request, Session, SlideLayout, ViewChange,
+    AppState, Backdrop, Pointer, PresentationAction, PresenterReport, Request, Session, SlideLayout,
+    ViewChange,
 };
 use crate::picture::decimal;
 use crate::scene;
@@ -30,8 +31,10 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = &use_dispatch();
     use_pointer_activity();
     let screen = use_size(|size| ViewChange::ResizeScreen(size).into());
-    let Some((report, layout)) = Report::of(state).zip(state.slide_layout()) else { return nothing() };
-    let (presentation, slide) = (state.hall, state.slide());
+    let Some((report, layout)) = PresenterReport::of(state).zip(state.slide_layout()) else {
+        return nothing();
+    };
+    let (presentation, slide) = (state.presentation(), state.slide());
     let style = format!("--band:{}em", decimal(layout.band.height, 2));
     html! {
         <>
@@ -53,7 +56,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
 }
 
 /// Renders the titles of the part and the lesson, with the chips beside them.
-fn head(state: &AppState, report: &Report, backdrop: Backdrop) -> Html {
+fn head(state: &AppState, report: &PresenterReport, backdrop: Backdrop) -> Html {
     let title = report.trail.last().cloned().unwrap_or_default();
     let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
     let safety = state
@@ -71,7 +74,7 @@ fn head(state: &AppState, report: &Report, backdrop: Backdrop) -> Html {
 }
 
 fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, backdrop: Backdrop) -> Html {
-    let presentation = state.hall;
+    let presentation = state.presentation();
     let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
     let grid = layout.grid.filter(|_| figure.is_none() && backdrop != Backdrop::Nothing);
     let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));

@@ -2,7 +2,7 @@
 
 use crate::app::{
     AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresentationState,
-    Quiz, Report, Request, is_enabled,
+    PresenterReport, Quiz, Request, is_enabled,
 };
 use crate::scene;
 use crate::ui::components::common::icons::icon;
@@ -12,8 +12,8 @@ use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
 /// Renders the progress and the toolbar, which is visible only while the pointer moves or it has the focus.
-pub fn bar(dispatch: &Dispatch, state: &AppState, report: &Report) -> Html {
-    let presentation = state.hall;
+pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> Html {
+    let presentation = *state.presentation();
     let toggle = |label: &str, name: &str, is_on: bool, change: LayoutChange| {
         html! {
             <button type="button" class="icon" aria-label={localized_attr(label)} title={localized_attr(label)} aria-pressed={flag(is_on)}
@@ -78,7 +78,7 @@ fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) ->
 const DOTS_MAX: usize = 16;
 
 /// Renders the progress through the lesson or run.
-fn progress(state: &AppState, report: &Report) -> Html {
+fn progress(state: &AppState, report: &PresenterReport) -> Html {
     let label = format!("{} / {}", report.at, report.last);
     match &state.page {
         Page::Lesson(page) if page.course.lesson.parts.len() <= DOTS_MAX => {

@@ -14,6 +14,7 @@
 //!   that are equal in this sense, the one that leaves more ballots unused is kept.
 
 use super::{Impossibility, LastVote, Obstacle, ReachError, VoteTable};
+use crate::protocol::saturating_u32;
 use crate::protocol::{Set, Value};
 use std::collections::{BTreeMap, VecDeque};
 
@@ -71,7 +72,7 @@ pub(crate) fn plan_within(
                 if is_visible { queue.push_front(longer) } else { queue.push_back(longer) }
             }
         }
-        *budget = limit.saturating_sub(u32::try_from(seen.len()).unwrap_or(u32::MAX));
+        *budget = limit.saturating_sub(saturating_u32(seen.len()));
         if seen.len() > limit as usize {
             return Err(ReachError::TooHard);
         }

@@ -1,12 +1,14 @@
 //! The actions available on a message, node or link. Menus, the inspector and shortcuts share this list.
 
-use super::timers::timer_label;
+pub(super) mod timers;
+
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::{Act, Link, NodeId, Phase, Role, Timer, Value};
 use crate::scene::View;
-use crate::scene::stage::fit::abbreviated;
+use crate::scene::abbreviation::abbreviated;
 use crate::sim::{Event, MsgId, World};
 use crate::text::say;
+use timers::timer_label;
 
 /// A selectable element of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -160,7 +162,7 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     });
     #[cfg(feature = "full")]
     if world.is_down(node)
-        && crate::scene::panels::field_rows(&view.notation(), world, node).iter().any(|it| it.is_stable)
+        && crate::scene::fields::field_rows(&view.notation(), world, node).iter().any(|it| it.is_stable)
     {
         offers.push(offer(Verb::Wipe, "offer-wipe", Event::Wipe(node)));
     }

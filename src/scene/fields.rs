@@ -1,0 +1,40 @@
+//! A node's fields as text, for its card, the inspector and the diagram.
+
+use crate::protocol::NodeId;
+use crate::sim::World;
+use crate::text::Notation;
+
+/// A field of a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldRow {
+    /// The field's name in the deck's terms.
+    pub label: String,
+    /// The formatted value.
+    pub value: String,
+    /// Whether the field is on stable storage.
+    pub is_stable: bool,
+    /// Whether the last step changed the field.
+    pub is_changed: bool,
+}
+
+impl FieldRow {
+    /// Formats the name and value: `promised = 3`.
+    pub(crate) fn text(&self) -> String {
+        format!("{} = {}", self.label, self.value)
+    }
+
+    /// Whether `others` has this field with the same value.
+    pub(crate) fn is_in(&self, others: &[FieldRow]) -> bool {
+        others.iter().any(|other| (&other.label, &other.value) == (&self.label, &self.value))
+    }
+}
+
+/// Returns a node's fields, including those that a student's code has declared. None is marked as changed.
+pub(crate) fn field_rows(notation: &Notation<'_>, world: &World, node: NodeId) -> Vec<FieldRow> {
+    let row = |label, value, is_stable| FieldRow { label, value, is_stable, is_changed: false };
+    let fields = world.fields(node).into_iter();
+    let fields = fields.map(|it| row(notation.terms.field(it.key), notation.value(&it.value), it.stable));
+    fields
+        .chain(world.variables(node).into_iter().map(|it| row(it.name, it.value.to_string(), it.is_stable)))
+        .collect()
+}
