@@ -40,6 +40,15 @@ const speakerUrl = blobUrl(
 const openWindow = window.open.bind(window);
 window.open = (url, ...options) => openWindow(String(url).replace(/^speaker\.html/, speakerUrl), ...options);
 
+const licenses = /** @type {HTMLTemplateElement} */ (document.getElementById("licenses.txt"));
+const licensesUrl = blobUrl(licenses.content.textContent, "text/plain;charset=utf-8");
+// The link appears with the help dialog. Every way of following it starts with one of these events.
+for (const type of ["pointerdown", "click"]) {
+  document.addEventListener(type, ({ target }) => {
+    if (target instanceof Element) target.closest('a[href="licenses.txt"]')?.setAttribute("href", licensesUrl);
+  });
+}
+
 let editor = await unpack("editor.js").text();
 for (const name of ["lesson-syntax.js", "rhai-syntax.js", "codemirror.js"]) {
   const url = moduleUrl(await unpack(name).text());

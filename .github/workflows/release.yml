@@ -34,9 +34,14 @@ jobs:
     needs: page
     strategy:
       matrix:
-        # The older Ubuntu links against an older glibc, so its binary runs on more systems.
-        os: [ubuntu-22.04, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
+        container: [""]
+        include:
+          # An old glibc lets the binary run on more systems. The container keeps it when GitHub retires a runner image.
+          - os: ubuntu-latest
+            container: rust:1-bookworm
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/download-artifact@v7

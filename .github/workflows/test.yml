@@ -1,4 +1,4 @@
-# Runs the README's test command.
+# Runs the README's test command, and tests the library without the `full` feature.
 name: Test
 
 on:
@@ -20,3 +20,4 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup toolchain install
       - run: .ci/run
+      - run: cargo xtask test --only lint-core --only released

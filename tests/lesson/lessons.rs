@@ -158,7 +158,7 @@ fn coverage_report_locates_every_scene() {
 
 #[test]
 fn documentation_examples_pass() {
-    let text = include_str!("../../docs/lessons.md");
+    let text = concat!(include_str!("../../docs/lessons.md"), include_str!("../../docs/protocols.md"));
     let examples: Vec<_> = text.split("````lesson\n").skip(1).collect();
     assert_eq!(examples.len(), 12);
     for example in examples {

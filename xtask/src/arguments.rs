@@ -31,6 +31,8 @@ pub enum Task {
     Reach(Forwarded),
     /// Write archives of the page and the command into target/release-page/
     Release(Release),
+    /// Write static/licenses.txt, the notices of the crates and fonts that Paxoscope contains
+    Licenses,
     /// Take screenshots
     Shots(Shots),
     /// Record the README's animation

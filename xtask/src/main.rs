@@ -4,6 +4,7 @@ mod arguments;
 mod bench;
 mod browsers;
 mod conda;
+mod licenses;
 mod missing;
 mod page;
 mod process;
@@ -37,6 +38,7 @@ fn run(task: Option<Task>) -> anyhow::Result<ExitCode> {
         Some(Task::Shots(options)) => page::shots(&workspace, &options)?,
         Some(Task::Animation(options)) => page::animation(&workspace, &options)?,
         Some(Task::Release(options)) => release::run(&workspace, &options)?,
+        Some(Task::Licenses) => licenses::write(&workspace)?,
         Some(Task::Bench(options)) => bench::run(&workspace, &options)?,
         Some(Task::Lessons(_) | Task::Export(_) | Task::Reach(_)) => return forward(&workspace, "dev"),
         Some(Task::Explore(_)) => return forward(&workspace, "release"),

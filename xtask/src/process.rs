@@ -2,9 +2,10 @@
 
 use std::env;
 use std::ffi::OsStr;
-use std::io::{BufRead, BufReader};
+use std::fs::File;
+use std::io::{BufRead, BufReader, Read, Seek as _};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{Child, Command, ExitStatus, Stdio};
 
 use anyhow::{Context, Result, bail};
 
@@ -16,18 +17,45 @@ pub fn run(command: &mut Command) -> Result<()> {
 }
 
 /// Like [`run`], but also passes each line of output to a callback.
-pub fn run_with_lines(command: &mut Command, mut on_line: impl FnMut(&str)) -> Result<()> {
+pub fn run_with_lines(command: &mut Command, on_line: impl FnMut(&str)) -> Result<()> {
     let shown = shown(command);
     let program = command.stdout(Stdio::piped()).spawn();
     let mut program = program.with_context(|| format!("cannot start `{shown}`"))?;
-    let output = program.stdout.take().into_iter().flat_map(|output| BufReader::new(output).split(b'\n'));
-    for line in output.map_while(Result::ok) {
+    if let Some(output) = program.stdout.take() {
+        show(output, on_line);
+    }
+    succeeded(&shown, program.wait()?)
+}
+
+fn show(output: impl Read, mut on_line: impl FnMut(&str)) {
+    for line in BufReader::new(output).split(b'\n').map_while(Result::ok) {
         let line = String::from_utf8_lossy(&line);
         println!("{line}");
         on_line(line.trim_end());
     }
-    let status = program.wait()?;
-    succeeded(&shown, status)
+}
+
+/// A running command whose output is kept for later.
+pub struct Background {
+    shown: String,
+    program: Child,
+    output: File,
+}
+
+impl Background {
+    pub fn start(command: &mut Command) -> Result<Self> {
+        let (shown, output) = (shown(command), tempfile::tempfile()?);
+        let program = command.stdout(output.try_clone()?).stderr(output.try_clone()?).spawn();
+        Ok(Background { program: program.with_context(|| format!("cannot start `{shown}`"))?, shown, output })
+    }
+
+    /// Waits for the command, and then behaves like [`run_with_lines`].
+    pub fn finish(mut self, on_line: impl FnMut(&str)) -> Result<()> {
+        let status = self.program.wait()?;
+        self.output.rewind()?;
+        show(&self.output, on_line);
+        succeeded(&self.shown, status)
+    }
 }
 
 fn succeeded(shown: &str, status: ExitStatus) -> Result<()> {

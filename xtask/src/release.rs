@@ -14,7 +14,8 @@ use zip::write::{SimpleFileOptions, ZipWriter};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-const LICENSES: [(&str, &[u8]); 3] = [
+const LICENSES: [(&str, &[u8]); 4] = [
+    (paxoscope_site::LICENSES, include_bytes!("../../static/licenses.txt")),
     ("LICENSE-APACHE", include_bytes!("../../LICENSE-APACHE")),
     ("LICENSE-MIT", include_bytes!("../../LICENSE-MIT")),
     ("LICENSE-FONTS", include_bytes!("../../static/fonts/LICENSE")),
@@ -34,7 +35,7 @@ pub fn run(workspace: &Workspace, options: &Release) -> Result<()> {
     fs::create_dir_all(&out).with_context(|| format!("cannot create {}", out.display()))?;
     let mut sums = String::new();
     for (name, bytes) in [
-        (page_archive(), archive(site.files(), 0o644)?),
+        (page_archive(), archive(site.files().filter(|(name, _)| *name != paxoscope_site::LICENSES), 0o644)?),
         (command_archive(), archive([(&*program, &*command)], 0o755)?),
         (format!("paxoscope-{VERSION}.html"), site.single_file()?.into_bytes()),
     ] {

@@ -20,6 +20,7 @@ struct CargoTool<'a> {
     package: &'a str,
     program: &'a str,
     version: &'a str,
+    features: &'a str,
     /// The estimated build time shown to the user.
     duration: &'a str,
 }
@@ -67,7 +68,13 @@ const FAST_BUILD: [(&str, &str); 4] = [
 /// geckodriver, in the pinned version.
 pub fn geckodriver(workspace: &Workspace) -> Result<PathBuf> {
     let (program, version, duration) = ("geckodriver", versions::GECKODRIVER, "about 2 minutes");
-    cargo_tool(workspace, &CargoTool { package: program, program, version, duration })
+    cargo_tool(workspace, &CargoTool { package: program, program, version, features: "", duration })
+}
+
+/// cargo-about, in the pinned version.
+pub fn cargo_about(workspace: &Workspace) -> Result<PathBuf> {
+    let (program, version, duration) = ("cargo-about", versions::CARGO_ABOUT, "about 5 minutes");
+    cargo_tool(workspace, &CargoTool { package: program, program, version, features: "cli", duration })
 }
 
 fn cargo_tool(workspace: &Workspace, tool: &CargoTool) -> Result<PathBuf> {
@@ -86,7 +93,8 @@ fn cargo_tool(workspace: &Workspace, tool: &CargoTool) -> Result<PathBuf> {
     }
     println!("  building with cargo: {}", tool.duration);
     let install = |locked: &[&str]| {
-        let mut command = workspace.cargo(&["install", "--version", tool.version, "--root"]);
+        let mut command =
+            workspace.cargo(&["install", "--version", tool.version, "--features", tool.features, "--root"]);
         // The tool is built for this machine, regardless of the page's build settings.
         command.env_remove("CARGO_BUILD_TARGET").env_remove("RUSTFLAGS").envs(FAST_BUILD);
         run(command.arg(&folder).args(locked).arg(tool.package))

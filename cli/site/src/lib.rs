@@ -8,6 +8,8 @@ mod offline;
 #[cfg(feature = "serve")]
 pub mod serve;
 mod single_file;
+#[cfg(feature = "serve")]
+mod watch;
 
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
@@ -22,6 +24,10 @@ pub use single_file::has_single_file;
 
 /// The name of the page as a single file.
 pub const SINGLE_FILE: &str = "paxoscope.html";
+
+/// The notices of everything that the page and the command contain.
+#[doc(hidden)]
+pub const LICENSES: &str = "licenses.txt";
 
 const INDEX: &str = "index.html";
 

@@ -1,6 +1,7 @@
 //! Serves a page from memory on the loopback interface.
 
 use super::{INDEX, Site};
+use crate::watch::{Method, watch};
 use anyhow::{Context, Result};
 use axum::Router;
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
@@ -9,6 +10,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use std::io::{Write as _, stdout};
 use std::net::{Ipv4Addr, TcpListener};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
 /// The options of `serve`.
@@ -21,28 +23,51 @@ pub struct Options {
     /// Do not open the browser
     #[arg(long)]
     no_open: bool,
+    /// Look for changed files twice a second; use this in a network folder
+    #[arg(long)]
+    poll: bool,
 }
 
 /// A server whose page can be replaced while it runs.
 pub struct Server {
     listener: TcpListener,
     opens_browser: bool,
+    method: Method,
     site: Arc<Mutex<Site>>,
 }
 
 impl Server {
     /// Reserves the port, so that a conflict is reported before a long build.
-    pub fn bind(&Options { port, no_open }: &Options) -> Result<Self> {
+    pub fn bind(&Options { port, no_open, poll }: &Options) -> Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
             .with_context(|| format!("cannot use port {port} (choose another with --port)"))?;
         listener.set_nonblocking(true)?;
-        Ok(Server { listener, opens_browser: !no_open, site: Arc::default() })
+        let method = if poll { Method::Poll } else { Method::Automatic };
+        Ok(Server { listener, opens_browser: !no_open, method, site: Arc::default() })
     }
 
     /// Sets the page to serve.
     pub fn show(&self, site: Site) -> Result<()> {
         *self.site.lock().expect("no holder panics") = site.without_offline_cache()?;
         Ok(())
+    }
+
+    /// Calls `start` and then serves until the process ends. Whenever one of `paths` changes, from before that call
+    /// on, it calls the function that `start` returned.
+    #[doc(hidden)]
+    pub fn run_watching<F: FnMut() + Send>(
+        &self,
+        paths: &[PathBuf],
+        start: impl FnOnce() -> Result<F>,
+    ) -> Result<()> {
+        let (guard, changes) = watch(paths, self.method)?;
+        let mut on_change = start()?;
+        std::thread::scope(|scope| {
+            scope.spawn(move || changes.for_each(|()| on_change()));
+            let result = self.run();
+            drop(guard);
+            result
+        })
     }
 
     /// Serves until the process ends.

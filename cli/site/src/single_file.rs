@@ -1,7 +1,7 @@
 //! The page as one HTML file that opens from `file://`. `static/single-file.js` unpacks it in the browser.
 
 use super::course::{COURSE_TAG, PICTURE_PREFIX};
-use super::{INDEX, SINGLE_FILE, Site, attribute, gzip, write};
+use super::{INDEX, LICENSES, SINGLE_FILE, Site, attribute, gzip, write};
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
@@ -60,6 +60,8 @@ impl Site {
             let data = BASE64_STANDARD.encode(gzip(self.bytes(name)?));
             writeln!(scripts, r#"<script type="text/plain" id="{id}">{data}</script>"#)?;
         }
+        let licenses = html_escape::encode_text(self.text(LICENSES)?);
+        writeln!(scripts, r#"<template id="{LICENSES}">{licenses}</template>"#)?;
         for script in [self.text("start.js")?, LOADER] {
             writeln!(scripts, r#"<script type="module">{script}</script>"#)?;
         }

@@ -3,52 +3,30 @@
 use super::CourseFolder;
 use super::settings::default_title;
 use anstream::{eprintln, println};
-use anyhow::{Context, Result};
-use notify::{Event, RecursiveMode, Watcher};
+use anyhow::Result;
 use paxoscope::tools::without_errors;
 use paxoscope_site::Site;
 use paxoscope_site::serve::Server;
 use std::path::Path;
-use std::sync::mpsc;
-use std::thread;
-use std::time::Duration;
-
-/// Saving a file causes a burst of events. The folder is read once it has been quiet for this long.
-const QUIET: Duration = Duration::from_millis(100);
 
 pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
-    let (sender, changes) = mpsc::channel();
-    let mut watcher = notify::recommended_watcher(move |event: notify::Result<Event>| {
-        if event.is_ok_and(|event| !event.kind.is_access()) {
-            sender.send(()).ok();
-        }
-    })?;
-    watcher
-        .watch(folder, RecursiveMode::Recursive)
-        .with_context(|| format!("cannot watch {}", folder.display()))?;
     let show = |course: &CourseFolder| {
         for line in &course.syllabus.diagnostics {
             eprintln!("{line}");
         }
         server.show(course.add_to(page.clone())?.with_live_reload()?)
     };
-    let mut shown = reread(folder, &CourseFolder::default());
-    show(&shown)?;
-    thread::scope(|scope| {
-        scope.spawn(move || {
-            while changes.recv().is_ok() {
-                while changes.recv_timeout(QUIET).is_ok() {}
-                let next = reread(folder, &shown);
-                if next.syllabus() != shown.syllabus() {
-                    println!("Reloading.");
-                    show(&next).unwrap_or_else(|error| eprintln!("error: {error:#}"));
-                    shown = next;
-                }
+    server.run_watching(&[folder.to_owned()], || {
+        let mut shown = reread(folder, &CourseFolder::default());
+        show(&shown)?;
+        Ok(move || {
+            let next = reread(folder, &shown);
+            if next.syllabus() != shown.syllabus() {
+                println!("Reloading.");
+                show(&next).unwrap_or_else(|error| eprintln!("error: {error:#}"));
+                shown = next;
             }
-        });
-        let result = server.run();
-        drop(watcher);
-        result
+        })
     })
 }
 

@@ -1,5 +1,6 @@
 # Gebrauch ohne Netz, neue Versionen.
 offline-version = Paxoscope { $version }.
+help-licenses = Lizenzen
 offline-ready = Offline verfügbar.
 offline-filling = Wird für die Offline-Nutzung gespeichert …
 offline-take = Offline verfügbar machen (2 MB)

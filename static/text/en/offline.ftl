@@ -1,5 +1,6 @@
 # Offline use and updates.
 offline-version = Paxoscope { $version }.
+help-licenses = Licences
 offline-ready = Available offline.
 offline-filling = Saving for offline use…
 offline-take = Save for offline use (2 MB)

@@ -20,8 +20,6 @@ const MARKS: [&str; 2] = ["<!-- cargo xtask bench check -->\n", "<!-- until here
 struct Model {
     title: &'static str,
     arguments: &'static str,
-    /// The target speedup over Stateright.
-    target: f64,
     /// The number of runs per checker. The median is reported.
     rounds: usize,
 }
@@ -32,36 +30,15 @@ const ROUNDS: usize = 3;
 const SPECIFICATION: Model = Model {
     title: "Specification, 3 acceptors, 2 values, 3 ballots",
     arguments: "specification 3",
-    target: 10.0,
     rounds: ROUNDS,
 };
 const MODELS: [Model; 6] = [
     SPECIFICATION,
-    Model {
-        title: "Synod, one ballot each, depth 16",
-        arguments: "worlds 1 0 16",
-        target: 2.0,
-        rounds: ROUNDS,
-    },
-    Model { title: "Synod, one ballot each, full depth", arguments: "worlds 1 0 99", target: 2.0, rounds: 1 },
-    Model {
-        title: "Synod, two ballots each, depth 11",
-        arguments: "worlds 2 0 11",
-        target: 2.0,
-        rounds: ROUNDS,
-    },
-    Model {
-        title: "Synod, one ballot each, one drop, depth 12",
-        arguments: "worlds 1 1 12",
-        target: 2.0,
-        rounds: ROUNDS,
-    },
-    Model {
-        title: "Synod, two ballots each, two drops, depth 8",
-        arguments: "worlds 2 2 8",
-        target: 2.0,
-        rounds: ROUNDS,
-    },
+    Model { title: "Synod, one ballot each, depth 16", arguments: "worlds 1 0 16", rounds: ROUNDS },
+    Model { title: "Synod, one ballot each, full depth", arguments: "worlds 1 0 99", rounds: 1 },
+    Model { title: "Synod, two ballots each, depth 11", arguments: "worlds 2 0 11", rounds: ROUNDS },
+    Model { title: "Synod, one ballot each, one drop, depth 12", arguments: "worlds 1 1 12", rounds: ROUNDS },
+    Model { title: "Synod, two ballots each, two drops, depth 8", arguments: "worlds 2 2 8", rounds: ROUNDS },
 ];
 
 /// The statistics that one search prints.
@@ -86,7 +63,7 @@ impl Measurement {
 /// Runs all benchmarks, prints the results and writes them to the report.
 pub fn measure(workspace: &Workspace) -> Result<()> {
     run(&mut workspace.cargo(&["build", "--profile", "release", "-p", "paxoscope-benches"]))?;
-    let mut table = String::from("| Model | Target | Result |\n|---|---|---|\n");
+    let mut table = String::from("| Model | Result |\n|---|---|\n");
     let mut add = |row: String| {
         println!("{row}");
         table += &row;
@@ -101,9 +78,9 @@ pub fn measure(workspace: &Workspace) -> Result<()> {
         }
     }
     let title = "Specification in WebAssembly (Chromium), 4 acceptors, 2 values, 2 ballots: 20,609 states";
-    add(in_chromium(workspace, "release", title, "at least 0.6 of native")?);
+    add(in_chromium(workspace, "release", title)?);
     let title = "The same, optimized for size";
-    add(in_chromium(workspace, "web", title, "")?);
+    add(in_chromium(workspace, "web", title)?);
     match compare_with_tlc(workspace, specification_run.context("the specification was not measured")?) {
         Err(error) if error.is::<Missing>() => println!("The table omits TLC: {error}"),
         row => add(row?),
@@ -160,10 +137,9 @@ fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<(Stri
     }
     let (ours, theirs) = (median(ours)?, median(theirs)?);
     let row = format!(
-        "| {}: {} states | at least {} times Stateright | **{:.0} times**: {} vs {} states/s; {:.0} bytes per state |",
+        "| {}: {} states | **{:.0} times** Stateright: {} vs {} states/s; {:.0} bytes per state |",
         model.title,
         grouped(ours.distinct),
-        model.target,
         ours.rate() / theirs.rate(),
         rounded(ours.rate()),
         rounded(theirs.rate()),
@@ -174,7 +150,7 @@ fn compare_with_stateright(workspace: &Workspace, model: &Model) -> Result<(Stri
 
 /// Compares the search in Chromium with the native one. Browsers do not report CPU time, so this uses the shortest
 /// wall-clock times.
-fn in_chromium(workspace: &Workspace, profile: &str, title: &str, target: &str) -> Result<String> {
+fn in_chromium(workspace: &Workspace, profile: &str, title: &str) -> Result<String> {
     let module = Module::build(workspace, profile)?;
     let (mut native, mut browser) = (f64::MAX, f64::MAX);
     let mut distinct = 0.0;
@@ -184,7 +160,7 @@ fn in_chromium(workspace: &Workspace, profile: &str, title: &str, target: &str) 
         browser = browser.min(module.shortest(workspace)?);
     }
     Ok(format!(
-        "| {title} | {target} | **{:.2}**: {} vs {} states/s |",
+        "| {title} | **{:.2}** of native: {} vs {} states/s |",
         native / browser,
         rounded(distinct / browser),
         rounded(distinct / native),
@@ -196,7 +172,7 @@ fn compare_with_tlc(workspace: &Workspace, ours: Measurement) -> Result<String> 
     let seconds = tlc::time(workspace)?;
     let rate = ours.distinct / seconds;
     Ok(format!(
-        "| Specification, compared with TLC | at least 100 times | **{:.0} times**: {} vs {} states/s |",
+        "| Specification, compared with TLC | **{:.0} times**: {} vs {} states/s |",
         ours.rate() / rate,
         rounded(ours.rate()),
         rounded(rate),
@@ -209,11 +185,11 @@ fn memory(workspace: &Workspace) -> Result<String> {
     let access = search(workspace, "memory 128")?;
     let limit = access.rate() / (ours.generated / ours.distinct);
     Ok(format!(
-        "| Specification, 4 ballots: {} states | memory bound: {} states/s | **{:.0}%** of the bound: {} states/s; {:.0} bytes per state |",
+        "| Specification, 4 ballots: {} states | **{:.0}%** of the memory bound: {} vs {} states/s; {:.0} bytes per state |",
         grouped(ours.distinct),
-        rounded(limit),
         100.0 * ours.rate() / limit,
         rounded(ours.rate()),
+        rounded(limit),
         ours.bytes / ours.distinct,
     ))
 }

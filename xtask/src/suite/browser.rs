@@ -3,6 +3,7 @@
 use super::Suite;
 use super::stages::tests;
 use crate::browsers::{self, Browser};
+use crate::process::Background;
 use crate::{page, system};
 use anyhow::Result;
 use std::process::Command;
@@ -55,7 +56,16 @@ pub fn prepare(suite: &mut Suite) -> Result<()> {
 }
 
 pub fn chromium(suite: &mut Suite) -> Result<()> {
-    run(suite, Browser::Chromium, &[])
+    match suite.chromium.take() {
+        Some(tests) => tests.finish(|line| suite.read(line)),
+        None => run(suite, Browser::Chromium, &[]),
+    }
+}
+
+/// Starts Chromium's tests ahead of their stage. If that fails, the stage reports why.
+pub fn start_chromium(suite: &mut Suite) {
+    let tests = suite.wait_for_page().and_then(|_| command(suite, Browser::Chromium, &[]));
+    suite.chromium = tests.and_then(|mut tests| Background::start(&mut tests)).ok();
 }
 
 pub fn firefox(suite: &mut Suite) -> Result<()> {
@@ -72,8 +82,13 @@ pub fn webkit(suite: &mut Suite) -> Result<()> {
     run(suite, Browser::WebKit, &[CHROMIUM_ONLY, NOT_IN_WEBKIT].concat())
 }
 
-/// Runs the tests named on the command line, or else the given selection.
 fn run(suite: &mut Suite, browser: Browser, selection: &[&str]) -> Result<()> {
+    let mut tests = command(suite, browser, selection)?;
+    suite.count(&mut tests)
+}
+
+/// Returns the command for the tests named on the command line, or else for the given selection.
+fn command(suite: &mut Suite, browser: Browser, selection: &[&str]) -> Result<Command> {
     let mut command = browser_tests(suite, browser, TARGETS)?;
     match suite.unless_missing("testing accessibility and slides", browsers::npm_packages(suite.workspace))? {
         Some(packages) => command.envs(packages),
@@ -93,7 +108,8 @@ fn run(suite: &mut Suite, browser: Browser, selection: &[&str]) -> Result<()> {
     {
         command.env("PAXOSCOPE_HEADLESS_SHELL", shell);
     }
-    suite.count(command.args(filter))
+    command.args(filter);
+    Ok(command)
 }
 
 /// Returns `cargo test` for targets of `tests/browser`, with the driver and the page in its environment.

@@ -7,10 +7,10 @@ mod tally;
 
 use crate::arguments::Test;
 use crate::missing::Missing;
-use crate::process::run_with_lines;
+use crate::process::{Background, run_with_lines};
 use crate::workspace::Workspace;
 use crate::{page, tools};
-use anyhow::{Result, bail};
+use anyhow::{Result, anyhow, bail};
 use stages::{STAGES, Stage, When};
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -27,6 +27,12 @@ struct Suite<'a> {
     is_strict: bool,
     /// The build of the page. It keeps only one core busy, so it runs beside the first stages.
     page: Option<JoinHandle<Result<PathBuf>>>,
+    /// The result of that build, once a stage has waited for it.
+    built_page: Option<Result<PathBuf>>,
+    /// Whether Chromium's tests run beside the host tests. They often wait for the page, which leaves processor time unused.
+    overlaps: bool,
+    /// Chromium's tests, if they were started before their stage.
+    chromium: Option<Background>,
     /// The counts of the current stage.
     tally: Tally,
     failures: Failures,
@@ -41,6 +47,9 @@ impl<'a> Suite<'a> {
             options,
             is_strict: is_ci || options.full,
             page: None,
+            built_page: None,
+            overlaps: false,
+            chromium: None,
             tally: Tally::default(),
             failures: Failures::default(),
             skipped: Vec::new(),
@@ -49,10 +58,25 @@ impl<'a> Suite<'a> {
 
     /// Runs `cargo test` and counts its tests.
     fn count(&mut self, tests: &mut Command) -> Result<()> {
-        run_with_lines(tests, |line| {
-            self.tally.read(line);
-            self.failures.read(line);
-        })
+        run_with_lines(tests, |line| self.read(line))
+    }
+
+    fn read(&mut self, line: &str) {
+        self.tally.read(line);
+        self.failures.read(line);
+    }
+
+    /// Waits until the page is built, and returns its folder.
+    fn wait_for_page(&mut self) -> Result<PathBuf> {
+        if let Some(build) = self.page.take() {
+            self.built_page = Some(build.join().expect("the build does not panic"));
+        }
+        self.built_page
+            .as_ref()
+            .expect("the suite starts the build")
+            .as_ref()
+            .cloned()
+            .map_err(|error| anyhow!("{error:#}"))
     }
 
     /// Turns a [`Missing`] error into `None` and records `check` as skipped, unless the run is strict.
@@ -105,7 +129,7 @@ pub fn run(workspace: &Workspace, options: &Test) -> Result<ExitCode> {
                 When::Full => " (--full)",
                 When::Named => " (--only)",
             };
-            println!("{:<10} {}{note}", stage.name, stage.title);
+            println!("{:<12} {}{note}", stage.name, stage.title);
         }
         return Ok(ExitCode::SUCCESS);
     }
@@ -117,6 +141,9 @@ pub fn run(workspace: &Workspace, options: &Test) -> Result<ExitCode> {
         let (workspace, profile) = (workspace.clone(), options.build.profile());
         suite.page = Some(thread::spawn(move || page::build_for_browsers(&workspace, profile)));
     }
+    // With `--full`, the host tests alone keep every core busy for a long time.
+    suite.overlaps =
+        !options.full && stages.iter().any(|it| it.name == "chromium" && !is_skipped(it, options));
     let (mut total, mut table) = (Tally::default(), String::new());
     for stage in stages {
         let start = Instant::now();
@@ -125,11 +152,15 @@ pub fn run(workspace: &Workspace, options: &Test) -> Result<ExitCode> {
         } else {
             suite.run_stage(stage)
         };
-        writeln!(table, "{:<10} {:>5} s  {tally}", stage.name, start.elapsed().as_secs())?;
+        writeln!(table, "{:<12} {:>5} s  {tally}", stage.name, start.elapsed().as_secs())?;
         total.add(&tally);
     }
     // A build that is still running would print after the summary.
     drop(suite.page.take().map(JoinHandle::join));
+    if let Some(tests) = suite.chromium.take() {
+        println!("\nWaiting for Chromium's tests, which had already started…");
+        drop(tests.finish(|_| {}));
+    }
     println!("\n{table}\n{}{}{total}", suite.failures.text, suite.skipped_report());
     Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

@@ -3,7 +3,7 @@
 use super::{Suite, browser, install};
 use crate::process::run;
 use crate::workspace::Workspace;
-use crate::{system, tlc, tools};
+use crate::{licenses, system, tlc, tools};
 use anyhow::{Context, Result, ensure};
 use paxoscope_site::Site;
 use paxoscope_site::build::TARGET;
@@ -38,18 +38,19 @@ pub const STAGES: &[Stage] = &[
         ..stage("browsers", "install browsers and drivers", browser::prepare).when(When::Named)
     },
     stage("format", "rustfmt", format),
+    stage("licenses", "the licence notices", |suite| licenses::check(suite.workspace)),
     stage("lint-js", "ESLint and tsc", lint_javascript),
     stage("lint", "clippy, for the host", lint_host),
+    stage("lint-wasm", "clippy, for the page", |suite| clippy_for_wasm(suite, &["--features=full"])),
+    stage("lint-default", "clippy, for the default features", |suite| clippy_for_wasm(suite, &[])),
     stage("lint-core", "clippy, for the library without features", |suite| {
         clippy(suite, &["--no-default-features"])
-    }),
-    stage("lint-wasm", "clippy, for the page", |suite| {
-        tools::wasm_target(suite.workspace)?;
-        clippy(suite, PAGE)
-    }),
+    })
+    .when(When::Full),
     stage("docs", "rustdoc", docs),
     stage("unit", "host tests", unit),
     stage("lessons", "the built-in lessons", lessons),
+    stage("released", "a program that uses the library without `full`", released).when(When::Full),
     stage("baseline", "state counts, compared with Stateright", stateright).when(When::Full),
     stage("pictures", "exported pictures, in LaTeX and Mermaid", pictures).when(When::Full),
     stage("tlc", "the specification, in TLC", specification).when(When::Full),
@@ -77,9 +78,6 @@ impl Stage {
 /// Cargo's arguments for everything that runs on the host. Leaving out the interface saves compiling Yew for the host.
 const HOST: &[&str] = &["--workspace", "--no-default-features"];
 
-/// Cargo's arguments for the page.
-const PAGE: &[&str] = &["--target", TARGET, "--features=full"];
-
 fn prerequisites(suite: &mut Suite) -> Result<()> {
     tools::wasm_target(suite.workspace)?;
     system::NPM.require().map(drop)
@@ -99,6 +97,11 @@ fn lint_host(suite: &mut Suite) -> Result<()> {
     clippy(suite, &[HOST, &["--all-targets", "--features=paxoscope-cli/page"]].concat())
 }
 
+fn clippy_for_wasm(suite: &Suite, features: &[&str]) -> Result<()> {
+    tools::wasm_target(suite.workspace)?;
+    clippy(suite, &[&["--target", TARGET], features].concat())
+}
+
 fn clippy(suite: &Suite, arguments: &[&str]) -> Result<()> {
     run(suite.workspace.cargo(&["clippy"]).args(arguments).args(["--", "-D", "warnings"]))
 }
@@ -107,7 +110,7 @@ fn clippy(suite: &Suite, arguments: &[&str]) -> Result<()> {
 fn docs(suite: &mut Suite) -> Result<()> {
     tools::wasm_target(suite.workspace)?;
     let mut command = suite.workspace.cargo(&["doc", "--no-deps", "--lib", "--document-private-items"]);
-    run(command.args(PAGE).env("RUSTDOCFLAGS", "-D warnings"))
+    run(command.args(["--target", TARGET, "--features=full"]).env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// Returns `cargo test` for some targets. Selecting the same packages each time gives the same features, so the core
@@ -120,7 +123,15 @@ pub fn tests(workspace: &Workspace, targets: &[&str]) -> Command {
 }
 
 fn unit(suite: &mut Suite) -> Result<()> {
-    let mut host = tests(suite.workspace, &["--lib", "--bin=paxoscope", "--test=all", "--test=command_line"]);
+    const TARGETS: &[&str] = &["--lib", "--bin=paxoscope", "--test=all", "--test=command_line"];
+    /// At a low priority, the host tests take only the time that the browsers leave.
+    const LOW_PRIORITY: &[&str] = &["--config", "target.'cfg(unix)'.runner='nice -n 19'"];
+    if suite.overlaps {
+        run(&mut tests(suite.workspace, &[TARGETS, &["--test=page", "--no-run"]].concat()))?;
+        browser::start_chromium(suite);
+    }
+    let priority = if suite.chromium.is_some() { LOW_PRIORITY } else { &[] };
+    let mut host = tests(suite.workspace, &[TARGETS, priority].concat());
     host.args(["--skip=external::", "--skip=lessons_command_accepts"]);
     if suite.options.full {
         host.arg("--include-ignored").env("PAXOSCOPE_ALL_SEEDS", "1");
@@ -132,6 +143,14 @@ fn unit(suite: &mut Suite) -> Result<()> {
 
 fn lessons(suite: &mut Suite) -> Result<()> {
     suite.count(tests(suite.workspace, &["--test=command_line"]).arg("lessons_command_accepts"))
+}
+
+/// The crate is outside the workspace, where Cargo would add the `full` feature of the other members.
+fn released(suite: &mut Suite) -> Result<()> {
+    let folder = suite.workspace.root.join("tests/released");
+    std::fs::copy(suite.workspace.root.join("Cargo.lock"), folder.join("Cargo.lock"))?;
+    let mut command = suite.workspace.cargo(&["test", "--target-dir"]);
+    suite.count(command.arg(&suite.workspace.target).current_dir(folder))
 }
 
 fn stateright(suite: &mut Suite) -> Result<()> {
@@ -164,18 +183,14 @@ fn specification(suite: &mut Suite) -> Result<()> {
 }
 
 fn page_size(suite: &mut Suite) -> Result<()> {
-    const TARGET_BYTES: usize = 1_500_000;
     const ALARM_BYTES: usize = 2_700_000;
     /// These are loaded when the editor opens.
     const EDITOR_FILES: [&str; 4] = ["editor.js", "lesson-syntax.js", "rhai-syntax.js", "codemirror.js"];
-    let build = suite.page.take().expect("the suite starts the build");
-    let page = Site::read(&build.join().expect("the build does not panic")?)?;
+    let page = Site::read(&suite.wait_for_page()?)?;
     let editor: Site = page.files().filter(|(name, _)| EDITOR_FILES.contains(name)).collect();
-    let size = page.gzipped_size() - editor.gzipped_size();
+    let notices: Site = page.files().filter(|(name, _)| *name == paxoscope_site::LICENSES).collect();
+    let size = page.gzipped_size() - editor.gzipped_size() - notices.gzipped_size();
     println!("The page is {size} bytes gzipped, and the editor {} more.", editor.gzipped_size());
-    if size > TARGET_BYTES {
-        println!("warning: that is {} bytes above the target", size - TARGET_BYTES);
-    }
     ensure!(size <= ALARM_BYTES || suite.options.build.quick, "a first visit exceeds {ALARM_BYTES} bytes");
     Ok(())
 }

@@ -33,12 +33,13 @@ pub fn update_note() -> Html {
     }
 }
 
-/// Renders the version and the offline status.
+/// Renders the version, the link to the licences and the offline status.
 pub fn about() -> Html {
     let version = say("offline-version", &[("version", env!("CARGO_PKG_VERSION").into())]);
     html! {
         <p class="about quiet">
-            { version }
+            { version }{ " " }
+            <a href="licenses.txt" target="_blank">{ localized("help-licenses") }</a>
             <span data-when="ready update later">{ localized("offline-ready") }</span>
             <span data-when="filling">{ localized("offline-filling") }</span>
             <span data-when="failed">{ localized("offline-failed") }</span>

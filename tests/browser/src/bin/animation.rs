@@ -62,6 +62,10 @@ async fn main() -> Result<()> {
         while session.client.execute_async(ADVANCE, vec![json!(FRAME_MS)]).await? == json!(true) {
             frames.push(capture(&session, FRAME_MS).await?);
         }
+        // A viewer that does not animate shows the first frame, so that one has messages in flight.
+        if button == BUTTONS[0] {
+            frames.clear();
+        }
         frames.push(capture(&session, REST_MS).await?);
     }
     frames.push(capture(&session, END_MS).await?);

@@ -1,6 +1,7 @@
 //! Loading the built page.
 
-use anyhow::Result;
+use crate::support::visit;
+use anyhow::{Result, ensure};
 use paxoscope_browser::{PageServer, Session};
 
 /// Loads the page from `path`, and checks that it logs no errors and requests nothing outside that path.
@@ -61,4 +62,20 @@ async fn no_action_needs_the_network_once_the_page_has_loaded() -> Result<()> {
     session.wait_until("document.documentElement.lang === 'de' && document.querySelector('.card')").await?;
     session.press("l").await?;
     session.wait_for(".qr-dark").await.map(drop)
+}
+
+#[tokio::test]
+async fn site_serves_the_licences_that_its_help_dialog_links_to() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        page.press("?").await?;
+        page.wait_for(".about a").await?;
+        let follow =
+            "fetch(document.querySelector('.about a').href).then(it => it.text()).then(arguments[0]);";
+        let text = page.client.execute_async(follow, Vec::new()).await?;
+        for name in ["Crate: yew ", "Crate: rhai ", "DejaVu", "@codemirror/view"] {
+            ensure!(text.as_str().is_some_and(|text| text.contains(name)), "{name} has no notice");
+        }
+        Ok(())
+    })
+    .await
 }

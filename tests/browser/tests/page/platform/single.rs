@@ -151,3 +151,23 @@ async fn single_file_has_a_speakers_window_that_stays_in_sync() -> Result<()> {
     session.client.switch_to_window(main_window).await?;
     Ok(())
 }
+
+#[tokio::test]
+async fn single_file_opens_its_licences_from_the_help_dialog() -> Result<()> {
+    let page = SingleFile::start().await?;
+    let session = &page.session;
+    page.open("#/sandbox").await?;
+    session.press("?").await?;
+    session.wait_until("document.querySelector('.about a')").await?;
+    let follow = "const link = document.querySelector('.about a');
+        link.onclick = event => event.preventDefault();
+        link.click();
+        fetch(link.href).then(response => response.text()).then(arguments[0]);";
+    let text = session.client.execute_async(follow, Vec::new()).await?;
+    let text = text.as_str().context("the link should lead to text")?;
+    assert_eq!(
+        text.trim(),
+        include_str!("../../../../../static/licenses.txt").trim_start_matches('\u{feff}').trim()
+    );
+    Ok(())
+}
