@@ -118,8 +118,8 @@ impl Cluster {
     }
 }
 
-fn describe_reply(reply: Option<Message>) -> String {
-    match reply.as_ref().map(|reply| (reply.kind(), reply.proposal())) {
+fn describe_reply(reply: Option<&Message>) -> String {
+    match reply.map(|reply| (reply.kind(), reply.proposal())) {
         Some((MessageKind::Promise, Some(vote))) => {
             format!("Promise this ballot, and report ({}, {})", vote.ballot.round, vote.value)
         }
@@ -150,7 +150,7 @@ fn acceptor(ExamProblem { question, .. }: &ExamProblem) -> String {
     }
     let message = between(question, "“", "”");
     let prepare = || synod::Message::Prepare(ballot(numbers(message)[0]));
-    describe_reply(cluster.ask_acceptor(vote(message).map_or_else(prepare, synod::Message::Accept)))
+    describe_reply(cluster.ask_acceptor(vote(message).map_or_else(prepare, synod::Message::Accept)).as_ref())
 }
 
 fn proposer(ExamProblem { question, .. }: &ExamProblem) -> String {
@@ -184,7 +184,7 @@ fn restart(ExamProblem { question, .. }: &ExamProblem) -> String {
     for input in [Input::Crash, Input::Start] {
         cluster.input(cluster.id(Role::Acceptor, 1), input);
     }
-    describe_reply(cluster.ask_acceptor(synod::Message::Prepare(ballot(asked))))
+    describe_reply(cluster.ask_acceptor(synod::Message::Prepare(ballot(asked))).as_ref())
 }
 
 fn outbid(ExamProblem { question, .. }: &ExamProblem) -> String {
@@ -290,7 +290,7 @@ fn reconfiguration(ExamProblem { question, .. }: &ExamProblem) -> String {
     let mut world =
         World::clone(played(&settings, &commands.map(choose).collect::<Vec<_>>().join("; ")).world());
     exhaust(&mut world, NodeId(0), |act| matches!(act, Act::Propose { .. }));
-    (1..).find(|&slot| world.node(NodeId(0)).accepted_in(slot).is_none()).unwrap().to_string()
+    (1..=20).find(|&slot| world.node(NodeId(0)).accepted_in(slot).is_none()).unwrap().to_string()
 }
 
 /// Plays the four events in the order of their times, with reads from a server's own state. S3 never hears of the write
