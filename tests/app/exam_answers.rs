@@ -149,8 +149,13 @@ fn acceptor(ExamProblem { question, .. }: &ExamProblem) -> String {
         cluster.ask_acceptor(synod::Message::Prepare(ballot(promised)));
     }
     let message = between(question, "“", "”");
-    let prepare = || synod::Message::Prepare(ballot(numbers(message)[0]));
-    describe_reply(cluster.ask_acceptor(vote(message).map_or_else(prepare, synod::Message::Accept)).as_ref())
+    let ballot = ballot(numbers(message)[0]);
+    let message = match message.split(' ').collect::<Vec<_>>()[..] {
+        ["prepare", _] => synod::Message::Prepare(ballot),
+        ["accept", _, value] => synod::Message::Accept(Proposal { ballot, value: Value::new(value) }),
+        _ => panic!("{question}"),
+    };
+    describe_reply(cluster.ask_acceptor(message).as_ref())
 }
 
 fn proposer(ExamProblem { question, .. }: &ExamProblem) -> String {
@@ -260,20 +265,17 @@ fn execution(ExamProblem { question, .. }: &ExamProblem) -> String {
 }
 
 fn new_leader(ExamProblem { question, .. }: &ExamProblem) -> String {
-    let given = |server: &str, reporter: &str| {
-        let votes = between(question, &format!("{reporter} reports "), ".").split(", ");
-        let votes: Vec<String> = votes.map(|vote| vote.replace(" → ", ":(1,") + ")").collect();
-        format!("given {server}: accepted = {{{}}}", votes.join(", "))
-    };
-    let script = format!(
-        "{}; {}; S2 prepares; deliver prepare S2 -> S3; deliver promise S3 -> S2",
-        given("S2", "A₁"),
-        given("S3", "A₂")
-    );
+    let proposals = ["A", "B", "C", "D"].map(|name| format!("S1 wants {name}; S1 proposes {name}"));
+    let votes = [("A₁", "S2"), ("A₂", "S3")].into_iter().flat_map(|(reporter, server)| {
+        let report = between(question, &format!("{reporter} reports "), ".").split(", ");
+        report.map(move |vote| format!("deliver accept {} S1 -> {server}", vote.split_once(" → ").unwrap().1))
+    });
+    let takeover = "S2 prepares; deliver prepare S2 -> S3; deliver promise S3 -> S2".to_owned();
+    let script = proposals.into_iter().chain(votes).chain([takeover]).collect::<Vec<_>>().join("; ");
     let mut world = World::clone(played(&format!("{TEXTBOOK}\nclients: 0"), &script).world());
-    exhaust(&mut world, NodeId(1), |act| matches!(act, Act::Propose { .. }));
+    exhaust(&mut world, NodeId(1), |act| matches!(act, Act::Resend { .. }));
     let proposed = (1..=9).filter_map(|slot| Some((slot, world.node(NodeId(1)).accepted_in(slot)?)));
-    let proposed = proposed.filter(|(_, vote)| vote.ballot.round > 1);
+    let proposed = proposed.filter(|(_, vote)| vote.ballot.proposer == NodeId(1));
     proposed.map(|(slot, vote)| format!("{slot} → {}", vote.value)).collect::<Vec<_>>().join(", ")
 }
 

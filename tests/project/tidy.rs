@@ -1,6 +1,8 @@
 //! Tidiness rules for the source tree. Clippy checks the length of functions.
 
 use crate::common::source::{File, code_and_literals, files, literals};
+use pulldown_cmark::{Event, Parser, Tag};
+use std::path::Path;
 
 fn rust() -> Vec<File> {
     files(&["src", "tests", "cli", "xtask", "benches", "examples"], &[".rs"])
@@ -44,6 +46,24 @@ fn no_todo_or_debug_markers_remain() {
         for (number, line) in (1..).zip(file.text.lines()) {
             if marks.iter().any(|mark| line.contains(mark)) {
                 violations.push(format!("{}:{number}: {line}", file.path));
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+#[test]
+fn links_in_the_manual_lead_to_files() {
+    let mut violations = Vec::new();
+    for file in files(&["README.md", "ARCHITECTURE.md", "docs"], &[".md"]) {
+        let page = Path::new(env!("CARGO_MANIFEST_DIR")).join(&file.path);
+        for event in Parser::new(&file.text) {
+            if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event
+                && let Some(target) =
+                    dest_url.split('#').next().filter(|it| !it.is_empty() && !it.contains(':'))
+                && !page.parent().is_some_and(|folder| folder.join(target).exists())
+            {
+                violations.push(format!("{}: {dest_url}", file.path));
             }
         }
     }
