@@ -39,7 +39,7 @@ jobs:
         include:
           # An old glibc lets the binary run on more systems. The container keeps it when GitHub retires a runner image.
           - os: ubuntu-latest
-            container: rust:1-bookworm
+            container: buildpack-deps:jammy
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
     steps:
@@ -48,6 +48,11 @@ jobs:
         with:
           name: page
           path: dist
+      - name: Install rustup in the container
+        if: matrix.container != ''
+        run: |
+          curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh -s -- -y --default-toolchain none
+          echo "$HOME/.cargo/bin" >> "$GITHUB_PATH"
       - run: rustup toolchain install
       - run: cargo xtask release --page dist
       - name: Keep one copy of the page's archives

@@ -1,4 +1,4 @@
-//! Deprecated aliases and thin wrappers for released names. Each is re-exported where it was released.
+//! Aliases and thin wrappers for released names, each re-exported where it was released, and conversions to released types.
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 
 pub mod action;

@@ -96,7 +96,7 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
 #[expect(deprecated, reason = "the released reply is a packed lesson")]
 fn play_lesson(source: &str) -> Result<String, String> {
     let describe = |error| drafts::describe(&error, source);
-    let lesson = lesson::Catalogue::default().parse(OWN, source).map_err(describe)?;
+    let lesson = lesson::parse(OWN, source).map_err(describe)?;
     let run = lesson::run(&lesson).map_err(describe)?;
     Ok(format!("{}\n{}", drafts::code(source), crate::share::pack_own_lesson(&lesson, &run)))
 }

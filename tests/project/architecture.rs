@@ -199,7 +199,18 @@ fn lower_modules_do_not_name_their_higher_siblings() {
 /// The page installs no catalogue, so these functions would hide a lecturer's course.
 #[test]
 fn page_is_given_its_catalogue() {
-    let installed = ["Entry::find(", "::index(", " index()", " starts()", "course.title()", "record.code("];
+    let installed = [
+        "Entry::find(",
+        "::index(",
+        " index()",
+        " starts()",
+        "course.title()",
+        "start.title()",
+        "lesson::parse(",
+        ".ranked(query",
+        "LessonCache::full(",
+        "record.code(",
+    ];
     let views =
         ["home", "syllabus_view", "deck_lessons", "deck_progress", "scenario_groups", "learning_path"];
     for file in files(&["src/app", "src/ui"], &[".rs"]) {

@@ -2,6 +2,7 @@
 
 use anyhow::{Context, Result};
 use notify::{Config, Event, PollWatcher, RecommendedWatcher, RecursiveMode, Watcher};
+use std::collections::BTreeSet;
 use std::io::{Write as _, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, Sender};
@@ -58,7 +59,7 @@ fn is_windows_drive(path: &Path) -> bool {
 }
 
 fn start<W: Watcher + 'static>(paths: &[PathBuf], changes: Sender<()>) -> notify::Result<Guard> {
-    let (roots, mut last_error) = (paths.to_vec(), None);
+    let (roots, mut reported) = (paths.to_vec(), BTreeSet::new());
     let handle = move |event: notify::Result<Event>| {
         let is_change = match event {
             Ok(event) => {
@@ -68,7 +69,7 @@ fn start<W: Watcher + 'static>(paths: &[PathBuf], changes: Sender<()>) -> notify
             // An error may hide a change. Polling repeats a lasting error at every scan.
             Err(error) => {
                 let message = format!("changes may be missed: {error}");
-                let is_new = last_error.replace(message.clone()).is_none_or(|last| last != message);
+                let is_new = reported.insert(message.clone());
                 if is_new {
                     warn(&message);
                 }
@@ -134,6 +135,20 @@ mod tests {
         std::thread::sleep(QUIET);
         drop(guard);
         assert_eq!(changes.count(), 0);
+        Ok(())
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn lasting_errors_are_changes_only_once() -> Result<()> {
+        let root = tempfile::tempdir()?;
+        for name in [".#a.md", ".#b.md"] {
+            std::os::unix::fs::symlink("nowhere", root.path().join(name))?;
+        }
+        let (guard, changes) = watch(&[root.path().to_owned()], Method::Poll)?;
+        std::thread::sleep(3 * POLL_INTERVAL);
+        drop(guard);
+        assert!(changes.0.try_iter().count() <= 2);
         Ok(())
     }
 

@@ -62,9 +62,10 @@ pub fn chromium(suite: &mut Suite) -> Result<()> {
     }
 }
 
-/// Starts Chromium's tests ahead of their stage. If that fails, the stage reports why.
+/// Starts Chromium's tests ahead of their stage. If anything is missing, the stage deals with it.
 pub fn start_chromium(suite: &mut Suite) {
-    let tests = suite.wait_for_page().and_then(|_| command(suite, Browser::Chromium, &[]));
+    let is_ready = suite.wait_for_page().and_then(|_| browsers::npm_packages(suite.workspace));
+    let tests = is_ready.and_then(|_| command(suite, Browser::Chromium, &[]));
     suite.chromium = tests.and_then(|mut tests| Background::start(&mut tests)).ok();
 }
 

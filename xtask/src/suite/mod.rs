@@ -147,7 +147,9 @@ pub fn run(workspace: &Workspace, options: &Test) -> Result<ExitCode> {
     let (mut total, mut table) = (Tally::default(), String::new());
     for stage in stages {
         let start = Instant::now();
-        let tally = if is_skipped(stage, options) || (total.failed > 0 && !options.keep_going) {
+        let has_started = stage.name == "chromium" && suite.chromium.is_some();
+        let tally = if is_skipped(stage, options) || (total.failed > 0 && !options.keep_going && !has_started)
+        {
             Tally { skipped: 1, ..Tally::default() }
         } else {
             suite.run_stage(stage)
@@ -157,10 +159,6 @@ pub fn run(workspace: &Workspace, options: &Test) -> Result<ExitCode> {
     }
     // A build that is still running would print after the summary.
     drop(suite.page.take().map(JoinHandle::join));
-    if let Some(tests) = suite.chromium.take() {
-        println!("\nWaiting for Chromium's tests, which had already started…");
-        drop(tests.finish(|_| {}));
-    }
     println!("\n{table}\n{}{}{total}", suite.failures.text, suite.skipped_report());
     Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

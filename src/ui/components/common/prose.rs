@@ -2,8 +2,8 @@
 
 use super::math::formula;
 use super::words::leaf;
+use crate::lesson;
 use crate::lesson::prose::{Alignment, Block, Cell, Inline};
-use crate::lesson::{self};
 use crate::text::{Met, node_label};
 use crate::ui::pages::glossary::marked;
 use crate::ui::platform::document::site_catalogue;
