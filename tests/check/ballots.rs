@@ -26,6 +26,19 @@ fn correct_protocols_pass() {
     }
 }
 
+/// A proposal starts an election at every leader that receives it, so a rival could preempt the fresh ballot.
+#[test]
+fn election_for_every_slot_does_not_stall() {
+    for office in ["at-once", "ping", "by-hand"] {
+        let (found, states) = search(&format!("pmmc&phase-1=every-slot&office={office}"), &[]);
+        assert!(
+            found.is_none() && states > 200,
+            "{office}: {states} states, {:?}",
+            found.map(|it| it.events)
+        );
+    }
+}
+
 #[test]
 fn findings_replay_on_the_simulator() {
     for (query, property) in [
@@ -35,6 +48,7 @@ fn findings_replay_on_the_simulator() {
         ("multi-paxos&promises=empty", Property::SlotAgreement),
         ("pmmc&adoption=most-frequent", Property::SlotAgreement),
         ("pmmc&keep-accepted=no", Property::SlotAgreement),
+        ("pmmc&keep-accepted=no&phase-1=every-slot", Property::SlotAgreement),
     ] {
         let goal = Goal::Breaks(property);
         let found = search(query, std::slice::from_ref(&goal)).0.unwrap_or_else(|| panic!("{query} passes"));

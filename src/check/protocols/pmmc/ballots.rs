@@ -61,7 +61,14 @@ impl Config {
             run.apply(Event::Request(replica, value.clone()))?;
             take_act(run, replica, |act| matches!(act, Act::Propose { .. }));
         }
-        run.apply(Event::Deliver(run.waiting(MessageKind::Propose, *proposer)?.id)).map(drop)
+        run.apply(Event::Deliver(run.waiting(MessageKind::Propose, *proposer)?.id))?;
+        // With an election for each slot, the proposal would make the other leader start a ballot of its own.
+        for rival in self.leader_ids(0).filter(|leader| self.elects_per_slot && leader != proposer) {
+            while let Some(packet) = run.waiting(MessageKind::Propose, rival) {
+                run.apply(Event::Drop(packet.id))?;
+            }
+        }
+        Some(())
     }
 }
 
