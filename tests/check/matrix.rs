@@ -122,9 +122,9 @@ fn every_unlisted_setting_is_found_flawed() {
 #[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn listed_settings_pass_the_standard_check() {
-    for (protocol, setting) in listed() {
-        assert_eq!(is_flawed(&protocol, &setting), Some(false), "{protocol} {setting}");
-    }
+    let mut doubted = listed();
+    doubted.retain(|(protocol, setting)| is_flawed(protocol, setting) != Some(false));
+    assert_eq!(doubted, BTreeSet::new());
 }
 
 #[test]
@@ -163,5 +163,8 @@ fn three_phase_commit_with_termination_passes_a_random_sample() {
 
 #[test]
 fn reused_leader_names_are_found_flawed() {
-    assert_eq!(is_flawed("all-to-all-learn", "leaders=named"), Some(true));
+    for protocol in ["all-to-all-learn", "paxos"] {
+        assert_eq!(is_flawed(protocol, "leaders=named"), Some(true), "{protocol}");
+    }
+    assert_ne!(unsafe_rules(&setup("leader-change&leaders=named&execute=learns")), "");
 }

@@ -45,9 +45,10 @@ impl Workload for Config {
 
     /// Only a server whose ballot is its name can prepare a ballot in which it has already proposed.
     fn detail(&self, world: &World, node: NodeId) -> u64 {
-        let Some(server) = world.node(node).server().filter(|it| !it.promises.is_empty()) else { return 0 };
-        let has_proposed = server.accepted.iter().any(|(_, vote)| vote.round == server.round);
-        if !has_proposed || world.node(node).leads() {
+        let Some(server) = world.node(node).server().filter(|it| it.is_candidate()) else { return 0 };
+        // The server's own log cannot tell: a command that it learns replaces its vote.
+        let mut issued = world.ledger().slots.pages().flat_map(|page| &page.issued);
+        if !issued.any(|proposal| proposal.ballot == server.round) {
             return 0;
         }
         let is_promised = |it: &&Rc<Packet>| (it.to, it.message.kind()) == (node, MessageKind::Promise);
