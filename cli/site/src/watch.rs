@@ -1,12 +1,14 @@
 //! Watches files and folders for changes.
 
 use anyhow::{Context, Result};
-use notify::{Config, Event, PollWatcher, RecommendedWatcher, RecursiveMode, Watcher};
+use notify::{Config, Event, PollWatcher, RecommendedWatcher, RecursiveMode, Watcher, WatcherKind};
 use std::collections::BTreeSet;
 use std::io::{Write as _, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, Sender};
+use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
+use walkdir::WalkDir;
 
 /// Saving a file causes a burst of events. A change is reported once there has been none for this long.
 const QUIET: Duration = Duration::from_millis(150);
@@ -22,17 +24,30 @@ pub(crate) enum Method {
 }
 
 /// Stops watching when it is dropped, which ends its [`Changes`].
-pub(crate) type Guard = Box<dyn Watcher>;
+pub(crate) type Guard = Arc<Mutex<dyn Watcher + Send>>;
 
 /// Yields once for each burst of changes.
-pub(crate) struct Changes(Receiver<()>);
+pub(crate) struct Changes {
+    events: Receiver<()>,
+    watcher: Weak<Mutex<dyn Watcher + Send>>,
+    /// Notifications end when a folder is deleted or replaced, so these are watched anew after each change.
+    notifying_folders: Vec<PathBuf>,
+}
 
 impl Iterator for Changes {
     type Item = ();
 
     fn next(&mut self) -> Option<()> {
-        self.0.recv().ok()?;
-        while self.0.recv_timeout(QUIET).is_ok() {}
+        self.events.recv().ok()?;
+        while self.events.recv_timeout(QUIET).is_ok() {}
+        let watcher = self.watcher.upgrade()?;
+        let mut watcher = watcher.lock().ok()?;
+        for folder in self.notifying_folders.iter().filter(|folder| folder.is_dir()) {
+            watcher.unwatch(folder).ok();
+            if let Err(error) = watcher.watch(folder, RecursiveMode::Recursive) {
+                warn(&format!("changes may be missed: {error}"));
+            }
+        }
         Some(())
     }
 }
@@ -42,15 +57,29 @@ pub(crate) fn watch(paths: &[PathBuf], method: Method) -> Result<(Guard, Changes
     let resolve =
         |path: &PathBuf| path.canonicalize().with_context(|| format!("cannot watch {}", path.display()));
     let paths: Vec<PathBuf> = paths.iter().map(resolve).collect::<Result<_>>()?;
-    let (sender, changes) = mpsc::channel();
+    let (sender, events) = mpsc::channel();
     let is_wsl = std::env::var_os("WSL_DISTRO_NAME").is_some();
-    if method == Method::Automatic && !(is_wsl && paths.iter().any(|path| is_windows_drive(path))) {
-        match start::<RecommendedWatcher>(&paths, sender.clone()) {
-            Ok(guard) => return Ok((guard, Changes(changes))),
-            Err(error) => warn(&format!("polling for changes, because notifications failed: {error}")),
+    let needs_polling = |path: &PathBuf| is_wsl && is_windows_drive(path) || has_links(path);
+    let notifier = (method == Method::Automatic && !paths.iter().any(needs_polling))
+        .then(|| start::<RecommendedWatcher>(&paths, sender.clone()));
+    let (guard, notifying_folders) = match notifier {
+        Some(Ok(guard)) => (guard, paths.into_iter().filter(|path| path.is_dir()).collect()),
+        failure => {
+            if let Some(Err(error)) = failure {
+                warn(&format!("polling for changes, because notifications failed: {error}"));
+            }
+            (start::<PollWatcher>(&paths, sender).context("cannot watch for changes")?, Vec::new())
         }
-    }
-    Ok((start::<PollWatcher>(&paths, sender).context("cannot watch for changes")?, Changes(changes)))
+    };
+    let watcher = Arc::downgrade(&guard);
+    Ok((guard, Changes { events, watcher, notifying_folders }))
+}
+
+/// Whether a folder has a visible symbolic link. A change to its target causes no notification.
+fn has_links(folder: &Path) -> bool {
+    let entries = WalkDir::new(folder).min_depth(1).into_iter();
+    let visible = entries.filter_entry(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
+    visible.flatten().any(|entry| entry.path_is_symlink())
 }
 
 /// Whether a path in WSL is on a Windows drive, where changes by Windows programs cause no notification.
@@ -58,13 +87,17 @@ fn is_windows_drive(path: &Path) -> bool {
     path.strip_prefix("/mnt").is_ok_and(|rest| rest.iter().next().is_some_and(|drive| drive.len() == 1))
 }
 
-fn start<W: Watcher + 'static>(paths: &[PathBuf], changes: Sender<()>) -> notify::Result<Guard> {
+fn start<W: Watcher + Send + 'static>(paths: &[PathBuf], changes: Sender<()>) -> notify::Result<Guard> {
     let (roots, mut reported) = (paths.to_vec(), BTreeSet::new());
     let handle = move |event: notify::Result<Event>| {
         let is_change = match event {
             Ok(event) => {
                 let is_watched = |path: &PathBuf| roots.iter().any(|it| path.starts_with(it));
                 event.need_rescan() || !event.kind.is_access() && event.paths.iter().any(is_watched)
+            }
+            // Polling has met a file that was just deleted, or an editor's lock, which is a dangling link.
+            Err(error) if error.paths.first().is_some_and(|path| matches!(path.try_exists(), Ok(false))) => {
+                false
             }
             // An error may hide a change. Polling repeats a lasting error at every scan.
             Err(error) => {
@@ -82,13 +115,16 @@ fn start<W: Watcher + 'static>(paths: &[PathBuf], changes: Sender<()>) -> notify
     };
     let mut watcher = W::new(handle, Config::default().with_poll_interval(POLL_INTERVAL))?;
     for path in paths {
-        // Editors replace a file when they save it, so it is watched through its folder.
-        match path.parent().filter(|_| path.is_file()) {
-            Some(folder) => watcher.watch(folder, RecursiveMode::NonRecursive)?,
-            None => watcher.watch(path, RecursiveMode::Recursive)?,
+        // Only the parent reports that a path was replaced, which is how editors save a file. Polling needs no report.
+        let is_polled = W::kind() == WatcherKind::PollWatcher;
+        if let Some(parent) = path.parent().filter(|_| !is_polled) {
+            watcher.watch(parent, RecursiveMode::NonRecursive)?;
+        }
+        if path.is_dir() || is_polled {
+            watcher.watch(path, RecursiveMode::Recursive)?;
         }
     }
-    Ok(Box::new(watcher))
+    Ok(Arc::new(Mutex::new(watcher)))
 }
 
 fn warn(message: &str) {
@@ -112,7 +148,7 @@ mod tests {
             fs::create_dir_all(folder.join("deep"))?;
             let (_guard, changes) = watch(&[file.clone(), folder.clone()], method)?;
             fs::write(folder.join("deep/new.rs"), "")?;
-            changes.0.recv_timeout(PATIENCE)?;
+            changes.events.recv_timeout(PATIENCE)?;
             let (_guard, changes) = watch(std::slice::from_ref(&file), method)?;
             fs::write(&draft, "new")?;
             fs::File::options()
@@ -120,7 +156,7 @@ mod tests {
                 .open(&draft)?
                 .set_modified(fs::metadata(&file)?.modified()? + PATIENCE)?;
             fs::rename(&draft, &file)?;
-            changes.0.recv_timeout(PATIENCE)?;
+            changes.events.recv_timeout(PATIENCE)?;
         }
         Ok(())
     }
@@ -134,21 +170,60 @@ mod tests {
         fs::write(root.path().join("notes.txt"), "")?;
         std::thread::sleep(QUIET);
         drop(guard);
-        assert_eq!(changes.count(), 0);
+        assert_eq!(changes.events.iter().count(), 0);
         Ok(())
+    }
+
+    /// Waits for a change and handles it as the server does.
+    fn next_change(mut changes: Changes) -> Result<Changes> {
+        let (sender, handled) = mpsc::channel();
+        std::thread::spawn(move || changes.next().map(|()| sender.send(changes).ok()));
+        Ok(handled.recv_timeout(PATIENCE)?)
+    }
+
+    #[test]
+    fn replaced_folder_is_still_watched() -> Result<()> {
+        let root = tempfile::tempdir()?;
+        let [course, old] = ["course", "old"].map(|name| root.path().join(name));
+        fs::create_dir(&course)?;
+        let (_guard, changes) = watch(std::slice::from_ref(&course), Method::Automatic)?;
+        fs::rename(&course, old)?;
+        let changes = next_change(changes)?;
+        fs::create_dir(&course)?;
+        let changes = next_change(changes)?;
+        while changes.events.recv_timeout(QUIET).is_ok() {}
+        fs::write(course.join("welcome.md"), "")?;
+        next_change(changes).map(drop)
     }
 
     #[test]
     #[cfg(unix)]
-    fn lasting_errors_are_changes_only_once() -> Result<()> {
+    fn linked_file_is_watched() -> Result<()> {
+        let (course, elsewhere) = (tempfile::tempdir()?, tempfile::NamedTempFile::new()?);
+        std::os::unix::fs::symlink(elsewhere.path(), course.path().join("welcome.md"))?;
+        let (_guard, changes) = watch(&[course.path().to_owned()], Method::Automatic)?;
+        elsewhere.as_file().set_modified(elsewhere.as_file().metadata()?.modified()? + PATIENCE)?;
+        next_change(changes).map(drop)
+    }
+
+    /// Returns the number of changes that polling reports for two links with this target.
+    #[cfg(unix)]
+    fn changes_from_links(target: &str) -> Result<usize> {
         let root = tempfile::tempdir()?;
         for name in [".#a.md", ".#b.md"] {
-            std::os::unix::fs::symlink("nowhere", root.path().join(name))?;
+            std::os::unix::fs::symlink(target, root.path().join(name))?;
         }
         let (guard, changes) = watch(&[root.path().to_owned()], Method::Poll)?;
         std::thread::sleep(3 * POLL_INTERVAL);
         drop(guard);
-        assert!(changes.0.try_iter().count() <= 2);
+        Ok(changes.events.try_iter().count())
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn editors_lock_is_no_change_and_a_lasting_error_is_one_only_once() -> Result<()> {
+        assert_eq!(changes_from_links("nowhere")?, 0);
+        assert!(changes_from_links(".")? <= 2);
         Ok(())
     }
 
