@@ -26,6 +26,25 @@ fn correct_protocols_pass() {
     }
 }
 
+/// Two is a majority of three nodes, but not of the larger clusters that a standard check usually adds.
+#[test]
+fn fixed_quorum_sizes_keep_their_cluster() {
+    for query in [
+        "textbook-multi-paxos&promise-quorum=2",
+        "textbook-multi-paxos&accept-quorum=2",
+        "textbook-multi-paxos&promise-quorum=2&accept-quorum=2",
+        "pmmc&promise-quorum=2",
+        "pmmc&accept-quorum=2",
+        "synod&quorums=2,2",
+    ] {
+        let preset = Preset::of(&setup(query));
+        assert!(!preset.by_ballot.is_empty(), "{query}");
+        for cluster in preset.by_ballot.iter().chain(&preset.sampled).chain([&preset.setup]) {
+            assert_eq!(cluster.quorums().unwrap().voters.len(), 3, "{query}");
+        }
+    }
+}
+
 /// A proposal starts an election at every leader that receives it, so a rival could preempt the fresh ballot.
 #[test]
 fn election_for_every_slot_does_not_stall() {

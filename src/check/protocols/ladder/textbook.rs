@@ -59,11 +59,6 @@ impl Config {
     fn is_set(&self, key: &str, value: &str) -> bool {
         self.rules().iter().any(|it| (it.0, it.1.as_str()) == (key, value))
     }
-
-    /// Whether the quorums are majorities, so that the rules mean the same with more or fewer servers.
-    pub(super) fn can_resize(&self) -> bool {
-        self.settings().iter().all(|(key, value)| !key.ends_with("-quorum") || value.is_empty())
-    }
 }
 
 /// Returns a cluster and bounds that exercise the rule that is switched off, or else a leader change with two slots in flight.

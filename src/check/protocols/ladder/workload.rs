@@ -9,9 +9,14 @@ use crate::sim::{Packet, Step, World};
 use std::rc::Rc;
 
 impl Config {
+    /// Whether no quorum has a fixed size, so that the rules mean the same with more or fewer servers.
+    pub(super) fn can_resize(&self) -> bool {
+        self.settings().iter().all(|(key, value)| !key.ends_with("-quorum") || value.is_empty())
+    }
+
     /// The number of servers, if the rung or its quorums are designed for one. The rung `five-servers` shows what goes wrong with more.
     pub(super) fn fixed_size(&self) -> Option<u8> {
-        if self.quorums().is_some_and(|it| it != Quorums::majority(it.voters)) {
+        if !self.can_resize() || self.quorums().is_some_and(|it| it != Quorums::majority(it.voters)) {
             return Some(self.servers);
         }
         let trusts_accepts = self.rung < Rung::FiveServers
