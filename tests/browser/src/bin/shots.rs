@@ -210,7 +210,7 @@ const SCREENS: &[Screen<'static>] = &[
         ],
     },
     Screen { name: "duel", route: "#/lesson/duel/24", steps: &[] },
-    Screen { name: "course-lesson", route: "#/lesson/course-gaps/35", steps: &[] },
+    Screen { name: "course-lesson", route: "#/lesson/course-gaps/34", steps: &[] },
     Screen { name: "log-grid", route: "#/lesson/multi-paxos/20", steps: &[Step::Press("f")] },
     Screen { name: "help", route: "#/sandbox", steps: &[Step::Press("?")] },
     Screen { name: "problem", route: "#/sandbox?acceptors=0", steps: &[] },
