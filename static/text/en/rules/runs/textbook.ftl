@@ -57,8 +57,8 @@ source-ignore-reply = Ousterhout and Ongaro, Implementing Replicated Logs with P
 broken-executed-once = { $node } has executed { $value } twice
 card-commit-index = commit index
 card-candidate = Candidate
-# One word: a narrow card keeps only what follows the first space.
-card-outside = non-member
+# One short word: a narrow card keeps only what follows the first space.
+card-outside = outsider
 card-retired = retired
 card-answered = answered
 token-commit-index = commit index { $slot }
