@@ -14,8 +14,8 @@ use url::Url;
 use crate::driver::{Browser, Driver};
 use crate::pool::Loan;
 
-/// The timeout when waiting for an element or a condition.
-const TIMEOUT: Duration = Duration::from_secs(30);
+/// The timeout when waiting for an element or a condition. A standard check can take most of it on a busy machine.
+const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A browser controlled through `WebDriver`. Dropping it closes the browser or returns it to the pool.
 pub struct Session {

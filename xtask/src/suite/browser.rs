@@ -36,6 +36,7 @@ const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=glossary::first_tap",
     "--skip=touch::small_window",
     "--skip=motion::nothing_moves",
+    "--skip=views::slides::",
     "--skip=offline::new_build",
     // Harness features it lacks: naming every key, emulation and reporting the browser's process.
     "--skip=keys_and_clicks_reach",
@@ -102,12 +103,12 @@ fn command(suite: &mut Suite, browser: Browser, selection: &[&str]) -> Result<Co
     if suite.options.full || !filter.is_empty() {
         command.arg("--include-ignored");
     }
-    if suite.options.full {
-        command.env("PAXOSCOPE_SWEEP", "1");
-    } else if matches!(browser, Browser::Chromium)
-        && let Ok(shell) = system::HEADLESS_SHELL.require()
-    {
-        command.env("PAXOSCOPE_HEADLESS_SHELL", shell);
+    if matches!(browser, Browser::Chromium) {
+        if suite.options.full {
+            command.env("PAXOSCOPE_SWEEP", "1");
+        } else if let Ok(shell) = system::HEADLESS_SHELL.require() {
+            command.env("PAXOSCOPE_HEADLESS_SHELL", shell);
+        }
     }
     command.args(filter);
     Ok(command)

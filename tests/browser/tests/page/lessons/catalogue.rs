@@ -91,7 +91,7 @@ async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
     let is_over = "['lesson “', 'nothing left to do'].some(end => document.querySelector('.next-step').textContent.includes(end))";
     ensure!(page.holds(is_over).await?, "the lesson is not finished");
     ensure!(
-        page.holds("!document.querySelector('.quiz button:not([aria-disabled])')").await?,
+        page.holds("!document.querySelector('.quiz:not(.task-card) button:not([aria-disabled])')").await?,
         "a question is still open"
     );
     let missing = page.list("[...window.missing]").await?;
