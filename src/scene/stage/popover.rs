@@ -24,7 +24,12 @@ pub fn beside(target: Rect, popover: Size, obstacles: &[Rect], window: Size) -> 
     let vertical = vertical.flat_map(|y| xs.map(|x| Point { x, y }));
     let horizontal = [right, left].into_iter().flat_map(|x| ys.map(|y| Point { x, y }));
     let mut best = (f32::INFINITY, middle);
-    for candidate in vertical.chain(horizontal) {
+    // On a crowded phone, the only free place may be just above or below an obstacle.
+    let mut gaps: Vec<f32> =
+        obstacles.iter().flat_map(|it| [it.y - height - 1.0, it.y + it.height + 1.0]).collect();
+    gaps.sort_by(|a, b| (a - middle.y).abs().total_cmp(&(b - middle.y).abs()));
+    let gaps = gaps.into_iter().flat_map(|y| xs.map(|x| Point { x, y }));
+    for candidate in vertical.chain(horizontal).chain(gaps) {
         let at = Point {
             x: bounded(candidate.x, GAP, window.width - width - GAP),
             y: bounded(candidate.y, GAP, window.height - height - GAP),
@@ -53,6 +58,12 @@ mod tests {
     #[test]
     fn popover_prefers_to_open_below() {
         assert_eq!(beside(target_at(300.0, 100.0), POPOVER, &[], WINDOW), Point { x: 240.0, y: 132.0 });
+    }
+
+    #[test]
+    fn popover_finds_a_gap_between_obstacles() {
+        let rows = [(0.0, 400.0), (460.0, 140.0)].map(|(y, height)| Rect { x: 0.0, y, width: 800.0, height });
+        assert_eq!(beside(target_at(300.0, 100.0), POPOVER, &rows, WINDOW), Point { x: 240.0, y: 401.0 });
     }
 
     #[test]

@@ -146,11 +146,7 @@ async fn log_lists_every_step_and_jumps_on_click() -> Result<()> {
         ensure!(rows[0].starts_with("1A prepares (1,A)"), "{rows:?}");
         page.evaluate("document.querySelectorAll('.log button')[0].click()").await?;
         page.wait_for_status("A prepares (1,A)").await?;
-        assert_eq!(
-            page.eval_text("document.querySelector('.log [aria-current]').textContent.slice(0, 3)").await?,
-            "1A "
-        );
-        Ok(())
+        page.wait_until("document.querySelector('.log [aria-current]')?.textContent.startsWith('1A ')").await
     })
     .await
 }
